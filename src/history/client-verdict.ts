@@ -70,7 +70,7 @@ export type AnomalyCause = { readonly event: EventId; readonly at: Micros; reado
       readonly kind: 'stale';
       /** Its store ended at `applied`, and entry `lacked` had changed the key. */
       readonly applied: Index;
-      readonly lacked: Index;
+      readonly missingIndex: Index;
       /** If it took itself for the leader: who had been elected since. Else 0. */
       readonly successor: ServerId;
       readonly reason: AnomalyReason | null;
@@ -88,7 +88,7 @@ export type AnomalyReason =
   | { readonly kind: 'way'; readonly way: ReadModeId }
   | { readonly kind: 'rule'; readonly rule: MutantId }
   /** `act` broke what a lease assumes. */
-  | { readonly kind: 'lease'; readonly act: RunCommand | null }
+  | { readonly kind: 'lease'; readonly command: RunCommand | null }
   | { readonly kind: 'noSession' };
 
 export interface CheckedTimeRange {
@@ -103,7 +103,7 @@ export interface LinearizationTail {
   /** The oldest of those that wait and have no place in it. */
   readonly waiting: readonly OperationBar[];
   /** The first wrong answer, if the line is known to have one after the present. */
-  readonly wrongAhead: EventId | null;
+  readonly nextViolation: EventId | null;
 }
 
 /** One line with each way of reading, up to `until`. */

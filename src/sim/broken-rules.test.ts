@@ -154,7 +154,7 @@ describe('a rule is switched during the run', () => {
       ['halfIsEnough'],
       [],
     ]);
-    for (const { world, digest: proof } of history.checkpoints) expect(stateHash(world)).toBe(proof);
+    for (const { world, hash: proof } of history.checkpoints) expect(stateHash(world)).toBe(proof);
     seekTime(history, 60_000 * MS);
     expect(stateHash(history.world)).toBe(end);
     const again = createWorld(history.world.run);

@@ -38,7 +38,7 @@ describe('a run is the same for ever', () => {
     advance(history, history.world.now + 90_000 * MS);
     expect(history.checkpoints.length).toBeGreaterThan(1);
     for (const checkpoint of history.checkpoints) {
-      expect(stateHash(checkpoint.world)).toBe(checkpoint.digest);
+      expect(stateHash(checkpoint.world)).toBe(checkpoint.hash);
       const world = forkWorld(checkpoint.world);
       // A checkpoint knows the commands of its time; the later ones are the history's.
       world.run = history.world.run;

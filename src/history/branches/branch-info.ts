@@ -8,20 +8,20 @@ import type { BranchInfo } from './types.ts';
 
 /** The same list while no branch came, went, or changed in more than the end of the one that is shown. */
 export function branchInfos(branches: Branches): readonly BranchInfo[] {
-  const { list, shown, told } = branches;
-  if (told !== null && told.list === list && told.shown === shown) {
+  const { list, shown, infoCache } = branches;
+  if (infoCache !== null && infoCache.list === list && infoCache.shown === shown) {
     const position = list.findIndex(({ id }) => id === shown);
-    if ((told.infos[position]!.leader === null) === (leaderOf(list[position]!) === null)) return told.infos;
+    if ((infoCache.infos[position]!.leader === null) === (leaderOf(list[position]!) === null)) return infoCache.infos;
   }
   const infos = list.map(infoOf);
-  branches.told = { list, shown, infos };
+  branches.infoCache = { list, shown, infos };
   return infos;
 }
 
 function infoOf(branch: Branch): BranchInfo {
-  const { id, name, parent, fork, act, history } = branch;
-  const message = act === null ? {} : messageOfCommand(history.timeline, act, fork.events);
-  return { id, name, parent, fork, act, ...message, end: endMoment(history), leader: leaderOf(branch) };
+  const { id, name, parent, fork, firstCommand, history } = branch;
+  const message = firstCommand === null ? {} : messageOfCommand(history.timeline, firstCommand, fork.events);
+  return { id, name, parent, fork, firstCommand, ...message, end: endMoment(history), leader: leaderOf(branch) };
 }
 
 /** The first leader that was elected after the fork. */

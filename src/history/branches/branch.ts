@@ -12,7 +12,7 @@ export interface Branch {
   readonly name: string;
   readonly parent: BranchId;
   readonly fork: Moment;
-  readonly act: RunCommand | null;
+  readonly firstCommand: RunCommand | null;
   readonly history: History;
   /** Of a line whose many commands were one act: which act, and where one was before. */
   readonly replay?: BranchReplay;
@@ -38,7 +38,11 @@ export interface Branches {
   /** Branches that were removed since the last act: `undo` brings them back, the last one first. */
   removed: readonly RemovedBranch[];
   /** What was told last, while it holds. */
-  told: { readonly list: readonly Branch[]; readonly shown: BranchId; readonly infos: readonly BranchInfo[] } | null;
+  infoCache: {
+    readonly list: readonly Branch[];
+    readonly shown: BranchId;
+    readonly infos: readonly BranchInfo[];
+  } | null;
 }
 
 /** An act that was taken back, a removal, or a replay. */
@@ -47,36 +51,36 @@ export type RedoEntry =
   | {
       readonly kind: 'replay';
       readonly turnedOn: BranchReplay['turnedOn'];
-      readonly had: Branch;
+      readonly undoneBranch: Branch;
       /** Where in it one was. */
       readonly at: Moment;
     }
   | {
-      readonly kind: 'act';
+      readonly kind: 'command';
       readonly command: RunCommand;
       /** What was shown, and the moment just after the act. */
       readonly shown: BranchId;
       readonly after: Moment;
       /** The line that has the act; without a number where nothing happened in it afterwards, so that it is not listed. */
-      readonly had: Branch;
+      readonly undoneBranch: Branch;
       /** The branch that goes on without it under its own number, when the act had not made it; else NO_BRANCH. */
-      readonly without: BranchId;
+      readonly continuedAs: BranchId;
       /** The branch that had been listed as the one that goes on without the act; null when there was none. */
-      readonly other: Branch | null;
+      readonly replaced: Branch | null;
     };
 
 interface RemovedBranch {
   readonly branch: BranchId;
   /** It and those that forked from it. */
-  readonly gone: readonly Branch[];
+  readonly subtree: readonly Branch[];
   readonly shown: BranchId;
   readonly undone: readonly RedoEntry[];
 }
 
 export function createBranches(history: History): Branches {
   const fork = { events: 0, now: 0 };
-  const first: Branch = { id: 1, name: '', parent: NO_BRANCH, fork, act: null, history };
-  return { list: [first], shown: 1, nextId: 2, undone: [], removed: [], told: null };
+  const first: Branch = { id: 1, name: '', parent: NO_BRANCH, fork, firstCommand: null, history };
+  return { list: [first], shown: 1, nextId: 2, undone: [], removed: [], infoCache: null };
 }
 
 export const branchById = ({ list }: Branches, id: BranchId): Branch | undefined =>

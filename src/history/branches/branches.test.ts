@@ -45,7 +45,8 @@ function crash(branches: Branches, server: number): void {
   expect(issueOnBranch(branches, 'crash', { server }).ok).toBe(true);
 }
 
-const shape = (branches: Branches) => branchInfos(branches).map(({ id, parent, act }) => [id, parent, act?.name ?? '']);
+const shape = (branches: Branches) =>
+  branchInfos(branches).map(({ id, parent, firstCommand }) => [id, parent, firstCommand?.name ?? '']);
 const state = (branches: Branches) => [stateHash(shownHistory(branches).world), currentMoment(shownHistory(branches))];
 const names = (branches: Branches) => shownHistory(branches).world.run.commands.map(({ name }) => name);
 
@@ -148,12 +149,12 @@ describe('undo and redo', () => {
     const before = state(branches);
     issueOnBranch(branches, 'write', WRITE);
     const after = state(branches);
-    expect(canUndo(branches)).toMatchObject({ kind: 'act', command: { name: 'write', at: 1000 * MS } });
+    expect(canUndo(branches)).toMatchObject({ kind: 'command', command: { name: 'write', at: 1000 * MS } });
     expect(undo(branches)).toBe(true);
     expect([state(branches), shape(branches)]).toEqual([before, [[1, 0, '']]]);
     expect(shownHistory(branches).world.run.commands).toEqual([]);
     expect([canUndo(branches), undo(branches)]).toEqual([null, false]);
-    expect(canRedo(branches)).toMatchObject({ kind: 'act', command: { name: 'write' } });
+    expect(canRedo(branches)).toMatchObject({ kind: 'command', command: { name: 'write' } });
     expect(redo(branches)).toBe(true);
     expect([state(branches), shape(branches)]).toEqual([after, [[1, 0, '']]]);
     expect([canRedo(branches), redo(branches)]).toEqual([null, false]);
@@ -243,7 +244,7 @@ describe('undo and redo', () => {
       live(branches, 10);
       expect(undo(branches)).toBe(i < MAX_BRANCHES);
     }
-    expect([branchInfos(branches).length, canUndo(branches)?.kind]).toEqual([MAX_BRANCHES, 'act']);
+    expect([branchInfos(branches).length, canUndo(branches)?.kind]).toEqual([MAX_BRANCHES, 'command']);
     removeBranch(branches, 2);
     branches.removed = [];
     expect([undo(branches), branchInfos(branches).length]).toEqual([true, MAX_BRANCHES]);
@@ -350,10 +351,17 @@ describe('branches', () => {
     seekTime(shownHistory(branches), 2100 * MS);
     const before = state(branches);
     const compared = compareBranches(branches, 1)!;
-    expect(compared).toMatchObject({ a: 3, b: 1, at: 2100 * MS, partAt: 1200 * MS, aEndsAt: null, bEndsAt: 2000 * MS });
+    expect(compared).toMatchObject({
+      a: 3,
+      b: 1,
+      at: 2100 * MS,
+      divergesAt: 1200 * MS,
+      aEndsAt: null,
+      bEndsAt: 2000 * MS,
+    });
     expect(compared.differences).toContainEqual(expect.objectContaining({ what: 'status', servers: [1, 2] }));
     expect(compared.same.length + new Set(compared.differences.map(({ what }) => what)).size).toBe(12);
-    expect(compareBranches(branches, 2)).toMatchObject({ partAt: 1600 * MS, bEndsAt: null });
+    expect(compareBranches(branches, 2)).toMatchObject({ divergesAt: 1600 * MS, bEndsAt: null });
     expect([compareBranches(branches, 3), compareBranches(branches, 9)]).toEqual([null, null]);
     expect(state(branches)).toEqual(before);
   });
@@ -374,7 +382,7 @@ describe('branches', () => {
     const { history } = branches.list[0]!;
     const before = branchInfos(branches)[0]!.leader!;
     history.timeline.tracks[before.server - 1]!.items = [];
-    branches.told = null;
+    branches.infoCache = null;
     expect(branchInfos(branches)[0]!.leader).toEqual(before);
   });
 

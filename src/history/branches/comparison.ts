@@ -41,7 +41,7 @@ export function compareBranches(branches: Branches, other: BranchId): BranchComp
     at,
     differences: found,
     same: WHAT.filter((what) => found.every((difference) => difference.what !== what)),
-    partAt: parting?.now ?? 0,
+    divergesAt: parting?.now ?? 0,
     aEndsAt: null,
     bEndsAt: end < at ? end : null,
     atEnds: diffWorlds(a.history.end, b.history.end),

@@ -18,6 +18,6 @@ export function openCounterexample(branches: Branches, commands: readonly RunCom
   catchUp(history, end, () => false);
   seek(history, fork);
   const replay = { turnedOn: null, from: shown.id, at: fork, commands: history.end.run.commands.length };
-  openBranch(branches, { fork, act: commands[0] ?? null, history, replay });
+  openBranch(branches, { fork, firstCommand: commands[0] ?? null, history, replay });
   return true;
 }

@@ -24,7 +24,7 @@ export function issueOnBranch(branches: Branches, name: string, args: CommandArg
   const event = issueCommand(history, name, args);
   branches.undone = [];
   branches.removed = [];
-  if (!goesOn) openBranch(branches, { fork, act: event.command, history });
+  if (!goesOn) openBranch(branches, { fork, firstCommand: event.command, history });
   return { ok: true, event };
 }
 

@@ -34,13 +34,13 @@ export function renameBranch(branches: Branches, id: BranchId, name: string): bo
 export function removeBranch(branches: Branches, id: BranchId): boolean {
   const branch = branchById(branches, id);
   const isGone = (other: Branch) => lineageOf(branches, other).some((one) => one.id === id);
-  const gone = branches.list.filter(isGone);
-  if (branch === undefined || gone.length === branches.list.length) return false;
+  const subtree = branches.list.filter(isGone);
+  if (branch === undefined || subtree.length === branches.list.length) return false;
   const shown = shownBranch(branches);
   const { undone } = branches;
-  if (gone.includes(shown)) show(branches, shown, branchById(branches, branch.parent)!);
-  branches.list = branches.list.filter((other) => !gone.includes(other));
-  branches.removed = [...branches.removed, { branch: id, gone, shown: shown.id, undone }];
+  if (subtree.includes(shown)) show(branches, shown, branchById(branches, branch.parent)!);
+  branches.list = branches.list.filter((other) => !subtree.includes(other));
+  branches.removed = [...branches.removed, { branch: id, subtree, shown: shown.id, undone }];
   branches.undone = [];
   return true;
 }

@@ -38,12 +38,12 @@ export function restoreBranches(
     const { id, name, parent, fork, commands } = branch;
     if (!catchUp(history, branch.end, exhausted)) shortened.push(id);
     if (id !== shown) dropCaches(history);
-    lines.set(id, { id, name, parent, fork, act: branch.acted ? commands[0]! : null, history });
+    lines.set(id, { id, name, parent, fork, firstCommand: branch.acted ? commands[0]! : null, history });
   }
   if (!lines.has(shown)) return null;
   const list = sortById([...lines.values()]);
   thinSharedCheckpoints(list.map(({ history }) => history));
-  const branches: Branches = { list, shown, nextId: next, undone: [], removed: [], told: null };
+  const branches: Branches = { list, shown, nextId: next, undone: [], removed: [], infoCache: null };
   return { branches, lost, shortened };
 }
 

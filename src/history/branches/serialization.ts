@@ -9,8 +9,8 @@ export function serializeBranches({ list, shown, nextId }: Branches): StoredBran
   return { list: list.map(kept), shown, next: nextId };
 }
 
-function kept({ id, name, parent, fork, act, history }: Branch): StoredBranch {
+function kept({ id, name, parent, fork, firstCommand, history }: Branch): StoredBranch {
   const shared = parent === NO_BRANCH ? 0 : countWhile(history.commandEvents, (event) => event < fork.events);
   const commands = history.end.run.commands.slice(shared);
-  return { id, name, parent, fork, acted: act !== null, end: endMoment(history), shared, commands };
+  return { id, name, parent, fork, acted: firstCommand !== null, end: endMoment(history), shared, commands };
 }

@@ -23,7 +23,7 @@ export interface BranchInfo {
   /** Where it parts from its parent; the start of the run without a parent. */
   readonly fork: Moment;
   /** What made it; null for the first, and for the one that goes on as if nothing had been done. */
-  readonly act: RunCommand | null;
+  readonly firstCommand: RunCommand | null;
   /** What that was done to, where it is a message. */
   readonly message?: MessageSummary;
   /** How far it is known. */
@@ -87,7 +87,7 @@ export interface BranchComparison {
   /** Of the kinds of difference those that are equal in both everywhere. */
   readonly same: readonly BranchDifference['what'][];
   /** Where the two part. */
-  readonly partAt: Micros;
+  readonly divergesAt: Micros;
   /** Of a branch that ends before `at`: its end; else null. */
   readonly aEndsAt: Micros | null;
   readonly bEndsAt: Micros | null;

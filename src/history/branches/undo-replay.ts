@@ -21,19 +21,19 @@ export function undoableReplay(branches: Branches): BranchReplay | null {
 
 /** Back to where one was. Its branch goes, unless others have come from it. */
 export function undoReplay(branches: Branches, { turnedOn, from, at }: BranchReplay): void {
-  const had = shownBranch(branches);
-  const undone: RedoEntry = { kind: 'replay', turnedOn, had, at: currentMoment(had.history) };
-  if (branches.list.every(({ parent }) => parent !== had.id))
-    branches.list = branches.list.filter(({ id }) => id !== had.id);
-  dropCaches(had.history);
+  const undoneBranch = shownBranch(branches);
+  const undone: RedoEntry = { kind: 'replay', turnedOn, undoneBranch, at: currentMoment(undoneBranch.history) };
+  if (branches.list.every(({ parent }) => parent !== undoneBranch.id))
+    branches.list = branches.list.filter(({ id }) => id !== undoneBranch.id);
+  dropCaches(undoneBranch.history);
   show(branches, branchById(branches, from)!, at);
   branches.undone = [...branches.undone, undone];
 }
 
-export function redoReplay(branches: Branches, { had, at }: Extract<RedoEntry, { kind: 'replay' }>): void {
-  if (branchById(branches, had.id) === undefined) branches.list = sortById([...branches.list, had]);
+export function redoReplay(branches: Branches, { undoneBranch, at }: Extract<RedoEntry, { kind: 'replay' }>): void {
+  if (branchById(branches, undoneBranch.id) === undefined) branches.list = sortById([...branches.list, undoneBranch]);
   dropCaches(shownBranch(branches).history);
-  show(branches, had, at);
+  show(branches, undoneBranch, at);
 }
 
 /** The line may have become shorter since. */

@@ -17,10 +17,10 @@ import { redoReplay, undoableReplay, undoReplay } from './undo-replay.ts';
 
 /** What an undo or a redo would be about, so that its button can say so. */
 export type Undoable =
-  | { readonly kind: 'act'; readonly command: RunCommand; readonly message?: MessageSummary }
+  | { readonly kind: 'command'; readonly command: RunCommand; readonly message?: MessageSummary }
   | { readonly kind: 'removal'; readonly branch: BranchId }
   | { readonly kind: 'replay'; readonly turnedOn: WhatIfSwitch | null };
-type UndoneAct = Extract<RedoEntry, { kind: 'act' }>;
+type UndoneAct = Extract<RedoEntry, { kind: 'command' }>;
 
 export function canUndo(branches: Branches): Undoable | null {
   const removed = branches.removed.at(-1);
@@ -30,15 +30,19 @@ export function canUndo(branches: Branches): Undoable | null {
   const { world, commandEvents, timeline } = shownBranch(branches).history;
   const command = world.run.commands[world.nextCommand - 1];
   if (command === undefined) return null;
-  return { kind: 'act', command, ...messageOfCommand(timeline, command, commandEvents[world.nextCommand - 1]!) };
+  return { kind: 'command', command, ...messageOfCommand(timeline, command, commandEvents[world.nextCommand - 1]!) };
 }
 
 export function canRedo({ undone }: Branches): Undoable | null {
   const last = undone.at(-1);
   if (last?.kind === 'replay') return { kind: 'replay', turnedOn: last.turnedOn };
-  if (last?.kind !== 'act') return last ?? null;
-  const { command, had } = last;
-  return { kind: 'act', command, ...messageOfCommand(had.history.timeline, command, had.fork.events) };
+  if (last?.kind !== 'command') return last ?? null;
+  const { command, undoneBranch } = last;
+  return {
+    kind: 'command',
+    command,
+    ...messageOfCommand(undoneBranch.history.timeline, command, undoneBranch.fork.events),
+  };
 }
 
 /** Returns to just before the last act at or before the present, or a replay; false when there is none, or no room for its line. */
@@ -56,10 +60,10 @@ export function undo(branches: Branches): boolean {
   const id = commandEvents[world.nextCommand - 1]!;
   const owner = actorOf(branches, shown, id);
   const after = afterAct(owner.history, id);
-  const entry = { kind: 'act', command, shown: shown.id, after } as const;
+  const entry = { kind: 'command', command, shown: shown.id, after } as const;
   const undone =
-    owner.act === command
-      ? depart(branches, owner, { ...entry, had: owner, without: NO_BRANCH, other: null })
+    owner.firstCommand === command
+      ? depart(branches, owner, { ...entry, undoneBranch: owner, continuedAs: NO_BRANCH, replaced: null })
       : exchange(branches, owner, entry, id);
   if (undone === null) return false;
   branches.undone = [...branches.undone, undone];
@@ -70,8 +74,9 @@ export function undo(branches: Branches): boolean {
 export function redo(branches: Branches): boolean {
   const last = branches.undone.at(-1);
   if (last === undefined) return false;
-  if (last.kind === 'act' && !hasRoomToRedo(branches, last)) return false;
-  if (last.kind === 'replay' && isFull(branches) && branchById(branches, last.had.id) === undefined) return false;
+  if (last.kind === 'command' && !hasRoomToRedo(branches, last)) return false;
+  if (last.kind === 'replay' && isFull(branches) && branchById(branches, last.undoneBranch.id) === undefined)
+    return false;
   branches.undone = branches.undone.slice(0, -1);
   // What is left to be redone may be about branches that go with it: it comes back together with them.
   if (last.kind === 'removal') return removeBranch(branches, last.branch);
@@ -79,7 +84,7 @@ export function redo(branches: Branches): boolean {
     redoReplay(branches, last);
     return true;
   }
-  if (last.without === NO_BRANCH) list(branches, last.had);
+  if (last.continuedAs === NO_BRANCH) list(branches, last.undoneBranch);
   else exchangeBack(branches, last);
   branches.shown = (branchById(branches, last.shown) ?? shownBranch(branches)).id;
   seek(shownBranch(branches).history, last.after);
@@ -91,8 +96,8 @@ function bringBack(branches: Branches): boolean {
   const last = branches.removed.at(-1);
   if (last === undefined) return false;
   branches.removed = branches.removed.slice(0, -1);
-  branches.list = sortById([...branches.list, ...last.gone]);
-  if (last.gone.some(({ id }) => id === last.shown)) branches.shown = last.shown;
+  branches.list = sortById([...branches.list, ...last.subtree]);
+  if (last.subtree.some(({ id }) => id === last.shown)) branches.shown = last.shown;
   branches.undone = [...last.undone, { kind: 'removal', branch: last.branch }];
   return true;
 }
@@ -111,53 +116,53 @@ function depart(branches: Branches, branch: Branch, undone: UndoneAct): UndoneAc
 function exchange(
   branches: Branches,
   branch: Branch,
-  entry: Omit<UndoneAct, 'had' | 'without' | 'other'>,
+  entry: Omit<UndoneAct, 'undoneBranch' | 'continuedAs' | 'replaced'>,
   id: EventId,
 ): UndoneAct | null {
   const before = beforeAct(branch.history, id);
   const known = branches.list.find(
-    ({ parent, act, fork }) => parent === branch.id && act === null && fork.events === id,
+    ({ parent, firstCommand, fork }) => parent === branch.id && firstCommand === null && fork.events === id,
   );
   const isListed = isWanted(branches, branch, entry.after, before);
   if (isListed && known === undefined && isFull(branches)) return null;
   const history = known?.history ?? withoutAct(branch.history, id);
-  const had: Branch = {
+  const undoneBranch: Branch = {
     id: isListed ? branches.nextId++ : NO_BRANCH,
     name: '',
     parent: branch.id,
     fork: before,
-    act: entry.command,
+    firstCommand: entry.command,
     history: branch.history,
   };
-  if (isListed) adopt(branches, branch.id, had.id, before);
+  if (isListed) adopt(branches, branch.id, undoneBranch.id, before);
   if (known !== undefined) dissolve(branches, known.id, branch.id);
   replace(branches, { ...branch, history });
-  dropCaches(had.history);
-  if (isListed) list(branches, had);
+  dropCaches(undoneBranch.history);
+  if (isListed) list(branches, undoneBranch);
   branches.shown = branch.id;
   seek(history, before);
-  return { ...entry, had, without: branch.id, other: known ?? null };
+  return { ...entry, undoneBranch, continuedAs: branch.id, replaced: known ?? null };
 }
 
 /** The inverse: the branch has its act again. What has become of it without the act stays as a branch of its own. */
-function exchangeBack(branches: Branches, { had, without, other }: UndoneAct): void {
-  const branch = branchById(branches, without)!;
+function exchangeBack(branches: Branches, { undoneBranch, continuedAs, replaced }: UndoneAct): void {
+  const branch = branchById(branches, continuedAs)!;
   const { history } = branch;
-  if (isWanted(branches, branch, had.fork)) {
-    const { id, name } = other ?? { id: branches.nextId++, name: '' };
-    adopt(branches, branch.id, id, had.fork);
-    list(branches, { ...had, id, name, parent: branch.id, act: null, history });
+  if (isWanted(branches, branch, undoneBranch.fork)) {
+    const { id, name } = replaced ?? { id: branches.nextId++, name: '' };
+    adopt(branches, branch.id, id, undoneBranch.fork);
+    list(branches, { ...undoneBranch, id, name, parent: branch.id, firstCommand: null, history });
   }
-  if (had.id !== NO_BRANCH) dissolve(branches, had.id, branch.id);
-  replace(branches, { ...branch, history: had.history });
+  if (undoneBranch.id !== NO_BRANCH) dissolve(branches, undoneBranch.id, branch.id);
+  replace(branches, { ...branch, history: undoneBranch.history });
   dropCaches(history);
 }
 
 const isFull = ({ list }: Branches): boolean => list.length >= MAX_BRANCHES;
 
-function hasRoomToRedo(branches: Branches, { had, without }: UndoneAct): boolean {
-  if (!isFull(branches) || branchById(branches, had.id) !== undefined) return true;
-  return without !== NO_BRANCH && !isWanted(branches, branchById(branches, without)!, had.fork);
+function hasRoomToRedo(branches: Branches, { undoneBranch, continuedAs }: UndoneAct): boolean {
+  if (!isFull(branches) || branchById(branches, undoneBranch.id) !== undefined) return true;
+  return continuedAs !== NO_BRANCH && !isWanted(branches, branchById(branches, continuedAs)!, undoneBranch.fork);
 }
 
 /** Gives a branch's children that part from it after `moment` to another. */

@@ -78,7 +78,7 @@ test('off from the start: the branch switches it on first, then the same is done
     id: 2,
     parent: 1,
     fork: { events: 3, now: 0 },
-    act: { name: 'setRule' },
+    firstCommand: { name: 'setRule' },
   });
 });
 
@@ -101,7 +101,7 @@ test('switched off on the way: the branch parts there, and does not', () => {
         name.endsWith(`${MS}.1`) || name.endsWith(`${MS}.2`) ? name.replace(/\d$/, (d) => `${+d - 1}`) : name,
       ),
   );
-  expect(branchInfos(branches)[1]).toMatchObject({ fork: { events: 5, now: MS }, act: null });
+  expect(branchInfos(branches)[1]).toMatchObject({ fork: { events: 5, now: MS }, firstCommand: null });
 });
 
 /** S3 is cut off for two seconds. */
@@ -127,7 +127,10 @@ test('an option: the same is done with it on, from the start, or from where it w
   const branches = createBranches(history);
   expect(replayWith(branches, 'preVote', never)).toEqual({ ok: true });
   expect(termsAtEnd(shownHistory(branches))).toEqual([1, 1, 1]);
-  expect(branchInfos(branches)[1]!.act).toMatchObject({ name: 'setOption', args: { option: 'preVote', state: 'on' } });
+  expect(branchInfos(branches)[1]!.firstCommand).toMatchObject({
+    name: 'setOption',
+    args: { option: 'preVote', state: 'on' },
+  });
   expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: 'preVote' });
 
   const left = createBranches(
@@ -137,7 +140,7 @@ test('an option: the same is done with it on, from the start, or from where it w
     ]),
   );
   expect(replayWith(left, 'preVote', never)).toEqual({ ok: true });
-  expect(branchInfos(left)[1]).toMatchObject({ fork: { now: 300 * MS }, act: null });
+  expect(branchInfos(left)[1]).toMatchObject({ fork: { now: 300 * MS }, firstCommand: null });
   expect(termsAtEnd(shownHistory(left))).toEqual([1, 1, 1]);
   expect(replayWith(left, 'preVote', never)).toEqual({ ok: false, problem: 'isOn' });
 });
@@ -178,7 +181,7 @@ test('what was done in a replay is taken back before it, and a branch that came 
   const branches = createBranches(twoLeaders(offRun));
   replayWith(branches, 'votesTwice', never);
   issueOnBranch(branches, 'crash', { server: 2 });
-  expect(canUndo(branches)).toMatchObject({ kind: 'act', command: { name: 'crash' } });
+  expect(canUndo(branches)).toMatchObject({ kind: 'command', command: { name: 'crash' } });
   undo(branches);
   expect(canUndo(branches)).toMatchObject({ kind: 'replay' });
   seekTime(shownHistory(branches), 2 * MS);

@@ -28,14 +28,15 @@ export function replayWith(branches: Branches, id: WhatIfSwitch, exhausted: () =
   const at = currentMoment(history);
   const other = forkWithSwitch(history, id);
   if (other === null) return { ok: false, problem: 'isOn' };
-  const { fork, act, line } = other;
+  const { fork, firstCommand, history: line } = other;
   catchUp(line, { events: Infinity, now: endMoment(history).now }, exhausted);
   seekTime(line, history.world.now);
   const replay = { turnedOn: id, from: shown.id, at, commands: line.end.run.commands.length };
-  openBranch(branches, { fork, act, history: line, replay });
+  openBranch(branches, { fork, firstCommand, history: line, replay });
   // Without an act of its own it would be called “As it was”.
   const { name, args } = switchOn(id);
-  if (act === null && isReadModeId(id)) renameBranch(branches, branches.shown, findCommand(name)!.name(args, ''));
+  if (firstCommand === null && isReadModeId(id))
+    renameBranch(branches, branches.shown, findCommand(name)!.name(args, ''));
   return { ok: true };
 }
 
@@ -43,17 +44,17 @@ export function replayWith(branches: Branches, id: WhatIfSwitch, exhausted: () =
 export function forkWithSwitch(
   history: History,
   id: WhatIfSwitch,
-): { fork: Moment; act: RunCommand | null; line: History } | null {
+): { fork: Moment; firstCommand: RunCommand | null; history: History } | null {
   const fork = partingOf(history, id);
   if (fork === null) return null;
   const line = forkHistory(history, fork);
   const isOff = isOffIn(line.world, id);
   const { name, args } = switchOn(id);
-  const act = isOff ? issueCommand(line, name, args).command : null;
+  const firstCommand = isOff ? issueCommand(line, name, args).command : null;
   const { world } = line;
   const rest = history.end.run.commands.slice(world.nextCommand - (isOff ? 1 : 0));
   world.run = { ...world.run, commands: [...world.run.commands, ...without(id, rest, isOff ? fork.now : -1)] };
-  return { fork, act, line };
+  return { fork, firstCommand, history: line };
 }
 
 /** Once all servers have started, or just before it is switched off; null when it is on throughout. */

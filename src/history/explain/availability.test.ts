@@ -115,7 +115,7 @@ describe('what is missing', () => {
     issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
     wait(history, 40 * MS);
     issueCommand(history, 'transfer', { server: leader, to });
-    const absence = () => explain(history, { about: 'role', server: leader }).absence;
+    const absence = () => explain(history, { about: 'role', server: leader }).diagnosis;
     const handsOver = { kind: 'handsOver', leader, to, at: history.world.nodes[leader - 1]!.election.deadline };
     expect(absence()).toEqual({ ...handsOver, missing: { server: to, because: 'cut', at: Infinity } });
     issueCommand(history, 'healAll', {});
@@ -132,16 +132,16 @@ describe('what is missing', () => {
       issueCommand(history, 'cutOneWay', { from: leader, to: deaf });
       stepUntil(history, 'asksFirst');
       wait(history, 30 * MS);
-      const { absence } = explain(history, { about: 'role', server: deaf });
-      const loyal = { because: 'loyal', at: Infinity, votedFor: 0, leader };
-      expect(absence).toMatchObject({ kind: 'noLeader', leader, loyal: [] });
-      expect((absence as Extract<Diagnosis, { kind: 'noLeader' }>).candidates).toEqual([
+      const { diagnosis } = explain(history, { about: 'role', server: deaf });
+      const loyal = { because: 'sticky', at: Infinity, votedFor: 0, leader };
+      expect(diagnosis).toMatchObject({ kind: 'noLeader', leader, stickyVoters: [] });
+      expect((diagnosis as Extract<Diagnosis, { kind: 'noLeader' }>).candidates).toEqual([
         {
-          ...{ server: deaf, asksFirst: true, term: 2, votes: 1, needed: 3, mayWin: false },
+          ...{ server: deaf, isPreVote: true, term: 2, votes: 1, needed: 3, mayWin: false },
           missing: [leader, ...near].sort((a, b) => a - b).map((server) => ({ server, ...loyal })),
         },
       ]);
-      expect(explain(history, { about: 'leader' }).absence).toBeNull();
+      expect(explain(history, { about: 'leader' }).diagnosis).toBeNull();
     }
   });
 
@@ -152,8 +152,8 @@ describe('what is missing', () => {
     issueCommand(history, 'crash', { server: down });
     for (const b of [one, two]) issueCommand(history, 'cut', { a: leader, b });
     wait(history, 1500 * MS);
-    const absence = () => explain(history, { about: 'leader' }).absence;
-    expect(absence()).toMatchObject({ kind: 'noLeader', leader, loyal: [hears], checksQuorum: 'off' });
+    const absence = () => explain(history, { about: 'leader' }).diagnosis;
+    expect(absence()).toMatchObject({ kind: 'noLeader', leader, stickyVoters: [hears], checksQuorum: 'off' });
     const { candidates } = absence() as Extract<Diagnosis, { kind: 'noLeader' }>;
     expect(candidates.map(({ server, votes }) => [server, votes])).toEqual([one, two].map((id) => [id, 2]));
     issueCommand(history, 'setOption', { option: 'checkQuorum', state: 'on' });
@@ -166,12 +166,19 @@ describe('what is missing', () => {
     const { history, leader, others } = settled({ stickiness: true });
     const [one, two, ...down] = others;
     for (const server of down) issueCommand(history, 'crash', { server });
-    expect(explain(history, { about: 'leader' }).absence).toBeNull();
+    expect(explain(history, { about: 'leader' }).diagnosis).toBeNull();
     issueCommand(history, 'cut', { a: leader, b: two! });
-    expect(explain(history, { about: 'leader' }).absence).toMatchObject({ leader, loyal: [one], checksQuorum: 'off' });
+    expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({
+      leader,
+      stickyVoters: [one],
+      checksQuorum: 'off',
+    });
     issueCommand(history, 'healAll', {});
     issueCommand(history, 'timeout', { server: two! });
-    expect(explain(history, { about: 'leader' }).absence).toMatchObject({ loyal: [one], checksQuorum: 'newerTerm' });
+    expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({
+      stickyVoters: [one],
+      checksQuorum: 'newerTerm',
+    });
     wait(history, 100 * MS);
     expect(leaderOf(history.world)).not.toBe(leader);
   });

@@ -25,27 +25,27 @@ import { explainStaleRead } from './lookup/reads.ts';
 import type { Diagnosis, Explanation, CausalLink, ExplanationQuery } from './types.ts';
 
 /** Why something is as it is, up to the present. What the question names need not exist: the answer is then empty. */
-export function explain(history: History, question: ExplanationQuery): Explanation {
+export function explain(history: History, query: ExplanationQuery): Explanation {
   const { world } = history;
-  const event = isAskable(world, question) ? originOf(history, question) : null;
-  const absence = isAskable(world, question) ? absenceIn(history, question, event) : null;
+  const event = isAskable(world, query) ? originOf(history, query) : null;
+  const diagnosis = isAskable(world, query) ? absenceIn(history, query, event) : null;
   return {
-    question,
+    query,
     now: world.now,
     event: event === null ? null : cachedEventRow(history, event),
-    causes: event === null ? [] : causesOf(history, event, absence),
+    causes: event === null ? [] : causesOf(history, event, diagnosis),
     effects: event === null ? [] : effectsOf(history, event),
-    onTheirWay: event === null ? [] : messagesStillInFlight(history, event),
-    absence,
+    inFlight: event === null ? [] : messagesStillInFlight(history, event),
+    diagnosis,
     decision: event === null ? null : quorumDecisionIn(event),
-    clashes: event === null ? [] : findQuorumConflicts(history, event),
+    quorumConflicts: event === null ? [] : findQuorumConflicts(history, event),
   };
 }
 
 /** A snapshot matters for whoever was left behind, so its story begins there also before anything is sent. */
 function causesOf(history: History, event: SimEvent, absence: Diagnosis | null): readonly CausalLink[] {
   const causes = causalChainOf(history, event);
-  const apart = absence?.kind === 'packed' ? faultBehindLag(history, event, absence.missing) : null;
+  const apart = absence?.kind === 'compacted' ? faultBehindLag(history, event, absence.missing) : null;
   if (apart === null || causes.some(({ row }) => row.id === apart.event.id)) return causes;
   return [...causes, toCausalLink(history, apart)].sort((a, b) => a.row.id - b.row.id);
 }
@@ -104,5 +104,5 @@ function absenceForClient(
 ): Diagnosis | null {
   const answering = event && serverResponseOf(history, event);
   const stale = answering && explainStaleRead(history, answering);
-  return stale?.absence ?? (operation?.outcome === 'pending' ? diagnosePendingOperation(history, operation) : null);
+  return stale?.diagnosis ?? (operation?.outcome === 'pending' ? diagnosePendingOperation(history, operation) : null);
 }

@@ -5,13 +5,13 @@ import type { Micros } from '../../sim/state/types.ts';
 export interface Candidacy {
   readonly server: ServerId;
   /** PV-1: it has not begun the term, and asks who would vote for it. */
-  readonly asksFirst: boolean;
+  readonly isPreVote: boolean;
   readonly term: Term;
   readonly votes: number;
   readonly needed: number;
   readonly group?: 'old' | 'new';
   /** MC-10: it has been removed, or is a learner, so its own vote does not count. */
-  readonly isNoVoter?: true;
+  readonly isNonVoter?: true;
   /** With votes that may still come it has enough. */
   readonly mayWin: boolean;
   readonly missing: readonly MissingVote[];
@@ -52,7 +52,7 @@ export type MissingVoteReason =
   /** The candidate asks when its own disk has the new term. */
   | 'notAsked'
   /** It hears a leader and wants no other (PV-2, CQ-3), at least until `at`. */
-  | 'loyal'
+  | 'sticky'
   /** It did so when it was asked, or the question was lost: the next election asks again. */
   | 'unanswered'
   | 'saidNo';

@@ -62,7 +62,7 @@ test('every entry, role, message and server can be asked for, also when there is
         const { index, term } = entry;
         const answer = explain(history, { about: 'entry', server: id, index, term });
         expect(answer.event?.server).toBe(id);
-        expect(answer.absence === null).toBe(server.volatile.commitIndex >= index);
+        expect(answer.diagnosis === null).toBe(server.volatile.commitIndex >= index);
       }
       for (const { event, server: other } of serverKnowledge(history, id).others) {
         expect(event).toBeLessThanOrEqual(previous);

@@ -67,7 +67,7 @@ export type CausalLinkKind =
   | 'self';
 
 export interface Explanation {
-  readonly question: ExplanationQuery;
+  readonly query: ExplanationQuery;
   /** The moment that it is true of. */
   readonly now: Micros;
   /** The event that answers the question: it appended the entry, made the leader. Null when nothing did. */
@@ -77,18 +77,18 @@ export interface Explanation {
   /** What it led to so far, in the order of time. */
   readonly effects: readonly EventRow[];
   /** Messages it sent that are still on their way. */
-  readonly onTheirWay: readonly {
+  readonly inFlight: readonly {
     readonly message: MessageId;
     readonly kind: MessageKind;
     readonly to: ServerId;
     readonly deliverAt: Micros;
   }[];
   /** About an entry, a role: what is missing. Null when nothing is. */
-  readonly absence: Diagnosis | null;
+  readonly diagnosis: Diagnosis | null;
   /** What the event decided, and who agreed: an election, a commit. Null where it decided nothing. */
   readonly decision: QuorumDecision | null;
   /** Of the properties that the event broke, those that stand on decisions: which, and whose majorities should have met. */
-  readonly clashes: readonly QuorumConflict[];
+  readonly quorumConflicts: readonly QuorumConflict[];
 }
 
 /** The decisions behind a broken property (Figure 10). */
@@ -97,7 +97,7 @@ export interface QuorumConflict {
   /** Two that exclude each other, the earlier one first; or one alone, which no majority has made. */
   readonly decisions: readonly QuorumDecision[];
   /** Who agreed to both, and why that did not help; nobody where the two quorums do not meet. */
-  readonly both: readonly QuorumOverlap[];
+  readonly overlap: readonly QuorumOverlap[];
 }
 export interface QuorumOverlap {
   readonly server: ServerId;
@@ -153,7 +153,7 @@ export type Diagnosis =
     }
   /** Another entry is committed in its place, or before it at `other`. */
   | {
-      readonly kind: 'ousted';
+      readonly kind: 'superseded';
       readonly index: Index;
       readonly term: Term;
       readonly other: Index;
@@ -162,7 +162,7 @@ export type Diagnosis =
     }
   /** An entry is committed, but this server does not know yet. */
   | {
-      readonly kind: 'notKnown';
+      readonly kind: 'commitUnknown';
       readonly server: ServerId;
       readonly index: Index;
       readonly term: Term;
@@ -178,7 +178,7 @@ export type Diagnosis =
     }
   /** An entry lies in this server's snapshot, so it can be sent to nobody; `last`: the snapshot's last entry. */
   | {
-      readonly kind: 'packed';
+      readonly kind: 'compacted';
       readonly server: ServerId;
       readonly index: Index;
       readonly last: Index;
@@ -197,7 +197,7 @@ export type Diagnosis =
       readonly missing: MissingCopy | null;
     }
   /** The members are to change, and have not yet, or not for good. */
-  | { readonly kind: 'notChanged'; readonly wait: MembershipChangeWait }
+  | { readonly kind: 'changePending'; readonly wait: MembershipChangeWait }
   /** The votes and copies of a server do not count. */
   | {
       readonly kind: 'noVoter';
@@ -210,7 +210,7 @@ export type Diagnosis =
     }
   /** A server goes by other members than the leader; `since`: by which entry, 0 for what the run began with. */
   | {
-      readonly kind: 'otherMembers';
+      readonly kind: 'configurationDiffers';
       readonly server: ServerId;
       readonly own: Configuration;
       readonly since: Index;
@@ -221,7 +221,7 @@ export type Diagnosis =
        * It lacks the leader's entry; its own is not in the leader's log; it is sent nothing more; it has the entry, which
        * counts once applied.
        */
-      readonly because: 'behind' | 'strays' | 'removed' | 'notApplied';
+      readonly because: 'behind' | 'diverged' | 'removed' | 'notApplied';
       readonly missing: MissingCopy | null;
     }
   /** Nobody leads, or whoever leads can commit nothing new. */
@@ -238,7 +238,7 @@ export type Diagnosis =
       readonly most: number;
       readonly candidates: readonly Candidacy[];
       /** Who hears that leader, which can commit nothing, and so wants no other (PV-2, CQ-3). */
-      readonly loyal: readonly ServerId[];
+      readonly stickyVoters: readonly ServerId[];
       /** CQ-1: that leader will step down for want of answers, or before that for the term that somebody answers with. */
       readonly checksQuorum: 'on' | 'off' | 'ruleOff' | 'newerTerm';
       /** Timers and votes do not go together (EL-7): a round of votes may take longer than a timer; null when not. */

@@ -104,6 +104,6 @@ export function linearizationTail(history: History): LinearizationTail {
       .filter((one) => !listed.includes(one))
       .slice(0, MOST_WAITING)
       .map(toOperationBar),
-    wrongAhead: conflict !== null && conflict.event >= world.events ? conflict.event : null,
+    nextViolation: conflict !== null && conflict.event >= world.events ? conflict.event : null,
   };
 }

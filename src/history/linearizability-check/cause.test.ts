@@ -76,14 +76,14 @@ test.each<[string, readonly ScriptStep[], object, WhatIfSwitch]>([
     { rule: 'votesAfterRestart' },
     'votesAfterRestart',
   ],
-  ['a slow clock', underLease(['drift', { server: 1, rate: 10 }]), { act: { name: 'drift' } }, 'readIndex'],
+  ['a slow clock', underLease(['drift', { server: 1, rate: 10 }]), { command: { name: 'drift' } }, 'readIndex'],
   [
     'a stopped clock',
     underLease(['pause', { server: 1 }], ['resume', { server: 1 }]),
-    { act: { name: 'pause' } },
+    { command: { name: 'pause' } },
     'readIndex',
   ],
-  ['timers that jump', hurried('silence'), { act: { name: 'timeout' } }, 'readIndex'],
+  ['timers that jump', hurried('silence'), { command: { name: 'timeout' } }, 'readIndex'],
   ['a retry without a session', INCREMENT_AGAIN, { kind: 'noSession' }, 'sessions'],
   [
     'CL-3 off',
@@ -113,7 +113,7 @@ test('a stale read comes with the write that it missed, whose value is told only
       { client: 1, op: 'get', value: '1' },
     ],
     newer: '2',
-    cause: { kind: 'stale', successor: 3, applied: 2, lacked: 4 },
+    cause: { kind: 'stale', successor: 3, applied: 2, missingIndex: 4 },
   });
   expect(conflictIn(playScript(history, [set('3', 3, 2), 60]))).toMatchObject({ missed: { value: '2' }, newer: null });
 });

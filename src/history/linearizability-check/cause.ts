@@ -40,7 +40,7 @@ export function findStaleReadCause(
     const lacked = writesTo(history, operationKey(read), read.index, shown).at(-1)?.entry;
     if (lacked === undefined) continue;
     const answer = eventOf(history, read.answeredBy)!;
-    const facts = { applied: read.index, lacked: lacked.index, successor: successorOf(history, answer) };
+    const facts = { applied: read.index, missingIndex: lacked.index, successor: successorOf(history, answer) };
     const reason = findStaleReadReason(history, read, answer, lacked);
     return { read, cause: { kind: 'stale', ...placeOf(answer), ...facts, reason } };
   }

@@ -26,7 +26,7 @@ export function compareReadModes(history: History, exhausted: () => boolean): Re
   const read = readInQuestion(history);
   const ways: ReadModeOutcome[] = [];
   for (const way of READ_MODE_IDS) {
-    const other = forkWithSwitch(history, way)?.line;
+    const other = forkWithSwitch(history, way)?.history;
     const line = other ?? asItIs(history);
     if (!catchUp(line, { events: Infinity, now: until }, exhausted)) return null;
     ways.push({ way, isShown: other === undefined, ...outcomeIn(line.world, read) });

@@ -54,9 +54,9 @@ function whyLeaseFailed(history: History, world: World, answer: SimEvent): Anoma
     last((act) => act.name === 'pause' && atLeader(act) && act.at >= began) ??
     last((act) => act.name === 'drift' && atLeader(act) && isAdrift(act)) ??
     last((act) => act.name === 'drift' && isAdrift(act));
-  if (clock !== undefined) return { kind: 'lease', act: clock };
+  if (clock !== undefined) return { kind: 'lease', command: clock };
   const forgot = last(({ name, at }) => name === 'restart' && at >= began) && ifOff(world, 'votesAfterRestart');
-  return forgot ?? { kind: 'lease', act: last((act) => act.at >= began && endsLoyalty(act)) ?? null };
+  return forgot ?? { kind: 'lease', command: last((act) => act.at >= began && endsLoyalty(act)) ?? null };
 }
 
 const endsLoyalty = ({ name, args }: RunCommand): boolean =>

@@ -158,7 +158,7 @@ describe('the logs that a run began with excuse no stale read', () => {
     );
     expect(checkLinearizability(history).kind).toBe('linearizable');
     expect(verdicts(playScript(history, [get('any', 3), 30]))).toEqual(WRONG);
-    expect(history.conflict).toMatchObject({ size: 1, withInitial: true, cause: { kind: 'stale', lacked: 2 } });
+    expect(history.conflict).toMatchObject({ size: 1, withInitial: true, cause: { kind: 'stale', missingIndex: 2 } });
   });
 
   test.each(['log', 'follower', 'any'])('and busy clients that read by %s have one verdict', (way) => {

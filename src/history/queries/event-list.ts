@@ -39,11 +39,11 @@ export function listEvents(history: History, query: EventQuery): EventPage {
 
 /** How many events pass `filter`, from the start to the present; `server` 0 for all. */
 export function countEvents(history: History, filter: EventFilter, server: ServerId = 0): number {
-  const { world, tallies, interval } = history;
+  const { world, tallies, segmentSize } = history;
   if (filter === 'all' && server === 0) return world.events;
   const number = segmentOf(history, world.events);
   let count = talliedEvents(tallies[number]!, filter, server);
-  const rest = world.events % interval;
+  const rest = world.events % segmentSize;
   if (rest === 0) return count;
   const events = segmentEvents(history, number);
   for (let i = 0; i < rest; i++) if (passesFilter(events[i]!, filter) && concernsServer(events[i]!, server)) count++;
@@ -58,11 +58,11 @@ export function listRowsNewestFirst(
   matches: (event: SimEvent) => boolean,
 ): EventRow[] {
   const rows: EventRow[] = [];
-  const { interval, tallies } = history;
+  const { segmentSize, tallies } = history;
   let id = Math.min(before, history.world.events) - 1;
   while (id > after && rows.length < limit) {
     const number = segmentOf(history, id);
-    const first = number * interval;
+    const first = number * segmentSize;
     if (number === tallies.length - 1 || hasAny(number)) {
       const events = segmentEvents(history, number);
       for (; id >= first && id > after && rows.length < limit; id--) {

@@ -8,29 +8,29 @@ import { talliedMarks } from '../record/tally.ts';
 
 /** The first event from `from` on with one of `marks` at `server` (0: anywhere); null when none is known. */
 export function findNextEvent(history: History, from: EventId, marks: number, server: ServerId = 0): SimEvent | null {
-  const { interval, tallies, end } = history;
+  const { segmentSize, tallies, end } = history;
   for (let id = Math.max(0, from); id < end.events;) {
     const number = segmentOf(history, id);
     if (mayHold(history, number, marks, server)) {
       const events = segmentEvents(history, number);
-      for (let i = id % interval; i < events.length; i++) if (isWanted(events[i]!, marks, server)) return events[i]!;
+      for (let i = id % segmentSize; i < events.length; i++) if (isWanted(events[i]!, marks, server)) return events[i]!;
     }
     if (number === tallies.length - 1) break;
-    id = (number + 1) * interval;
+    id = (number + 1) * segmentSize;
   }
   return null;
 }
 
 /** The last such event before `before`. */
 export function findLastEvent(history: History, before: EventId, marks: number, server: ServerId = 0): SimEvent | null {
-  const { interval, end } = history;
+  const { segmentSize, end } = history;
   for (let id = Math.min(before, end.events) - 1; id >= 0;) {
     const number = segmentOf(history, id);
     if (mayHold(history, number, marks, server)) {
       const events = segmentEvents(history, number);
-      for (let i = id % interval; i >= 0; i--) if (isWanted(events[i]!, marks, server)) return events[i]!;
+      for (let i = id % segmentSize; i >= 0; i--) if (isWanted(events[i]!, marks, server)) return events[i]!;
     }
-    id = number * interval - 1;
+    id = number * segmentSize - 1;
   }
   return null;
 }

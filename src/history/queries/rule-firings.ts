@@ -24,7 +24,7 @@ export interface RuleFiringsQuery {
 
 /** Every rule that has been tested, in no particular order. */
 export function countRuleFirings(history: History): RuleCount[] {
-  const { world, tallies, rules, interval } = history;
+  const { world, tallies, ruleNumbers, segmentSize } = history;
   const number = segmentOf(history, world.events);
   const tally = tallies[number]!;
   const counts = new Map<RuleId, { rule: RuleId; acted: number; refused: number }>();
@@ -33,12 +33,12 @@ export function countRuleFirings(history: History): RuleCount[] {
     counts.set(rule, count);
     return count;
   };
-  for (const [rule, at] of rules) {
+  for (const [rule, at] of ruleNumbers) {
     const count = countFor(rule);
     count.acted = talliedFirings(tally, at, 'acted');
     count.refused = talliedFirings(tally, at, 'refused');
   }
-  const rest = world.events % interval;
+  const rest = world.events % segmentSize;
   const events = rest === 0 ? [] : segmentEvents(history, number);
   for (let i = 0; i < rest; i++) for (const { rule, verdict } of events[i]!.fired) countFor(rule)[verdict]++;
   return [...counts.values()].filter(({ acted, refused }) => acted + refused > 0);
@@ -46,8 +46,8 @@ export function countRuleFirings(history: History): RuleCount[] {
 
 /** Events in which a rule gave this verdict, newest first. */
 export function listRuleFirings(history: History, { rule, verdict, before, limit }: RuleFiringsQuery): EventRow[] {
-  const { tallies, rules } = history;
-  const at = rules.get(rule);
+  const { tallies, ruleNumbers } = history;
+  const at = ruleNumbers.get(rule);
   const upTo = (boundary: number, of: 'acted' | 'refused') =>
     at === undefined || (verdict !== 'both' && verdict !== of) ? 0 : talliedFirings(tallies[boundary]!, at, of);
   const count = (boundary: number) => upTo(boundary, 'acted') + upTo(boundary, 'refused');

@@ -41,7 +41,7 @@ export function messagesBetween(history: History, from: Micros, to: Micros, most
 export function eventsBetween(history: History, from: Micros, to: Micros, most: number): TimelineEvent[] | null {
   const dots: TimelineEvent[] = [];
   const first = firstEvent(history, from);
-  if (firstEvent(history, to) - first > most + 2 * history.interval) return null;
+  if (firstEvent(history, to) - first > most + 2 * history.segmentSize) return null;
   for (const event of eventsFrom(history, first)) {
     const { id, at, server, marks, operation } = event;
     if (at > to) break;

@@ -17,7 +17,7 @@ import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };
-const ALL = { maxStrokes: 1e6, maxDots: 1e6 };
+const ALL = { maxMessages: 1e6, maxEvents: 1e6 };
 
 /** Long enough that the first of it has to be made again. */
 function long(): History {
@@ -53,19 +53,19 @@ describe('messages, one by one', () => {
     for (const from of [0, 2990, 3500, 20_000, 43_000]) {
       const query = { from: from * MS, to: (from + 300) * MS };
       const drawn = queryTimeline(history, { ...query, ...ALL });
-      const ended = drawn.strokes.filter(({ end }) => end !== 'flying');
+      const ended = drawn.messages.filter(({ end }) => end !== 'flying');
       const told = ended.map(({ id, sentBy, sentAt, endAt, end, endedBy }) =>
         [id, sentBy, sentAt, endAt, end, endedBy].join(),
       );
       expect(told.sort()).toEqual(strokesOf(history, query));
-      expect(drawn.strokesLeftOut).toBe(false);
+      expect(drawn.messagesOmitted).toBe(false);
     }
   });
 
   test('of a stretch with too many none, and that is said', () => {
     const history = long();
-    const drawn = queryTimeline(history, { from: 0, to: 40_000 * MS, maxStrokes: 300, maxDots: 300 });
-    expect(drawn).toMatchObject({ strokes: [], strokesLeftOut: true, dots: [], dotsLeftOut: true });
+    const drawn = queryTimeline(history, { from: 0, to: 40_000 * MS, maxMessages: 300, maxEvents: 300 });
+    expect(drawn).toMatchObject({ messages: [], messagesOmitted: true, events: [], eventsOmitted: true });
   });
 
   test('that waited at a paused server arrived there when they came, not when it went on', () => {
@@ -75,11 +75,11 @@ describe('messages, one by one', () => {
     issueCommand(history, 'pause', { server: server! });
     advance(history, 1500 * MS);
     issueCommand(history, 'resume', { server: server! });
-    const during = queryTimeline(history, { ...ALL, from: 1000 * MS, to: 1499 * MS }).strokes.filter(
+    const during = queryTimeline(history, { ...ALL, from: 1000 * MS, to: 1499 * MS }).messages.filter(
       ({ to }) => to === server,
     );
     advance(history, 1500 * MS);
-    const after = queryTimeline(history, { ...ALL, from: 1500 * MS, to: 1500 * MS }).strokes.filter(
+    const after = queryTimeline(history, { ...ALL, from: 1500 * MS, to: 1500 * MS }).messages.filter(
       ({ to }) => to === server,
     );
     expect(during.length).toBeGreaterThan(5);
@@ -94,11 +94,11 @@ describe('messages, one by one', () => {
     const server = leaderOf(history.world) === 1 ? 2 : 1;
     issueCommand(history, 'timeout', { server });
     advance(history, now + 20 * MS);
-    const { strokes } = queryTimeline(history, { from: now, to: now + 20 * MS, ...ALL });
-    const requests = strokes.filter(({ kind }) => kind === 'voteRequest');
+    const { messages } = queryTimeline(history, { from: now, to: now + 20 * MS, ...ALL });
+    const requests = messages.filter(({ kind }) => kind === 'voteRequest');
     expect(requests.map(({ end, ignored }) => [end, ignored])).toEqual(requests.map(() => ['arrived', true]));
     expect(requests).toHaveLength(4);
-    expect(strokes.filter(({ ignored }) => ignored)).toEqual(requests);
+    expect(messages.filter(({ ignored }) => ignored)).toEqual(requests);
   });
 
   test('that wait for the user for long are drawn as flying until they end', () => {
@@ -106,7 +106,7 @@ describe('messages, one by one', () => {
     advance(history, 1000 * MS);
     issueCommand(history, 'write', WRITE);
     const sent = () =>
-      queryTimeline(history, { from: 0, to: 1100 * MS, ...ALL }).strokes.filter(({ end }) => end === 'flying');
+      queryTimeline(history, { from: 0, to: 1100 * MS, ...ALL }).messages.filter(({ end }) => end === 'flying');
     while (sent().length === 0) advance(history, history.world.now + MS);
     const { id } = sent()[0]!;
     issueCommand(history, 'hold', { message: id });
@@ -114,7 +114,7 @@ describe('messages, one by one', () => {
     expect(sent()).toEqual([expect.objectContaining({ id, endAt: Infinity, endedBy: -1 })]);
     issueCommand(history, 'release', { message: id });
     advance(history, 61_000 * MS);
-    const later = queryTimeline(history, { from: 59_900 * MS, to: 60_500 * MS, ...ALL }).strokes.find(
+    const later = queryTimeline(history, { from: 59_900 * MS, to: 60_500 * MS, ...ALL }).messages.find(
       (one) => one.id === id,
     )!;
     expect(later).toMatchObject({ end: 'arrived' });
@@ -129,20 +129,20 @@ describe('events at servers and at the client', () => {
       const wanted = [...eventsFrom(history, 0)].filter(
         ({ at, server, operation }) => at >= first && at <= last && (server !== CLIENT || operation !== null),
       );
-      const { dots, dotsLeftOut } = queryTimeline(history, { from: first, to: last, ...ALL });
-      expect(dots).toMatchObject(wanted.map(({ id, at, server, marks }) => ({ event: id, at, server, marks })));
-      expect(dotsLeftOut).toBe(false);
+      const { events, eventsOmitted } = queryTimeline(history, { from: first, to: last, ...ALL });
+      expect(events).toMatchObject(wanted.map(({ id, at, server, marks }) => ({ event: id, at, server, marks })));
+      expect(eventsOmitted).toBe(false);
     }
-    expect(queryTimeline(history, { from: 0, to: 1e9, maxStrokes: 0, maxDots: 0 })).toMatchObject({
-      dots: [],
-      dotsLeftOut: false,
+    expect(queryTimeline(history, { from: 0, to: 1e9, maxMessages: 0, maxEvents: 0 })).toMatchObject({
+      events: [],
+      eventsOmitted: false,
     });
   });
 });
 
 test('the whole known line is drawn, wherever the present is', () => {
   const history = long();
-  const query = { from: 0, to: 50_000 * MS, maxStrokes: 100, maxDots: 0 };
+  const query = { from: 0, to: 50_000 * MS, maxMessages: 100, maxEvents: 0 };
   const drawn = queryTimeline(history, query);
   seek(history, { events: 500, now: 0 });
   expect(queryTimeline(history, query)).toEqual(drawn);
@@ -150,7 +150,7 @@ test('the whole known line is drawn, wherever the present is', () => {
 
 test('marks are those of the events: commands, writes, elections, timeouts', () => {
   const history = busyHistory(4, 80);
-  const { marks } = queryTimeline(history, { from: 0, to: history.world.now, maxStrokes: 0, maxDots: 0 });
+  const { marks } = queryTimeline(history, { from: 0, to: history.world.now, maxMessages: 0, maxEvents: 0 });
   const { rows } = listEvents(history, { filter: 'all', limit: 1e6 });
   const commanded = rows.filter(({ kind }) => kind === 'command').map(({ id }) => id);
   const told = marks.filter(({ kind }) => kind === 'command' || kind === 'client');
@@ -165,7 +165,7 @@ test('marks are those of the events: commands, writes, elections, timeouts', () 
 test('snapshots are told with what they cover, whoever wanted them', () => {
   const history = createHistory(runWith({ writeRate: 20, compactAfter: 10 }, 3));
   advance(history, 2000 * MS);
-  const all = () => queryTimeline(history, { from: 0, to: history.world.now, maxStrokes: 0, maxDots: 0 }).marks;
+  const all = () => queryTimeline(history, { from: 0, to: history.world.now, maxMessages: 0, maxEvents: 0 }).marks;
   const packed = all().filter(({ name }) => name === 'compact');
   expect(packed.length).toBeGreaterThan(5);
   expect(packed[0]).toMatchObject({ kind: 'snapshot', args: { server: packed[0]!.server, upTo: 10 } });
@@ -185,7 +185,7 @@ test('commits are those of leaders, with the index that they reached', () => {
       : [],
   );
   expect(wanted.length).toBeGreaterThan(30);
-  const all = { from: 0, to: history.world.now, maxStrokes: 0, maxDots: 0 };
+  const all = { from: 0, to: history.world.now, maxMessages: 0, maxEvents: 0 };
   expect(queryTimeline(history, all).commits).toEqual(wanted);
   const [some] = [{ ...all, from: 20_000 * MS, to: 30_000 * MS }];
   expect(queryTimeline(history, some).commits).toEqual(wanted.filter(({ at }) => at >= some.from && at <= some.to));
@@ -203,7 +203,7 @@ test('of a crowd the eye is shown what it can part, evenly, and each server as i
     advance(history, history.world.now + 100 * MS);
   }
   const { now } = history.world;
-  const whole = queryTimeline(history, { from: 0, to: now, maxStrokes: 0, maxDots: 0 });
+  const whole = queryTimeline(history, { from: 0, to: now, maxMessages: 0, maxEvents: 0 });
   expect(history.timeline.tracks[0]!.items.length).toBeGreaterThan(500);
   for (const { server, pieces } of whole.tracks) {
     expect(pieces.length).toBeLessThanOrEqual(402);
@@ -213,7 +213,7 @@ test('of a crowd the eye is shown what it can part, evenly, and each server as i
   const writes = whole.marks.filter(({ kind }) => kind === 'client');
   expect(writes.length).toBeGreaterThan(200);
   expect(writes.length).toBeLessThanOrEqual(251);
-  const part = queryTimeline(history, { from: 10_000 * MS, to: 11_000 * MS, maxStrokes: 0, maxDots: 0 });
+  const part = queryTimeline(history, { from: 10_000 * MS, to: 11_000 * MS, maxMessages: 0, maxEvents: 0 });
   expect(part.marks.filter(({ kind }) => kind === 'client').length).toBe(11);
 });
 
@@ -221,18 +221,18 @@ test('the timeline tells who decided from when to when, and of nothing while the
   const history = createHistory(defaultRun(3, 3));
   const all = { ...ALL, from: 0, to: 10_000 * MS };
   advance(history, 1000 * MS);
-  expect(queryTimeline(history, all).members).toEqual([]);
+  expect(queryTimeline(history, all).configurations).toEqual([]);
   issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [] });
   advance(history, 2000 * MS);
-  const { members, tracks } = queryTimeline(history, all);
-  expect(members.map(({ configuration }) => configuration)).toEqual([
+  const { configurations, tracks } = queryTimeline(history, all);
+  expect(configurations.map(({ configuration }) => configuration)).toEqual([
     { voters: [1, 2, 3], outgoing: [], learners: [] },
     { voters: [1, 2, 3, 4, 5], outgoing: [1, 2, 3], learners: [] },
     { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] },
   ]);
-  expect(members.map(({ until }) => until)).toEqual([members[1]!.at, members[2]!.at, Infinity]);
+  expect(configurations.map(({ until }) => until)).toEqual([configurations[1]!.at, configurations[2]!.at, Infinity]);
   expect(tracks.map(({ pieces }) => pieces[0]!.at)).toEqual([0, 0, 0, 1000 * MS, 1000 * MS]);
   // A stretch within knows what held when it began.
-  const later = queryTimeline(history, { ...all, from: members[2]!.at + MS }).members;
-  expect(later).toEqual([members[2]]);
+  const later = queryTimeline(history, { ...all, from: configurations[2]!.at + MS }).configurations;
+  expect(later).toEqual([configurations[2]]);
 });

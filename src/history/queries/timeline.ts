@@ -25,9 +25,9 @@ export interface TimelineQuery {
   readonly from: Micros;
   readonly to: Micros;
   /** With more messages than this none is drawn. */
-  readonly maxStrokes: number;
+  readonly maxMessages: number;
   /** With more events than this none is listed; 0 = none wanted. */
-  readonly maxDots: number;
+  readonly maxEvents: number;
 }
 
 export interface TimelineData {
@@ -37,15 +37,15 @@ export interface TimelineData {
   readonly marks: readonly TimelineMark[];
   /** In the order of events. */
   readonly commits: readonly TimelineCommit[];
-  readonly strokes: readonly TimelineMessage[];
+  readonly messages: readonly TimelineMessage[];
   /** There are more messages in this stretch than were asked for. Of what is older than the recent events none is left. */
-  readonly strokesLeftOut: boolean;
-  readonly cuts: readonly TimelinePartition[];
+  readonly messagesOmitted: boolean;
+  readonly partitions: readonly TimelinePartition[];
   /** Who decided from when to when; nothing where the members have never changed. */
-  readonly members: readonly TimelineConfiguration[];
+  readonly configurations: readonly TimelineConfiguration[];
   /** In the order of time. */
-  readonly dots: readonly TimelineEvent[];
-  readonly dotsLeftOut: boolean;
+  readonly events: readonly TimelineEvent[];
+  readonly eventsOmitted: boolean;
 }
 
 /** One server's row. */
@@ -108,10 +108,10 @@ const MOST_PIECES = 2000;
 const MOST_MARKS = 250;
 const MOST_COMMITS = 250;
 
-export function queryTimeline(history: History, { from, to, maxStrokes, maxDots }: TimelineQuery): TimelineData {
-  const { tracks, marks, cuts, members, commits } = history.timeline;
-  const strokes = maxStrokes === 0 ? null : messagesBetween(history, from, to, maxStrokes);
-  const dots = maxDots === 0 ? [] : eventsBetween(history, from, to, maxDots);
+export function queryTimeline(history: History, { from, to, maxMessages, maxEvents }: TimelineQuery): TimelineData {
+  const { tracks, marks, partitions, configurations, commits } = history.timeline;
+  const strokes = maxMessages === 0 ? null : messagesBetween(history, from, to, maxMessages);
+  const dots = maxEvents === 0 ? [] : eventsBetween(history, from, to, maxEvents);
   const most = Math.floor(MOST_PIECES / tracks.length);
   const recorded = Object.values(marks).flatMap(({ items }) =>
     sampleEvenly(timeOf(items), items.length, from, to, MOST_MARKS).map((place) => items[place]!),
@@ -122,12 +122,12 @@ export function queryTimeline(history: History, { from, to, maxStrokes, maxDots 
     tracks: tracks.map(({ items }, i) => ({ server: i + 1, pieces: piecesIn(items, from, to, most) })),
     marks: [...recorded, ...operationsIn(history, from, to)].sort((a, b) => a.event - b.event),
     commits: commitsBetween(commits, from, to, MOST_COMMITS),
-    strokes: strokes ?? [],
-    strokesLeftOut: strokes === null,
-    cuts: cutsIn(cuts.items, from, to),
-    members: membersIn(members.items, from, to),
-    dots: dots ?? [],
-    dotsLeftOut: dots === null,
+    messages: strokes ?? [],
+    messagesOmitted: strokes === null,
+    partitions: cutsIn(partitions.items, from, to),
+    configurations: membersIn(configurations.items, from, to),
+    events: dots ?? [],
+    eventsOmitted: dots === null,
   };
 }
 

@@ -120,19 +120,19 @@ describe('a world that has grown', () => {
   });
 
   test('has a row for each server from when it came, its side of a cut, and who decided from when to when', () => {
-    const { tracks, cuts, members } = queryTimeline(history, {
+    const { tracks, partitions, configurations } = queryTimeline(history, {
       from: 0,
       to: history.world.now,
-      maxStrokes: 0,
-      maxDots: 0,
+      maxMessages: 0,
+      maxEvents: 0,
     });
     expect(tracks.map(({ server }) => server)).toEqual([1, 2, 3, 4, 5, 6, 7]);
     expect(tracks[3]!.pieces[0]!.at).toBe(2000 * MS);
-    expect(cuts.map(({ sides }) => sides)).toEqual([
+    expect(partitions.map(({ sides }) => sides)).toEqual([
       [[1], [2, 3, 4]],
       [[1], [2, 3, 4, 5, 6]],
     ]);
-    const settled = members.filter(({ configuration }) => configuration.outgoing.length === 0);
+    const settled = configurations.filter(({ configuration }) => configuration.outgoing.length === 0);
     expect(settled.map(({ configuration }) => configurationText(configuration))).toEqual([
       'S1–3',
       'S1–4',

@@ -40,7 +40,7 @@ describe('checkpoints', () => {
   test('a replay that comes by has the digest that was kept', () => {
     const history = lived();
     expect(history.checkpoints.length).toBeGreaterThan(3);
-    for (const [i, { world, digest: kept }] of history.checkpoints.entries()) {
+    for (const [i, { world, hash: kept }] of history.checkpoints.entries()) {
       if (i === 0) continue;
       // Stepping on from just before, over the boundary.
       seek(history, { events: world.events - 3, now: 0 });
@@ -75,8 +75,8 @@ describe('checkpoints', () => {
     const digests = moments.map((moment) => stateHash(worldAt(history, moment)));
     const { rows } = listEvents(history, { filter: 'all', limit: 1e6 });
     history.checkpoints = history.checkpoints.filter((_, i) => i % 3 === 0);
-    history.stretches.clear();
-    history.rows.clear();
+    history.segmentCache.clear();
+    history.rowCache.clear();
     expect(moments.map((moment) => stateHash(worldAt(history, moment)))).toEqual(digests);
     expect(listEvents(history, { filter: 'all', limit: 1e6 }).rows).toEqual(rows);
   });
@@ -85,7 +85,7 @@ describe('checkpoints', () => {
     const { world } = lived().checkpoints[0]!;
     let kept: Checkpoint[] = [];
     for (let events = 0; events < 20_000_000; events += 1000) {
-      kept = thinCheckpoints([...kept, { world: { ...world, events }, digest: 0 }], 1000);
+      kept = thinCheckpoints([...kept, { world: { ...world, events }, hash: 0 }], 1000);
     }
     const places = kept.map(({ world: { events } }) => events);
     expect(places[0]).toBe(0);
@@ -98,9 +98,9 @@ describe('checkpoints', () => {
 
   test('that several lines share are thinned alike', () => {
     const { world } = lived().checkpoints[0]!;
-    const line = (own: number) => ({ interval: 1000, checkpoints: [...shared, ...made(1500, own)] });
+    const line = (own: number) => ({ segmentSize: 1000, checkpoints: [...shared, ...made(1500, own)] });
     const made = (from: number, count: number): Checkpoint[] =>
-      Array.from({ length: count }, (_, i) => ({ world: { ...world, events: (from + i) * 1000 }, digest: 0 }));
+      Array.from({ length: count }, (_, i) => ({ world: { ...world, events: (from + i) * 1000 }, hash: 0 }));
     const shared = made(0, 1500);
     const lines = [line(1200), line(1200), line(1200)];
     thinSharedCheckpoints(lines);
@@ -200,9 +200,9 @@ test('whatever is looked at, little is kept', () => {
   listEvents(history, { filter: 'all', limit: 1e6 });
   for (let i = 0; i < 300; i++) seek(history, { events: i * 60, now: 0 });
   expect(history.end.events).toBeGreaterThan(15_000);
-  expect(history.stretches.size).toBeLessThanOrEqual(12);
-  expect(history.rows.size).toBeLessThanOrEqual(1024);
-  expect(history.newest.length).toBeLessThan(history.interval);
+  expect(history.segmentCache.size).toBeLessThanOrEqual(12);
+  expect(history.rowCache.size).toBeLessThanOrEqual(1024);
+  expect(history.openSegment.length).toBeLessThan(history.segmentSize);
 });
 
 function momentAfterOf(history: History, id: number): { at: number } {

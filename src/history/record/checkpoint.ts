@@ -5,7 +5,7 @@ export interface Checkpoint {
   /** The world before the event with the id `world.events`. Never stepped itself, only forked; without commands. */
   readonly world: World;
   /** Proves that a replay has come to the same state. */
-  readonly digest: number;
+  readonly hash: number;
 }
 
 /** About what one world keeps for itself, in bytes: measured with 5 and with 51 servers. */
@@ -37,14 +37,14 @@ export function thinCheckpoints(checkpoints: Checkpoint[], interval: number): Ch
 
 /** Lines that share a past share their checkpoints. Together they may keep twice as many as one alone. */
 export function thinSharedCheckpoints(
-  lines: readonly { checkpoints: Checkpoint[]; readonly interval: number }[],
+  lines: readonly { checkpoints: Checkpoint[]; readonly segmentSize: number }[],
 ): void {
   const [first] = lines;
   if (first === undefined) return;
   const most = 2 * mostOf(first.checkpoints);
   const count = () => new Set(lines.flatMap(({ checkpoints }) => checkpoints)).size;
   // Every line keeps the same ones of what it shares; the start is always among them.
-  for (let apart = 2 * first.interval; count() > most; apart *= 2) {
+  for (let apart = 2 * first.segmentSize; count() > most; apart *= 2) {
     for (const line of lines) line.checkpoints = line.checkpoints.filter(({ world }) => world.events % apart === 0);
   }
 }

@@ -19,11 +19,11 @@ export function describeRecordedEvent({ end }: History, event: SimEvent): EventR
 
 /** The same, the same object while it is asked for again and again. */
 export function cachedEventRow(history: History, event: SimEvent): EventRow {
-  const { rows } = history;
-  const kept = rows.get(event.id);
+  const { rowCache } = history;
+  const kept = rowCache.get(event.id);
   if (kept !== undefined) return kept;
   const row = describeRecordedEvent(history, event);
-  if (rows.size >= MOST_ROWS) rows.clear();
-  rows.set(event.id, row);
+  if (rowCache.size >= MOST_ROWS) rowCache.clear();
+  rowCache.set(event.id, row);
   return row;
 }

@@ -14,24 +14,24 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
   const { events, run, nextCommand } = world;
   world.run = { ...run, commands: run.commands.slice(0, nextCommand) };
   const number = segmentOf(history, events);
-  const newest =
-    events % history.interval === 0 ? [] : segmentEvents(history, number).slice(0, events % history.interval);
-  const stretches = createSegmentCache();
-  for (const [kept, list] of history.stretches) if (kept < number) cacheSegment(stretches, kept, list);
+  const openSegment =
+    events % history.segmentSize === 0 ? [] : segmentEvents(history, number).slice(0, events % history.segmentSize);
+  const segmentCache = createSegmentCache();
+  for (const [kept, list] of history.segmentCache) if (kept < number) cacheSegment(segmentCache, kept, list);
   return {
     world,
     end: world,
     closed: false,
-    interval: history.interval,
+    segmentSize: history.segmentSize,
     checkpoints: history.checkpoints.slice(
       0,
       countWhile(history.checkpoints, (checkpoint) => checkpoint.world.events <= events),
     ),
     tallies: history.tallies.slice(0, number + 1),
-    rules: history.rules,
-    newest,
-    stretches,
-    rows: new Map(),
+    ruleNumbers: history.ruleNumbers,
+    openSegment,
+    segmentCache,
+    rowCache: new Map(),
     timeline: forkTimeline(history.timeline, events, world.nodes.length),
     linearization: forkLinearizationRecord(history.linearization, events),
     conflict: history.conflict !== null && history.conflict.event < events ? history.conflict : null,
@@ -41,6 +41,6 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
 
 /** Gives up what can be made again at once: for a line that is not looked at. */
 export function dropCaches(history: History): void {
-  history.stretches.clear();
-  history.rows.clear();
+  history.segmentCache.clear();
+  history.rowCache.clear();
 }

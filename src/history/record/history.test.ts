@@ -140,7 +140,7 @@ describe('the timeline', () => {
     advance(history, 2000 * MS);
     issueCommand(history, 'healAll', {});
     advance(history, 2200 * MS);
-    const drawn = queryTimeline(history, { from: 900 * MS, to: 2100 * MS, maxStrokes: 10_000, maxDots: 0 });
+    const drawn = queryTimeline(history, { from: 900 * MS, to: 2100 * MS, maxMessages: 10_000, maxEvents: 0 });
     expect(drawn.tracks.map(({ server }) => server)).toEqual([1, 2, 3, 4, 5]);
     expect(drawn.tracks.flatMap(({ pieces }) => pieces).filter(({ role }) => role === 'leader').length).toBeGreaterThan(
       0,
@@ -150,7 +150,7 @@ describe('the timeline', () => {
       'partition',
       'healAll',
     ]);
-    expect(drawn.cuts).toEqual([
+    expect(drawn.partitions).toEqual([
       {
         at: 1000 * MS,
         until: 2000 * MS,
@@ -160,18 +160,18 @@ describe('the timeline', () => {
         ],
       },
     ]);
-    expect(new Set(drawn.strokes.map(({ end }) => end))).toEqual(new Set(['arrived', 'cut']));
-    for (const { sentAt, endAt } of drawn.strokes) expect(sentAt <= 2100 * MS && endAt >= 900 * MS).toBe(true);
-    expect(queryTimeline(history, { from: 0, to: 2200 * MS, maxStrokes: 10, maxDots: 0 })).toMatchObject({
-      strokes: [],
-      strokesLeftOut: true,
+    expect(new Set(drawn.messages.map(({ end }) => end))).toEqual(new Set(['arrived', 'cut']));
+    for (const { sentAt, endAt } of drawn.messages) expect(sentAt <= 2100 * MS && endAt >= 900 * MS).toBe(true);
+    expect(queryTimeline(history, { from: 0, to: 2200 * MS, maxMessages: 10, maxEvents: 0 })).toMatchObject({
+      messages: [],
+      messagesOmitted: true,
     });
   });
 
   test('draws what is on its way up to where it will arrive', () => {
     const history = createHistory(runWith({ latency: 100 * MS }));
     advance(history, 200 * MS);
-    const flying = queryTimeline(history, { from: 0, to: 200 * MS, maxStrokes: 100, maxDots: 0 }).strokes.filter(
+    const flying = queryTimeline(history, { from: 0, to: 200 * MS, maxMessages: 100, maxEvents: 0 }).messages.filter(
       ({ end }) => end === 'flying',
     );
     expect(flying.length).toBeGreaterThan(0);

@@ -23,18 +23,18 @@ export interface History {
   /** Whoever looks on is to know no more: nothing is taken beyond the end. */
   closed: boolean;
   /** Events between two boundaries. */
-  readonly interval: number;
+  readonly segmentSize: number;
   /** Oldest first: the start, every boundary, and behind events that take long to replay. */
   checkpoints: Checkpoint[];
   /** By boundary: what is counted of the events before it. */
   readonly tallies: Tally[];
   /** Shared by every line that parts from this one. */
-  readonly rules: RuleNumbers;
+  readonly ruleNumbers: RuleNumbers;
   /** The events after the last boundary. */
-  newest: SimEvent[];
-  readonly stretches: SegmentCache;
+  openSegment: SimEvent[];
+  readonly segmentCache: SegmentCache;
   /** Rows that were told, ready to be told again. */
-  readonly rows: Map<EventId, EventRow>;
+  readonly rowCache: Map<EventId, EventRow>;
   readonly timeline: TimelineRecord;
   /** Filled only when somebody asks whether the clients' history is linearizable. */
   readonly linearization: LinearizationRecord;
@@ -57,13 +57,13 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
     world,
     end: world,
     closed: false,
-    interval: run.options.servers < BIG_CLUSTER ? 1000 : 2000,
+    segmentSize: run.options.servers < BIG_CLUSTER ? 1000 : 2000,
     checkpoints: [],
     tallies: [emptyTally()],
-    rules: new Map(),
-    newest: [],
-    stretches: createSegmentCache(),
-    rows: new Map(),
+    ruleNumbers: new Map(),
+    openSegment: [],
+    segmentCache: createSegmentCache(),
+    rowCache: new Map(),
     timeline: createTimelineRecord(world),
     linearization: createLinearizationRecord(),
     conflict: null,
@@ -75,12 +75,12 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
 
 /** Remembers the event that has just been taken at the end. */
 export function recordEvent(history: History): void {
-  const { end, newest, timeline, commandEvents } = history;
+  const { end, openSegment, timeline, commandEvents } = history;
   const { draft } = end;
-  newest.push(draft);
+  openSegment.push(draft);
   if (draft.marks !== 0) addToTimeline(timeline, end, draft);
   if (draft.command !== null) commandEvents.push(draft.id);
-  if (newest.length === history.interval) passBoundary(history);
+  if (openSegment.length === history.segmentSize) passBoundary(history);
   else if ((draft.marks & EventMark.apply) !== 0 && isLongToReplay(draft)) addCheckpoint(history);
 }
 
@@ -91,9 +91,9 @@ function isLongToReplay({ before, after }: SimEvent): boolean {
 
 /** The events are let go, though somebody may be about to look at them again: those that die young cost least. */
 function passBoundary(history: History): void {
-  const { end, tallies, newest, rules } = history;
-  tallies.push(extendTally(tallies[tallies.length - 1]!, newest, end.nodes.length, rules));
-  history.newest = [];
+  const { end, tallies, openSegment, ruleNumbers } = history;
+  tallies.push(extendTally(tallies[tallies.length - 1]!, openSegment, end.nodes.length, ruleNumbers));
+  history.openSegment = [];
   addCheckpoint(history);
 }
 
@@ -102,6 +102,6 @@ function addCheckpoint(history: History): void {
   const world = forkWorld(end);
   // Whoever replays says of which run; the list of commands as it was then would be kept alive for nothing.
   world.run = { ...end.run, commands: [] };
-  history.checkpoints.push({ world, digest: stateHash(end) });
-  history.checkpoints = thinCheckpoints(history.checkpoints, history.interval);
+  history.checkpoints.push({ world, hash: stateHash(end) });
+  history.checkpoints = thinCheckpoints(history.checkpoints, history.segmentSize);
 }

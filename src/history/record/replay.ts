@@ -12,28 +12,28 @@ export { describeRecordedEvent } from './event-rows.ts';
 
 /** The events of stretch `number`, oldest first; the last stretch is still growing. */
 export function segmentEvents(history: History, number: number): readonly SimEvent[] {
-  const { stretches, tallies, newest } = history;
-  if (number === tallies.length - 1) return newest;
-  const kept = cachedSegment(stretches, number);
+  const { segmentCache, tallies, openSegment } = history;
+  if (number === tallies.length - 1) return openSegment;
+  const kept = cachedSegment(segmentCache, number);
   if (kept !== undefined) return kept;
-  const made = replayEvents(history, number * history.interval, (number + 1) * history.interval);
-  cacheSegment(stretches, number, made);
+  const made = replayEvents(history, number * history.segmentSize, (number + 1) * history.segmentSize);
+  cacheSegment(segmentCache, number, made);
   return made;
 }
 
-export const segmentOf = ({ interval }: History, id: EventId): number => Math.floor(id / interval);
+export const segmentOf = ({ segmentSize }: History, id: EventId): number => Math.floor(id / segmentSize);
 
 /** An event as it was; undefined when it is not known. */
 export function eventById(history: History, id: EventId): SimEvent | undefined {
   if (!(id >= 0 && id < history.end.events)) return undefined;
-  return segmentEvents(history, segmentOf(history, id))[id % history.interval];
+  return segmentEvents(history, segmentOf(history, id))[id % history.segmentSize];
 }
 
 /** Every known event from `id` on, oldest first. */
 export function* eventsFrom(history: History, id: EventId): Generator<SimEvent> {
   for (let next = Math.max(0, id); next < history.end.events;) {
     const events = segmentEvents(history, segmentOf(history, next));
-    for (let i = next % history.interval; i < events.length; i++, next++) yield events[i]!;
+    for (let i = next % history.segmentSize; i < events.length; i++, next++) yield events[i]!;
   }
 }
 
@@ -41,7 +41,7 @@ export function* eventsFrom(history: History, id: EventId): Generator<SimEvent> 
 export function* eventsBackFrom(history: History, id: EventId): Generator<SimEvent> {
   for (let next = Math.min(id, history.end.events - 1); next >= 0;) {
     const events = segmentEvents(history, segmentOf(history, next));
-    for (let i = next % history.interval; i >= 0; i--, next--) yield events[i]!;
+    for (let i = next % history.segmentSize; i >= 0; i--, next--) yield events[i]!;
   }
 }
 

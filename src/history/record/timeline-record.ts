@@ -26,9 +26,9 @@ export interface TimelineRecord {
   readonly tracks: BoundedList<TrackPoint>[];
   /** By kind, since some are many and others tell more. Clients' writes and reads are commands of the run and need no list. */
   readonly marks: Readonly<Record<RecordedKind, BoundedList<TimelineMark>>>;
-  readonly cuts: BoundedList<PartitionPoint>;
+  readonly partitions: BoundedList<PartitionPoint>;
   /** The first holds from the beginning. */
-  readonly members: BoundedList<ConfigurationPoint>;
+  readonly configurations: BoundedList<ConfigurationPoint>;
   readonly commits: CommitRecord;
 }
 type RecordedKind = Exclude<TimelineMark['kind'], 'client'>;
@@ -81,13 +81,13 @@ const NO_ARGS: CommandArgs = {};
 export function createTimelineRecord(world: World): TimelineRecord {
   const tracks = world.nodes.map((node) => createTrack(world, node, NO_EVENT));
   const marks = () => createBoundedList<TimelineMark>(MOST_MARKS);
-  const members = createBoundedList<ConfigurationPoint>(MOST_MARKS);
-  pushBounded(members, { at: world.now, event: NO_EVENT, configuration: currentConfiguration(world) });
+  const configurations = createBoundedList<ConfigurationPoint>(MOST_MARKS);
+  pushBounded(configurations, { at: world.now, event: NO_EVENT, configuration: currentConfiguration(world) });
   return {
     tracks,
     marks: { command: marks(), timeout: marks(), leader: marks(), violation: marks(), snapshot: marks() },
-    cuts: createBoundedList(MOST_MARKS),
-    members,
+    partitions: createBoundedList(MOST_MARKS),
+    configurations,
     commits: createCommitRecord(),
   };
 }
@@ -137,15 +137,16 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
 }
 
 /** An entry that names the members came or went; once there is one, another leader or a commit may bring it into force. */
-function mayChangeMembers({ members }: TimelineRecord, { before, after, marks }: SimEvent): boolean {
-  if (members.items.length > 1 && (marks & (EventMark.role | EventMark.commit)) !== 0) return true;
+function mayChangeMembers({ configurations }: TimelineRecord, { before, after, marks }: SimEvent): boolean {
+  if (configurations.items.length > 1 && (marks & (EventMark.role | EventMark.commit)) !== 0) return true;
   return before?.persistent.log.change !== after?.persistent.log.change;
 }
 
-function addMembers({ members }: TimelineRecord, world: World, { at, id }: SimEvent): void {
+function addMembers({ configurations }: TimelineRecord, world: World, { at, id }: SimEvent): void {
   const configuration = currentConfiguration(world);
-  const last = members.items.at(-1)!;
-  if (!sameConfiguration(last.configuration, configuration)) pushBounded(members, { at, event: id, configuration });
+  const last = configurations.items.at(-1)!;
+  if (!sameConfiguration(last.configuration, configuration))
+    pushBounded(configurations, { at, event: id, configuration });
 }
 
 /** SN-1: up to which entry the server's own log went into a snapshot; 0 when it took none. */
@@ -169,16 +170,16 @@ export function messageOfCommand(
 
 /** What was recorded before the event `id`, when there were so many servers. */
 export function forkTimeline(
-  { tracks, marks, cuts, members, commits }: TimelineRecord,
+  { tracks, marks, partitions, configurations, commits }: TimelineRecord,
   id: EventId,
   servers: number,
 ): TimelineRecord {
-  const before = <T extends { readonly event: EventId }>({ items, most }: BoundedList<T>): BoundedList<T> => ({
+  const before = <T extends { readonly event: EventId }>({ items, capacity }: BoundedList<T>): BoundedList<T> => ({
     items: items.slice(
       0,
       countWhile(items, ({ event }) => event < id),
     ),
-    most,
+    capacity,
   });
   return {
     tracks: tracks.slice(0, servers).map(before),
@@ -189,8 +190,8 @@ export function forkTimeline(
       violation: before(marks.violation),
       snapshot: before(marks.snapshot),
     },
-    cuts: before(cuts),
-    members: before(members),
+    partitions: before(partitions),
+    configurations: before(configurations),
     commits: forkCommits(commits, id),
   };
 }
@@ -207,10 +208,10 @@ function changesLinks(name: string): boolean {
   return subject === 'link' || subject === 'network';
 }
 
-function addCut({ cuts }: TimelineRecord, point: PartitionPoint): void {
-  const sides = cuts.items.at(-1)?.sides ?? [];
+function addCut({ partitions }: TimelineRecord, point: PartitionPoint): void {
+  const sides = partitions.items.at(-1)?.sides ?? [];
   const same = sides.length === point.sides.length && sides.every((side, i) => side.join() === point.sides[i]!.join());
-  if (!same) pushBounded(cuts, point);
+  if (!same) pushBounded(partitions, point);
 }
 
 function addToTrack(timeline: TimelineRecord, world: World, { at, id, server, after }: SimEvent): void {

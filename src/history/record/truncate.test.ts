@@ -25,7 +25,7 @@ function told(history: ReturnType<typeof createHistory>) {
     currentMoment(history),
     endMoment(history),
     listEvents(history, { filter: 'key', limit: 1e6 }),
-    queryTimeline(history, { from: 0, to: now, maxStrokes: 1000, maxDots: 0 }),
+    queryTimeline(history, { from: 0, to: now, maxMessages: 1000, maxEvents: 0 }),
     findLastEvent(history, Infinity, KEY_EVENT_MARKS)?.id,
     history.checkpoints.length,
     history.tallies.length,

@@ -202,7 +202,7 @@ export function reasonHolds(world: World, because: string, id: number, asker: nu
       return voted && !back;
     case 'voteLost':
       return voted && back;
-    case 'loyal':
+    case 'sticky':
       return node.server.volatile.role.name === 'leader' || node.server.volatile.leaderId !== 0;
     case 'snapshotFirst':
       return there && back && waiting.server.persistent.log.base.index > 0;

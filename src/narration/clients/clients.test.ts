@@ -35,7 +35,9 @@ const eventsOf = (line: History): string[] =>
 
 function why(line: History, question: ExplanationQuery = { about: 'client', client: 1 }) {
   const explanation = explain(line, question);
-  const { sentences = [], lines = [] } = explanation.absence ? absenceText(explanation.absence, explanation.now) : {};
+  const { sentences = [], lines = [] } = explanation.diagnosis
+    ? absenceText(explanation.diagnosis, explanation.now)
+    : {};
   return {
     title: plainText(explanationTitle(explanation)),
     missing: [

@@ -60,14 +60,14 @@ describe.each(SEEDS)('the life of seed %i', (seed) => {
   test('what concerns a client has a story, and only an unsafe read is called stale', () => {
     for (const { id, marks, served } of events) {
       if ((marks & (EventMark.client | EventMark.refusal)) === 0 && served.length === 0) continue;
-      const { causes, absence, now } = explain(life, { about: 'event', event: id });
+      const { causes, diagnosis, now } = explain(life, { about: 'event', event: id });
       const texts = [
         ...causalChainText(causes).map(({ text }) => text),
-        ...(absence ? absenceText(absence, now).sentences : []),
+        ...(diagnosis ? absenceText(diagnosis, now).sentences : []),
       ];
       const isWhole = causes.length <= 16 && causes.at(-1)!.row.id === id && isChainStart(events[causes[0]!.row.id]!);
       expect({ id, isWhole, faults: faultsIn(texts) }).toEqual({ id, isWhole: true, faults: [] });
-      if (absence?.kind === 'stale') expect(['any', 'leader', 'lease', 'applying']).toContain(absence.answer.by);
+      if (diagnosis?.kind === 'stale') expect(['any', 'leader', 'lease', 'applying']).toContain(diagnosis.answer.by);
     }
   });
 });
@@ -86,11 +86,11 @@ test('an answer that is said to be on its way comes then, and one that is said t
   const met = new Set<string>();
   const watch = (history: History) => {
     for (const { id, request } of history.world.clients.open) {
-      const { absence, now } = explain(history, { about: 'operation', operation: id });
-      if (absence?.kind !== 'noAnswer') throw new Error(`Operation ${id} waits without a reason.`);
-      const { sentences, lines } = absenceText(absence, now);
+      const { diagnosis, now } = explain(history, { about: 'operation', operation: id });
+      if (diagnosis?.kind !== 'noAnswer') throw new Error(`Operation ${id} waits without a reason.`);
+      const { sentences, lines } = absenceText(diagnosis, now);
       expect(faultsIn([...sentences, ...lines.map(({ text }) => text)])).toEqual([]);
-      const { wait, until } = absence;
+      const { wait, until } = diagnosis;
       met.add(wait.for);
       if (wait.for === 'answer') expect(answerComes(history, request, wait.at)).toBe(wait.at);
       if (['lost', 'cut', 'crashed'].includes(wait.for)) expect(answerComes(history, request, until)).toBe(Infinity);

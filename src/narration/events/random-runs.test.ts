@@ -23,12 +23,12 @@ import { explanationTitle, inFlightText, causalChainText } from '../explanations
 // Whatever happens in lives with faults of all kinds can be explained in plain words; what is said to be missing is.
 
 function wordsOf(explanation: Explanation, now: number): string[] {
-  const { causes, onTheirWay, absence } = explanation;
-  const absent = absence === null ? null : absenceText(absence, now);
+  const { causes, inFlight, diagnosis } = explanation;
+  const absent = diagnosis === null ? null : absenceText(diagnosis, now);
   return [
     explanationTitle(explanation),
     ...causalChainText(causes).map(({ text }) => text),
-    ...onTheirWay.map((message) => inFlightText(message, now)),
+    ...inFlight.map((message) => inFlightText(message, now)),
     ...(absent?.sentences ?? []),
     ...(absent?.lines.map(({ text }) => text) ?? []),
   ].map(plainText);
@@ -71,14 +71,14 @@ test('why the members are as they are has plain answers', { timeout: 60_000 }, (
           for (const sentence of text.split(/(?<=\.) /))
             expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(22);
         }
-        const { absence } = explanation;
-        if (absence?.kind === 'noVoter') {
+        const { diagnosis } = explanation;
+        if (diagnosis?.kind === 'noVoter') {
           const { voters, outgoing } = clusterConfiguration(history.world);
-          expect([...voters, ...outgoing]).not.toContain(absence.server);
-          met.add(absence.as);
+          expect([...voters, ...outgoing]).not.toContain(diagnosis.server);
+          met.add(diagnosis.as);
         }
-        if (absence?.kind === 'notChanged') met.add(absence.wait.rule);
-        if (absence?.kind === 'otherMembers') met.add(absence.because);
+        if (diagnosis?.kind === 'changePending') met.add(diagnosis.wait.rule);
+        if (diagnosis?.kind === 'configurationDiffers') met.add(diagnosis.because);
       }
     }
   }
@@ -102,7 +102,7 @@ function* moments(isEnough: () => boolean): Generator<History> {
   }
 }
 
-const told = (absence: NonNullable<Explanation['absence']>, { world }: History) => {
+const told = (absence: NonNullable<Explanation['diagnosis']>, { world }: History) => {
   const { sentences, lines } = absenceText(absence, world.now);
   return {
     text: sentences.map(plainText).join(' '),
@@ -117,9 +117,9 @@ test('the copies that an entry is said to have, and who is said to be down, are 
     for (const { id, server } of world.nodes) {
       const { entries, length } = server.persistent.log;
       for (const { index, term } of entries.slice(0, length)) {
-        const { absence } = explain(history, { about: 'entry', server: id, index, term });
-        if (absence === null) continue;
-        const { text, lines } = told(absence, history);
+        const { diagnosis } = explain(history, { about: 'entry', server: id, index, term });
+        if (diagnosis === null) continue;
+        const { text, lines } = told(diagnosis, history);
         expect(text).not.toMatch(/undefined|NaN|S0|Infinity/);
         for (const { server: other, text: why } of lines) {
           if (why === 'down' || why === 'paused') expect(nodeOf(world, other).status, `S${other}`).toBe(why);
@@ -143,8 +143,8 @@ test('the copies that an entry is said to have, and who is said to be down, are 
 test('where nobody can win, nobody does while all stays as it is', { timeout: 60_000 }, () => {
   let hopeless = 0;
   for (const history of moments(() => hopeless > 0)) {
-    const { absence } = explain(history, { about: 'leader' });
-    if (absence === null || !told(absence, history).text.includes('Nobody can win')) continue;
+    const { diagnosis } = explain(history, { about: 'leader' });
+    if (diagnosis === null || !told(diagnosis, history).text.includes('Nobody can win')) continue;
     hopeless++;
     const future = forkWorld(history.world);
     const led = new Set(leadersOf(future));

@@ -32,21 +32,21 @@ export function absenceText(
       return { headline: words.stale(absence), sentences: words.whyStale(absence), lines: [] };
     case 'notCommitted':
       return notCommitted(absence, now, words);
-    case 'ousted': {
+    case 'superseded': {
       const { index, other, stays } = absence;
       return { headline: words.notCommitted(index), sentences: [words.ousted(other, stays)], lines: [] };
     }
-    case 'notKnown':
+    case 'commitUnknown':
       return notKnown(absence, now, words);
-    case 'packed':
+    case 'compacted':
       return packed(absence, now, words);
     case 'handsOver':
       return handsOver(absence, now, words);
-    case 'notChanged':
+    case 'changePending':
       return notChanged(absence, now, words);
     case 'noVoter':
       return noVoter(absence, now, words);
-    case 'otherMembers':
+    case 'configurationDiffers':
       return otherMembers(absence, now, words);
     case 'noLeader':
       return noLeader(absence, now, words);
@@ -67,7 +67,7 @@ function notCommitted(absence: Of<'notCommitted'>, now: Micros, words: Explanati
   };
 }
 
-function notKnown(absence: Of<'notKnown'>, now: Micros, words: ExplanationMessages): AbsenceText {
+function notKnown(absence: Of<'commitUnknown'>, now: Micros, words: ExplanationMessages): AbsenceText {
   const { server, index, term, leader, leaderTerm, blocked, own } = absence;
   const waits = {
     '': () => [words.tells(leader, server)],
@@ -85,7 +85,7 @@ function notKnown(absence: Of<'notKnown'>, now: Micros, words: ExplanationMessag
 }
 
 function packed(
-  { server, index, last, leads, missing }: Of<'packed'>,
+  { server, index, last, leads, missing }: Of<'compacted'>,
   now: Micros,
   words: ExplanationMessages,
 ): AbsenceText {
@@ -120,7 +120,7 @@ const missingText = (
 ): AbsenceText['lines'] =>
   toldOnce(missing.map(({ server, because, at }) => [server, () => words.missing(because, leader, at - now)]));
 
-function notChanged({ wait }: Of<'notChanged'>, now: Micros, words: ExplanationMessages): AbsenceText {
+function notChanged({ wait }: Of<'changePending'>, now: Micros, words: ExplanationMessages): AbsenceText {
   const isBegun = ['JC-1', 'MC-3', 'noLeader'].includes(wait.rule);
   return {
     headline: isBegun ? words.notOver : words.notChanged,
@@ -141,7 +141,7 @@ function noVoter({ server, as, wait, disturbs }: Of<'noVoter'>, now: Micros, wor
   };
 }
 
-function otherMembers(absence: Of<'otherMembers'>, now: Micros, words: ExplanationMessages): AbsenceText {
+function otherMembers(absence: Of<'configurationDiffers'>, now: Micros, words: ExplanationMessages): AbsenceText {
   const { server, own, since, leader, now: members, leaderSince, because, missing } = absence;
   return {
     headline: words.otherMembers(server, leader),
@@ -156,7 +156,7 @@ function otherMembers(absence: Of<'otherMembers'>, now: Micros, words: Explanati
 }
 
 function linesOf(
-  absence: Of<'notCommitted' | 'notKnown'>,
+  absence: Of<'notCommitted' | 'commitUnknown'>,
   now: Micros,
   words: ExplanationMessages,
 ): AbsenceText['lines'] {
@@ -187,20 +187,33 @@ const nobodyCanWin = ({ most, candidates, needed }: Of<'noLeader'>): boolean =>
 
 function noLeader(absence: Of<'noLeader'>, now: Micros, words: ExplanationMessages): AbsenceText {
   if (absence.deadlock) return { headline: words.deadlock, sentences: words.whyDeadlock(absence.deadlock), lines: [] };
-  const { needed, group, leader, leaderTerm, up, most, candidates, loyal, checksQuorum, slow, next, at, manual } =
-    absence;
+  const {
+    needed,
+    group,
+    leader,
+    leaderTerm,
+    up,
+    most,
+    candidates,
+    stickyVoters,
+    checksQuorum,
+    slow,
+    next,
+    at,
+    manual,
+  } = absence;
   const few =
     up === 0 ? words.noneUp : up < needed ? words.fewUp(up, needed, group) : words.fewTogether(most, needed, group);
   const waits = manual ? [words.chooseTimer] : next === 0 ? [] : [words.nextTimer(next, at - now)];
-  const isTold = candidates.some(({ missing }) => missing.some(({ because }) => because === 'loyal'));
+  const isTold = candidates.some(({ missing }) => missing.some(({ because }) => because === 'sticky'));
   return {
     headline: leader === 0 ? words.nobodyLeads : words.leadsInVain(leader, leaderTerm),
     sentences: [
       ...(slow === null ? [] : [words.slowVotes(slow.round, slow.shortest, slow.longest)]),
       ...(nobodyCanWin(absence) ? [words.nobodyWins(leader !== 0, few)] : []),
       ...inSameStand(candidates).map((same) => words.candidates(same)),
-      ...(loyal.length === 0 || isTold ? [] : [words.loyal(loyal, leader)]),
-      ...(loyal.length === 0 ? [] : [words.unheardLeader[checksQuorum](leader)]),
+      ...(stickyVoters.length === 0 || isTold ? [] : [words.loyal(stickyVoters, leader)]),
+      ...(stickyVoters.length === 0 ? [] : [words.unheardLeader[checksQuorum](leader)]),
       ...(up === 0 ? [] : waits),
     ],
     lines: toldOnce(
@@ -217,8 +230,8 @@ function noLeader(absence: Of<'noLeader'>, now: Micros, words: ExplanationMessag
 function inSameStand(candidates: readonly Candidacy[]): readonly (readonly Candidacy[])[] {
   const groups = new Map<string, Candidacy[]>();
   for (const candidacy of candidates) {
-    const { term, votes, needed, group, isNoVoter, asksFirst } = candidacy;
-    const key = [term, votes, needed, group, isNoVoter, asksFirst].join(' ');
+    const { term, votes, needed, group, isNonVoter, isPreVote } = candidacy;
+    const key = [term, votes, needed, group, isNonVoter, isPreVote].join(' ');
     groups.set(key, [...(groups.get(key) ?? []), candidacy]);
   }
   return [...groups.values()];

@@ -116,16 +116,16 @@ describe('a chain reads as a story', () => {
   });
 });
 
-const asked = (question: Explanation['question'], event: EventRow | null, absence: Diagnosis | null): Explanation => ({
-  question,
+const asked = (query: Explanation['query'], event: EventRow | null, diagnosis: Diagnosis | null): Explanation => ({
+  query,
   now: 0,
   event,
   causes: [],
   effects: [],
-  onTheirWay: [],
-  absence,
+  inFlight: [],
+  diagnosis,
   decision: null,
-  clashes: [],
+  quorumConflicts: [],
 });
 
 const missing: readonly MissingCopy[] = [
@@ -243,7 +243,7 @@ describe('an entry is not committed', () => {
     [false, 'Another entry 5 is committed, so this one will be removed.'],
     [true, 'A server has already treated a different entry 5 as committed.'],
   ])('since there is another, whatever its copies; it may stay: %s', (stays, text) =>
-    expect(told({ kind: 'ousted', index: 6, term: 2, other: 5, stays })).toEqual([text]),
+    expect(told({ kind: 'superseded', index: 6, term: 2, other: 5, stays })).toEqual([text]),
   );
 
   test('although every server has it, which keeps it', () => {
@@ -253,8 +253,8 @@ describe('an entry is not committed', () => {
     );
   });
 
-  const notKnown: Of<'notKnown'> = {
-    ...{ kind: 'notKnown', server: 3, index: 6, term: 2, leader: 1, leaderTerm: 4, blocked: '', own: 0 },
+  const notKnown: Of<'commitUnknown'> = {
+    ...{ kind: 'commitUnknown', server: 3, index: 6, term: 2, leader: 1, leaderTerm: 4, blocked: '', own: 0 },
     missing: [{ server: 3, because: 'onItsWay', at: 5000 }],
   };
   const committed = 'Entry 6 is committed: every later leader must hold it.';
@@ -300,8 +300,8 @@ describe('an entry is not committed', () => {
 });
 
 test('an entry that lies in a snapshot', () => {
-  const packed: Of<'packed'> = {
-    ...{ kind: 'packed', server: 1, index: 3, last: 8, leads: true },
+  const packed: Of<'compacted'> = {
+    ...{ kind: 'compacted', server: 1, index: 3, last: 8, leads: true },
     missing: [{ server: 3, because: 'snapshotFirst', at: Infinity }],
   };
   expect(plainText(absenceText(packed, 0).headline)).toBe('S1 can no longer send entry 3');
@@ -336,7 +336,7 @@ test('a leader that hands over', () => {
 describe('nobody leads', () => {
   const base: Of<'noLeader'> = {
     ...{ kind: 'noLeader', needed: 3, leader: 0, leaderTerm: 0, up: 5, most: 5, candidates: [], slow: null },
-    ...{ next: 0, at: Infinity, manual: false, loyal: [], checksQuorum: 'off' as const },
+    ...{ next: 0, at: Infinity, manual: false, stickyVoters: [], checksQuorum: 'off' as const },
   };
   test.each<[number, number, string]>([
     [0, 0, 'Nobody can win: no server is up.'],
@@ -377,7 +377,7 @@ describe('nobody leads', () => {
 
   const none = { at: Infinity, votedFor: 0, leader: 0 };
   const candidate: Candidacy = {
-    ...{ server: 4, asksFirst: false, term: 5, votes: 2, needed: 3, mayWin: false },
+    ...{ server: 4, isPreVote: false, term: 5, votes: 2, needed: 3, mayWin: false },
     missing: [
       { ...none, server: 1, because: 'votedFor', votedFor: 2 },
       { ...none, server: 5, because: 'cut' },
@@ -405,17 +405,17 @@ describe('nobody leads', () => {
     [{ ...none, server: 3, because: 'answerOnItsWay' }, 'the vote for S4 is held'],
     [{ ...none, server: 3, because: 'notAsked', at: 5000 }, 'S4 asks when its disk has finished, in 5 ms'],
     [{ ...none, server: 3, because: 'newerTerm' }, 'in a newer term, so what S4 says is refused'],
-    [{ ...none, server: 3, because: 'loyal', leader: 1 }, 'takes S1 for the leader, and wants no other'],
-    [{ ...none, server: 3, because: 'loyal', leader: 3 }, 'leads, and wants no other leader'],
-    [{ ...none, server: 3, because: 'loyal', leader: 1, at: 45_000 }, 'heard S1, and may vote again in 45 ms'],
+    [{ ...none, server: 3, because: 'sticky', leader: 1 }, 'takes S1 for the leader, and wants no other'],
+    [{ ...none, server: 3, because: 'sticky', leader: 3 }, 'leads, and wants no other leader'],
+    [{ ...none, server: 3, because: 'sticky', leader: 1, at: 45_000 }, 'heard S1, and may vote again in 45 ms'],
     [{ ...none, server: 3, because: 'unanswered' }, 'no answer to S4'],
     [{ ...none, server: 3, because: 'saidNo' }, 'said no when S4 asked'],
   ])('because %j', (vote, text) =>
     expect(told({ ...base, candidates: [{ ...candidate, missing: [vote] }] })[1]).toBe(`S3: ${text}`),
   );
   test('and somebody asks first, but a leader is in the way that nobody answers (scenario 18)', () => {
-    const asks = { ...candidate, asksFirst: true, votes: 1, missing: [] };
-    const stuck = { ...base, leader: 1, leaderTerm: 4, loyal: [2], candidates: [asks, { ...asks, server: 5 }] };
+    const asks = { ...candidate, isPreVote: true, votes: 1, missing: [] };
+    const stuck = { ...base, leader: 1, leaderTerm: 4, stickyVoters: [2], candidates: [asks, { ...asks, server: 5 }] };
     expect(told(stuck)[0]).toBe(
       [
         'S4 and S5 can each count on 1 of 3 votes for term 5.',
@@ -440,7 +440,7 @@ describe('nobody leads', () => {
   test('and everybody asks: what is the same of all is said once', () => {
     const all = [1, 2, 3];
     const candidates = all.map((server) => ({
-      ...{ server, asksFirst: false, term: 5, votes: 1, needed: 3, mayWin: false },
+      ...{ server, isPreVote: false, term: 5, votes: 1, needed: 3, mayWin: false },
       missing: all
         .filter((other) => other !== server)
         .map((other) => ({ ...none, server: other, because: 'votedFor' as const, votedFor: other })),
@@ -451,7 +451,7 @@ describe('nobody leads', () => {
     ]);
   });
   test('and one has been removed: its own vote is none that it waits for', () => {
-    const removed = { server: 1, asksFirst: false, term: 3, votes: 0, needed: 1, isNoVoter: true as const };
+    const removed = { server: 1, isPreVote: false, term: 3, votes: 0, needed: 1, isNonVoter: true as const };
     expect(told({ ...base, candidates: [{ ...removed, mayWin: true, missing: [] }] })[0]).toMatch(
       /^S1 has 0 of 1 vote in term 3\. Who is no voter does not count itself\./,
     );

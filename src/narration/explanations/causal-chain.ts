@@ -60,11 +60,11 @@ export function causeSentence(
 
 /** The headline over a chain: what has not happened, where that was asked; else the event that answers. */
 export function explanationTitle(explanation: Explanation, words: ExplanationMessages = EXPLANATION_TEXT): RichText {
-  const { event, absence, question } = explanation;
-  const asksForMissing = event === null || !['event', 'role', 'message'].includes(question.about);
-  if (absence !== null && asksForMissing) return absenceText(absence, explanation.now, words).headline;
-  if (event === null && question.about === 'client') return words.nothingAsked(question.client);
-  return event === null ? words.question(question) : sentenceOf(event).headline;
+  const { event, diagnosis, query } = explanation;
+  const asksForMissing = event === null || !['event', 'role', 'message'].includes(query.about);
+  if (diagnosis !== null && asksForMissing) return absenceText(diagnosis, explanation.now, words).headline;
+  if (event === null && query.about === 'client') return words.nothingAsked(query.client);
+  return event === null ? words.question(query) : sentenceOf(event).headline;
 }
 
 /** The question as one would ask it: "Why is there no leader?" */
@@ -73,7 +73,7 @@ export const whyQuestionText = (question: ExplanationQuery, words: ExplanationMe
 
 /** A message that an event sent and that still flies: "Vote granted, to S4: arrives in 10 ms". */
 export function inFlightText(
-  { kind, to, deliverAt }: Explanation['onTheirWay'][number],
+  { kind, to, deliverAt }: Explanation['inFlight'][number],
   now: Micros,
   words: ExplanationMessages = EXPLANATION_TEXT,
 ): RichText {

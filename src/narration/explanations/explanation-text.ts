@@ -263,7 +263,7 @@ export const EXPLANATION_TEXT = {
         : say`${S(server)} goes by ${members}, because of entry ${since}.`,
   whyOthers: {
     behind: (server: ServerId): RichText => say`${S(server)} does not have that entry yet.`,
-    strays: (server: ServerId, leader: ServerId): RichText =>
+    diverged: (server: ServerId, leader: ServerId): RichText =>
       say`${S(leader)}'s log does not hold the entry that ${S(server)} goes by.`,
     removed: (server: ServerId, leader: ServerId): RichText =>
       say`${S(leader)} sends ${S(server)} nothing, since it is no member.`,
@@ -317,14 +317,14 @@ export const EXPLANATION_TEXT = {
   },
   /** Candidates of one term with as many votes each. */
   candidates: (same: readonly Candidacy[]): RichText => {
-    const { server, term, votes, needed, group, isNoVoter, asksFirst } = same[0]!;
+    const { server, term, votes, needed, group, isNonVoter, isPreVote } = same[0]!;
     if (group !== undefined)
       return say`${servers(same.map((one) => one.server))} ${same.length === 1 ? 'has' : 'each have'} ${votes} of ${needed} votes from the ${group} members.`;
-    if (asksFirst)
+    if (isPreVote)
       return same.length === 1
         ? say`${S(server)} can count on ${votes} of the ${needed} votes it needs to start term ${T(term)}.`
         : say`${servers(same.map((one) => one.server))} can each count on ${votes} of ${needed} votes for term ${T(term)}.`;
-    if (isNoVoter)
+    if (isNonVoter)
       return say`${servers(same.map((one) => one.server))} ${same.length === 1 ? 'has' : 'each have'} ${votes} of ${needed} ${plural(needed, 'vote', 'votes')} in term ${T(term)}. Who is no voter does not count itself.`;
     return same.length === 1
       ? say`${S(server)} has ${votes} of the ${needed} votes it needs in term ${T(term)}.${whyNone(votes)}`
@@ -335,12 +335,12 @@ export const EXPLANATION_TEXT = {
   /** Beside the name of a server whose vote a candidate does not have; `many`: of several that are alike. */
   noVote: (
     { server, because, votedFor, leader }: MissingVote,
-    { server: candidate, asksFirst }: Pick<Candidacy, 'server' | 'asksFirst'>,
+    { server: candidate, isPreVote }: Pick<Candidacy, 'server' | 'isPreVote'>,
     left: Micros,
     many: boolean,
   ): RichText => {
     switch (because) {
-      case 'loyal':
+      case 'sticky':
         if (leader === server) return say`leads, and wants no other leader`;
         if (leader === 0)
           return say`no vote ${left === Infinity ? 'yet' : `for ${formatSpan(left)}`}: a lease may still hold`;
@@ -366,7 +366,7 @@ export const EXPLANATION_TEXT = {
       case 'onItsWay':
         return arrivalText(say`the request of ${S(candidate)}`, left);
       case 'answerOnItsWay':
-        return arrivalText(asksFirst ? say`the yes to ${S(candidate)}` : say`the vote for ${S(candidate)}`, left);
+        return arrivalText(isPreVote ? say`the yes to ${S(candidate)}` : say`the vote for ${S(candidate)}`, left);
       case 'notAsked':
         return left === Infinity
           ? say`${S(candidate)} asks when its disk has finished`

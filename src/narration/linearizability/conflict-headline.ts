@@ -24,10 +24,10 @@ export function conflictHeadline({ wrong, missed, newer, cause }: Linearizabilit
 export function conflictDetail({ cause }: LinearizabilityViolation): string {
   if (cause === null) return 'A single store could not have given them.';
   if (cause.kind === 'twice') return `It arrived twice, and became entries ${cause.entries.join(' and ')}.`;
-  const { server, successor, lacked, reason } = cause;
+  const { server, successor, missingIndex, reason } = cause;
   const isLease = reason?.kind === 'lease' || (reason?.kind === 'rule' && LEASE_RULES.includes(reason.rule));
   const how = isLease ? 'trusted its lease' : 'answered from its own store';
-  const why = successor === 0 ? `had not applied entry ${lacked}` : `did not know that S${successor} was elected`;
+  const why = successor === 0 ? `had not applied entry ${missingIndex}` : `did not know that S${successor} was elected`;
   return `S${server} ${how}. It ${why}.`;
 }
 

@@ -31,7 +31,7 @@ export function whyNotLinearizable({
 export const conflictCauseTitle = (cause: AnomalyCause): string =>
   cause.kind === 'twice'
     ? `S${cause.server} executes ${requestText(cause.write)} a second time`
-    : `S${cause.server} answers without entry ${cause.lacked}`;
+    : `S${cause.server} answers without entry ${cause.missingIndex}`;
 
 export function conflictCauseText(cause: AnomalyCause): string {
   const facts =
@@ -53,9 +53,9 @@ function reasonText({ reason }: AnomalyCause): string {
         ? 'A read from any server’s store does not wait for that server to catch up.'
         : 'A read from a leader’s store does not check that it still leads and is up to date.';
     case 'lease': {
-      const { act } = reason;
-      const broken = act
-        ? ` At ${formatClock(act.at)} s ${commandSentence(act.name, act.args).replace(/^You/, 'you')}`
+      const { command } = reason;
+      const broken = command
+        ? ` At ${formatClock(command.at)} s ${commandSentence(command.name, command.args).replace(/^You/, 'you')}`
         : '';
       return `Its lease assumes that clocks keep pace and voters wait out their timeout. That does not hold here.${broken}`;
     }

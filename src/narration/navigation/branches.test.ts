@@ -11,7 +11,7 @@ const branch: BranchInfo = {
   name: '',
   parent: 1,
   fork: { events: 9, now: 1_288_000 },
-  act: { at: 1_288_000, after: 0, name: 'crash', args: { server: 5 } },
+  firstCommand: { at: 1_288_000, after: 0, name: 'crash', args: { server: 5 } },
   end: { events: 12, now: 1_318_000 },
   leader: null,
 };
@@ -20,9 +20,9 @@ describe('a branch', () => {
   test('is called as the reader calls it, else by what opened it', () => {
     expect(branchName(branch)).toBe('S5 crashes');
     expect(branchName({ ...branch, name: 'No vote' })).toBe('No vote');
-    expect(branchName({ ...branch, act: null })).toBe('As it was');
-    const drop = { ...branch.act!, name: 'drop', args: { message: 7 } };
-    expect(branchName({ ...branch, act: drop, message: { kind: 'voteGranted', from: 3, to: 1 } })).toBe(
+    expect(branchName({ ...branch, firstCommand: null })).toBe('As it was');
+    const drop = { ...branch.firstCommand!, name: 'drop', args: { message: 7 } };
+    expect(branchName({ ...branch, firstCommand: drop, message: { kind: 'voteGranted', from: 3, to: 1 } })).toBe(
       'S3’s vote dropped',
     );
   });
@@ -47,7 +47,7 @@ describe('a branch', () => {
     const world = createWorld(defaultRun(1));
     for (const command of COMMANDS) {
       const args = randomArgs(world, command, createRandomSource(7));
-      const name = branchName({ ...branch, act: { at: 0, after: 0, name: command.id, args } });
+      const name = branchName({ ...branch, firstCommand: { at: 0, after: 0, name: command.id, args } });
       expect(name, command.id).toMatch(/^[A-Zm]/);
       expect(name, command.id).not.toMatch(/undefined|\.$/);
       expect(name.length, command.id).toBeLessThanOrEqual(24);
@@ -103,7 +103,7 @@ test('what does not differ', () => {
     at: 1_285_000,
     differences: [],
     same: ['currentTerm', 'votedFor', 'log'],
-    partAt: 1_288_000,
+    divergesAt: 1_288_000,
     aEndsAt: null,
     bEndsAt: null,
     atEnds: [],

@@ -4,8 +4,8 @@ import type { CommandArgs, MessageSummary } from '../../sim/state/types.ts';
 import { type BranchMessages, BRANCH_TEXT } from './branch-text.ts';
 
 /** Its own name, or one made from the act that opened it: "S5 crashes"; "As it was" where nothing was done. */
-export function branchName({ name, act, message }: BranchInfo, words: BranchMessages = BRANCH_TEXT): string {
-  return name || (act === null ? words.asItWas : actionName({ ...act, message }, words));
+export function branchName({ name, firstCommand, message }: BranchInfo, words: BranchMessages = BRANCH_TEXT): string {
+  return name || (firstCommand === null ? words.asItWas : actionName({ ...firstCommand, message }, words));
 }
 
 interface Act {

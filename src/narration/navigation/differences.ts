@@ -37,8 +37,8 @@ export function sameInBothText({ same }: BranchComparison, words: DifferenceMess
 
 /** "No difference at 1.285 s. They part at 1.288 s."; past the fork the second sentence says nothing new. */
 export function noDifferenceText(
-  { at, partAt }: BranchComparison,
+  { at, divergesAt }: BranchComparison,
   words: DifferenceMessages = DIFFERENCE_TEXT,
 ): string {
-  return at < partAt ? `${words.none(at)} ${words.part(partAt)}` : words.none(at);
+  return at < divergesAt ? `${words.none(at)} ${words.part(divergesAt)}` : words.none(at);
 }

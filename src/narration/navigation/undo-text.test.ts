@@ -3,7 +3,7 @@ import type { CommandArgs, MessageSummary } from '../../sim/state/types.ts';
 import { undoText } from './undo-text.ts';
 
 const act = (name: string, args: CommandArgs, message?: MessageSummary) =>
-  ({ kind: 'act', command: { at: 0, after: 0, name, args }, ...(message && { message }) }) as const;
+  ({ kind: 'command', command: { at: 0, after: 0, name, args }, ...(message && { message }) }) as const;
 
 test('an act goes by its own words', () => {
   expect(undoText('Undo', act('crash', { server: 3 }))).toBe('Undo crash S3');

@@ -19,10 +19,10 @@ const election = (server: ServerId, configuration: Configuration, agreed: readon
   configuration,
   agreed,
 });
-const clash = (decisions: readonly QuorumDecision[], both: QuorumConflict['both'] = []): QuorumConflict => ({
+const clash = (decisions: readonly QuorumDecision[], overlap: QuorumConflict['overlap'] = []): QuorumConflict => ({
   violation: { check: 'electionSafety', event: 9, against: 5, servers: [2, 4], index: 7, term: 2, facts: {} },
   decisions,
-  both,
+  overlap,
 });
 
 test('two majorities that do not meet', () => {

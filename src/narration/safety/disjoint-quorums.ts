@@ -25,7 +25,7 @@ export interface DecisionText {
   readonly rows: readonly QuorumRow[];
 }
 
-export function disjointQuorumsText({ violation, decisions, both }: QuorumConflict): DisjointQuorumsText {
+export function disjointQuorumsText({ violation, decisions, overlap }: QuorumConflict): DisjointQuorumsText {
   const texts = decisions.map((decision): DecisionText => ({
     decision,
     name:
@@ -34,11 +34,14 @@ export function disjointQuorumsText({ violation, decisions, both }: QuorumConfli
   }));
   const asked = decisions.flatMap(({ configuration }) => allVotersIn(configuration));
   return {
-    title: titleOf(texts, both),
-    sentences: [...texts.map((text) => decided(text, violation.index)), ...(texts.length === 1 ? [] : meeting(both))],
+    title: titleOf(texts, overlap),
+    sentences: [
+      ...texts.map((text) => decided(text, violation.index)),
+      ...(texts.length === 1 ? [] : meeting(overlap)),
+    ],
     decisions: texts,
     servers: [...new Set(asked)].sort((a, b) => a - b),
-    both: both.map(({ server, because }) => ({ server, text: IN_VAIN[because] })),
+    both: overlap.map(({ server, because }) => ({ server, text: IN_VAIN[because] })),
   };
 }
 

@@ -83,9 +83,10 @@ function expectLeaders(view: PageView, history: History): void {
   const leaders = plainly.runningLeaders(world);
   const able = leaders.filter((leader) => plainly.canCommit(world, leader));
   const answer = explain(history, { about: 'leader' });
-  expect([hasWorkingLeader(view), answer.absence === null]).toEqual([able.length > 0, able.length > 0]);
+  expect([hasWorkingLeader(view), answer.diagnosis === null]).toEqual([able.length > 0, able.length > 0]);
   const saysNobody = /Nobody leads/;
-  if (answer.absence !== null) expect(saysNobody.test(plainText(explanationTitle(answer)))).toBe(leaders.length === 0);
+  if (answer.diagnosis !== null)
+    expect(saysNobody.test(plainText(explanationTitle(answer)))).toBe(leaders.length === 0);
   if (leaders.length > 0) expect(speakState(view)).not.toMatch(saysNobody);
   for (const leader of leaders.filter(({ status }) => status === 'up')) {
     const [[label = '']] = serverStatusLines(view.servers[leader.id]!, view);
@@ -128,7 +129,7 @@ function expectFollowers(view: PageView, world: World, leader: World['nodes'][nu
 
 /** Why an entry is not committed, or not known to be. */
 function expectWaiting(
-  absence: Of<'notCommitted' | 'notKnown'>,
+  absence: Of<'notCommitted' | 'commitUnknown'>,
   world: World,
   sent: readonly plainly.SentAppend[],
   known: ReadonlySet<string>,
@@ -148,7 +149,7 @@ function expectWaiting(
     const { everywhere } = absence;
     if (everywhere || isQuiet(world)) expect(everywhere).toBe(holders === world.nodes.length);
   }
-  if (absence.kind === 'notKnown') {
+  if (absence.kind === 'commitUnknown') {
     const tellers = plainly.leadersKnowingCommit(world, absence.server, index);
     expect(blocked === '' ? tellers : []).toEqual(tellers);
     // What is on its way arrives, whether or not it can be answered.
@@ -206,10 +207,10 @@ function expectHope(view: PageView, absence: Of<'noLeader'>): void {
 }
 
 function expectWords(explanation: Explanation, world: World): void {
-  const { absence, now } = explanation;
+  const { diagnosis, now } = explanation;
   expect(now).toBe(world.now);
-  if (absence === null) return;
-  const { sentences, lines } = absenceText(absence, now);
+  if (diagnosis === null) return;
+  const { sentences, lines } = absenceText(diagnosis, now);
   const texts = lines.map(({ text }) => plainText(text));
   expect(new Set(texts).size).toBe(texts.length);
   for (const text of [plainText(explanationTitle(explanation)), ...sentences.map(plainText), ...texts])
@@ -234,13 +235,13 @@ test('what is said of random moments is so, in every place', { timeout: 60_000 }
       expectLeaders(view, history);
       const leader = explain(history, { about: 'leader' });
       expectWords(leader, world);
-      if (leader.absence?.kind === 'noLeader') {
-        expectVotes(leader.absence, view, world);
-        expectHope(view, leader.absence);
-        if (leader.absence.leader !== 0) met.add('leads in vain');
-        if (leader.absence.manual) met.add('by hand');
-        if (leader.absence.slow !== null) met.add('slow');
-        for (const { missing } of leader.absence.candidates) for (const { because } of missing) met.add(because);
+      if (leader.diagnosis?.kind === 'noLeader') {
+        expectVotes(leader.diagnosis, view, world);
+        expectHope(view, leader.diagnosis);
+        if (leader.diagnosis.leader !== 0) met.add('leads in vain');
+        if (leader.diagnosis.manual) met.add('by hand');
+        if (leader.diagnosis.slow !== null) met.add('slow');
+        for (const { missing } of leader.diagnosis.candidates) for (const { because } of missing) met.add(because);
       }
       for (const { id, server } of world.nodes) {
         const { entries, length } = server.persistent.log;
@@ -251,21 +252,21 @@ test('what is said of random moments is so, in every place', { timeout: 60_000 }
         const isDoomed = view.logs.entries.some(
           (one) => one.doomed && one.index === last.index && one.term === last.term,
         );
-        expect(answer.absence?.kind === 'ousted').toBe(isDoomed);
-        if (answer.absence === null || !('blocked' in answer.absence)) continue;
-        expectWaiting(answer.absence, world, sent, known);
-        met.add(`${answer.absence.kind} ${answer.absence.blocked}`);
-        for (const { because } of answer.absence.missing) met.add(because);
+        expect(answer.diagnosis?.kind === 'superseded').toBe(isDoomed);
+        if (answer.diagnosis === null || !('blocked' in answer.diagnosis)) continue;
+        expectWaiting(answer.diagnosis, world, sent, known);
+        met.add(`${answer.diagnosis.kind} ${answer.diagnosis.blocked}`);
+        for (const { because } of answer.diagnosis.missing) met.add(because);
       }
     });
   }
   // The lives are such that all that can be wrong comes up.
   for (const what of [
     'notCommitted olderTerm',
-    'notKnown olderTerm',
-    'notKnown noLeader',
-    'notKnown unreached',
-    'notKnown ',
+    'commitUnknown olderTerm',
+    'commitUnknown noLeader',
+    'commitUnknown unreached',
+    'commitUnknown ',
     'untold',
     'lost',
     'votedUnheard',
@@ -274,7 +275,7 @@ test('what is said of random moments is so, in every place', { timeout: 60_000 }
     'by hand',
     'slow',
     'snapshotFirst',
-    'loyal',
+    'sticky',
     'unanswered',
   ])
     expect(met).toContain(what);

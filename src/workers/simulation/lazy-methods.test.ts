@@ -40,7 +40,7 @@ describe('inquiries', () => {
       { about: 'entry', server: 1, index: 1, term: 1 },
       { about: 'message', message: 1 },
     ] as const)
-      expect((await ask({ type: 'explain', question })).explanation.question).toEqual(question);
+      expect((await ask({ type: 'explain', question })).explanation.query).toEqual(question);
   });
 
   test('an event with its server before and after it', async () => {
@@ -74,7 +74,7 @@ describe('inquiries', () => {
     await line.frame({ type: 'seek', to: { kind: 'time', at: SECOND }, view: TEST_VIEWPORT });
     await line.frame({ type: 'command', name: 'crash', args: { server: 3 }, view: TEST_VIEWPORT });
     const { comparison } = await ask({ type: 'compare', with: 1 });
-    expect(comparison).toMatchObject({ a: 2, b: 1, at: SECOND, partAt: SECOND });
+    expect(comparison).toMatchObject({ a: 2, b: 1, at: SECOND, divergesAt: SECOND });
     expect(comparison!.differences).toContainEqual({ what: 'status', servers: [3], a: 'down', b: 'up' });
     expect((await ask({ type: 'compare', with: 9 })).comparison).toBeNull();
   });

@@ -76,7 +76,7 @@ describe.each(cases)(
             handle({
               type: 'timeline',
               n: n++,
-              query: { from: now - 1_000_000, to: now, maxStrokes: 200, maxDots: 0 },
+              query: { from: now - 1_000_000, to: now, maxMessages: 200, maxEvents: 0 },
             }),
           );
         }
@@ -97,12 +97,12 @@ test('a stretch of the space-time diagram is at most 220 kB, however much is ask
   let largest = 0;
   const most = { strokes: 0, dots: 0 };
   for (const span of [500_000, 800_000, 1_100_000, 1_300_000, 1_500_000, 2_500_000]) {
-    const query = { from: 120_000_000 - span, to: 120_000_000, maxStrokes: 1e6, maxDots: 1e6 };
+    const query = { from: 120_000_000 - span, to: 120_000_000, maxMessages: 1e6, maxEvents: 1e6 };
     const answer = handle({ type: 'timeline', n: n++, query });
     if (answer.type !== 'timeline') throw new Error(answer.type);
-    const { strokes, dots } = answer.timeline;
-    most.strokes = Math.max(most.strokes, strokes.length);
-    most.dots = Math.max(most.dots, dots.length);
+    const { messages, events } = answer.timeline;
+    most.strokes = Math.max(most.strokes, messages.length);
+    most.dots = Math.max(most.dots, events.length);
     largest = Math.max(largest, weightOf(answer));
   }
   expect(largest).toBeLessThanOrEqual(220_000);

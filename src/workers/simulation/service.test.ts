@@ -22,7 +22,7 @@ describe('over a real channel', () => {
       open(),
       until(SECOND),
       line.ask({ type: 'events', query: { filter: 'all', server: 0, before: Infinity, limit: 5 } }),
-      line.ask({ type: 'timeline', query: { from: 0, to: SECOND, maxStrokes: 100, maxDots: 100 } }),
+      line.ask({ type: 'timeline', query: { from: 0, to: SECOND, maxMessages: 100, maxEvents: 100 } }),
       line.ask({ type: 'message', message: 1 }),
       line.ask({ type: 'undo', view: TEST_VIEWPORT }),
       line.ask({ type: 'step', view: TEST_VIEWPORT }),
@@ -136,7 +136,7 @@ describe('over a real channel', () => {
 });
 
 describe('undo and redo', () => {
-  const crashOf = (server: number) => ({ kind: 'act', command: { name: 'crash', args: { server } } });
+  const crashOf = (server: number) => ({ kind: 'command', command: { name: 'crash', args: { server } } });
 
   test('name the act, and come back to the very same state', async () => {
     await open();

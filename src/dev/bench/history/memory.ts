@@ -97,8 +97,8 @@ function whole(showing: SimulationSession, frame: Frame): Frame {
 /** Looks at so many stretches, which are then kept whole, and says how many events those hold. */
 export function loadRecentEvents({ showing }: LongSession): number {
   const history = shownHistory(showing.branches);
-  for (let i = 1; i <= 12; i++) eventById(history, history.end.events - i * history.interval - 1);
-  return [...history.stretches.values()].reduce((sum, { length }) => sum + length, 0);
+  for (let i = 1; i <= 12; i++) eventById(history, history.end.events - i * history.segmentSize - 1);
+  return [...history.segmentCache.values()].reduce((sum, { length }) => sum + length, 0);
 }
 
 function shown(showing: SimulationSession, done: MoveResult): Frame {

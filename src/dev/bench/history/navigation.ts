@@ -66,7 +66,7 @@ export async function measureNavigation(
       view: BENCH_VIEWPORT,
     });
   const timeline = () =>
-    ask({ type: 'timeline', n: n++, query: { from: 0, to: end.now, maxStrokes: 200, maxDots: 0 } });
+    ask({ type: 'timeline', n: n++, query: { from: 0, to: end.now, maxMessages: 200, maxEvents: 0 } });
   return {
     servers,
     events: end.events,

@@ -170,11 +170,11 @@ describe('a leader that removes itself from two servers, with the etcd preset', 
     const history = played(ETCD, [...STEP_DOWN, ...LOSE_AND_RUN]);
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
     expect(findElectionDeadlock(history.world)).toEqual(deadlock);
-    expect(explain(history, { about: 'leader' }).absence).toMatchObject({ deadlock });
+    expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({ deadlock });
     expect(issueCommand(history, 'addServer', { as: 'voter', leader: 0 }).refusal?.reason).toBe('electionDeadlock');
     advance(history, 60_000_000);
     const latest = { about: 'event', event: history.world.events - 1 } as const;
-    expect(explain(history, latest).absence).toMatchObject({ deadlock });
+    expect(explain(history, latest).diagnosis).toMatchObject({ deadlock });
     expect([newestLeader(history.world), findElectionDeadlock(history.world)]).toEqual([null, deadlock]);
   });
 

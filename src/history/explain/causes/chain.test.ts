@@ -305,16 +305,16 @@ describe('what it led to', () => {
     issueCommand(history, 'write', { ...WRITE, target: leader });
     const taken = stepUntil(history, 'takesCommand');
     const question = { about: 'event', event: taken.id } as const;
-    const { onTheirWay, effects } = explain(history, question);
-    expect(onTheirWay.map(({ kind, to }) => [kind, to])).toEqual(
+    const { inFlight, effects } = explain(history, question);
+    expect(inFlight.map(({ kind, to }) => [kind, to])).toEqual(
       [1, 2, 3, 4, 5].filter((id) => id !== leader).map((id) => ['append', id]),
     );
     expect(effects).toEqual([]);
-    expect(explain(history, { about: 'message', message: onTheirWay[0]!.message }).event!.id).toBe(taken.id);
+    expect(explain(history, { about: 'message', message: inFlight[0]!.message }).event!.id).toBe(taken.id);
     advance(history, history.world.now + 30 * MS);
     const later = explain(history, question);
-    expect(later.onTheirWay).toEqual([]);
+    expect(later.inFlight).toEqual([]);
     expect(later.effects.map(({ kind }) => kind)).toEqual(['deliver', 'deliver', 'deliver', 'deliver']);
-    expect(explain(history, { about: 'message', message: onTheirWay[0]!.message }).event!.id).toBe(taken.id);
+    expect(explain(history, { about: 'message', message: inFlight[0]!.message }).event!.id).toBe(taken.id);
   });
 });

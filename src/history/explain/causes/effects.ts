@@ -32,7 +32,7 @@ export function effectsOf(history: History, event: SimEvent): EventRow[] {
 }
 
 /** Messages of the event that are on their way at the present. */
-export function messagesStillInFlight({ world }: History, event: SimEvent): Explanation['onTheirWay'] {
+export function messagesStillInFlight({ world }: History, event: SimEvent): Explanation['inFlight'] {
   return messagesInFlight(world)
     .filter(({ sentBy }) => sentBy === event.id)
     .map((envelope) => ({

@@ -52,18 +52,18 @@ export function originOf(history: History, question: ExplanationQuery): SimEvent
 
 /** An entry may be as old as the run: first the stretch in which the log got it is looked for, then the event. */
 function ofEntry(history: History, server: ServerId, index: Index, term: Term): SimEvent | null {
-  const { world, interval } = history;
+  const { world, segmentSize } = history;
   const has = ({ nodes }: World) => holdsEntry(nodes[server - 1]!.server, index, term);
   let after = world.events;
   if (has(world)) {
     const hadAt = (events: number) => has(worldAt(history, { events, now: 0 }));
-    let before = boundary(after - 1, interval);
-    for (let step = interval; before > 0 && hadAt(before); step *= 2) {
+    let before = boundary(after - 1, segmentSize);
+    for (let step = segmentSize; before > 0 && hadAt(before); step *= 2) {
       after = before;
       before = Math.max(0, before - step);
     }
-    while (after - before > interval) {
-      const middle = boundary((after + before) / 2, interval);
+    while (after - before > segmentSize) {
+      const middle = boundary((after + before) / 2, segmentSize);
       if (hadAt(middle)) after = middle;
       else before = middle;
     }

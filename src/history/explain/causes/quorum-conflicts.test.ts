@@ -45,7 +45,7 @@ function firstBroken(off: MutantId): History {
 }
 
 const clashesOf = (history: History, { event }: Violation): readonly QuorumConflict[] =>
-  explain(history, { about: 'event', event }).clashes;
+  explain(history, { about: 'event', event }).quorumConflicts;
 
 const members = (voters: readonly ServerId[]): Configuration => ({ voters, outgoing: [], learners: [] });
 
@@ -65,7 +65,7 @@ test('Figure 10: two majorities of one term that share nobody', () => {
     { kind: 'election', server: 2, term: 2, configuration: members([1, 2, 3]), agreed: [2, 3] },
     { kind: 'election', server: 4, term: 2, configuration: members([1, 2, 3, 4, 5]), agreed: [1, 4, 5] },
   ]);
-  expect(clash!.both).toEqual([]);
+  expect(clash!.overlap).toEqual([]);
 });
 
 /** Two changes that began from the same members: each has its majority, and D and E are siblings (Ongaro, raft-dev, 2015). */
@@ -91,7 +91,7 @@ test('the bug of 2015: a commit by one sibling, an election by the other', () =>
       { kind: 'commit', server: 2, term: 2, configuration: members([2, 3, 4]), agreed: [2, 4] },
       { kind: 'election', server: 1, term: 3, configuration: members([1, 3, 4]), agreed: [1, 3] },
     ],
-    both: [],
+    overlap: [],
   });
 });
 
@@ -120,18 +120,18 @@ test.each(REASONS)(
   (off, reason) => {
     const history = firstBroken(off);
     const clashes = toArray(history.world.violations).flatMap((violation) => clashesOf(history, violation));
-    const found = clashes.flatMap(({ decisions, both }) => {
+    const found = clashes.flatMap(({ decisions, overlap }) => {
       const enough = decisions.every(({ configuration, agreed }) => hasMajorities(configuration, agreed));
       const [first, second] = decisions;
       if (!enough) return ['short'];
       expect(second).toBeDefined();
       if (second === undefined) return [];
-      if (sameConfiguration(first!.configuration, second.configuration)) expect(both).not.toEqual([]);
-      for (const { server, because } of both) {
+      if (sameConfiguration(first!.configuration, second.configuration)) expect(overlap).not.toEqual([]);
+      for (const { server, because } of overlap) {
         if (because !== 'votedTwice') continue;
         for (const { server: elected, term } of decisions) expect(voted(history, server, elected, term)).toBe(true);
       }
-      return both.map(({ because }) => because);
+      return overlap.map(({ because }) => because);
     });
     expect(found).toContain(reason);
   },

@@ -35,7 +35,7 @@ function clashOf(history: History, violation: Violation): QuorumConflict | null 
     server,
     because: whyInVain(history, violation, server, first, second!),
   });
-  return { violation, decisions, both: both.map(inBoth) };
+  return { violation, decisions, overlap: both.map(inBoth) };
 }
 
 const quorumOf = ({ agreed, configuration }: QuorumDecision): readonly ServerId[] => votersAmong(configuration, agreed);

@@ -30,8 +30,8 @@ describe('an entry that a snapshot covers', () => {
     const { history, leader, follower } = leftBehind();
     issueCommand(history, 'compact', { server: leader, upTo: 8 });
     const unsent = () => explain(history, { about: 'unsent', server: leader, index: 3 });
-    const packed = { kind: 'packed', server: leader, index: 3, last: 8, leads: true };
-    expect(unsent().absence).toEqual({ ...packed, missing: [{ server: follower, because: 'cut', at: Infinity }] });
+    const packed = { kind: 'compacted', server: leader, index: 3, last: 8, leads: true };
+    expect(unsent().diagnosis).toEqual({ ...packed, missing: [{ server: follower, because: 'cut', at: Infinity }] });
     expect(summarizeCauses(unsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
     expect(unsent().causes[0]!.left).toEqual({ server: follower, last: 1 });
     issueCommand(history, 'healAll', {});
@@ -40,7 +40,7 @@ describe('an entry that a snapshot covers', () => {
     const story = ['partition: behind', `S${leader} compact: state`, 'healAll: act'];
     expect(summarizeCauses(unsent())).toEqual([...story, `S${leader} sendsPart: self`]);
     expect(unsent().event!.id).toBe(sending.id);
-    expect(unsent().absence).toEqual({
+    expect(unsent().diagnosis).toEqual({
       ...packed,
       missing: [{ server: follower, because: 'snapshotFirst', at: Infinity }],
     });
@@ -50,9 +50,9 @@ describe('an entry that a snapshot covers', () => {
     expect(summarizeCauses(explain(history, { about: 'event', event: id }))).toEqual(installed);
     // Long after it is over the answer is the same, and the follower's own entry 3 has come that way.
     advance(history, history.world.now + 1000 * MS);
-    expect(unsent()).toMatchObject({ event: { id: sending.id }, absence: { ...packed, missing: [] } });
+    expect(unsent()).toMatchObject({ event: { id: sending.id }, diagnosis: { ...packed, missing: [] } });
     const here = explain(history, { about: 'entry', server: follower, index: 3, term: 1 });
-    expect(here).toMatchObject({ event: { id }, absence: { kind: 'packed', leads: false, missing: [] } });
+    expect(here).toMatchObject({ event: { id }, diagnosis: { kind: 'compacted', leads: false, missing: [] } });
   });
 
   test('can be sent as long as the leader has it', () => {
@@ -60,7 +60,7 @@ describe('an entry that a snapshot covers', () => {
     issueCommand(history, 'compact', { server: leader, upTo: 8 });
     expect(explain(history, { about: 'unsent', server: leader, index: 9 })).toMatchObject({
       event: null,
-      absence: null,
+      diagnosis: null,
     });
     expect(lastIndex(nodeOf(history.world, leader).server.persistent.log)).toBe(10);
   });
@@ -105,11 +105,11 @@ test('a copy of a newer entry waits for the snapshot', () => {
   stepUntil(history, 'sendsPart');
   issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
   stepUntil(history, 'takesCommand');
-  const { absence } = explain(history, { about: 'entry', server: leader, index: 11, term: 1 });
+  const { diagnosis } = explain(history, { about: 'entry', server: leader, index: 11, term: 1 });
   const missing = [
     { server: other, because: 'paused', at: Infinity },
     { server: follower, because: 'snapshotFirst', at: Infinity },
   ];
-  expect(absence).toMatchObject({ kind: 'notCommitted', copies: 1 });
-  expect(absence!.kind === 'notCommitted' && absence!.missing).toEqual(missing.sort((a, b) => a.server - b.server));
+  expect(diagnosis).toMatchObject({ kind: 'notCommitted', copies: 1 });
+  expect(diagnosis!.kind === 'notCommitted' && diagnosis!.missing).toEqual(missing.sort((a, b) => a.server - b.server));
 });

@@ -21,8 +21,8 @@ function startFrom(logs: readonly string[], seed = 1): History {
 }
 
 function safetyAt(history: History, server: number, index: number, term: number): EntrySafety | undefined {
-  const { absence } = explain(history, { about: 'entry', server, index, term });
-  return absence?.kind === 'notCommitted' ? absence.safety : undefined;
+  const { diagnosis } = explain(history, { about: 'entry', server, index, term });
+  return diagnosis?.kind === 'notCommitted' ? diagnosis.safety : undefined;
 }
 
 test('an entry that every electable server holds is safe', () => {

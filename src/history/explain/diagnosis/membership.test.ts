@@ -19,7 +19,7 @@ function led(options: Partial<RunOptions> = {}): History {
 }
 
 const goOn = (history: History, milliseconds: number) => advance(history, history.world.now + milliseconds * MS);
-const absenceOf = (history: History, question: Parameters<typeof explain>[1]) => explain(history, question).absence;
+const absenceOf = (history: History, question: Parameters<typeof explain>[1]) => explain(history, question).diagnosis;
 const voter = (server: ServerId) => ({ about: 'voter', server }) as const;
 
 describe('why the members have not changed', () => {
@@ -36,12 +36,12 @@ describe('why the members have not changed', () => {
     const history = led();
     issueCommand(history, 'addServer', { as: 'voter', leader: 0 });
     const wait = { leader: 1, rule: 'MC-7', index: 1, round: 1, servers: [4] };
-    expect(absenceOf(history, { about: 'change' })).toMatchObject({ kind: 'notChanged', wait });
+    expect(absenceOf(history, { about: 'change' })).toMatchObject({ kind: 'changePending', wait });
     expect(absenceOf(history, voter(4))).toMatchObject({ kind: 'noVoter', as: 'newcomer', wait, disturbs: '' });
     issueCommand(history, 'crash', { server: 4 });
     goOn(history, 400);
-    const { absence, event } = explain(history, { about: 'change' });
-    expect(absence).toBeNull();
+    const { diagnosis, event } = explain(history, { about: 'change' });
+    expect(diagnosis).toBeNull();
     expect(event!.happenings[0]).toMatchObject({ what: 'givesUpChange', servers: [4], silent: true });
   });
 
@@ -113,7 +113,7 @@ test('a server goes by other members than the leader while the entry is on its w
   issueCommand(history, 'removeServer', { server: 3, leader: 0 });
   expect(messagesInFlight(history.world).some(({ to }) => to === 2)).toBe(true);
   expect(absenceOf(history, { about: 'members', server: 2 })).toMatchObject({
-    kind: 'otherMembers',
+    kind: 'configurationDiffers',
     ...{ since: 0, leader: 1, leaderSince: 2, because: 'behind' },
     own: { voters: [1, 2, 3] },
     now: { voters: [1, 2] },
@@ -132,6 +132,6 @@ test('MC-10: a candidate that has been removed waits for the members alone, not 
   issueCommand(history, 'restart', { server: 1 });
   issueCommand(history, 'timeout', { server: 1 });
   goOn(history, 1);
-  const { candidates } = explain(history, { about: 'leader' }).absence as { candidates?: unknown };
-  expect(candidates).toContainEqual(expect.objectContaining({ server: 1, votes: 0, needed: 2, isNoVoter: true }));
+  const { candidates } = explain(history, { about: 'leader' }).diagnosis as { candidates?: unknown };
+  expect(candidates).toContainEqual(expect.objectContaining({ server: 1, votes: 0, needed: 2, isNonVoter: true }));
 });

@@ -62,7 +62,7 @@ function unfinished(world: World): MembershipChangeWait | null {
 
 export function diagnoseMembershipChange(world: World): Diagnosis | null {
   const wait = membershipChangeWait(world);
-  return wait && { kind: 'notChanged', wait };
+  return wait && { kind: 'changePending', wait };
 }
 
 /** Why the votes and copies of a server count for nothing; null where they count. */
@@ -111,7 +111,15 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
   const [own, now] = [configurationOf(node.server, options), configurationOf(leader.server, options)];
   if (sameConfiguration(own, now)) return null;
   const [since, leaderSince] = [inForceSince(node.server, options), inForceSince(leader.server, options)];
-  const about = { kind: 'otherMembers' as const, server: node.id, own, since, leader: leader.id, now, leaderSince };
+  const about = {
+    kind: 'configurationDiffers' as const,
+    server: node.id,
+    own,
+    since,
+    leader: leader.id,
+    now,
+    leaderSince,
+  };
   const said = entryAt(node.server.persistent.log, since);
   const same = entryAt(leader.server.persistent.log, since);
   const isSent = replicatesTo(world, leader, node.id);
@@ -119,9 +127,9 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
   const because = hasIt
     ? 'notApplied'
     : said !== undefined && same !== undefined && !sameEntry(said, same)
-      ? 'strays'
+      ? 'diverged'
       : since > leaderSince
-        ? 'strays'
+        ? 'diverged'
         : isSent
           ? 'behind'
           : 'removed';

@@ -18,8 +18,8 @@ import type { Candidacy, MissingVote, MissingVoteReason } from '../types.ts';
 export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
   const { role } = node.server.volatile;
   if (node.status !== 'up' || role.name === 'follower' || role.name === 'leader') return [];
-  const asksFirst = role.name === 'preCandidate';
-  const term = node.server.persistent.currentTerm + (asksFirst ? 1 : 0);
+  const isPreVote = role.name === 'preCandidate';
+  const term = node.server.persistent.currentTerm + (isPreVote ? 1 : 0);
   const members = configurationOf(node.server, world.options);
   const asked = allVotersIn(members);
   const missing = asked.flatMap((id): MissingVote[] => {
@@ -27,7 +27,7 @@ export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
     if (id === node.id || role.votes[id] === 1) return [];
     const { persistent, volatile } = voter.server;
     const votedFor = persistent.currentTerm === term ? persistent.votedFor : 0;
-    const why = asksFirst
+    const why = isPreVote
       ? whyNoYes(world, node, voter, term, role.votes[voter.id] === 2)
       : whyNoVote(world, node, voter, term);
     return [{ server: voter.id, ...why, votedFor, leader: volatile.leaderId }];
@@ -36,13 +36,13 @@ export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
   const { agreed: votes, needed, group } = quorumStatusAt(world, node, voted);
   const possible = missing.filter(({ because, at }) => !NEVER.has(because) || at < Infinity).map((one) => one.server);
   const mayWin = hasQuorum(quorumStatusAt(world, node, [...voted, ...possible]));
-  const own = isVoterIn(members, node.id) ? {} : { isNoVoter: true as const };
-  return [{ server: node.id, asksFirst, term, votes, needed, ...(group && { group }), ...own, mayWin, missing }];
+  const own = isVoterIn(members, node.id) ? {} : { isNonVoter: true as const };
+  return [{ server: node.id, isPreVote, term, votes, needed, ...(group && { group }), ...own, mayWin, missing }];
 }
 /** No vote comes from them unless something changes. */
 const NEVER: ReadonlySet<MissingVoteReason> = new Set<MissingVoteReason>([
   ...(['down', 'paused', 'cut', 'unheard', 'newerTerm', 'votedFor', 'log', 'logRuleOff'] as const),
-  ...(['votedUnheard', 'voteLost', 'lost', 'loyal', 'unanswered', 'saidNo'] as const),
+  ...(['votedUnheard', 'voteLost', 'lost', 'sticky', 'unanswered', 'saidNo'] as const),
 ]);
 
 function whyNoVote(world: World, candidate: SimNode, node: SimNode, term: Term): WaitReason<MissingVoteReason> {
@@ -84,7 +84,7 @@ function whyNever(world: World, candidate: SimNode, node: SimNode, term: Term): 
   if (isCut(world, candidate.id, node.id)) return indefiniteWait('cut');
   if (own.currentTerm > term) return indefiniteWait('newerTerm');
   const loyal = loyalUntil(world, candidate, node, term);
-  if (loyal !== null) return { because: 'loyal', at: loyal };
+  if (loyal !== null) return { because: 'sticky', at: loyal };
   if (own.currentTerm === term && !rules.mayVote(own.votedFor, candidate.id)) return indefiniteWait('votedFor');
   const ends = [lastTerm(log), lastIndex(log), lastTerm(own.log), lastIndex(own.log)] as const;
   if (!rules.upToDate(...ends)) return indefiniteWait(published.upToDate(...ends) ? 'logRuleOff' : 'log');

@@ -42,7 +42,7 @@ const leaderIn = ({ world }: History, term: number): number =>
 function missingAt(history: History, server: number): Diagnosis | null {
   const { log } = nodeOf(history.world, server).server.persistent;
   const { index, term } = log.entries[log.length - 1]!;
-  return explain(history, { about: 'entry', server, index, term }).absence;
+  return explain(history, { about: 'entry', server, index, term }).diagnosis;
 }
 
 describe('an entry that is not committed', () => {
@@ -164,7 +164,7 @@ describe('an entry that is not committed', () => {
     issueCommand(history, 'pause', { server: leader });
     wait(history, 60 * MS);
     const answers = (at: number) => ({
-      ...{ kind: 'notKnown', leader, blocked: 'answers' },
+      ...{ kind: 'commitUnknown', leader, blocked: 'answers' },
       missing: expect.arrayContaining([expect.objectContaining({ because: 'answerOnItsWay', at })]),
     });
     expect(missingAt(history, leader)).toMatchObject(answers(Infinity));
@@ -212,7 +212,7 @@ describe('an entry that is not committed', () => {
     while (leaderOf(history.world) === 0) stepEvent(history);
     wait(history, 100 * MS);
     const leader = leaderOf(history.world);
-    expect(explain(history, { about: 'entry', server: 3, index: 2, term: 2 }).absence).toMatchObject({
+    expect(explain(history, { about: 'entry', server: 3, index: 2, term: 2 }).diagnosis).toMatchObject({
       kind: 'notCommitted',
       copies: 3,
       needed: 3,
@@ -223,7 +223,7 @@ describe('an entry that is not committed', () => {
       missing: [],
     });
     write(history, leader);
-    expect(explain(history, { about: 'entry', server: 3, index: 2, term: 2 }).absence).toMatchObject({
+    expect(explain(history, { about: 'entry', server: 3, index: 2, term: 2 }).diagnosis).toMatchObject({
       blocked: 'olderTerm',
     });
   });
@@ -250,7 +250,7 @@ describe('an entry that is not committed', () => {
     issueCommand(history, 'crash', { server: first });
     wait(history, 800 * MS);
     const leader = leaderOf(history.world);
-    const waits = { kind: 'notKnown', leader, leaderTerm: 2, term: 1, blocked: 'olderTerm', own: 0, missing: [] };
+    const waits = { kind: 'commitUnknown', leader, leaderTerm: 2, term: 1, blocked: 'olderTerm', own: 0, missing: [] };
     for (const server of ALL.filter((id) => id !== first)) expect(missingAt(history, server)).toMatchObject(waits);
     write(history, leader);
     wait(history, 200 * MS);
@@ -273,7 +273,7 @@ describe('an entry that is not committed', () => {
     while (nodeOf(history.world, near).server.persistent.log.length === 0) stepEvent(history);
     issueCommand(history, 'crash', { server: leader });
     expect(missingAt(history, near)).toMatchObject({
-      ...{ kind: 'notKnown', leader: 0, blocked: 'noLeader' },
+      ...{ kind: 'commitUnknown', leader: 0, blocked: 'noLeader' },
       missing: [
         { server: near, because: 'untold' },
         { server: far, because: 'lost' },
@@ -306,10 +306,10 @@ describe('an entry that is not committed', () => {
     expect(missingAt(history, leader)).toMatchObject({ index: 1, term: 1, copies: 1, blocked: 'leaderLacksIt' });
     write(history, leaderIn(history, 2));
     wait(history, 100 * MS);
-    expect(missingAt(history, leader)).toEqual({ kind: 'ousted', index: 1, term: 1, other: 1, stays: false });
+    expect(missingAt(history, leader)).toEqual({ kind: 'superseded', index: 1, term: 1, other: 1, stays: false });
     write(history, leader);
     wait(history, 20 * MS);
-    expect(missingAt(history, leader)).toEqual({ kind: 'ousted', index: 2, term: 1, other: 1, stays: false });
+    expect(missingAt(history, leader)).toEqual({ kind: 'superseded', index: 2, term: 1, other: 1, stays: false });
   });
 
   test('disks have lost the one that was committed: it may stay, and never should have come', () => {
@@ -320,8 +320,8 @@ describe('an entry that is not committed', () => {
       issueCommand(history, 'restart', { server, lose: 'all' });
     }
     wait(history, 800 * MS);
-    const { absence } = explain(history, { about: 'entry', server: leader, index: 1, term: 2 });
-    expect(absence).toEqual({ kind: 'ousted', index: 1, term: 2, other: 1, stays: true });
+    const { diagnosis } = explain(history, { about: 'entry', server: leader, index: 1, term: 2 });
+    expect(diagnosis).toEqual({ kind: 'superseded', index: 1, term: 2, other: 1, stays: true });
   });
 
   test('nobody leads', () => {
@@ -347,7 +347,7 @@ describe('an entry that is committed, but this server does not know', () => {
       if (nodeOf(history.world, follower).server.persistent.log.length < 2) continue;
       const absence = missingAt(history, follower);
       if (absence === null) break;
-      if (absence.kind !== 'notKnown') continue;
+      if (absence.kind !== 'commitUnknown') continue;
       expect(absence).toMatchObject({ server: follower, index: 2, leader });
       const [{ because, at }] = absence.missing as [MissingCopy];
       expect(at).toBeLessThan(Infinity);
@@ -361,7 +361,7 @@ describe('an entry that is committed, but this server does not know', () => {
     for (const name of ['crash', 'restart']) for (const server of ALL) issueCommand(history, name, { server });
     for (const server of ALL)
       expect(missingAt(history, server)).toMatchObject({
-        ...{ kind: 'notKnown', blocked: 'noLeader' },
+        ...{ kind: 'commitUnknown', blocked: 'noLeader' },
         missing: [{ server, because: 'forgotten' }],
       });
   });
@@ -376,9 +376,9 @@ describe('an entry that is committed, but this server does not know', () => {
     deliver(history, [0, 1], [1, 2], [2, 1], [1, 3]);
     issueCommand(history, 'timeout', { server: 2 });
     deliver(history, [2, 4], [2, 5], [4, 2], [5, 2], [3, 1]);
-    expect(missingAt(history, 2)).toMatchObject({ kind: 'notKnown', leader: 2, blocked: 'olderTerm' });
+    expect(missingAt(history, 2)).toMatchObject({ kind: 'commitUnknown', leader: 2, blocked: 'olderTerm' });
     expect(missingAt(history, 3)).toMatchObject({
-      ...{ kind: 'notKnown', leader: 1, blocked: '' },
+      ...{ kind: 'commitUnknown', leader: 1, blocked: '' },
       missing: [{ server: 3, because: 'nextRound' }],
     });
   });
@@ -391,7 +391,7 @@ describe('an entry that is committed, but this server does not know', () => {
     issueCommand(history, 'cutOneWay', { from: leader, to: follower });
     wait(history, 80 * MS);
     expect(missingAt(history, follower)).toMatchObject({
-      kind: 'notKnown',
+      kind: 'commitUnknown',
       missing: [{ server: follower, because: 'cut', at: Infinity }],
     });
     expect(missingAt(history, leader)).toBeNull();
@@ -403,12 +403,12 @@ describe('no leader', () => {
     const { history, leader, others } = settled();
     const left = others.slice(0, 2);
     for (const server of [leader, ...others.slice(2)]) issueCommand(history, 'crash', { server });
-    const { absence, event } = explain(history, { about: 'leader' });
+    const { diagnosis, event } = explain(history, { about: 'leader' });
     expect(event).toBeNull();
-    expect(absence).toMatchObject({ kind: 'noLeader', needed: 3, up: 2, most: 2, candidates: [] });
-    const { next, at } = absence as NoLeader;
+    expect(diagnosis).toMatchObject({ kind: 'noLeader', needed: 3, up: 2, most: 2, candidates: [] });
+    const { next, at } = diagnosis as NoLeader;
     wait(history, at - history.world.now);
-    const candidacy = explain(history, { about: 'role', server: next }).absence;
+    const candidacy = explain(history, { about: 'role', server: next }).diagnosis;
     expect(candidacy).toMatchObject({ candidates: [{ server: next, term: 2, votes: 1 }] });
     const { missing } = (candidacy as NoLeader).candidates[0]!;
     expect(missing.map(({ server, because }) => [server, because])).toEqual(
@@ -419,22 +419,22 @@ describe('no leader', () => {
   test('a leader that no majority hears leads nobody', () => {
     const { history, leader, others } = settled();
     issueCommand(history, 'partition', { sides: [[leader, others[0]!], [others[1]!, others[2]!], [others[3]!]] });
-    const { absence, event } = explain(history, { about: 'leader' });
+    const { diagnosis, event } = explain(history, { about: 'leader' });
     expect(event?.server).toBe(leader);
-    expect(absence).toMatchObject({ kind: 'noLeader', needed: 3, leader, leaderTerm: 1, up: 5, most: 2 });
-    expect(explain(history, { about: 'role', server: leader }).absence).toBeNull();
+    expect(diagnosis).toMatchObject({ kind: 'noLeader', needed: 3, leader, leaderTerm: 1, up: 5, most: 2 });
+    expect(explain(history, { about: 'role', server: leader }).diagnosis).toBeNull();
   });
 
   test('the next timer is not that of a server that hears its leader', () => {
     const { history, leader, others } = settled();
     const [near, ...far] = others as [number, number, number, number];
     issueCommand(history, 'partition', { sides: [[leader, near]] });
-    const { next, at } = explain(history, { about: 'leader' }).absence as NoLeader;
+    const { next, at } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
     wait(history, at - history.world.now);
     expect(nodeOf(history.world, next).server.volatile.role.name).toBe('candidate');
     expect(history.world.nodes.filter(({ server }) => server.persistent.currentTerm > 1)).toHaveLength(1);
     for (const server of far) issueCommand(history, 'crash', { server });
-    expect(explain(history, { about: 'leader' }).absence).toMatchObject({ leader, next: 0, at: Infinity });
+    expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({ leader, next: 0, at: Infinity });
   });
 
   test('a split vote: who has voted for somebody else, and whose log is ahead', () => {
@@ -445,11 +445,11 @@ describe('no leader', () => {
     });
     advance(history, 0);
     for (const server of [1, 2]) issueCommand(history, 'timeout', { server });
-    const { candidates, next, at, manual } = explain(history, { about: 'leader' }).absence as NoLeader;
+    const { candidates, next, at, manual } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
     expect(candidates).toEqual([
       {
         server: 1,
-        asksFirst: false,
+        isPreVote: false,
         term: 1,
         votes: 1,
         needed: 2,
@@ -461,7 +461,7 @@ describe('no leader', () => {
       },
       {
         server: 2,
-        asksFirst: false,
+        isPreVote: false,
         term: 1,
         votes: 1,
         needed: 2,
@@ -486,7 +486,7 @@ describe('no leader', () => {
     });
     advance(history, 0);
     for (const server of [1, 2]) issueCommand(history, 'timeout', { server });
-    const { needed, candidates } = explain(history, { about: 'leader' }).absence as NoLeader;
+    const { needed, candidates } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
     expect(needed).toBe(2);
     const missing = candidates.flatMap((candidate) => candidate.missing.map(({ because }) => because));
     expect(new Set(missing)).toEqual(new Set(['onItsWay']));
@@ -498,7 +498,7 @@ describe('no leader', () => {
     const history = createHistory({ ...start, clock: 'manual', options });
     advance(history, 0);
     issueCommand(history, 'timeout', { server: 1 });
-    const { candidates } = explain(history, { about: 'leader' }).absence as NoLeader;
+    const { candidates } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
     expect(candidates[0]!.missing.map(({ because }) => because)).toEqual(['logRuleOff', 'logRuleOff']);
   });
 
@@ -510,7 +510,7 @@ describe('no leader', () => {
     issueCommand(history, 'timeout', { server: deaf });
     wait(history, 15 * MS);
     expect(leader).toBeGreaterThan(0);
-    expect(explain(history, { about: 'role', server: deaf }).absence).toMatchObject({
+    expect(explain(history, { about: 'role', server: deaf }).diagnosis).toMatchObject({
       candidates: [{ server: deaf, votes: 1, missing: rest.map((server) => ({ server, because: 'votedUnheard' })) }],
     });
   });
@@ -518,14 +518,14 @@ describe('no leader', () => {
   test('disks that take longer than the timers wait', () => {
     const history = createHistory(runWith({ diskLatency: 200 * MS }));
     wait(history, 5000 * MS);
-    expect(explain(history, { about: 'leader' }).absence).toMatchObject({
+    expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({
       slow: { round: 420 * MS, shortest: 150 * MS, longest: 300 * MS },
     });
   });
 
   test('somebody leads a majority', () => {
     const { history, leader } = settled();
-    const { absence, event } = explain(history, { about: 'leader' });
-    expect([absence, event?.server]).toEqual([null, leader]);
+    const { diagnosis, event } = explain(history, { about: 'leader' });
+    expect([diagnosis, event?.server]).toEqual([null, leader]);
   });
 });

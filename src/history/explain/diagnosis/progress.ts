@@ -56,7 +56,7 @@ export function diagnoseCommit(history: History, server: ServerId, index: Index,
   if (isCommitted(world, entry)) return notKnown(history, node, entry);
   const other = committedConflictIn(world, log, index);
   if (other === index || willBeOverwritten(world, log, index))
-    return { kind: 'ousted', index, term, other, stays: world.astray };
+    return { kind: 'superseded', index, term, other, stays: world.astray };
   const absence = notCommitted(history, leaderOf(world), entry);
   if (!isFromStartingLogs(world, entry)) return absence;
   // The entry may have been sent before the run began.
@@ -80,7 +80,7 @@ function packed(world: World, node: SimNode, index: Index): Diagnosis {
   };
   const leads = node.status === 'up' && leaderStateOf(node) !== null;
   return {
-    kind: 'packed',
+    kind: 'compacted',
     server: node.id,
     index,
     last: log.base.index,
@@ -111,7 +111,7 @@ function notKnown(history: History, node: SimNode, entry: Entry): Diagnosis {
   const { index, term } = entry;
   // One that is deposed and knows still tells its followers.
   const leader = leadersOf(world).find((one) => tells(world, one, node, entry)) ?? leaderOf(world);
-  const about = { kind: 'notKnown' as const, server: node.id, index, term, ...leading(leader), own: 0 };
+  const about = { kind: 'commitUnknown' as const, server: node.id, index, term, ...leading(leader), own: 0 };
   if (leader === null || !isInLog(world, leader.server.persistent.log, entry)) {
     const lacking = clusterVoters(world).filter((other) => other !== node && !hasStored(world, other, entry));
     const missing = [
@@ -242,7 +242,7 @@ export function diagnoseElection(world: World, only?: SimNode): Diagnosis {
     up: running,
     most: Math.max(0, ...together.map(({ agreed }) => agreed)),
     candidates,
-    loyal: idsOf(up.filter((node) => isLoyalTo(world, node, stuck))),
+    stickyVoters: idsOf(up.filter((node) => isLoyalTo(world, node, stuck))),
     checksQuorum: stuck !== null && isOvertaken(world, stuck) ? 'newerTerm' : checksQuorum(world),
     slow: candidates.length === 0 ? null : slowVotes(world),
     next: manual ? 0 : (next?.id ?? 0),

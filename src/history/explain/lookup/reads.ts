@@ -45,7 +45,7 @@ export function firstExecutionIndex(log: Log, repeat: Index): Index {
 }
 
 export interface StaleReadExplanation {
-  readonly absence: StaleReadDiagnosis;
+  readonly diagnosis: StaleReadDiagnosis;
   /** Where a client heard of the newer state, and where the server's successor was elected. */
   readonly heard: SimEvent | null;
   readonly elected: SimEvent | null;
@@ -71,7 +71,7 @@ export function explainStaleRead(
   const elected = electionAfter(history, event);
   const newer = { client: other.client, isRead: other.way !== null, value, index };
   return {
-    absence: { kind: 'stale', server: event.server, answer, newer, successor: elected?.server ?? 0 },
+    diagnosis: { kind: 'stale', server: event.server, answer, newer, successor: elected?.server ?? 0 },
     heard: eventOf(history, other.returnedBy),
     elected,
   };

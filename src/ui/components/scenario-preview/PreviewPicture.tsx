@@ -66,7 +66,13 @@ function Timeline({ preview }: { readonly preview: ScenarioPreview }) {
   const part = { scale, x: 0, ids, row };
   return (
     <g className={styles.timeline} transform={`translate(${left} ${first - row / 2})`}>
-      <PartitionBands bands={partitionBandsOf(timeline.cuts, ids, row)} from={from} to={to} scale={scale} row={row} />
+      <PartitionBands
+        bands={partitionBandsOf(timeline.partitions, ids, row)}
+        from={from}
+        to={to}
+        scale={scale}
+        row={row}
+      />
       <TileLines tile={tile} {...part} />
       <TileMarks tile={told} {...part} />
       {from > 0 &&

@@ -39,10 +39,10 @@ export const bulletRadius = (row: number): number => (row < 21 ? 9.5 : 10);
 /** Messages and lives of a tile, as paths. */
 function usePicture({ tile, scale, ids, row }: TileProps) {
   return useMemo(() => {
-    const stop = stopAtBands(partitionBandsOf(tile.timeline.cuts, ids, row), row);
+    const stop = stopAtBands(partitionBandsOf(tile.timeline.partitions, ids, row), row);
     const stretch = { from: tile.from, to: tile.to, scale };
     return {
-      strokes: layOutTileStrokes(tile.timeline.strokes, stretch, (server) => timelineRowY(ids, row, server), stop),
+      strokes: layOutTileStrokes(tile.timeline.messages, stretch, (server) => timelineRowY(ids, row, server), stop),
       rows: ids.map((id) => layOutRow(tilePieces(tile, id), stretch)),
       packs: snapshotsOf(tile).flatMap(({ server, at }) => {
         const y = timelineRowY(ids, row, server);
@@ -100,7 +100,7 @@ export const TileMarks = memo(function TileMarks(props: TileProps & { until?: nu
 /** Where the messages of a tile that are under way will land, as dots beyond the now-line. */
 export const TileFuture = memo(function TileFuture({ tile, scale, x, ids, row }: TileProps) {
   const paths = useMemo(() => {
-    const flying = tile.timeline.strokes.filter(({ end }) => end === 'flying');
+    const flying = tile.timeline.messages.filter(({ end }) => end === 'flying');
     const stretch = { from: tile.from, to: tile.to, scale };
     return layOutTileStrokes(flying, stretch, (server) => timelineRowY(ids, row, server)).paths;
   }, [tile, scale, ids, row]);

@@ -3,17 +3,17 @@ import type { TimelineMessage, TimelineData } from '../../store/index.ts';
 import { drawableTiles, type TimelineTile, TileCache } from './tiles.ts';
 
 const track = { server: 1, pieces: [{ at: 0, role: 'follower', term: 1, status: 'up' }] } as const;
-const timeline = (from: number, to: number, strokes: readonly TimelineMessage[] = []): TimelineData => ({
+const timeline = (from: number, to: number, messages: readonly TimelineMessage[] = []): TimelineData => ({
   from,
   to,
   tracks: [track],
   marks: [],
-  strokes,
-  strokesLeftOut: false,
-  cuts: [],
-  members: [],
-  dots: [],
-  dotsLeftOut: false,
+  messages,
+  messagesOmitted: false,
+  partitions: [],
+  configurations: [],
+  events: [],
+  eventsOmitted: false,
   commits: [],
 });
 const when = { sentAt: 150, endAt: 250, sentBy: 1, endedBy: -1 };

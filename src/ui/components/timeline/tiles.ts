@@ -50,7 +50,7 @@ export class TileCache {
       const timeline = await this.fetchTimeline(Math.max(0, from - 1), to);
       // No answer: the worker is busy starting, or the run was replaced meanwhile.
       if (timeline.tracks.length === 0) break;
-      const flying = timeline.strokes.some((it) => it.end === 'flying' && (this.drawsPassing || it.sentAt >= from));
+      const flying = timeline.messages.some((it) => it.end === 'flying' && (this.drawsPassing || it.sentAt >= from));
       this.kept.set(key, { index, from, to, timeline, settled: end >= to && !flying });
     }
     for (const [key, { index, from, to }] of this.kept)
@@ -76,8 +76,8 @@ export class TileCache {
     const from = before.to;
     const to = from + before.to - before.from;
     const tracks = before.timeline.tracks.map(({ server, pieces }) => ({ server, pieces: pieces.slice(-1) }));
-    const cuts = before.timeline.cuts.filter(({ until }) => until > from);
-    const tile = { index: before.index + 1, from, to, timeline: { ...NOTHING, from, to, tracks, cuts } };
+    const partitions = before.timeline.partitions.filter(({ until }) => until > from);
+    const tile = { index: before.index + 1, from, to, timeline: { ...NOTHING, from, to, tracks, partitions } };
     this.continuations.set(before, tile);
     return tile;
   }
@@ -85,11 +85,11 @@ export class TileCache {
 const NOTHING = {
   marks: [],
   commits: [],
-  strokes: [],
-  strokesLeftOut: false,
-  members: [],
-  dots: [],
-  dotsLeftOut: false,
+  messages: [],
+  messagesOmitted: false,
+  configurations: [],
+  events: [],
+  eventsOmitted: false,
 };
 
 /** x = 0 of the strips moves on every so many tiles: coordinates stay small, and little is drawn anew. */
@@ -129,14 +129,14 @@ export const commitsOf = (tiles: readonly TimelineTile[]): readonly TimelineComm
 /** Who decided from when to when, each as the newest tile knows it. */
 export function configurationSpansOf(tiles: readonly TimelineTile[]): readonly TimelineConfiguration[] {
   const found = new Map<Micros, TimelineConfiguration>();
-  for (const { timeline } of tiles) for (const members of timeline.members) found.set(members.at, members);
+  for (const { timeline } of tiles) for (const members of timeline.configurations) found.set(members.at, members);
   return [...found.values()];
 }
 
 /** Each cut as the newest tile knows it: an older one may not have heard of its end. */
 export function cutsOf(tiles: readonly TimelineTile[]): readonly LinkCutInterval[] {
   const cuts = new Map<Micros, LinkCutInterval>();
-  for (const { timeline } of tiles) for (const cut of timeline.cuts) cuts.set(cut.at, cut);
+  for (const { timeline } of tiles) for (const cut of timeline.partitions) cuts.set(cut.at, cut);
   return [...cuts.values()];
 }
 

@@ -7,7 +7,7 @@ const branch = (id: number, parent: number, fork: number, end: number): BranchIn
   name: '',
   parent,
   fork: { events: fork, now: fork },
-  act: null,
+  firstCommand: null,
   end: { events: end, now: end },
   leader: null,
 });

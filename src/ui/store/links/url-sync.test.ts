@@ -23,7 +23,7 @@ const picture = async ({ state, actions }: TestStore) => {
   const plain = servers.map((server) => ({ ...server, revision: 0 }));
   const { rows, entries } = logs;
   // How far the shown branch is known, `end` says first.
-  const forks = branches.map(({ id, fork, act, leader }) => ({ id, fork, act, leader }));
+  const forks = branches.map(({ id, fork, firstCommand, leader }) => ({ id, fork, firstCommand, leader }));
   const told = { clock, events, takenNow, messages, cuts: network.cuts, branch, forks, end, selection, dock };
   return { ...told, servers: plain, rows, entries, digest: await actions.fetchDigest() };
 };

@@ -57,7 +57,7 @@ export interface QueryActions {
   /** The clients' history as `raftarium history` reads it. */
   fetchHistoryFile(): Promise<string | null>;
   /** A stretch of the timeline; an empty one where it could not be had. */
-  fetchTimeline(from: Micros, to: Micros, maxStrokes: number, maxDots?: number): Promise<TimelineData>;
+  fetchTimeline(from: Micros, to: Micros, maxMessages: number, maxEvents?: number): Promise<TimelineData>;
 }
 
 type Answer<Type extends SimulationResponse['type']> = Extract<SimulationResponse, { type: Type }>;
@@ -128,30 +128,30 @@ const NOTHING: Omit<TimelineData, 'from' | 'to'> = {
   tracks: [],
   marks: [],
   commits: [],
-  strokes: [],
-  strokesLeftOut: false,
-  cuts: [],
-  members: [],
-  dots: [],
-  dotsLeftOut: false,
+  messages: [],
+  messagesOmitted: false,
+  partitions: [],
+  configurations: [],
+  events: [],
+  eventsOmitted: false,
 };
 
 /** One that was asked for already, and cannot have changed, is not asked for again. */
 function createTimelineCache({ store, session }: Dependencies): QueryActions['fetchTimeline'] {
   const kept = new Map<string, Promise<TimelineData>>();
 
-  async function fetch(from: number, to: number, maxStrokes: number, maxDots: number): Promise<TimelineData> {
-    const answer = await session.ask({ type: 'timeline', query: { from, to, maxStrokes, maxDots } });
+  async function fetch(from: number, to: number, maxMessages: number, maxEvents: number): Promise<TimelineData> {
+    const answer = await session.ask({ type: 'timeline', query: { from, to, maxMessages, maxEvents } });
     if (answer?.type !== 'timeline') return { ...NOTHING, from, to };
     return answer.timeline;
   }
 
-  return (from, to, maxStrokes, maxDots = 0) => {
+  return (from, to, maxMessages, maxEvents = 0) => {
     const { epoch, end } = store.getState();
-    const key = [epoch, end.events, from, to, maxStrokes, maxDots].join(' ');
+    const key = [epoch, end.events, from, to, maxMessages, maxEvents].join(' ');
     const known = kept.get(key);
     if (known) return known;
-    const timeline = fetch(from, to, maxStrokes, maxDots);
+    const timeline = fetch(from, to, maxMessages, maxEvents);
     kept.set(key, timeline);
     for (const oldest of [...kept.keys()].slice(0, kept.size - MOST_KEPT)) kept.delete(oldest);
     return timeline;

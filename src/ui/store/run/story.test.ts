@@ -25,7 +25,7 @@ const branch = (id: number, parent: number, events: number): BranchInfo => ({
   name: '',
   parent,
   fork: { events, now: events * 10 },
-  act: null,
+  firstCommand: null,
   end: { events: 100, now: 1000 },
   leader: null,
 });

@@ -60,9 +60,9 @@ function Signs({ lane, branch, shown }: { lane: BranchLane; branch: BranchInfo; 
   return (
     <g data-shown={shown || undefined}>
       {fork && <path className={styles.fork} d={outlinePath('diamond', 5)} transform={at(fork)} />}
-      {actX !== null && branch.act && (
+      {actX !== null && branch.firstCommand && (
         <g
-          className={isFault(branch.act.name, branch.act.args) ? undefined : styles.own}
+          className={isFault(branch.firstCommand.name, branch.firstCommand.args) ? undefined : styles.own}
           transform={at({ x: actX, y })}
         >
           <FaultShape kind="lost" unit={6} />

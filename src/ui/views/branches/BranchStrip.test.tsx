@@ -13,7 +13,7 @@ const asItWas: BranchInfo = {
   name: '',
   parent: 0,
   fork: moment(0),
-  act: null,
+  firstCommand: null,
   end: moment(1400 * MS),
   leader: { server: 4, term: 4, at: 1307 * MS },
 };
@@ -22,7 +22,7 @@ const crash: BranchInfo = {
   name: 'My crash',
   parent: 1,
   fork: moment(1270 * MS),
-  act: { at: 1270 * MS, after: 0, name: 'crash', args: { server: 5 } },
+  firstCommand: { at: 1270 * MS, after: 0, name: 'crash', args: { server: 5 } },
   end: moment(1318 * MS),
   leader: null,
 };

@@ -49,7 +49,7 @@ test('branches are listed where no strip has room for them; the last one stays',
     name: '',
     parent: 0,
     fork: { events: 0, now: 0 },
-    act: null,
+    firstCommand: null,
     end: { events: 9, now: 9 },
     leader: null,
   };

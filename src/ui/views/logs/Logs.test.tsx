@@ -233,7 +233,7 @@ describe('beside other branches and clocks', () => {
     name: '',
     parent: id - 1,
     fork: { events: 100, now: 1_200_000 },
-    act: null,
+    firstCommand: null,
     end: { events: 141, now: 1_288_000 },
     leader: null,
   });

@@ -52,7 +52,7 @@ describe('Why?', () => {
   });
   test('shows where it began and the last four steps; the others on request', () => {
     const drawn = html(
-      <ExplanationView story={{ ...longExplanation, effects: [], onTheirWay: [] }} at={-1} onJump={nothing} />,
+      <ExplanationView story={{ ...longExplanation, effects: [], inFlight: [] }} at={-1} onJump={nothing} />,
     );
     expect(drawn.match(/data-mark/g)).toHaveLength(5);
     expect(drawn).toContain('3 more');
@@ -80,8 +80,8 @@ describe('Why?', () => {
   });
   test('asks about whatever is selected', () => {
     expect(whyQueryFor({ kind: 'server', server: 3 })).toEqual({ about: 'role', server: 3 });
-    expect(whyQueryFor({ kind: 'entry', server: 1, index: 6, term: 3 })).toEqual(notCommittedExplanation.question);
-    expect(whyQueryFor({ kind: 'event', event: 140 })).toEqual(voteExplanation.question);
+    expect(whyQueryFor({ kind: 'entry', server: 1, index: 6, term: 3 })).toEqual(notCommittedExplanation.query);
+    expect(whyQueryFor({ kind: 'event', event: 140 })).toEqual(voteExplanation.query);
     expect(whyQueryFor({ kind: 'none' })).toBeNull();
   });
   test('walks one cause back and one effect on', () => {
@@ -199,7 +199,7 @@ describe('What can happen next', () => {
 
 describe('Compare', () => {
   const branch = (id: number, name: string): BranchInfo => ({
-    ...{ id, name, parent: id - 1, fork: { events: 141, now: 1_288_000 }, act: null, leader: null },
+    ...{ id, name, parent: id - 1, fork: { events: 141, now: 1_288_000 }, firstCommand: null, leader: null },
     end: { events: 200, now: 1_400_000 },
   });
   const branches = [branch(1, 'As it was'), branch(2, 'Vote dropped')];

@@ -31,7 +31,7 @@ const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   endedBy: 140,
   ...changes,
 });
-const strokes = [
+const messages = [
   stroke({}),
   stroke({
     id: 9,
@@ -80,10 +80,10 @@ const tile = (from: number, to: number): TimelineData => ({
     { server: 5, pieces: [life] },
   ],
   marks: [{ at: 1270 * MS, event: 133, server: 4, kind: 'timeout', name: '', args: {} }],
-  strokes,
-  strokesLeftOut: false,
-  members: [],
-  cuts: [
+  messages,
+  messagesOmitted: false,
+  configurations: [],
+  partitions: [
     {
       at: 1104 * MS,
       until: Infinity,
@@ -93,25 +93,25 @@ const tile = (from: number, to: number): TimelineData => ({
       ],
     },
   ],
-  dots: [
+  events: [
     { event: 133, at: 1270 * MS, server: 4, marks: 3 },
     { event: 140, at: 1283 * MS, server: 3, marks: 4 },
   ],
-  dotsLeftOut: false,
+  eventsOmitted: false,
   commits: [],
 });
 const diagram = diagramOf([tile(1250, 1270), tile(1270, 1290)]);
 const layout = diagramLayout(5, 640, false);
 const [votes, timeout] = scene.feed.rows;
 const explanation: Explanation = {
-  question: { about: 'event', event: 140 },
+  query: { about: 'event', event: 140 },
   event: votes!,
   causes: [{ row: timeout!, by: 'message' }],
   effects: [],
-  onTheirWay: [{ message: 9, kind: 'voteGranted', to: 4, deliverAt: 1298 * MS }],
-  absence: null,
+  inFlight: [{ message: 9, kind: 'voteGranted', to: 4, deliverAt: 1298 * MS }],
+  diagnosis: null,
   decision: null,
-  clashes: [],
+  quorumConflicts: [],
   now: 0,
 };
 const story = highlightedChainOf(explanation, { kind: 'event', event: 140 })!;
@@ -169,12 +169,12 @@ describe('tiles side by side', () => {
 describe('the story of an event', () => {
   test('is its causes, its effects, and what is under way from it', () => {
     expect([...story.events.keys()]).toEqual([133, 140]);
-    expect(strokes.map((one) => isInChain(story, one))).toEqual([true, true, false, false]);
+    expect(messages.map((one) => isInChain(story, one))).toEqual([true, true, false, false]);
   });
 
   test('of a message is that message with what led to it', () => {
     const about = highlightedChainOf(explanation, { kind: 'message', message: 9 })!;
-    expect([...about.onTheirWay]).toEqual([9]);
+    expect([...about.inFlight]).toEqual([9]);
   });
 
   test('is none where nothing answers', () =>
@@ -235,7 +235,7 @@ describe('the row of the client', () => {
     client: { state, target: 2, command: 'x=8' },
   });
   const written = diagramOf([
-    { ...tile(1250, 1290), dots: [at(1252, 'asks', 141), at(1262, 'sentOn', 142), at(1280, 'unknown', 143)] },
+    { ...tile(1250, 1290), events: [at(1252, 'asks', 141), at(1262, 'sentOn', 142), at(1280, 'unknown', 143)] },
   ]);
 
   test('says after each of its events what it knows, as far as there is room', () => {

@@ -159,9 +159,9 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
       </div>
       {!bare && <MiniMap ids={ids} gutter={layout.gutter} width={width} span={window.span} />}
       <p className={styles.hintLine} role="status">
-        {diagram.strokesLeftOut
+        {diagram.messagesOmitted
           ? spaceTimeText.tooMany
-          : diagram.dotsLeftOut
+          : diagram.eventsOmitted
             ? spaceTimeText.walkedOnly
             : !collapsed && placed.rounds.ticks.length + placed.rounds.brackets.length > 0
               ? spaceTimeText.folded

@@ -49,12 +49,12 @@ export function BackToNow({ look }: { readonly look: 'headline' | 'plain' }) {
 async function fitCauses(question: NonNullable<ReturnType<typeof chainQueryFor>>): Promise<void> {
   const explanation = await actions.fetchExplanation(question);
   if (!explanation) return;
-  const { causes, event, effects, onTheirWay } = explanation;
+  const { causes, event, effects, inFlight } = explanation;
   const times = [
     ...causes.map(({ row }) => row.at),
     ...(event ? [event.at] : []),
     ...effects.map(({ at }) => at),
-    ...onTheirWay.map(({ deliverAt }) => deliverAt).filter(Number.isFinite),
+    ...inFlight.map(({ deliverAt }) => deliverAt).filter(Number.isFinite),
   ];
   if (times.length > 0) fitTo(Math.min(...times), Math.max(...times));
 }

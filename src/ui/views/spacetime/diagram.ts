@@ -36,8 +36,8 @@ export interface SpaceTimeData {
   readonly cuts: readonly LinkCutInterval[];
   /** In the order of time. */
   readonly dots: readonly TimelineEvent[];
-  readonly strokesLeftOut: boolean;
-  readonly dotsLeftOut: boolean;
+  readonly messagesOmitted: boolean;
+  readonly eventsOmitted: boolean;
 }
 
 /** Where things stand on the diagram. */
@@ -92,10 +92,10 @@ export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
   const dots = new Map<number, TimelineEvent>();
   const parts = new Map<number, (readonly RolePiece[])[]>();
   for (const timeline of timelines) {
-    for (const stroke of timeline.strokes) strokes.set(stroke.id, stroke);
-    for (const cut of timeline.cuts) cuts.set(cut.at, cut);
+    for (const stroke of timeline.messages) strokes.set(stroke.id, stroke);
+    for (const cut of timeline.partitions) cuts.set(cut.at, cut);
     for (const mark of timeline.marks) marks.set(`${mark.event} ${mark.kind}`, mark);
-    for (const dot of timeline.dots) dots.set(dot.event, dot);
+    for (const dot of timeline.events) dots.set(dot.event, dot);
     for (const { server, pieces } of timeline.tracks) parts.set(server, [...(parts.get(server) ?? []), pieces]);
   }
   return {
@@ -106,8 +106,8 @@ export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
     marks: [...marks.values()],
     cuts: [...cuts.values()],
     dots: [...dots.values()].sort((a, b) => a.event - b.event),
-    strokesLeftOut: timelines.some((timeline) => timeline.strokesLeftOut),
-    dotsLeftOut: timelines.some((timeline) => timeline.dotsLeftOut),
+    messagesOmitted: timelines.some((timeline) => timeline.messagesOmitted),
+    eventsOmitted: timelines.some((timeline) => timeline.eventsOmitted),
   };
 }
 

@@ -18,7 +18,7 @@ export interface HighlightedChain {
   /** Causes and effects, with the event itself. */
   readonly events: ReadonlyMap<number, EventRow>;
   /** Messages that it waits for. */
-  readonly onTheirWay: ReadonlySet<number>;
+  readonly inFlight: ReadonlySet<number>;
 }
 
 export function useCausalChain(): HighlightedChain | null {
@@ -33,18 +33,16 @@ export const chainQueryFor = (selection: Selection): ExplanationQuery | null =>
   selection.kind === 'server' ? null : whyQueryFor(selection);
 
 export function highlightedChainOf(explanation: Explanation, selection: Selection): HighlightedChain | null {
-  const { event, causes, effects, onTheirWay } = explanation;
+  const { event, causes, effects, inFlight } = explanation;
   if (event === null) return null;
   const rows = [...causes.map(({ row }) => row), event, ...effects];
-  const flying = selection.kind === 'message' ? [selection.message] : onTheirWay.map(({ message }) => message);
-  return { event, events: new Map(rows.map((row) => [row.id, row])), onTheirWay: new Set(flying) };
+  const flying = selection.kind === 'message' ? [selection.message] : inFlight.map(({ message }) => message);
+  return { event, events: new Map(rows.map((row) => [row.id, row])), inFlight: new Set(flying) };
 }
 
 /** Whether a message is part of the story: it led from one of its events to another, or is still under way from it. */
-export const isInChain = (
-  { events, onTheirWay }: HighlightedChain,
-  { id, sentBy, endedBy }: TimelineMessage,
-): boolean => onTheirWay.has(id) || (events.has(sentBy) && events.has(endedBy));
+export const isInChain = ({ events, inFlight }: HighlightedChain, { id, sentBy, endedBy }: TimelineMessage): boolean =>
+  inFlight.has(id) || (events.has(sentBy) && events.has(endedBy));
 
 /** Rows asked for at once, and kept. */
 const MOST = 24;

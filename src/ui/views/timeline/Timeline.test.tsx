@@ -30,7 +30,7 @@ const timeline: TimelineData = {
     { at: 1104 * MS, event: 50, server: 0, kind: 'command', name: 'partition', args: { sides: [[1, 2]] } },
     { at: 1270 * MS, event: 133, server: 4, kind: 'timeout', name: '', args: {} },
   ],
-  strokes: [
+  messages: [
     {
       id: 1,
       from: 1,
@@ -68,16 +68,16 @@ const timeline: TimelineData = {
       ...events,
     },
   ],
-  strokesLeftOut: false,
-  members: [],
-  dots: [],
-  dotsLeftOut: false,
+  messagesOmitted: false,
+  configurations: [],
+  events: [],
+  eventsOmitted: false,
   commits: [
     { at: 1140 * MS, event: 60, server: 1, index: 5 },
     { at: 1142 * MS, event: 61, server: 1, index: 6 },
     { at: 1250 * MS, event: 70, server: 1, index: 7 },
   ],
-  cuts: [
+  partitions: [
     {
       at: 1104 * MS,
       until: Infinity,

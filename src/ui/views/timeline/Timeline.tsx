@@ -282,6 +282,13 @@ function onlyLeaders(tile: TimelineTile): TimelineTile {
   const pieces = leaderPieces(tile.timeline.tracks);
   return {
     ...tile,
-    timeline: { ...tile.timeline, tracks: [{ server: ANYONE, pieces }], strokes: [], cuts: [], members: [], marks: [] },
+    timeline: {
+      ...tile.timeline,
+      tracks: [{ server: ANYONE, pieces }],
+      messages: [],
+      partitions: [],
+      configurations: [],
+      marks: [],
+    },
   };
 }

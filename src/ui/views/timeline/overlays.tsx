@@ -116,7 +116,7 @@ export const CausalChainOverlay = memo(function CausalChainOverlay(
   const paths = useMemo(() => {
     const events = new Set(chain.map(({ id }) => id));
     const strokes = tiles.flatMap((tile) =>
-      tile.timeline.strokes.filter(
+      tile.timeline.messages.filter(
         ({ sentAt, sentBy, endedBy }) =>
           sentAt >= tile.from && sentAt < tile.to && events.has(sentBy) && (endedBy < 0 || events.has(endedBy)),
       ),

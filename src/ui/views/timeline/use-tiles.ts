@@ -64,5 +64,5 @@ async function fetchTile(from: Micros, to: Micros): Promise<TimelineData> {
   if (!manual) return timeline;
   const endAt = end.now + STEP;
   const waits = (stroke: TimelineMessage) => stroke.end === 'flying' && !Number.isFinite(stroke.endAt);
-  return { ...timeline, strokes: timeline.strokes.map((stroke) => (waits(stroke) ? { ...stroke, endAt } : stroke)) };
+  return { ...timeline, messages: timeline.messages.map((stroke) => (waits(stroke) ? { ...stroke, endAt } : stroke)) };
 }

@@ -124,7 +124,7 @@ export function seekToClicked({ at, y, tiles, ids, row, scale, bookmarks }: Clic
   const commits = below ? commitsOf(tiles).filter((it) => it.server === server) : [];
   const commit = nearest(commits, (it) => it.at);
   if (commit) return actions.seekEvent(commit.event);
-  const strokes = tiles.flatMap((tile) => tile.timeline.strokes);
+  const strokes = tiles.flatMap((tile) => tile.timeline.messages);
   const hit = timelineStrokeAt(
     strokes,
     { x: at * scale, y },

@@ -9,12 +9,12 @@ describe('a crowded timeline', () => {
     tracks: [],
     marks: [],
     commits: [],
-    strokes: [],
-    strokesLeftOut: false,
-    cuts: [],
-    members: [],
-    dots: [],
-    dotsLeftOut: false,
+    messages: [],
+    messagesOmitted: false,
+    partitions: [],
+    configurations: [],
+    events: [],
+    eventsOmitted: false,
   };
 
   test('tells pieces that are too narrow to see by the last of them', () => {

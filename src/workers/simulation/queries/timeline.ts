@@ -23,8 +23,8 @@ const RANKS: readonly TimelineMark['kind'][] = ['violation', 'leader', 'command'
 export function queryTimeline(history: History, query: TimelineQuery): TimelineData {
   const whole = timeline(history, {
     ...query,
-    maxStrokes: Math.min(query.maxStrokes, MOST_STROKES),
-    maxDots: Math.min(query.maxDots, MOST_DOTS),
+    maxMessages: Math.min(query.maxMessages, MOST_STROKES),
+    maxEvents: Math.min(query.maxEvents, MOST_DOTS),
   });
   return thinTimeline(whole);
 }

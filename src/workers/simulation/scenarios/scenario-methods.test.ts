@@ -79,7 +79,7 @@ describe('scenarios', () => {
       const answer = await line.ask({ type: 'preview', text });
       if (answer.type !== 'preview') throw new Error(name);
       const { timeline, end } = answer.preview;
-      expect([timeline.to, timeline.strokesLeftOut]).toEqual([end, false]);
+      expect([timeline.to, timeline.messagesOmitted]).toEqual([end, false]);
       expect(timeline.from).toBeLessThan(end);
     }
   });

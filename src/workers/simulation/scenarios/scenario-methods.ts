@@ -67,8 +67,8 @@ const SHORTEST: Micros = 1000;
 function lastPart(history: History): TimelineData {
   const to = history.end.now;
   for (let length: Micros = to; ; length = Math.floor(length / 2)) {
-    const query = { from: to - length, to, maxStrokes: MOST_STROKES, maxDots: 0 };
+    const query = { from: to - length, to, maxMessages: MOST_STROKES, maxEvents: 0 };
     const part = queryTimeline(history, query);
-    if (!part.strokesLeftOut || length < SHORTEST) return part;
+    if (!part.messagesOmitted || length < SHORTEST) return part;
   }
 }

@@ -34,8 +34,8 @@ describe('branches', () => {
     expect(fork.news).toHaveLength(1);
     expect(statusIn(fork, 2)).toBe('down');
     expect(fork.branches).toMatchObject([
-      { id: 1, parent: 0, act: null, end: main.end },
-      { id: 2, parent: 1, fork: { now: SECOND }, act: { name: 'crash' } },
+      { id: 1, parent: 0, firstCommand: null, end: main.end },
+      { id: 2, parent: 1, fork: { now: SECOND }, firstCommand: { name: 'crash' } },
     ]);
     const shown = await change({ op: 'show', branch: 1 });
     expect(shown).toMatchObject({ keyframe: true, branch: 1, now: SECOND, end: main.end });

@@ -209,7 +209,7 @@ function oddQuestion(dice: RandomSource, events: number, now: number): TestReque
         query: { filter: KINDS[dice(3)]!, server, before: dice(1) === 0 ? Infinity : event, limit: 24 },
       };
     case 1:
-      return { type: 'timeline', query: { from: 0, to: dice(now), maxStrokes: 400, maxDots: 400 } };
+      return { type: 'timeline', query: { from: 0, to: dice(now), maxMessages: 400, maxEvents: 400 } };
     case 2:
       return { type: 'row', event };
     case 3:

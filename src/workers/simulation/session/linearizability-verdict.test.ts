@@ -38,11 +38,11 @@ test('a line that is held tells nothing of the wrong answer behind the hold', as
   const line = await opened(LATER);
   expect((await line.frame({ type: 'hold', at: justBefore, view })).verdict?.kind).toBe('linearizable');
   const waiting = [{ op: 'get', outcome: 'pending', value: null }];
-  expect(await line.ask({ type: 'order' })).toMatchObject({ order: { length: 2, waiting, wrongAhead: null } });
+  expect(await line.ask({ type: 'order' })).toMatchObject({ order: { length: 2, waiting, nextViolation: null } });
   const stretch = { from: justBefore.now, to: LATER };
   expect(await line.ask({ type: 'bars', stretch, clients: [1] })).toMatchObject({ bars: waiting });
   await line.frame({ type: 'hold', at: null, view });
-  expect(await line.ask({ type: 'order' })).toMatchObject({ order: { wrongAhead: wrong.events - 1 } });
+  expect(await line.ask({ type: 'order' })).toMatchObject({ order: { nextViolation: wrong.events - 1 } });
 });
 
 test('a replay with ReadIndex has a verdict of its own, and differs in the answer', async () => {

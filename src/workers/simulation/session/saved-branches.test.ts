@@ -45,7 +45,7 @@ describe('a worker that is given the branches of another', () => {
     expect(frame).toMatchObject({ now, events, takenNow, nextAt, end, branch, canUndo, lost: [], keyframe: true });
     expect(frame.branches).toMatchObject([
       { id: 1, end: { now: 2 * SECOND } },
-      { id: 2, act: { name: 'crash' } },
+      { id: 2, firstCommand: { name: 'crash' } },
     ]);
     expect(frame.run).toMatchObject({ seed: run.seed });
   });

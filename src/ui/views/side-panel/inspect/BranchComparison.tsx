@@ -60,7 +60,7 @@ interface Props {
 }
 
 export function BranchDifferences({ comparison, branches, shown }: Props) {
-  const { a, b, at, aEndsAt, bEndsAt, differences, atEnds, partAt } = comparison;
+  const { a, b, at, aEndsAt, bEndsAt, differences, atEnds, divergesAt } = comparison;
   // The shown one stands behind the one that it is compared with.
   const both = [
     { side: 'a', id: a, endsAt: aEndsAt },
@@ -83,7 +83,7 @@ export function BranchDifferences({ comparison, branches, shown }: Props) {
       {differences.length === 0 ? (
         <div className={styles.none}>
           <p>{noDifferenceText(comparison)}</p>
-          <Button onClick={() => actions.seek(partAt)}>{sidePanelText.goThere}</Button>
+          <Button onClick={() => actions.seek(divergesAt)}>{sidePanelText.goThere}</Button>
         </div>
       ) : (
         <Differences title={words.count(differences.length)} list={differences} columns={columns} shown={shown} />

@@ -127,7 +127,7 @@ function Agreeing({ index, term }: { index: number; term: number }) {
   );
 }
 
-type NotCommitted = Extract<Explanation['absence'], { kind: 'notCommitted' }>;
+type NotCommitted = Extract<Explanation['diagnosis'], { kind: 'notCommitted' }>;
 
 /** Asks the worker whether an entry can still be lost, because that also depends on the messages in flight. */
 function useNotCommitted(index: number, term: number, isNeeded: boolean): NotCommitted | null {
@@ -136,5 +136,5 @@ function useNotCommitted(index: number, term: number, isNeeded: boolean): NotCom
     [index, term, isNeeded],
   );
   const answer = useWorkerQuery(loadExplanation, question);
-  return answer?.absence?.kind === 'notCommitted' ? answer.absence : null;
+  return answer?.diagnosis?.kind === 'notCommitted' ? answer.diagnosis : null;
 }

@@ -87,7 +87,7 @@ export function EventCard({ row, detail, story }: CardProps) {
           <Consequences explanation={story} now={clock} at={row.id} onJump={actions.seekEvent} />
         </>
       )}
-      <ActHere row={row} sent={story?.onTheirWay.map(({ message }) => message) ?? []} />
+      <ActHere row={row} sent={story?.inFlight.map(({ message }) => message) ?? []} />
     </>
   );
 }

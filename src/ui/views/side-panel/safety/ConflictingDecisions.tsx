@@ -62,8 +62,8 @@ const Name = ({ number, name }: { readonly number: number; readonly name: string
   </>
 );
 
-function footOf({ both, violation }: QuorumConflict): QuorumGridRow {
-  const servers = both.map(({ server }) => server);
+function footOf({ overlap, violation }: QuorumConflict): QuorumGridRow {
+  const servers = overlap.map(({ server }) => server);
   const isNobody = servers.length === 0;
   return {
     name: words.inBoth,

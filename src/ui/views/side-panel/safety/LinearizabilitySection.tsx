@@ -59,7 +59,7 @@ function keepFocus({ target, currentTarget }: MouseEvent): void {
 function Order() {
   const order = useWorkerQuery(actions.fetchOrder, true);
   if (!order) return null;
-  const { last, length, waiting, wrongAhead } = order;
+  const { last, length, waiting, nextViolation } = order;
   return (
     <section>
       {length === 0 ? (
@@ -86,7 +86,7 @@ function Order() {
         ))}
       </ul>
       <div className={styles.acts}>
-        {wrongAhead !== null && <Button onClick={() => actions.seekEvent(wrongAhead)}>{words.ahead}</Button>}
+        {nextViolation !== null && <Button onClick={() => actions.seekEvent(nextViolation)}>{words.ahead}</Button>}
         {[...last, ...waiting].some(({ op }) => op === 'get') && <CompareReadModesButton />}
       </div>
     </section>

@@ -125,7 +125,7 @@ function Conflicts({ violations, children }: { violations: readonly Violation[];
 function Conflict({ violation }: { violation: Violation }) {
   const { check, against, event, index } = violation;
   const question = useMemo(() => ({ about: 'event', event }) as const, [event]);
-  const clashes = useWorkerQuery(actions.fetchExplanation, question)?.clashes ?? [];
+  const clashes = useWorkerQuery(actions.fetchExplanation, question)?.quorumConflicts ?? [];
   const clash = clashes.find((one) => one.violation.check === check && one.violation.index === index);
   const property = catalog.checks.find(({ id }) => id === check)!;
   const events = [against, event].filter((id) => id >= 0);
@@ -180,7 +180,10 @@ function broughtAbout<Row extends { readonly happenings: readonly { readonly wha
 
 /** The branch in which the rule is on from the start, where there is one. */
 const replayOf = (branches: readonly BranchInfo[], rule: MutantId): BranchInfo | undefined =>
-  branches.find(({ act }) => act?.name === 'setRule' && act.args['rule'] === rule && act.args['state'] === 'on');
+  branches.find(
+    ({ firstCommand }) =>
+      firstCommand?.name === 'setRule' && firstCommand.args['rule'] === rule && firstCommand.args['state'] === 'on',
+  );
 
 /** What a rule that is off would have asked, and what would have become of the run with it. */
 function RuleOffCard({ id }: { id: MutantId }) {

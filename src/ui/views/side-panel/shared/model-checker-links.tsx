@@ -19,8 +19,8 @@ function offersAbout(selection: Selection, story?: Explanation): readonly Offer[
   if (selection.kind === 'entry') return [lost(selection)];
   if (selection.kind === 'server')
     return [[`Can S${selection.server} win an election?`, { kind: 'wins', server: selection.server }]];
-  if (story?.absence?.kind === 'notCommitted') return [lost(story.absence)];
-  if (story?.absence?.kind === 'noLeader')
+  if (story?.diagnosis?.kind === 'notCommitted') return [lost(story.diagnosis)];
+  if (story?.diagnosis?.kind === 'noLeader')
     return [
       ['Can a leader be elected?', { kind: 'condition', condition: { name: 'leaderElected', args: { server: 0 } } }],
     ];

@@ -42,17 +42,17 @@ export const voteEvent = scene.feed.rows[0]!;
 const link = (row: EventRow, by: CausalLink['by']): CausalLink => ({ row, by });
 
 export const voteExplanation: Explanation = {
-  question: { about: 'event', event: voteEvent.id },
+  query: { about: 'event', event: voteEvent.id },
   now: scene.clock,
   event: voteEvent,
   causes: [link(cut, 'silence'), link(times, 'message'), link(voteEvent, 'self')],
   effects: [
     makeEventRow(144, 1298, 4, { what: 'countsVote', from: 3, granted: true, votes: 2, needed: 3, of: 5, term: 4 }),
   ],
-  onTheirWay: [{ message: 77, kind: 'voteGranted', to: 4, deliverAt: 1298 * MS }],
+  inFlight: [{ message: 77, kind: 'voteGranted', to: 4, deliverAt: 1298 * MS }],
   decision: null,
-  clashes: [],
-  absence: null,
+  quorumConflicts: [],
+  diagnosis: null,
 };
 
 /** Eight causes: more than are shown at once. */
@@ -67,17 +67,17 @@ export const longExplanation: Explanation = {
 };
 
 export const notCommittedExplanation: Explanation = {
-  question: { about: 'entry', server: 1, index: 6, term: 3 },
+  query: { about: 'entry', server: 1, index: 6, term: 3 },
   now: scene.clock,
   event: makeEventRow(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3, client: 1 }),
   causes: [
     link(makeEventRow(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3, client: 1 }), 'self'),
   ],
   effects: [],
-  onTheirWay: [],
+  inFlight: [],
   decision: null,
-  clashes: [],
-  absence: {
+  quorumConflicts: [],
+  diagnosis: {
     ...{
       kind: 'notCommitted',
       index: 6,
@@ -99,15 +99,15 @@ export const notCommittedExplanation: Explanation = {
 };
 
 export const noLeaderExplanation: Explanation = {
-  ...{ question: { about: 'leader' }, now: scene.clock, event: null, causes: [], effects: [], onTheirWay: [] },
+  ...{ query: { about: 'leader' }, now: scene.clock, event: null, causes: [], effects: [], inFlight: [] },
   decision: null,
-  clashes: [],
-  absence: {
+  quorumConflicts: [],
+  diagnosis: {
     ...{ kind: 'noLeader', needed: 3, next: 5, at: 1300 * MS, manual: false },
-    ...{ leader: 0, leaderTerm: 0, up: 5, most: 3, slow: null, loyal: [], checksQuorum: 'off' },
+    ...{ leader: 0, leaderTerm: 0, up: 5, most: 3, slow: null, stickyVoters: [], checksQuorum: 'off' },
     candidates: [
       {
-        ...{ server: 4, asksFirst: false, term: 4, votes: 1, needed: 2, mayWin: true },
+        ...{ server: 4, isPreVote: false, term: 4, votes: 1, needed: 2, mayWin: true },
         missing: [{ server: 3, because: 'onItsWay', at: Infinity, votedFor: 0, leader: 0 }],
       },
     ],
@@ -163,7 +163,7 @@ export const sampleChoices: readonly NextEventChoice[] = [
 ];
 
 export const sampleComparison: BranchComparison = {
-  ...{ a: 1, b: 2, at: 1330 * MS, partAt: 1288 * MS, aEndsAt: null, bEndsAt: null },
+  ...{ a: 1, b: 2, at: 1330 * MS, divergesAt: 1288 * MS, aEndsAt: null, bEndsAt: null },
   differences: [
     { what: 'role', servers: [4], a: 'leader', b: 'candidate' },
     { what: 'votes', servers: [4], a: 3, b: 2 },

@@ -91,9 +91,9 @@ interface LeadsProps {
 }
 
 /** What the event led to so far, and what it sent that is still on its way. */
-export function Consequences({ explanation: { effects, onTheirWay }, now, at, onJump }: LeadsProps) {
+export function Consequences({ explanation: { effects, inFlight }, now, at, onJump }: LeadsProps) {
   // Of a moment gone back to it is known what came of what was on its way: that is told once.
-  const open = onTheirWay.filter(({ message }) => effects.every((row) => row.message !== message));
+  const open = inFlight.filter(({ message }) => effects.every((row) => row.message !== message));
   if (effects.length + open.length === 0) return null;
   return (
     <PanelSection title={words.leadsTo}>

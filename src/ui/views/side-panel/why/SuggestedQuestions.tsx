@@ -42,7 +42,7 @@ interface Props {
   /** What was asked already. */
   readonly asked: ExplanationQuery | null;
   /** What the story above says anyway. */
-  readonly absence: Explanation['absence'];
+  readonly absence: Explanation['diagnosis'];
 }
 
 /** What everybody asks at such a moment, whatever is selected. */
@@ -64,7 +64,7 @@ export function SuggestedQuestions({ asked, absence }: Props) {
     if (waiting !== 0) all.push({ about: 'client', client: waiting });
     return all;
   }, [nobodyLeads, unsent, changes, voteless, stray, waiting]);
-  const isCannotSend = absence?.kind === 'packed' && absence.leads;
+  const isCannotSend = absence?.kind === 'compacted' && absence.leads;
   return questions
     .filter(({ about }) => about !== asked?.about && !(about === 'unsent' && isCannotSend))
     .filter(({ about }) => !(about === 'client' && absence?.kind === 'noAnswer'))

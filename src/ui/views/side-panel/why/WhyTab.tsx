@@ -86,7 +86,7 @@ export function WhyTab() {
         story === null && <PanelNote size="lead">{nothingAbout(selection, about)}</PanelNote>
       )}
       {membersChange && story?.decision && <QuorumSection decision={story.decision} isPart isDone />}
-      <SuggestedQuestions asked={asked} absence={story?.absence ?? null} />
+      <SuggestedQuestions asked={asked} absence={story?.diagnosis ?? null} />
       <ModelCheckerSection />
     </TabScrollArea>
   );
@@ -100,18 +100,18 @@ interface StoryProps {
   readonly onJump: (event: EventId) => void;
 }
 export function ExplanationView({ story, asks = false, at, onJump }: StoryProps) {
-  const { now, event, causes, absence } = story;
+  const { now, event, causes, diagnosis } = story;
   return (
     <div className={styles.story} key={event?.id}>
       <SelectionTitle
         title={<NarrationText parts={explanationTitle(story)} />}
-        lead={absence === null && event && words.when(formatClock(event.at), formatCount(event.id + 1))}
+        lead={diagnosis === null && event && words.when(formatClock(event.at), formatCount(event.id + 1))}
       />
       {asks && <ModelCheckerButton story={story} />}
-      {absence && <Absent absence={absence} now={now} />}
+      {diagnosis && <Absent absence={diagnosis} now={now} />}
       {event && (
         <>
-          <CausalChain causes={causes} title={absence ? originOf(story) : ''} at={at} onJump={onJump} />
+          <CausalChain causes={causes} title={diagnosis ? originOf(story) : ''} at={at} onJump={onJump} />
           <FiredRuleCards row={event} />
           <Consequences explanation={story} now={now} at={at} onJump={onJump} />
         </>
@@ -121,7 +121,7 @@ export function ExplanationView({ story, asks = false, at, onJump }: StoryProps)
 }
 
 interface AbsentProps {
-  readonly absence: NonNullable<Explanation['absence']>;
+  readonly absence: NonNullable<Explanation['diagnosis']>;
   /** The moment that it is true of. */
   readonly now: Micros;
 }
@@ -157,9 +157,9 @@ function Absent({ absence, now }: AbsentProps) {
   );
 }
 
-function originOf({ question, absence }: Explanation): string {
-  if (question.about === 'leader') return words.lastElection;
-  return /packed|stale|noAnswer/.test(absence?.kind ?? '') ? words.packed : words.origin;
+function originOf({ query, diagnosis }: Explanation): string {
+  if (query.about === 'leader') return words.lastElection;
+  return /compacted|stale|noAnswer/.test(diagnosis?.kind ?? '') ? words.packed : words.origin;
 }
 
 interface AsideProps {

@@ -12,11 +12,11 @@ export interface ServerGroup {
   readonly servers: readonly number[];
 }
 
-type Clash = Explanation['clashes'][number];
+type Clash = Explanation['quorumConflicts'][number];
 
 const selectBroken = ({ violations }: State): number | null => mainViolation(violations)?.event ?? null;
 const askClash = async (event: number): Promise<Clash | null> =>
-  (await actions.fetchExplanation({ about: 'event', event }))?.clashes[0] ?? null;
+  (await actions.fetchExplanation({ about: 'event', event }))?.quorumConflicts[0] ?? null;
 
 /** What is outlined now; it stays the same as long as its servers do. */
 export function useServerGroups({ members }: Pick<StageCluster, 'members'>): readonly ServerGroup[] {
@@ -34,9 +34,9 @@ export function useServerGroups({ members }: Pick<StageCluster, 'members'>): rea
 }
 
 /** Two quorums that should have met, and did not (Figure 10). */
-function clashing({ decisions, both }: Clash): readonly ServerGroup[] {
+function clashing({ decisions, overlap }: Clash): readonly ServerGroup[] {
   const [first, second] = decisions;
-  if (!first || !second || both.length > 0) return [];
+  if (!first || !second || overlap.length > 0) return [];
   const quorum = ({ configuration, agreed }: Clash['decisions'][number]) => votersAmong(configuration, agreed);
   return [
     { look: 'first', servers: quorum(first) },

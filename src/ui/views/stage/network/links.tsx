@@ -117,7 +117,7 @@ export function useBlockedMessages(): readonly TimelineMessage[] {
     let current = true;
     if (cut && when >= 0)
       void actions.fetchTimeline(Math.max(0, when - span), when, MOST_BLOCKED).then((timeline) => {
-        if (current) setStrokes(timeline.strokes.filter(({ end, endAt }) => end === 'cut' && endAt > when - span));
+        if (current) setStrokes(timeline.messages.filter(({ end, endAt }) => end === 'cut' && endAt > when - span));
       });
     return () => {
       current = false;

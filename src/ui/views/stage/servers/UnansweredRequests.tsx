@@ -49,7 +49,7 @@ export function useUnansweredRequests(): readonly TimelineMessage[] {
       void actions.fetchTimeline(from, when, MOST_STROKES).then((timeline) => {
         const isOpen = ({ ignored, from, sentAt, endAt }: TimelineMessage) =>
           ignored === true && sentAt >= (since.get(from) ?? Infinity) && endAt <= when;
-        const open = timeline.strokes.filter(isOpen);
+        const open = timeline.messages.filter(isOpen);
         if (current) setStrokes((before) => (idsOf(before) === idsOf(open) ? before : open));
       });
     return () => {

@@ -37,7 +37,7 @@ test('of what differs in the other branch each server tells what tells most', ()
       { what: 'messages', servers: [], a: 1, b: 3 },
     ],
     same: [],
-    partAt: 1_288_000,
+    divergesAt: 1_288_000,
     aEndsAt: null,
     bEndsAt: null,
     atEnds: [],
