@@ -1,4 +1,4 @@
-import { defaultRun, type Run } from '../../src/sim/index.ts';
+import { type CommandName, defaultRun, type Run } from '../../src/sim/index.ts';
 import { SECOND } from '../../src/sim/util/time.ts';
 import { createSimulationService } from '../../src/workers/simulation/service.ts';
 import type { SimulationRequest, FrameViewport } from '../../src/workers/simulation/frame/types.ts';
@@ -10,7 +10,7 @@ const view: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected:
 function troubled(): Run {
   const fresh = defaultRun(20260123, 5);
   const { dials } = fresh.options;
-  const at = (ms: number, name: string, args: Run['commands'][number]['args']) => ({
+  const at = (ms: number, name: CommandName, args: Run['commands'][number]['args']) => ({
     at: 1000 * ms,
     after: 0,
     name,

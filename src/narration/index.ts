@@ -1,7 +1,8 @@
 /** The door of the narration: words for what happens, for how things stand, and for what things are called. */
 export { votersAmong } from '../raft/core/configuration.ts';
 export { pluralize, formatList, plural, serverNames } from '../sim/util/english.ts';
-export { configurationText, serversText } from '../sim/analysis/configuration.ts';
+export { configurationText } from '../sim/analysis/configuration.ts';
+export { serversText } from '../sim/util/english.ts';
 export { disjointQuorumsText, type DisjointQuorumsText, type DecisionText } from './safety/disjoint-quorums.ts';
 export { formatClock, formatCount, formatPerMille, formatSpan, formatUpTo } from './core/numbers.ts';
 export { type QuorumRow, quorumRows, quorumSentence } from './membership/quorums.ts';

@@ -15,6 +15,8 @@ import {
 } from '../history/index.ts';
 import {
   advanceTo,
+  type CommandInput,
+  type CommandName,
   commandRejectionText,
   createWorld,
   defaultRun,
@@ -90,12 +92,12 @@ describe('a run says which rules are off', () => {
 });
 
 describe('a rule is switched during the run', () => {
-  const off = { rule: 'commitsByCount', state: 'off' };
-  const on = { rule: 'commitsByCount', state: 'on' };
+  const off = { rule: 'commitsByCount', state: 'off' } as const;
+  const on = { rule: 'commitsByCount', state: 'on' } as const;
 
   test('off is a fault, on an act; what is so already is refused', () => {
     const world = settledWorld();
-    const said = (args: typeof off) => {
+    const said = (args: CommandInput<'setRule'>) => {
       const { refusal, marks } = executeCommand(world, 'setRule', args);
       return refusal === null ? marks & (EventMark.act | EventMark.fault) : commandRejectionText(refusal);
     };
@@ -127,7 +129,7 @@ describe('a rule is switched during the run', () => {
   /** Off from 2 s to 40 s, with work to do and several checkpoints in between. */
   function lived(): History {
     const history = createHistory(defaultRun(3));
-    const at = (ms: number, name: string, args: Parameters<typeof issueCommand>[2]) => {
+    const at = (ms: number, name: CommandName, args: Parameters<typeof issueCommand>[2]) => {
       advance(history, ms * MS);
       issueCommand(history, name, args);
     };

@@ -9,6 +9,7 @@ import {
   messagesInFlight,
   parseRun,
   type Run,
+  type RunCommand,
   stateHash,
   takeEvent,
 } from './index.ts';
@@ -94,7 +95,7 @@ describe('streams are separate', () => {
 
 /** Changes only with `SIMULATOR_VERSION`: links and stored runs of this version must mean the same for ever. */
 test('the digest of simulator version 1', () => {
-  const commands = [
+  const commands: RunCommand[] = [
     { at: 1000 * MS, after: 0, name: 'write', args: { op: 'set', key: 'x', value: '1', target: 0 } },
     { at: 1500 * MS, after: 0, name: 'crash', args: { server: 1 } },
     { at: 1600 * MS, after: 0, name: 'setDial', args: { dial: 'diskLatency', value: 3 * MS } },

@@ -7,11 +7,26 @@ export type { DiskWrite, SimNode, ServerStatus, ServerTimer } from './state/node
 export { createWorld, defaultRun, type WorldOptions } from './world-factory.ts';
 export { advanceTo, nextEventTime, takeEvent } from './event-loop.ts';
 export { executeCommand, commandRejection } from './command-handlers/execution.ts';
-export { COMMANDS, findCommand, type CommandName, commandSentence, isFault } from './commands/index.ts';
-export type { CommandDefinition, CommandParam, CommandSubject } from './commands/define.ts';
-export { type NamedCommand, paramProblem, parseCommand, type ParseResult } from './commands/parse.ts';
+export {
+  commandDefinition,
+  type CommandCall,
+  type CommandFunction,
+  type CommandInput,
+  type CommandName,
+  COMMANDS,
+  commandSentence,
+  findCommand,
+  isFault,
+  type NamedCommand,
+  type TypedCommand,
+} from './commands/index.ts';
+export type { CommandDefinition, CommandSubject } from './commands/define.ts';
+export { type ArgValue, type CommandArgs, type CommandParam, FIRST_CLIENT } from './commands/params.ts';
+export { paramProblem, parseCommand } from './commands/parse.ts';
+export type { ParseResult } from './util/validation.ts';
+export { serversText } from './util/english.ts';
 export { messageName, shortMessageName } from './network/message-name.ts';
-export { NO_MAJORITY_TEXT, commandRejectionText } from './commands/rejection-text.ts';
+export { NO_MAJORITY_TEXT, type CommandRejection, commandRejectionText } from './commands/rejections.ts';
 export { type QuorumDecision, quorumDecisionIn } from './analysis/quorum-decisions.ts';
 export {
   DEFAULT_SETTINGS,
@@ -46,7 +61,6 @@ export {
   configurationText,
   entryText,
   newestLeader,
-  serversText,
   type MemberStatus,
   memberStatusIn,
 } from './analysis/configuration.ts';

@@ -1,7 +1,7 @@
 /** A stored run, from anywhere, becomes a valid `Run`, or a sentence that says what is wrong with it. */
+import { MAX_SERVER_ID } from './commands/params.ts';
 import { DEFAULT_READ_MODE, isReadModeId, READ_MODE_IDS } from './settings/read-modes.ts';
-import { MAX_SERVER_ID } from './commands/define.ts';
-import { isInteger, isRecord, parseCommand, type ParseResult, showValue } from './commands/parse.ts';
+import { parseCommand } from './commands/parse.ts';
 import { sortMutants, isMutantId, MUTANT_IDS, type MutantId, conflictingMutant } from '../raft/mutants/index.ts';
 import { SETTINGS, settingProblem, settingsProblem, toRunSettings } from './settings/settings.ts';
 import { MAX_RUN_TIME, SECOND } from './util/time.ts';
@@ -17,6 +17,7 @@ import {
   type RunOptions,
   SIMULATOR_VERSION,
 } from './state/types.ts';
+import { isInteger, isRecord, type ParseResult, showValue } from './util/validation.ts';
 
 /** No run that a person makes is longer; what is, would not fit into the memory of the page. */
 const MOST_COMMANDS = 100_000;

@@ -66,7 +66,7 @@ describe('what comes back is what was sent', () => {
       fc.asyncProperty(text, text, async (written, title) => {
         const value = written.length > 16 ? '' : written;
         const args = { op: 'set', key: 'x', value, target: 0 };
-        const run = { ...defaultRun(1), commands: [{ at: 1, after: 0, name: 'write', args }] };
+        const run = { ...defaultRun(1), commands: [{ at: 1, after: 0, name: 'write', args } as const] };
         const shared = { ...atStart(run), title: [...title.trim().replaceAll(/\s+/g, ' ')].slice(0, 80).join('') };
         expect(await back(shared)).toEqual(shared);
       }),

@@ -1,6 +1,6 @@
 /** What a link may say of what its sender looked at. */
 import { RULES, type RuleId } from '../../raft/catalog/index.ts';
-import { MAX_SERVER_ID } from '../../sim/commands/define.ts';
+import { MAX_SERVER_ID } from '../../sim/commands/params.ts';
 import { VIEW_STATE_FIELDS } from './view-state.ts';
 import type { LinkViewState } from './types.ts';
 

@@ -24,11 +24,11 @@ import {
   showBranch,
   undo,
 } from '../index.ts';
-import { advanceTo, type CommandArgs, createWorld, defaultRun, stateHash } from '../../sim/index.ts';
+import { advanceTo, createWorld, defaultRun, stateHash } from '../../sim/index.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 import { compareBranches } from './comparison.ts';
 
-const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };
+const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 
 /** A leader has been elected, and a second has passed. */
 function settled(): Branches {
@@ -93,7 +93,10 @@ describe('acting', () => {
   });
 
   test('before a command that the run was opened with opens a branch without it', () => {
-    const run = { ...defaultRun(1), commands: [{ at: 900 * MS, after: 0, name: 'crash', args: { server: 1 } }] };
+    const run = {
+      ...defaultRun(1),
+      commands: [{ at: 900 * MS, after: 0, name: 'crash', args: { server: 1 } } as const],
+    };
     const branches = createBranches(createHistory(run));
     live(branches, 500);
     crash(branches, 2);
@@ -390,7 +393,7 @@ describe('branches', () => {
     const branches = settled();
     live(branches, 1000);
     seekTime(shownHistory(branches), 1500 * MS);
-    const args: CommandArgs = { a: 1, b: 2 };
+    const args = { a: 1, b: 2 };
     issueOnBranch(branches, 'cut', args);
     issueOnBranch(branches, 'healLink', args);
     expect(compareBranches(branches, 1)!.differences.filter(({ what }) => what !== 'messages')).toEqual([]);

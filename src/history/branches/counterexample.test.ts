@@ -22,7 +22,7 @@ const COMMANDS = [
   { name: 'setClock', args: { clock: 'manual' } },
   { name: 'crash', args: { server: 1 } },
   { name: 'restart', args: { server: 1 } },
-];
+] as const;
 
 function running() {
   const history = createHistory(defaultRun(1, 3));

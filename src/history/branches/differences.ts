@@ -1,6 +1,7 @@
 /** What differs between two worlds, most telling first: how two futures of one run are compared. */
 import { lastIndex, type Log } from '../../raft/core/log.ts';
 import type { ServerId } from '../../raft/core/types.ts';
+import { FIRST_CLIENT } from '../../sim/commands/params.ts';
 import type { BranchDifference } from './types.ts';
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { entryHeldAt } from '../../sim/analysis/commitment.ts';
@@ -10,7 +11,7 @@ import { messageKind, messageTerm } from '../../sim/network/message-kind.ts';
 import { messagesInFlight, partitionSides } from '../../sim/network/network.ts';
 import type { SimNode } from '../../sim/state/node.ts';
 import { toArray } from '../../sim/util/append-only-list.ts';
-import { CLIENT, FIRST_CLIENT } from '../../sim/state/types.ts';
+import { CLIENT } from '../../sim/state/types.ts';
 import { linkIndex, type World } from '../../sim/state/world.ts';
 
 type Value = string | number;

@@ -1,9 +1,10 @@
 /** Doing something new: at the end of what is known a line goes on, before it a new one begins and the old one stays. */
+import type { CommandInput, CommandName } from '../../sim/index.ts';
 import { MANUAL_STEP_TIME } from '../../sim/util/time.ts';
 import { forkHistory } from '../record/fork.ts';
 import type { History } from '../record/history.ts';
 import { advance, isAtEnd, issueCommand, currentMoment } from '../record/navigation.ts';
-import type { CommandArgs, SimEvent } from '../../sim/state/types.ts';
+import type { SimEvent } from '../../sim/state/types.ts';
 import { type Branches, openBranch, shownBranch } from './branch.ts';
 
 export const MAX_BRANCHES = 32;
@@ -13,7 +14,11 @@ export type IssueResult =
   | { readonly ok: false; readonly problem: 'tooManyBranches' };
 
 /** Does something now; under the manual clock, where time does not pass by itself, a little later than the last act. */
-export function issueOnBranch(branches: Branches, name: string, args: CommandArgs): IssueResult {
+export function issueOnBranch<Name extends CommandName>(
+  branches: Branches,
+  name: Name,
+  args: CommandInput<Name>,
+): IssueResult {
   const branch = shownBranch(branches);
   const goesOn = isAtEnd(branch.history);
   if (!goesOn && branches.list.length >= MAX_BRANCHES) return { ok: false, problem: 'tooManyBranches' };

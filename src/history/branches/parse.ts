@@ -1,5 +1,5 @@
 /** Stored branches, from anywhere, become valid ones. What is wrong with one costs it and those that fork from it. */
-import { isInteger, isRecord } from '../../sim/commands/parse.ts';
+import { isInteger, isRecord } from '../../sim/util/validation.ts';
 import { isBefore } from '../record/moment.ts';
 import { parseMoment } from '../record/parse-moment.ts';
 import { parseRun } from '../../sim/run-parser.ts';

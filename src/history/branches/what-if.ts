@@ -1,7 +1,7 @@
 /** What would have become of a line, with a rule or an option on, or another way of reading: the same start, the same acts. */
 import { isMutantId } from '../../raft/mutants/index.ts';
+import { commandDefinition } from '../../sim/index.ts';
 import { isReadModeId } from '../../sim/settings/read-modes.ts';
-import { findCommand } from '../../sim/commands/index.ts';
 import { catchUp } from '../record/catch-up.ts';
 import { forkHistory } from '../record/fork.ts';
 import type { History } from '../record/history.ts';
@@ -36,7 +36,7 @@ export function replayWith(branches: Branches, id: WhatIfSwitch, exhausted: () =
   // Without an act of its own it would be called “As it was”.
   const { name, args } = switchOn(id);
   if (firstCommand === null && isReadModeId(id))
-    renameBranch(branches, branches.shown, findCommand(name)!.name(args, ''));
+    renameBranch(branches, branches.shown, commandDefinition(name).summary(args, ''));
   return { ok: true };
 }
 

@@ -116,7 +116,7 @@ test('what is down or paused has no timer to fire', () => {
 
 test('in the past of what is known, what the user did later is not what happens next', () => {
   const world = settledWorld();
-  const later = { at: world.now, after: world.takenNow, name: 'crash', args: { server: 1 } };
+  const later = { at: world.now, after: world.takenNow, name: 'crash', args: { server: 1 } } as const;
   const fork = forkWorld(world);
   fork.run = { ...world.run, commands: [later] };
   expect(listChoices(fork)).toEqual(listChoices(world));

@@ -3,6 +3,7 @@ import { MS } from '../../sim/util/time.ts';
 import { type Happening, describeEvent } from '../index.ts';
 import {
   advanceTo,
+  type CommandName,
   createWorld,
   defaultRun,
   executeCommand,
@@ -20,7 +21,7 @@ function chosen(initial: { id: number; currentTerm: number; votedFor: number; lo
   return world;
 }
 
-function tell(world: World, name: string, args: Record<string, number | string>): readonly Happening[] {
+function tell(world: World, name: CommandName, args: Record<string, number | string>): readonly Happening[] {
   // The command itself is always among them; what it brought about is what is looked at.
   return describeEvent(executeCommand(world, name, args)).happenings.filter(({ what }) => what !== 'commanded');
 }

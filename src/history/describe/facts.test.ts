@@ -3,6 +3,7 @@ import { MS } from '../../sim/util/time.ts';
 import { describeEvent } from '../index.ts';
 import {
   advanceTo,
+  type CommandName,
   createWorld,
   defaultRun,
   executeCommand,
@@ -24,7 +25,7 @@ function byHand(): World {
 }
 
 type Told = Readonly<Record<string, unknown>>;
-const told = (world: World, name: string, args: Record<string, number | string>): Told =>
+const told = (world: World, name: CommandName, args: Record<string, number | string>): Told =>
   Object.fromEntries(describeEvent(executeCommand(world, name, args)).fired.map(({ rule, facts }) => [rule, facts]));
 
 function deliver(world: World, kind: MessageKind, from: number, to: number): Told {

@@ -3,16 +3,11 @@ import type { Facts } from '../../raft/core/reports.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
 import type { ChangeBlocker, ConfigurationStep } from '../../raft/membership/changes.ts';
+import type { CommandArgs } from '../../sim/commands/params.ts';
+import type { CommandRejection } from '../../sim/commands/rejections.ts';
+import type { CommandName } from '../../sim/index.ts';
 import type { ClientHappening, ServingHappening } from './client-happening.ts';
-import type {
-  CommandArgs,
-  LossReason,
-  MessageKind,
-  MessageSummary,
-  Micros,
-  CommandRejection,
-  Violation,
-} from '../../sim/state/types.ts';
+import type { LossReason, MessageKind, MessageSummary, Micros, Violation } from '../../sim/state/types.ts';
 
 /** JC-1: while old and new members must both agree, whose majority is meant; absent at all other times. */
 interface OfGroup {
@@ -228,7 +223,7 @@ export type Happening =
     }
   | {
       readonly what: 'commanded';
-      readonly name: string;
+      readonly name: CommandName;
       readonly args: CommandArgs;
       readonly refusal: CommandRejection | null;
       /** What it was done to, where that is a message. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { OptionId } from '../../sim/settings/options.ts';
 import { replayWith } from '../branches/what-if.ts';
 import { restoreBranches } from '../branches/restore.ts';
 import { stateHash } from '../../sim/analysis/state-hash.ts';
@@ -23,7 +24,7 @@ function conflictIn(history: History): LinearizabilityViolation | null {
   return finding.kind === 'notLinearizable' ? finding.conflict : null;
 }
 
-const on = (option: string): ScriptStep => ['setOption', { option, state: 'on' }];
+const on = (option: OptionId): ScriptStep => ['setOption', { option, state: 'on' }];
 const LEASE: ScriptStep = ['setReads', { way: 'lease' }];
 const underLease = (before: ScriptStep, ...after: ScriptStep[]): ScriptStep[] => [
   LEASE,
@@ -39,14 +40,14 @@ const underLease = (before: ScriptStep, ...after: ScriptStep[]): ScriptStep[] =>
   30,
 ];
 /** S3 is elected at once, after this was done to each of its voters. */
-const hurried = (...names: string[]): ScriptStep[] => [
+const hurried = (
+  ...names: readonly ('crash' | 'restart' | 'pause' | 'stall' | 'resume' | 'silence')[]
+): ScriptStep[] => [
   LEASE,
   set('1', 1),
   120,
   ISOLATE_LEADER,
-  ...[4, 5].flatMap((server) =>
-    names.map((name): ScriptStep => [name, name === 'restart' ? { server, lose: 'none' } : { server }]),
-  ),
+  ...[4, 5].flatMap((server) => names.map((name): ScriptStep => [name, { server }])),
   ['timeout', { server: 3 }],
   22,
   set('2', 3, 2),

@@ -1,6 +1,7 @@
 /** Whether a line has a history worth checking and drawing. It goes by the run, so that rows are there before they fill. */
+import type { CommandArgs } from '../../sim/commands/params.ts';
 import type { History } from '../record/history.ts';
-import { CLIENT, type CommandArgs, type Run } from '../../sim/state/types.ts';
+import { CLIENT, type Run } from '../../sim/state/types.ts';
 
 const counted = new WeakMap<Run, number>();
 

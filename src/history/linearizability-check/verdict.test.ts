@@ -3,6 +3,7 @@ import { checkHistory } from '../../linearizability/index.ts';
 import { resultFits, valueAfter } from '../../linearizability/model.ts';
 import type { RegisterValue } from '../../linearizability/types.ts';
 import { clientHistory } from '../../sim/clients/client-history.ts';
+import type { ReadModeId } from '../../sim/settings/read-modes.ts';
 import { MS } from '../../sim/util/time.ts';
 import { forkHistory } from '../record/fork.ts';
 import { advance, createHistory, type History, momentAfter, seek, seekTime } from '../index.ts';
@@ -49,7 +50,7 @@ function expectExplained({ end, linearization }: History): void {
   }
 }
 
-test.each([
+test.each<[ReadModeId, number, string[]]>([
   ['follower', 0, []],
   ['log', 0, []],
   ['any', 0, ['stale']],
@@ -161,7 +162,7 @@ describe('the logs that a run began with excuse no stale read', () => {
     expect(history.conflict).toMatchObject({ size: 1, withInitial: true, cause: { kind: 'stale', missingIndex: 2 } });
   });
 
-  test.each(['log', 'follower', 'any'])('and busy clients that read by %s have one verdict', (way) => {
+  test.each(['log', 'follower', 'any'] as const)('and busy clients that read by %s have one verdict', (way) => {
     const whole = begun([[1, 1, 2], [1, 1], [1], [1, 1, 1, 1], []], busyClients(way, 0));
     const growing = createHistory(whole.end.run);
     for (let to = 0; to <= whole.end.now; to += 9 * MS) {

@@ -17,12 +17,12 @@ import {
   seek,
   stepEvent,
 } from '../index.ts';
-import { CLIENT, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/index.ts';
+import { CLIENT, type CommandName, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/index.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 
 // Whatever is counted or skipped by the tallies of the stretches is compared with a look at every single event.
 
-const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };
+const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 const MARKS: Record<EventFilter, number> = {
   all: -1,
   key: KEY_EVENT_MARKS,
@@ -48,7 +48,7 @@ function lived(): { history: History; seen: SimEvent[] } {
     const until = history.world.now + ms * MS;
     while (history.world.now < until) seen.push(stepEvent(history)!);
   };
-  const does = (name: string, args: Parameters<typeof issueCommand>[2]) => {
+  const does = (name: CommandName, args: Parameters<typeof issueCommand>[2]) => {
     const first = history.world.events;
     issueCommand(history, name, args);
     seen.push(...eventsFrom(history, first));

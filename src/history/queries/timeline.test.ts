@@ -16,7 +16,7 @@ import { CLIENT, defaultRun } from '../../sim/index.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 
-const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };
+const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 const ALL = { maxMessages: 1e6, maxEvents: 1e6 };
 
 /** Long enough that the first of it has to be made again. */

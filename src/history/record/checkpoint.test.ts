@@ -23,7 +23,7 @@ import { defaultRun, stateHash } from '../../sim/index.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 import { type Checkpoint, thinCheckpoints, thinSharedCheckpoints } from './checkpoint.ts';
 
-const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };
+const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 
 /** Some thousands of events with a crash and many writes. */
 function lived(): History {

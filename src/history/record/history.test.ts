@@ -16,7 +16,7 @@ import { defaultRun, EventMark, KEY_EVENT_MARKS, messagesInFlight } from '../../
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 
-const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };
+const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 
 function settled(): History {
   const history = createHistory(defaultRun(1));
@@ -121,16 +121,19 @@ describe('the list of events', () => {
     expect(writes.filter(({ happenings }) => happenings.length === 0)).toEqual([]);
   });
 
-  test.each(['hold', 'delay', 'drop', 'deliver'])('a client hears an answer only when it arrives: %s', (name) => {
-    const history = settled();
-    issueCommand(history, 'write', { ...WRITE, target: leaderOf(history.world) });
-    const answer = () => messagesInFlight(history.world).find(({ body }) => body.type === 'ClientAnswer');
-    while (answer() === undefined) stepEvent(history);
-    const { id } = issueCommand(history, name, { message: answer()!.id });
-    const { happenings } = listEvents(history, { filter: 'all', after: id - 1, limit: 1 }).rows[0]!;
-    const heard = happenings.filter(({ what }) => what === 'clientHears' || what === 'clientEnds');
-    expect(heard.length).toBe(name === 'deliver' ? 1 : 0);
-  });
+  test.each(['hold', 'delay', 'drop', 'deliver'] as const)(
+    'a client hears an answer only when it arrives: %s',
+    (name) => {
+      const history = settled();
+      issueCommand(history, 'write', { ...WRITE, target: leaderOf(history.world) });
+      const answer = () => messagesInFlight(history.world).find(({ body }) => body.type === 'ClientAnswer');
+      while (answer() === undefined) stepEvent(history);
+      const { id } = issueCommand(history, name, { message: answer()!.id });
+      const { happenings } = listEvents(history, { filter: 'all', after: id - 1, limit: 1 }).rows[0]!;
+      const heard = happenings.filter(({ what }) => what === 'clientHears' || what === 'clientEnds');
+      expect(heard.length).toBe(name === 'deliver' ? 1 : 0);
+    },
+  );
 });
 
 describe('the timeline', () => {

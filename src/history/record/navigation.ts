@@ -1,14 +1,8 @@
 /** Moves the present of a history: on into what is known and beyond it, back, anywhere; and acts at the end. */
 import { executeCommand } from '../../sim/command-handlers/execution.ts';
 import { nextEventTime, nextIsConsequenceOf, passTimeTo, takeEvent, takeEventDueBy } from '../../sim/event-loop.ts';
-import {
-  type CommandArgs,
-  type EventId,
-  KEY_EVENT_MARKS,
-  EventMark,
-  type Micros,
-  type SimEvent,
-} from '../../sim/state/types.ts';
+import type { CommandInput, CommandName } from '../../sim/index.ts';
+import { type EventId, KEY_EVENT_MARKS, EventMark, type Micros, type SimEvent } from '../../sim/state/types.ts';
 import { forkWorld } from '../../sim/state/world.ts';
 import { type History, recordEvent } from './history.ts';
 import type { Moment } from './moment.ts';
@@ -57,7 +51,11 @@ export function stepEvent(history: History): SimEvent | null {
  * Does something now: it becomes a command of the run at this very position. The messages that a cut stops die at
  * once, so that a paused page shows the cut as it is. Nothing known may lie ahead: see `branches`.
  */
-export function issueCommand(history: History, name: string, args: CommandArgs): SimEvent {
+export function issueCommand<Name extends CommandName>(
+  history: History,
+  name: Name,
+  args: CommandInput<Name>,
+): SimEvent {
   if (!isAtEnd(history)) throw new Error('A command can only be issued at the end of what is known.');
   // Of what is known, at most time without events lies ahead, and that is no loss.
   history.end = history.world;

@@ -1,4 +1,4 @@
-import { isInteger, isRecord } from '../../sim/commands/parse.ts';
+import { isInteger, isRecord } from '../../sim/util/validation.ts';
 import type { Moment } from './moment.ts';
 import { MAX_RUN_TIME } from '../../sim/util/time.ts';
 

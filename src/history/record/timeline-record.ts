@@ -1,13 +1,13 @@
 /** What the timeline needs to draw a long run: the lives of the servers, the faults, the partitions; only changes. */
 import { sameConfiguration } from '../../raft/core/log.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
-import { findCommand } from '../../sim/commands/index.ts';
 import { currentConfiguration } from '../../sim/analysis/configuration.ts';
+import type { CommandArgs } from '../../sim/commands/params.ts';
+import { commandDefinition, type CommandName } from '../../sim/index.ts';
 import { summarizeMessage } from '../../sim/network/message-kind.ts';
 import { partitionSides } from '../../sim/network/network.ts';
 import type { SimNode, ServerStatus } from '../../sim/state/node.ts';
 import {
-  type CommandArgs,
   type EventId,
   EventMark,
   type MessageSummary,
@@ -46,13 +46,17 @@ interface TrackPoint extends TrackPiece {
 }
 
 /** A fault, timeout, election or violation in the header and on the row. */
-export interface TimelineMark {
+export type TimelineMark = MarkDetails &
+  /** `name` is the command. An automatic snapshot is shown as `compact`. */
+  (
+    | { readonly kind: 'command' | 'client' | 'snapshot'; readonly name: CommandName }
+    | { readonly kind: 'timeout' | 'leader' | 'violation'; readonly name: '' }
+  );
+
+interface MarkDetails {
   readonly at: Micros;
   readonly event: EventId;
   readonly server: ServerId;
-  readonly kind: 'command' | 'timeout' | 'leader' | 'client' | 'violation' | 'snapshot';
-  /** The command's, '' for what is none. A server that takes a snapshot by itself does what `compact` does. */
-  readonly name: string;
   /** The command's; `upTo` of `compact` is what the snapshot covers, 0 where none was taken. */
   readonly args: CommandArgs;
   /** What a command was done to, where that is a message. */
@@ -196,15 +200,15 @@ export function forkTimeline(
   };
 }
 
-function mark(timeline: TimelineRecord, { at, id, server }: SimEvent, kind: RecordedKind): void {
+function mark(timeline: TimelineRecord, { at, id, server }: SimEvent, kind: 'timeout' | 'leader' | 'violation'): void {
   pushBounded(timeline.marks[kind], { at, event: id, server, kind, name: '', args: NO_ARGS });
 }
 
 export const isClientCommand = ({ name }: RunCommand): boolean => name === 'write' || name === 'read';
 
 /** Whatever is done to a link or to the network may change who reaches whom. */
-function changesLinks(name: string): boolean {
-  const { subject } = findCommand(name)!;
+function changesLinks(name: CommandName): boolean {
+  const { subject } = commandDefinition(name);
   return subject === 'link' || subject === 'network';
 }
 

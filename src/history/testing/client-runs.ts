@@ -2,14 +2,32 @@
 import { READ_MODE_IDS } from '../../sim/settings/read-modes.ts';
 import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
-import { findCommand, type SimEvent } from '../../sim/index.ts';
+import { commandDefinition, type CommandName, type SimEvent } from '../../sim/index.ts';
 import { eventById } from '../record/replay.ts';
 import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 
-const ACTS = [
-  ...['read', 'read', 'write', 'crash', 'restart', 'restart', 'stall', 'resume', 'resume', 'drift', 'duplicate'],
-  ...['partition', 'cutOneWay', 'cutClient', 'flakyLink', 'slowLink', 'healAll', 'healAll', 'healAll', 'transfer'],
+const ACTS: readonly CommandName[] = [
+  'read',
+  'read',
+  'write',
+  'crash',
+  'restart',
+  'restart',
+  'stall',
+  'resume',
+  'resume',
+  'drift',
+  'duplicate',
+  'partition',
+  'cutOneWay',
+  'cutClient',
+  'flakyLink',
+  'slowLink',
+  'healAll',
+  'healAll',
+  'healAll',
+  'transfer',
 ];
 
 /** Six seeds in a row go through the six ways to read. `watch` looks before every act. */
@@ -26,7 +44,7 @@ export function randomClientHistory(seed: number, watch?: (history: History) => 
   for (let i = 0; i < 30; i++) {
     advance(history, history.world.now + dice(200 * MS));
     watch?.(history);
-    const definition = findCommand(ACTS[dice(ACTS.length - 1)]!)!;
+    const definition = commandDefinition(ACTS[dice(ACTS.length - 1)]!);
     const args = randomArgs(history.world, definition, dice);
     issueCommand(
       history,

@@ -1,7 +1,13 @@
 /** Recorded runs with random commands. */
 import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
-import { type CommandArgs, messagesInFlight, randomChoice, type RunOptions } from '../../sim/index.ts';
+import {
+  type CommandCall,
+  type CommandInput,
+  messagesInFlight,
+  randomChoice,
+  type RunOptions,
+} from '../../sim/index.ts';
 import {
   randomCommand,
   createRandomSource,
@@ -44,7 +50,12 @@ const STARTS = [
  * waits; under both clocks, with links that are cut one way; every fourth beyond Figure 2. `watch` looks after every step; `lose`: what a disk loses
  * in a restart.
  */
-export function simulateLeaderChurn(seed: number, watch: (history: History) => void, steps = 40, lose = 'none'): void {
+export function simulateLeaderChurn(
+  seed: number,
+  watch: (history: History) => void,
+  steps = 40,
+  lose: CommandInput<'restart'>['lose'] = 'none',
+): void {
   const dice = createRandomSource(seed);
   const servers = 3 + 2 * (seed % 2);
   const logs = STARTS[dice(STARTS.length - 1)]!;
@@ -62,7 +73,7 @@ export function simulateLeaderChurn(seed: number, watch: (history: History) => v
   for (let step = 0; step < steps; step++) {
     const { world } = history;
     const [server, other] = [1 + dice(servers - 1), 1 + dice(servers - 2)];
-    const acts: readonly (readonly [string, CommandArgs])[] = [
+    const acts: readonly CommandCall[] = [
       ['timeout', { server }],
       ['crash', { server }],
       ['restart', { server, lose }],
@@ -76,7 +87,7 @@ export function simulateLeaderChurn(seed: number, watch: (history: History) => v
     ];
     // Half of the time all goes on by itself.
     const chosen = acts[dice(2 * acts.length - 1)];
-    if (chosen !== undefined) issueCommand(history, ...chosen);
+    if (chosen !== undefined) issueCommand(history, chosen[0], chosen[1]);
     if (!world.manual) advance(history, world.now + dice(dice(1) === 0 ? 20 * MS : 200 * MS));
     for (let choices = world.manual ? dice(14) : 0; choices > 0; choices--) {
       const choice = randomChoice(history.world);

@@ -1,15 +1,18 @@
 /** Lines in which clients are told something wrong. S1 leads first in each of them. */
+import type { MutantId } from '../../raft/mutants/index.ts';
+import type { ReadModeId } from '../../sim/settings/read-modes.ts';
+import type { SettingId } from '../../sim/settings/settings.ts';
 import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
-import { type CommandArgs, defaultRun } from '../../sim/index.ts';
+import { type CommandCall, defaultRun } from '../../sim/index.ts';
 
 /** A command, or so many milliseconds. */
-export type ScriptStep = readonly [name: string, args: CommandArgs] | number;
+export type ScriptStep = CommandCall | number;
 
 export function playScript(history: History, steps: readonly ScriptStep[]): History {
   for (const step of steps) {
     if (typeof step === 'number') advance(history, history.world.now + step * MS);
-    else if (issueCommand(history, ...step).refusal !== null) throw new Error(`${step[0]} is refused.`);
+    else if (issueCommand(history, step[0], step[1]).refusal !== null) throw new Error(`${step[0]} is refused.`);
   }
   return history;
 }
@@ -21,9 +24,9 @@ export const set = (value: string, target: number, client = 1): ScriptStep => [
   'write',
   { op: 'set', key: 'x', value, target, ...(client > 1 && { client }) },
 ];
-export const get = (way: string, target: number): ScriptStep => ['read', { key: 'x', way, target }];
-export const changeSetting = (id: string, value: number): ScriptStep => ['setDial', { dial: id, value }];
-export const ruleOff = (rule: string): ScriptStep => ['setRule', { rule, state: 'off' }];
+export const get = (way: ReadModeId | 'usual', target: number): ScriptStep => ['read', { key: 'x', way, target }];
+export const changeSetting = (id: SettingId, value: number): ScriptStep => ['setDial', { dial: id, value }];
+export const ruleOff = (rule: MutantId): ScriptStep => ['setRule', { rule, state: 'off' }];
 export const ISOLATE_LEADER: ScriptStep = [
   'partition',
   {
@@ -35,7 +38,7 @@ export const ISOLATE_LEADER: ScriptStep = [
 ];
 
 /** C2 writes at a new leader, then C1 reads at the old one. */
-export const readAtOldLeader = (way: string): ScriptStep[] => [
+export const readAtOldLeader = (way: ReadModeId | 'usual'): ScriptStep[] => [
   set('1', 1),
   60,
   ISOLATE_LEADER,
@@ -62,7 +65,7 @@ export const INCREMENT_AGAIN: readonly ScriptStep[] = [
 ];
 
 /** Four clients at work on a network that loses and parts. */
-export const busyClients = (way: string, retries: number): ScriptStep[] => [
+export const busyClients = (way: ReadModeId, retries: number): ScriptStep[] => [
   ['setReads', { way }],
   changeSetting('clients', 4),
   changeSetting('writeRate', 12),

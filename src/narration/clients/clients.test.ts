@@ -18,13 +18,17 @@ import {
   set,
   type ScriptStep,
 } from '../../history/testing/scripted-runs.ts';
+import type { OptionId } from '../../sim/settings/options.ts';
 import { absenceText } from '../explanations/absence.ts';
 import { plainText } from '../core/parts.ts';
 import { sentenceOf, spokenSentence } from '../events/event-sentence.ts';
 import { explanationTitle, causalChainText } from '../explanations/causal-chain.ts';
 
-const on = (option: string): ScriptStep => ['setOption', { option, state: 'on' }];
-const at = (name: string, server: number): ScriptStep => [name, { server }];
+const on = (option: OptionId): ScriptStep => ['setOption', { option, state: 'on' }];
+const at = (
+  name: 'crash' | 'restart' | 'pause' | 'stall' | 'resume' | 'timeout' | 'compact',
+  server: number,
+): ScriptStep => [name, { server }];
 const LEASES: readonly ScriptStep[] = [['setReads', { way: 'lease' }], 100];
 const RESTART: readonly ScriptStep[] = [...LEASES, at('crash', 2), at('restart', 2)];
 /** S2 has just been elected, and its no-op is slow to be confirmed. */
@@ -60,7 +64,7 @@ describe('a read', () => {
     ['readIndex', 1, 'A majority has confirmed it as leader since the read came.'],
     ['lease', 1, 'By its own clock its lease still holds, so it asks nobody.'],
     ['follower', 2, "It has applied the log as far as the leader's readIndex."],
-  ])('by %s leads back to the write that it shows', (way, server, reason) => {
+  ] as const)('by %s leads back to the write that it shows', (way, server, reason) => {
     const { title, missing, story } = why(scriptedHistory([...LEASES, set('7', 1, 2), 150, get(way, server), 70]));
     expect([title, missing]).toEqual(['C1 is told that x is 7', []]);
     expect(story).toMatch(/^C2 sends x=7 to S1.*\nS1 takes x=7 as entry 2: C2 asked/m);
@@ -73,7 +77,7 @@ describe('a read', () => {
 
   describe('by lease that waits for a round of heartbeats says why it has no lease', () => {
     const isolated: readonly ScriptStep[] = [ISOLATE_LEADER, get('lease', 1), 30];
-    const off = (option: string): ScriptStep => ['setOption', { option, state: 'off' }];
+    const off = (option: OptionId): ScriptStep => ['setOption', { option, state: 'off' }];
     test.each<[string, readonly ScriptStep[]]>([
       ['Leases are off.', isolated],
       ['A lease needs leader stickiness, which is off.', [...LEASES, off('stickiness'), ...isolated]],
@@ -142,7 +146,7 @@ describe('a read', () => {
   });
 
   test('is what two branches differ in first', () => {
-    const [a, b] = ['leader', 'readIndex'].map((way) => scriptedHistory(readAtOldLeader(way)).world);
+    const [a, b] = (['leader', 'readIndex'] as const).map((way) => scriptedHistory(readAtOldLeader(way)).world);
     expect(diffWorlds(a!, b!)[0]).toEqual({ what: 'answers', servers: [], a: 'C1 get x: 1', b: 'C1 get x: waits' });
   });
 });

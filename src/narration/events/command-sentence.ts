@@ -1,5 +1,5 @@
 /** What the reader did, or could not do: a command speaks for itself, from its place in the registry. */
-import { commandRejectionText, commandSentence, findCommand, isFault, messageName } from '../../sim/index.ts';
+import { commandDefinition, commandRejectionText, commandSentence, isFault, messageName } from '../../sim/index.ts';
 import type { Happening } from '../../history/describe/happening.ts';
 import type { Sentence } from '../core/sentence.ts';
 import { say } from '../core/parts.ts';
@@ -10,14 +10,14 @@ export function describeCommand(
   words: Words,
 ): Sentence {
   // Only commands of the registry, with arguments that fit it, ever get into a run.
-  const { label, subject, then } = findCommand(name)!;
+  const { label, subject, consequence } = commandDefinition(name);
   if (refusal !== null) {
     const headline = words.commandRefused(label);
     return { headline, reason: say`${commandRejectionText(refusal)}`, rule: 'you', mark: 'hollow' };
   }
   return {
     headline: say`${commandSentence(name, args, message && messageName(message)).replace(/\.$/, '')}`,
-    reason: then === '' ? [] : [then],
+    reason: consequence === '' ? [] : [consequence],
     rule: 'you',
     mark: isFault(name, args) ? 'fault' : subject === 'client' ? 'solid' : 'act',
   };

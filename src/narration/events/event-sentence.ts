@@ -15,7 +15,7 @@ import { fillTemplate } from '../core/rule-templates.ts';
 import { english, type Words } from './event-text.ts';
 
 /** Acts that make an event happen now which would have come by itself, or not. */
-const BRING_ABOUT: ReadonlySet<string> = new Set<CommandName>(['deliver', 'timeout', 'heartbeat', 'completeWrite']);
+const BRING_ABOUT: ReadonlySet<CommandName> = new Set(['deliver', 'timeout', 'heartbeat', 'completeWrite']);
 
 /** The most telling thing about the event, in words. */
 export function sentenceOf(row: EventRow, words: Words = english): Sentence {

@@ -2,9 +2,10 @@
  * Every word of the narration, in English. Another language is another value of the type `Words`.
  * Present tense, active, subject first, one fact a sentence, at most 16 words. A `Pair` is what happened and why.
  */
+import { FIRST_CLIENT } from '../../sim/commands/params.ts';
 import { plural } from '../../sim/util/english.ts';
 import type { Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
-import { CLIENT, FIRST_CLIENT, type LossReason, type MessageKind, type Micros } from '../../sim/state/types.ts';
+import { CLIENT, type LossReason, type MessageKind, type Micros } from '../../sim/state/types.ts';
 import { availabilityWords } from '../availability/event-text.ts';
 import { clientWords, commandName } from '../clients/client-text.ts';
 import { formatSpan } from '../core/numbers.ts';

@@ -11,7 +11,7 @@ import {
   type ExplanationQuery,
   seekTime,
 } from '../../history/index.ts';
-import { findCommand, forkWorld, nodeOf, takeEvent, type World } from '../../sim/index.ts';
+import { commandDefinition, type CommandName, forkWorld, nodeOf, takeEvent, type World } from '../../sim/index.ts';
 import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { countIn, clusterConfiguration } from '../../history/testing/explanation-oracle.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
@@ -54,7 +54,7 @@ test('why the members are as they are has plain answers', { timeout: 60_000 }, (
     const history = createHistory(runWith({ loss: dice(60), diskLatency: dice(1) * 3000 }, 3 + dice(2), seed));
     for (let i = 0; i < 50; i++) {
       advance(history, history.world.now + dice(60_000));
-      const { id, params } = findCommand(MEMBER_ACTS[dice(MEMBER_ACTS.length - 1)]!)!;
+      const { id, params } = commandDefinition(MEMBER_ACTS[dice(MEMBER_ACTS.length - 1)]!);
       issueCommand(history, id, randomArgs(history.world, { id, params }, dice));
       const { nodes, now } = history.world;
       const questions: ExplanationQuery[] = [
@@ -85,9 +85,21 @@ test('why the members are as they are has plain answers', { timeout: 60_000 }, (
   for (const what of ['learner', 'newcomer', 'removed', 'MC-3', 'MC-4', 'MC-7', 'JC-1', 'behind'])
     expect(met).toContain(what);
 });
-const MEMBER_ACTS = [
-  ...['changeMembers', 'addServer', 'removeServer', 'promote', 'demote', 'replaceServer'],
-  ...['timeout', 'write', 'crash', 'restart', 'restart', 'partition', 'healAll', 'healAll'],
+const MEMBER_ACTS: readonly CommandName[] = [
+  'changeMembers',
+  'addServer',
+  'removeServer',
+  'promote',
+  'demote',
+  'replaceServer',
+  'timeout',
+  'write',
+  'crash',
+  'restart',
+  'restart',
+  'partition',
+  'healAll',
+  'healAll',
 ];
 
 /** Five moments of every life: of six lives, and of more while `isEnough` says no. */

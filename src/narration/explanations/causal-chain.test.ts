@@ -10,6 +10,7 @@ import type {
 } from '../../history/index.ts';
 import type { Happening } from '../../history/describe/happening.ts';
 import type { EventRow } from '../../history/describe/types.ts';
+import type { CommandName } from '../../sim/index.ts';
 import { absenceText } from './absence.ts';
 import { plainText } from '../core/parts.ts';
 import { row } from '../testing/rows.ts';
@@ -19,7 +20,7 @@ const link = (server: number, happenings: readonly Happening[], by: CausalLinkKi
   row: row(happenings, { server }),
   by,
 });
-const commanded = (name: string, args: Record<string, number | string>): Happening => ({
+const commanded = (name: CommandName, args: Record<string, number | string>): Happening => ({
   what: 'commanded',
   name,
   args,

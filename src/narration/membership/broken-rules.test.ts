@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
 import { RULES } from '../../raft/catalog/index.ts';
 import { describeEvent } from '../../history/index.ts';
-import { createWorld, executeCommand, findCommand, type SimEvent, takeEvent } from '../../sim/index.ts';
+import { commandDefinition, createWorld, executeCommand, type SimEvent, takeEvent } from '../../sim/index.ts';
 import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
 import { isDisobeyed } from '../../history/testing/rule-violation-oracle.ts';
@@ -24,7 +24,7 @@ const ACTS = [
   'write',
   'crash',
   'restart',
-];
+] as const;
 
 /** Disks take time, so every event is a single step. */
 function* life(seed: number, off: MutantId): Generator<SimEvent> {
@@ -33,7 +33,7 @@ function* life(seed: number, off: MutantId): Generator<SimEvent> {
   const switches = { checkQuorum: dice(1) === 0, preVote: dice(2) === 0, noop: dice(2) > 0 };
   const world = createWorld({ ...run, options: { ...run.options, ...switches, unsafe: [off] } });
   for (let i = 0; i < 1200; i++) {
-    const definition = findCommand(ACTS[dice(ACTS.length - 1)]!)!;
+    const definition = commandDefinition(ACTS[dice(ACTS.length - 1)]!);
     const event =
       dice(40) === 0 ? executeCommand(world, definition.id, randomArgs(world, definition, dice)) : takeEvent(world);
     if (event !== null) yield event;

@@ -1,6 +1,7 @@
 /** What is said of changes of the members, and of whom a count is about while old and new members both decide. */
 import type { Configuration, Index, ServerId } from '../../raft/core/types.ts';
-import { configurationText, serversText } from '../../sim/analysis/configuration.ts';
+import { configurationText } from '../../sim/analysis/configuration.ts';
+import { serversText } from '../../sim/util/english.ts';
 import { type HeadlineAndReason, pair } from '../core/sentence.ts';
 import { listOf, type RichText, S, say } from '../core/parts.ts';
 

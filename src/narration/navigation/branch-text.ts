@@ -1,7 +1,8 @@
 /** The words for futures beside each other. Another language is another value. */
 import type { ServerId, Term } from '../../raft/core/types.ts';
-import { findCommand, shortMessageName } from '../../sim/index.ts';
-import type { CommandArgs, MessageSummary, Micros } from '../../sim/state/types.ts';
+import type { CommandArgs } from '../../sim/commands/params.ts';
+import { commandDefinition, type CommandName, shortMessageName } from '../../sim/index.ts';
+import type { MessageSummary, Micros } from '../../sim/state/types.ts';
 import { formatClock } from '../core/numbers.ts';
 
 /** At the beginning of the name: "S3’s vote". */
@@ -14,8 +15,8 @@ const listOf = (ids: readonly number[]) => ids.join(', ').replace(/, (\d+)$/, ' 
 
 export const BRANCH_TEXT = {
   asItWas: 'As it was',
-  act: (name: string, args: CommandArgs, message?: MessageSummary): string =>
-    findCommand(name)?.name(args, called(args, message)) ?? name,
+  act: (name: CommandName, args: CommandArgs, message?: MessageSummary): string =>
+    commandDefinition(name).summary(args, called(args, message)),
   leads: (server: ServerId, term: Term, at: Micros): string => `S${server} leads term ${term} at ${formatClock(at)} s`,
   stays: (count: number): string =>
     count === 1 ? 'This is the only branch, so it stays.' : 'The other branches grow from it, so it stays.',

@@ -21,7 +21,7 @@ describe('a branch', () => {
     expect(branchName(branch)).toBe('S5 crashes');
     expect(branchName({ ...branch, name: 'No vote' })).toBe('No vote');
     expect(branchName({ ...branch, firstCommand: null })).toBe('As it was');
-    const drop = { ...branch.firstCommand!, name: 'drop', args: { message: 7 } };
+    const drop = { ...branch.firstCommand!, name: 'drop', args: { message: 7 } } as const;
     expect(branchName({ ...branch, firstCommand: drop, message: { kind: 'voteGranted', from: 3, to: 1 } })).toBe(
       'S3’s vote dropped',
     );

@@ -1,6 +1,8 @@
 /** Branches in words. */
 import { type BranchId, type BranchInfo, NO_BRANCH } from '../../history/index.ts';
-import type { CommandArgs, MessageSummary } from '../../sim/state/types.ts';
+import type { CommandArgs } from '../../sim/commands/params.ts';
+import type { CommandName } from '../../sim/index.ts';
+import type { MessageSummary } from '../../sim/state/types.ts';
 import { type BranchMessages, BRANCH_TEXT } from './branch-text.ts';
 
 /** Its own name, or one made from the act that opened it: "S5 crashes"; "As it was" where nothing was done. */
@@ -9,7 +11,7 @@ export function branchName({ name, firstCommand, message }: BranchInfo, words: B
 }
 
 interface Act {
-  readonly name: string;
+  readonly name: CommandName;
   readonly args: CommandArgs;
   readonly message?: MessageSummary | undefined;
 }

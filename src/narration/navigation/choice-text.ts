@@ -1,6 +1,6 @@
 /** The words for what can happen next. Another language is another value. */
 import type { Index, ServerId } from '../../raft/core/types.ts';
-import { findCommand } from '../../sim/index.ts';
+import { commandDefinition, type CommandName } from '../../sim/index.ts';
 import type { MessageId } from '../../sim/state/types.ts';
 import { lowercaseFirst, type RichText, S, say } from '../core/parts.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
@@ -28,9 +28,9 @@ export const CHOICE_TEXT = {
       ? say`Then ${S(server)} writes entry ${first} to disk.`
       : say`Then ${S(server)} writes entries ${first} to ${last} to disk.`,
   then: (headline: RichText): RichText => say`Then ${lowercaseFirst(headline)}.`,
-  verb(name: string): string {
-    const command = findCommand(name);
-    return command?.verb ?? command?.label ?? name;
+  verb(name: CommandName): string {
+    const { verb, label } = commandDefinition(name);
+    return verb ?? label;
   },
 };
 

@@ -1,7 +1,8 @@
 /** What a search for a condition is called. Loaded when needed, because the registry of conditions comes along. */
+import type { CommandArgs } from '../../sim/commands/params.ts';
 import type { ConditionDefinition } from '../../sim/conditions/define.ts';
 import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';
-import type { CommandArgs, Micros } from '../../sim/state/types.ts';
+import type { Micros } from '../../sim/state/types.ts';
 
 export { parseCondition } from '../../sim/conditions/parse.ts';
 

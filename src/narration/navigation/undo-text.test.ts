@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
-import type { CommandArgs, MessageSummary } from '../../sim/state/types.ts';
+import type { CommandArgs } from '../../sim/commands/params.ts';
+import type { CommandName } from '../../sim/index.ts';
+import type { MessageSummary } from '../../sim/state/types.ts';
 import { undoText } from './undo-text.ts';
 
-const act = (name: string, args: CommandArgs, message?: MessageSummary) =>
+const act = (name: CommandName, args: CommandArgs, message?: MessageSummary) =>
   ({ kind: 'command', command: { at: 0, after: 0, name, args }, ...(message && { message }) }) as const;
 
 test('an act goes by its own words', () => {

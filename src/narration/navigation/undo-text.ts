@@ -2,7 +2,7 @@
 import { isMutantId, MUTANT_RULES } from '../../raft/mutants/index.ts';
 import { isReadModeId, readModeOf } from '../../sim/settings/read-modes.ts';
 import type { WhatIfSwitch, Undoable } from '../../history/index.ts';
-import { commandSentence, findCommand, shortMessageName } from '../../sim/index.ts';
+import { commandDefinition, commandSentence, shortMessageName } from '../../sim/index.ts';
 import { optionOf } from '../../sim/settings/options.ts';
 
 /** What fits a button, in letters. */
@@ -18,8 +18,8 @@ export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): stri
   if (undoable.kind === 'replay')
     return `${verb} ${undoable.turnedOn === null ? 'the found run' : `replay with ${switchName(undoable.turnedOn)}`}`;
   const { command, message } = undoable;
-  const { label, name } = findCommand(command.name)!;
-  if ('state' in command.args) return `${verb} ${name(command.args, '')}`;
+  const { label, summary } = commandDefinition(command.name);
+  if ('state' in command.args) return `${verb} ${summary(command.args, '')}`;
   const sentence = commandSentence(command.name, command.args, message && shortMessageName(message));
   const [, act] = /^You (.*)\.$/.exec(sentence) ?? [];
   return `${verb} ${act !== undefined && act.length <= LONGEST_ACT ? act : label.toLowerCase()}`;

@@ -1,5 +1,5 @@
 /** What can be done in a way that Raft does not allow for, such as a restart of a server whose disk has lost its vote. */
-import { type CommandArgs, commandSentence, findCommand } from '../../sim/index.ts';
+import { type CommandArgs, commandDefinition, type CommandName, commandSentence } from '../../sim/index.ts';
 
 export interface UnsafeVariant {
   readonly args: CommandArgs;
@@ -8,8 +8,8 @@ export interface UnsafeVariant {
 }
 
 /** Of a command, by what it declares unsafe; `args`: what the thing that it is done to gives. */
-export function unsafeVariants(name: string, args: CommandArgs): UnsafeVariant[] {
-  return (findCommand(name)?.params ?? []).flatMap((param) => {
+export function unsafeVariants(name: CommandName, args: CommandArgs): UnsafeVariant[] {
+  return commandDefinition(name).params.flatMap((param) => {
     if (param.type !== 'choice' || param.unsafe !== true) return [];
     const choices = param.choices.filter((choice) => choice !== param.default);
     return choices.map((choice) => {

@@ -3,7 +3,7 @@ import { allVotersIn } from '../../raft/core/configuration.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { QuorumDecision } from '../../sim/analysis/quorum-decisions.ts';
 import type { QuorumConflict, QuorumOverlap, OverlapFailure } from '../../history/explain/types.ts';
-import { serversText } from '../../sim/analysis/configuration.ts';
+import { serversText } from '../../sim/util/english.ts';
 import { type QuorumRow, quorumRows } from '../membership/quorums.ts';
 
 export interface DisjointQuorumsText {

@@ -5,6 +5,7 @@ import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import { clientCommandText } from '../state/state-machine.ts';
 import type { SimNode } from '../state/node.ts';
 import type { World } from '../state/world.ts';
+import { serversText } from '../util/english.ts';
 
 /**
  * Who decides next: whom the leader of the newest term goes by. While nobody leads, the newest configuration in any log.
@@ -43,22 +44,6 @@ export function memberStatusIn({ voters, outgoing, learners }: Configuration, id
   if (voters.includes(id)) return 'voter';
   if (outgoing.includes(id)) return 'outgoing';
   return learners.includes(id) ? 'learner' : 'none';
-}
-
-/** `S1–3`, `S1, S3–5`; never more than the eye takes in at once, however large the cluster is. */
-export function serversText(ids: readonly ServerId[]): string {
-  const ranges: ServerId[][] = [];
-  for (const id of ids) {
-    const last = ranges.at(-1);
-    if (last?.at(-1) === id - 1) last.push(id);
-    else ranges.push([id]);
-  }
-  const texts = ranges.map((range) => {
-    const [first, last] = [range[0]!, range.at(-1)!];
-    if (range.length === 1) return `S${first}`;
-    return range.length === 2 ? `S${first}, S${last}` : `S${first}–${last}`;
-  });
-  return texts.length === 0 ? 'nobody' : texts.join(', ');
 }
 
 /** `S1–3`; `S1–3 and S3–5` while both must agree; `S1–3, learner S4`. */

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId } from '../../raft/mutants/index.ts';
 import {
+  type CommandName,
   COMMANDS,
   createWorld,
   defaultRun,
@@ -89,7 +90,13 @@ function compare(
       const name = rivals ? 'write' : (usual[dice(2 * usual.length - 1)] ?? randomCommand(dice).id);
       const definition = COMMANDS.find(({ id }) => id === name)!;
       const args = randomArgs(world, definition, dice);
-      oracle.observe(executeCommand(world, name, 'leader' in args && dice(3) > 0 ? { ...args, leader: 0 } : args));
+      oracle.observe(
+        executeCommand<CommandName>(
+          world,
+          definition.id,
+          'leader' in args && dice(3) > 0 ? { ...args, leader: 0 } : args,
+        ),
+      );
     } else {
       const event = takeEvent(world);
       if (event !== null) oracle.observe(event);

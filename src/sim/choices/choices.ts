@@ -3,12 +3,13 @@
  * and a client's patience, which no command ends; of a manual clock, all there is.
  */
 import { commandRejection } from '../command-handlers/execution.ts';
+import type { TypedCommand } from '../commands/index.ts';
 import { messagesInFlight } from '../network/network.ts';
 import type { Envelope } from '../state/envelope.ts';
 import type { ServerId, TimerKind } from '../../raft/core/types.ts';
 import type { SimNode } from '../state/node.ts';
 import { timerOf, TIMERS } from '../engine/timers.ts';
-import type { CommandArgs, MessageId, Micros } from '../state/types.ts';
+import type { MessageId, Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
 /** More are not told: nobody reads them. */
@@ -18,7 +19,7 @@ export const MAX_CHOICES = 100;
 export interface EnabledChoice {
   readonly what: ChoiceSubject;
   /** The default command comes first: deliver, then drop; complete the write, then crash. */
-  readonly acts: readonly { readonly name: string; readonly args: CommandArgs }[];
+  readonly acts: readonly TypedCommand[];
   /** When it would happen by itself; Infinity if it never will (the message is held, or the clock is manual). */
   readonly dueAt: Micros;
 }
@@ -66,6 +67,8 @@ function writes({ nodes, manual }: World): EnabledChoice[] {
     }));
 }
 
+type TimerCommand = 'timeout' | 'checkQuorum' | 'heartbeat' | 'silence';
+
 function timers(world: World): EnabledChoice[] {
   return world.nodes
     .flatMap((node) =>
@@ -81,12 +84,12 @@ function timers(world: World): EnabledChoice[] {
 }
 
 /** A leader's election timer starts no election: it ends a transfer (LT-4), and has the quorum checked (CQ-1). */
-function actOf({ options }: World, { server }: SimNode, kind: TimerKind): string {
+function actOf({ options }: World, { server }: SimNode, kind: TimerKind): TimerCommand {
   if (kind !== 'election') return kind;
   return server.volatile.role.name === 'leader' && options.checkQuorum === true ? 'checkQuorum' : 'timeout';
 }
 
-const canFire = (world: World, { id }: SimNode, act: string): boolean =>
+const canFire = (world: World, { id }: SimNode, act: TimerCommand): boolean =>
   commandRejection(world, act, { server: id }) === null;
 
 function shareLeft(now: Micros, setAt: Micros, deadline: Micros): number {

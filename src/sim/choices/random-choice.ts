@@ -1,6 +1,6 @@
 /** The dice of the manual clock. */
+import type { TypedCommand } from '../commands/index.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
-import type { CommandArgs } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 import { type EnabledChoice, enabledChoices } from './choices.ts';
 
@@ -14,7 +14,7 @@ const ONE_IN = 32;
  * The usual act of one choice, so nothing is dropped and nobody crashes; null when nothing can happen. Drawn by the
  * number of events taken: the same moment of a run always gives the same act.
  */
-export function randomChoice(world: World): { readonly name: string; readonly args: CommandArgs } | null {
+export function randomChoice(world: World): TypedCommand | null {
   const possible = enabledChoices(world);
   const timers = possible.filter(({ what }) => what.kind === 'timer');
   const others = possible.filter(({ what }) => what.kind !== 'timer');

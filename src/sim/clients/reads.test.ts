@@ -4,6 +4,7 @@ import { roundsOf } from '../../raft/replication/heartbeat-rounds.ts';
 import {
   advanceTo,
   type CommandArgs,
+  type CommandName,
   defaultRun,
   executeCommand,
   messagesInFlight,
@@ -14,14 +15,14 @@ import {
 import { followerOf, leaderOf, runWith, settledWorld, write } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 import { clientHistory } from './client-history.ts';
-import { READ_MODE_IDS, READ_MODES } from '../settings/read-modes.ts';
+import { READ_MODE_IDS, READ_MODES, type ReadModeId } from '../settings/read-modes.ts';
 
 const wait = (world: World, millis: number) => advanceTo(world, world.now + millis * MS);
 const last = (world: World) => clientHistory(world).operations.at(-1)!;
 const verdict = (world: World) => checkHistory(clientHistory(world).recorded);
 
 /** x was 1 when the leader was cut off. At this very instant C2 has heard that it is 2. */
-function withDeposedLeader(way: string, fault?: string, args: CommandArgs = {}) {
+function withDeposedLeader(way: ReadModeId, fault?: CommandName, args: CommandArgs = {}) {
   const world = settledWorld();
   if (way === 'lease') executeCommand(world, 'setReads', { way });
   write(world, 'x', '1');
@@ -57,7 +58,7 @@ describe('at a deposed leader', () => {
     },
   );
 
-  test.each(['log', 'readIndex', 'follower'])('%s: no answer until the network is healed', (way) => {
+  test.each(['log', 'readIndex', 'follower'] as const)('%s: no answer until the network is healed', (way) => {
     const world = withDeposedLeader(way);
     expect(last(world).outcome).toBe('pending');
     executeCommand(world, 'healAll', {});
@@ -66,13 +67,13 @@ describe('at a deposed leader', () => {
   });
 
   test('a lease is over in time, also after a stall; not when the clock is slow or has stood still', () => {
-    const read = (fault?: string, args?: CommandArgs) => last(withDeposedLeader('lease', fault, args)).result;
+    const read = (fault?: CommandName, args?: CommandArgs) => last(withDeposedLeader('lease', fault, args)).result;
     expect([read(), read('stall'), read('pause'), read('drift', { rate: 10 })]).toEqual(['2', '2', '1', '1']);
   });
 });
 
 test('RI-6: with monotonic reads a server that lags does not answer a client that has seen more', () => {
-  const run = (state: string) => {
+  const run = (state: 'on' | 'off') => {
     const world = settledWorld();
     const away = followerOf(world);
     executeCommand(world, 'setOption', { option: 'monotonicReads', state });

@@ -31,7 +31,7 @@ test('CL-3: with one it gets the stored answer', () => {
 test('CL-6: also from servers that have nothing but a snapshot', () => {
   const fromSnapshots = (world: World) => {
     for (const { id } of world.nodes)
-      for (const name of ['compact', 'crash', 'restart']) executeCommand(world, name, { server: id });
+      for (const name of ['compact', 'crash', 'restart'] as const) executeCommand(world, name, { server: id });
     expect(world.nodes.map(({ server }) => server.persistent.log.length)).toEqual([0, 0, 0]);
   };
   expect(retried('on', fromSnapshots)).toEqual(['done', '1', 'repeated', '1,1,1']);

@@ -8,7 +8,7 @@ import { cases } from '../../dev/testing/cases.ts';
 import { pickRandom } from '../random-runs/client-runs.ts';
 import { advanceTo, createWorld, defaultRun, executeCommand, messagesInFlight, type World } from '../index.ts';
 import { createRandomSource, type RandomSource } from '../random-runs/fault-runs.ts';
-import { setOption } from '../commands/set-option.ts';
+import { SETTING_HANDLERS } from './settings.ts';
 
 const isConfiguration = ({ payload }: Entry) => payload.kind === 'configuration';
 
@@ -77,6 +77,6 @@ test.each([
 ])('a run that is unsafe unless the guard checks %s', (_, seed) => expect(isSafe(seed)).toBe(true));
 
 test('these runs find a safety violation when every switch is accepted', () => {
-  vi.spyOn(setOption, 'possible').mockReturnValue(null);
+  vi.spyOn(SETTING_HANDLERS.setOption, 'check').mockReturnValue(null);
   expect([1, 201, 401, 601, 801].flatMap(seedsFrom).some((seed) => !isSafe(seed))).toBe(true);
 });

@@ -6,10 +6,10 @@
 import { changeIndexOf } from '../../raft/core/configuration.ts';
 import type { Log } from '../../raft/core/log.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
+import type { CommandRejection } from '../commands/rejections.ts';
 import type { Envelope } from '../state/envelope.ts';
 import { pendingMessages } from '../network/network.ts';
 import type { SimNode } from '../state/node.ts';
-import type { CommandRejection } from '../state/types.ts';
 import { nodeOf, type World } from '../state/world.ts';
 import { rejectCommand } from './preconditions.ts';
 

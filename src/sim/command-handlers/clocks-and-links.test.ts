@@ -39,7 +39,7 @@ test('a clock at half speed doubles the timers, the running ones too', () => {
 });
 
 test('after a stall timers are overdue; after a pause they are not', () => {
-  const isOverdue = (fault: string) => {
+  const isOverdue = (fault: 'pause' | 'stall') => {
     const world = settledWorld();
     const server = followerOf(world);
     executeCommand(world, fault, { server });

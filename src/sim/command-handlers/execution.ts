@@ -1,43 +1,33 @@
-/** Carries out the next command of the run, as an event; a command that does not apply is an event too. */
-import { beginEvent } from '../state/event-draft.ts';
-import { finishEvent } from '../engine/event-completion.ts';
-import { type CommandArgs, EventMark, type CommandRejection, type RunCommand, type SimEvent } from '../state/types.ts';
-import type { World } from '../state/world.ts';
-import { findCommand, isFault, isClientCommand } from '../commands/index.ts';
+/** Executes commands. Each command is one event, even if it is rejected. */
+import { type CommandInput, type CommandName, isClientCommand, isFault } from '../commands/index.ts';
 import { parseCommand } from '../commands/parse.ts';
+import type { CommandRejection } from '../commands/rejections.ts';
+import { finishEvent } from '../engine/event-completion.ts';
+import { beginEvent } from '../state/event-draft.ts';
+import { EventMark, type RunCommand, type SimEvent } from '../state/types.ts';
+import type { World } from '../state/world.ts';
+import { CLIENT_HANDLERS } from './clients.ts';
+import type { CommandHandler } from './handler.ts';
+import { LINK_HANDLERS } from './links.ts';
+import { MEMBERSHIP_HANDLERS } from './membership.ts';
+import { MESSAGE_HANDLERS } from './messages.ts';
+import { SERVER_HANDLERS } from './servers.ts';
+import { SETTING_HANDLERS } from './settings.ts';
 
-export function takeCommand(world: World): void {
-  const command = world.run.commands[world.nextCommand++]!;
-  const draft = beginEvent(world);
-  draft.command = command;
-  draft.refusal = carryOut(world, command);
-  draft.marks |= marksOf(command, draft.refusal);
-  finishEvent(world, 'command');
-}
-
-/** What was refused has broken nothing. */
-function marksOf({ name, args }: RunCommand, refusal: CommandRejection | null): number {
-  if (isClientCommand(name)) return 0;
-  return refusal === null && isFault(name, args) ? EventMark.act | EventMark.fault : EventMark.act;
-}
-
-/** Why a command cannot be carried out now; null when it can. Its arguments have been parsed. */
-export function commandRejection(world: World, name: string, args: CommandArgs): CommandRejection | null {
-  return findCommand(name)!.possible(world, args);
-}
-
-/** Names and arguments are valid: `parseRun` and `act` see to that. */
-function carryOut(world: World, { name, args }: RunCommand): CommandRejection | null {
-  const refusal = commandRejection(world, name, args);
-  if (refusal === null) findCommand(name)!.apply(world, args);
-  return refusal;
-}
+const HANDLERS: Readonly<Record<CommandName, CommandHandler>> = {
+  ...SERVER_HANDLERS,
+  ...MEMBERSHIP_HANDLERS,
+  ...CLIENT_HANDLERS,
+  ...LINK_HANDLERS,
+  ...MESSAGE_HANDLERS,
+  ...SETTING_HANDLERS,
+};
 
 /**
- * Does something now: it becomes the next command of the run, at this very position, and is carried out. Throws when
- * the arguments are not what the command declares: what people type goes through `parseCommand` first.
+ * Inserts a command into the run at the current position and executes it. Throws if an argument is invalid, so pass user input
+ * through `parseCommand` first.
  */
-export function executeCommand(world: World, name: string, args: RunCommand['args']): SimEvent {
+export function executeCommand<Name extends CommandName>(world: World, name: Name, args: CommandInput<Name>): SimEvent {
   const parsed = parseCommand({ name, args });
   if (!parsed.ok) throw new Error(parsed.problem);
   const { run, nextCommand } = world;
@@ -45,4 +35,29 @@ export function executeCommand(world: World, name: string, args: RunCommand['arg
   world.run = { ...run, commands: run.commands.toSpliced(nextCommand, 0, command) };
   takeCommand(world);
   return world.draft;
+}
+
+/** Executes the run's next command, which `parseRun` or `executeCommand` has validated. */
+export function takeCommand(world: World): void {
+  const command = world.run.commands[world.nextCommand++]!;
+  const { name, args } = command;
+  const draft = beginEvent(world);
+  draft.command = command;
+  draft.refusal = commandRejection(world, name, args);
+  if (draft.refusal === null) HANDLERS[name].apply(world, args);
+  draft.marks |= marksOf(command, draft.refusal);
+  finishEvent(world, 'command');
+}
+
+/** Why the command can't be executed now, or null if it can. `args` must be complete, as `parseCommand` returns them. */
+export const commandRejection = <Name extends CommandName>(
+  world: World,
+  name: Name,
+  args: CommandInput<Name>,
+): CommandRejection | null => HANDLERS[name].check(world, args);
+
+/** A rejected command is never marked as a fault. */
+function marksOf({ name, args }: RunCommand, rejection: CommandRejection | null): number {
+  if (isClientCommand(name)) return 0;
+  return rejection === null && isFault(name, args) ? EventMark.act | EventMark.fault : EventMark.act;
 }

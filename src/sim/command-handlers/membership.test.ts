@@ -12,6 +12,7 @@ import {
 import {
   advanceTo,
   type CommandArgs,
+  type CommandName,
   commandRejectionText,
   createWorld,
   defaultRun,
@@ -28,7 +29,7 @@ const members = (world: World): string => configurationText(currentConfiguration
 const pass = (world: World, ms: number): void => void advanceTo(world, world.now + ms * MS);
 
 /** What is done, or why it is not. */
-function ask(world: World, name: string, args: CommandArgs = {}): string {
+function ask(world: World, name: CommandName, args: CommandArgs = {}): string {
   const parsed = parseCommand({ name, args });
   if (!parsed.ok) return parsed.problem;
   const { refusal } = executeCommand(world, parsed.command.name, parsed.command.args);
@@ -97,7 +98,7 @@ describe('what is asked comes about', () => {
     expect([voters, outgoing]).toEqual([[1, 2, 3, 4, 5, 6].filter((id) => id !== server), []]);
   });
 
-  test.each(['pause', 'crash'])(
+  test.each(['pause', 'crash'] as const)(
     'a new server that does not answer is given up, and nobody is removed for it: %s',
     (how) => {
       const world = settledWorld(defaultRun(1, 3));
@@ -119,7 +120,7 @@ describe('what cannot be done says why, and what to do instead', () => {
   const leader = leaderOf(world);
   const follower = another(world);
 
-  test.each<[string, CommandArgs, string]>([
+  test.each<[CommandName, CommandArgs, string]>([
     ['changeMembers', {}, 'Change the members: Voters must be server numbers, such as [1, 2, 3].'],
     ['changeMembers', { voters: [] }, 'Change the members: Voters must be server numbers, such as [1, 2, 3].'],
     ['changeMembers', { voters: [1, 1, 2] }, 'Change the members: Voters: S1 is named twice.'],
@@ -152,7 +153,7 @@ describe('what cannot be done says why, and what to do instead', () => {
     expect(ask(young, 'removeServer', { server: 1 })).toBe(problem);
   });
 
-  test.each<[string, string, readonly Parameters<typeof executeCommand>[2][]]>([
+  test.each<[string, CommandName, readonly CommandArgs[]]>([
     ['down', 'crash', [{ server: 2 }, { server: 3 }]],
     ['isolated', 'partition', [{ sides: [[1], [2], [3]] }]],
   ])('no leader can be elected, because two of three servers are %s', (_, name, all) => {
@@ -181,7 +182,7 @@ describe('what cannot be done says why, and what to do instead', () => {
   test('a run has 51 servers at most', () => {
     const large = settledWorld(defaultRun(1, 50));
     expect(ask(large, 'addServer')).toBe('');
-    for (const name of ['addServer', 'replaceServer'])
+    for (const name of ['addServer', 'replaceServer'] as const)
       expect(ask(large, name, name === 'addServer' ? {} : { server: 1 })).toBe('A run has at most 51 servers.');
   });
 
@@ -223,7 +224,7 @@ test('a new server stands beside the leader, on its side of a cut', () => {
 });
 
 describe('each is an event that can be undone', () => {
-  test.each<[string, CommandArgs]>([
+  test.each<[CommandName, CommandArgs]>([
     ['addServer', { as: 'voter', leader: 0 }],
     ['removeServer', { server: 1, leader: 0 }],
     ['replaceServer', { server: 2, leader: 0 }],

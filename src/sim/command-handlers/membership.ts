@@ -1,60 +1,131 @@
-/** What the commands that change the members have in common: who is asked, and for what. */
-import { plannedConfiguration as plannedMembers } from '../../raft/membership/changes.ts';
+/** Executes the commands that request a membership change from the leader. */
+import { countDifferences } from '../../raft/core/configuration.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
+import { plannedConfiguration } from '../../raft/membership/changes.ts';
+import { newestLeader } from '../analysis/configuration.ts';
 import { connectivityOf } from '../analysis/connectivity.ts';
 import { findElectionDeadlock } from '../analysis/election-deadlock.ts';
-import { setEventServer } from '../state/event-draft.ts';
-import { stepServer } from '../engine/raft-driver.ts';
-import { newestLeader } from '../analysis/configuration.ts';
 import { hasMajority } from '../analysis/reachability.ts';
-import type { CommandRejection } from '../state/types.ts';
+import type { MEMBERSHIP_COMMANDS } from '../commands/membership.ts';
+import { MAX_SERVER_ID } from '../commands/params.ts';
+import type { CommandRejection } from '../commands/rejections.ts';
+import { addServerNode } from '../engine/new-server.ts';
+import { stepServer } from '../engine/raft-driver.ts';
+import { setEventServer } from '../state/event-draft.ts';
 import { nodeOf, type World } from '../state/world.ts';
-import { MAX_SERVER_ID, type CommandParam } from '../commands/define.ts';
-import { notRunning, rejectCommand } from './preconditions.ts';
+import type { CommandHandlers } from './handler.ts';
+import { notRunning, rejectCommand, unknownServer } from './preconditions.ts';
 
-/** The parameter of all these commands: most readers need not care. */
-export const LEADER_PARAM = {
-  name: 'leader',
-  type: 'target',
-  label: 'Leader',
-  zero: 'whoever leads',
-} as const satisfies CommandParam;
+export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = {
+  promote: {
+    check: (world, { server, leader }) =>
+      unknownServer(world, server) ??
+      noLeader(world, leader) ??
+      (pendingConfiguration(world, leader).voters.includes(server) ? rejectCommand('votesAlready', { server }) : null),
+    apply: (world, { server, leader }) => {
+      requestMembershipChanges(world, leader, withMemberStatus(pendingConfiguration(world, leader), server, 'voter'));
+    },
+  },
+  demote: {
+    check: (world, { server, leader }) => {
+      const problem = unknownServer(world, server) ?? noLeader(world, leader);
+      if (problem !== null) return problem;
+      const { voters, learners } = pendingConfiguration(world, leader);
+      if (learners.includes(server)) return rejectCommand('learnsAlready', { server });
+      return voters.length === 1 && voters[0] === server ? rejectCommand('lastMember', { server }) : null;
+    },
+    apply: (world, { server, leader }) => {
+      requestMembershipChanges(world, leader, withMemberStatus(pendingConfiguration(world, leader), server, 'learner'));
+    },
+  },
+  replaceServer: {
+    check: (world, { server, leader }) => {
+      const problem = unknownServer(world, server) ?? clusterFull(world) ?? noLeader(world, leader);
+      if (problem !== null) return problem;
+      const { voters, learners } = pendingConfiguration(world, leader);
+      return voters.includes(server) || learners.includes(server) ? null : rejectCommand('noMember', { server });
+    },
+    apply: (world, { server, leader }) => {
+      const planned = pendingConfiguration(world, leader);
+      const as = planned.voters.includes(server) ? 'voter' : 'learner';
+      const more = withMemberStatus(planned, addServerNode(world, targetLeader(world, leader)), as);
+      requestMembershipChanges(world, leader, more, withMemberStatus(more, server, 'none'));
+    },
+  },
+  removeServer: {
+    check: (world, { server, leader }) => {
+      const problem = unknownServer(world, server) ?? noLeader(world, leader);
+      if (problem !== null) return problem;
+      const { voters, learners } = pendingConfiguration(world, leader);
+      if (!voters.includes(server) && !learners.includes(server)) return rejectCommand('noMember', { server });
+      return voters.length === 1 && voters[0] === server ? rejectCommand('lastMember', { server }) : null;
+    },
+    apply: (world, { server, leader }) => {
+      requestMembershipChanges(world, leader, withMemberStatus(pendingConfiguration(world, leader), server, 'none'));
+    },
+  },
+  addServer: {
+    check: (world, { leader }) => clusterFull(world) ?? noLeader(world, leader),
+    apply: (world, { as, leader }) => {
+      const planned = pendingConfiguration(world, leader);
+      const added = addServerNode(world, targetLeader(world, leader));
+      requestMembershipChanges(world, leader, withMemberStatus(planned, added, as));
+    },
+  },
+  changeMembers: {
+    check: (world, { voters, learners, leader }) => {
+      const problem = noLeader(world, leader);
+      if (problem !== null) return problem;
+      const outOfOrder = newServersIn(world, voters, learners).find((id, i) => id !== world.nodes.length + 1 + i);
+      if (outOfOrder !== undefined)
+        return rejectCommand('notTheNext', { server: outOfOrder, next: world.nodes.length + 1 });
+      const planned = pendingConfiguration(world, leader);
+      const same = countDifferences(planned.voters, voters) + countDifferences(planned.learners, learners) === 0;
+      return same ? rejectCommand('membersAreSo') : null;
+    },
+    apply: (world, { voters, learners, leader }) => {
+      const beside = targetLeader(world, leader);
+      newServersIn(world, voters, learners).forEach(() => addServerNode(world, beside));
+      requestMembershipChanges(world, leader, { voters, learners });
+    },
+  },
+};
 
-/** Why nobody can be asked now; null when somebody can. */
-export function noLeader(world: World, leader: ServerId): CommandRejection | null {
+/** Rejects unless `leader` is a running leader. 0 means the leader of the highest term. */
+function noLeader(world: World, leader: ServerId): CommandRejection | null {
   if (leader === 0) {
     const newest = newestLeader(world);
     if (newest !== null) return notRunning(world, newest.id);
     if (findElectionDeadlock(world) !== null) return rejectCommand('electionDeadlock');
     return rejectCommand(hasMajority(connectivityOf(world)) ? 'nobodyLeads' : 'noMajority');
   }
-  const idle = notRunning(world, leader);
-  if (idle !== null) return idle;
+  const rejection = notRunning(world, leader);
+  if (rejection !== null) return rejection;
   return nodeOf(world, leader).server.volatile.role.name === 'leader'
     ? null
     : rejectCommand('cannotChange', { server: leader });
 }
 
-export const askedLeader = (world: World, leader: ServerId): ServerId => leader || newestLeader(world)!.id;
+const targetLeader = (world: World, leader: ServerId): ServerId => leader || newestLeader(world)!.id;
 
-/** Who the members will be when all that the leader has been asked for is done. */
-export const plannedConfiguration = (world: World, leader: ServerId): Configuration =>
-  plannedMembers(nodeOf(world, askedLeader(world, leader)).server, world.options);
+/** The configuration after the leader has completed all requested changes. */
+export const pendingConfiguration = (world: World, leader: ServerId): Configuration =>
+  plannedConfiguration(nodeOf(world, targetLeader(world, leader)).server, world.options);
 
-/** MC-6: every one of `wanted` is one more change, made after the one before. */
-export function requestMembershipChanges(world: World, leader: ServerId, ...wanted: readonly Members[]): void {
-  const node = nodeOf(world, askedLeader(world, leader));
+/** Requests one change for each of `wanted`. The leader makes them in order (MC-6). */
+function requestMembershipChanges(world: World, leader: ServerId, ...wanted: readonly VotersAndLearners[]): void {
+  const node = nodeOf(world, targetLeader(world, leader));
   setEventServer(world, node);
   for (const { voters, learners } of wanted) stepServer(world, node, { type: 'changeMembers', voters, learners });
 }
-type Members = Pick<Configuration, 'voters' | 'learners'>;
+type VotersAndLearners = Pick<Configuration, 'voters' | 'learners'>;
 
-/** The members with one of them in another place, or in none. */
-export function withMemberStatus(
-  { voters, learners }: Members,
+/** The same configuration with `server` as a voter, as a learner, or removed. */
+function withMemberStatus(
+  { voters, learners }: VotersAndLearners,
   server: ServerId,
   standing: 'voter' | 'learner' | 'none',
-): Members {
+): VotersAndLearners {
   const without = (ids: readonly ServerId[]) => ids.filter((id) => id !== server);
   return {
     voters: standing === 'voter' ? [...without(voters), server] : without(voters),
@@ -62,5 +133,9 @@ export function withMemberStatus(
   };
 }
 
-export const clusterFull = (world: World): CommandRejection | null =>
+const clusterFull = (world: World): CommandRejection | null =>
   world.nodes.length < MAX_SERVER_ID ? null : rejectCommand('tooManyServers', { servers: MAX_SERVER_ID });
+
+/** The listed servers that don't exist yet, in order. */
+const newServersIn = (world: World, voters: readonly ServerId[], learners: readonly ServerId[]): readonly ServerId[] =>
+  [...voters, ...learners].filter((id) => id > world.nodes.length && id <= MAX_SERVER_ID).sort((a, b) => a - b);

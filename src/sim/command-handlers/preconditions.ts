@@ -1,10 +1,10 @@
-/** Why a command cannot be carried out, as data. */
+/** Checks that several command handlers share. Each returns a rejection, or null if it passes. */
 import type { ServerId } from '../../raft/core/types.ts';
+import type { CommandRejection, CommandRejectionReason } from '../commands/rejections.ts';
 import { messageInFlight } from '../network/network.ts';
 import { findDegradedLink } from '../network/degraded-links.ts';
-import type { MessageId, CommandRejection } from '../state/types.ts';
+import type { MessageId } from '../state/types.ts';
 import { linkIndex, nodeOf, type World } from '../state/world.ts';
-import type { CommandRejectionReason } from '../commands/rejection-text.ts';
 
 export function rejectCommand(reason: CommandRejectionReason, facts: CommandRejection['facts'] = {}): CommandRejection {
   return { reason, facts };

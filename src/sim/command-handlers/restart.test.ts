@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../../raft/core/log.ts';
 import {
   advanceTo,
+  type CommandInput,
   createWorld,
   defaultRun,
   EventMark,
@@ -14,7 +15,9 @@ import {
 } from '../index.ts';
 import { followerOf, settledWorld, write } from '../testing/fixtures.ts';
 
-function restarted(lose: string): { world: World; server: number; log: number } {
+type DiskLoss = Required<CommandInput<'restart'>>['lose'];
+
+function restarted(lose: DiskLoss): { world: World; server: number; log: number } {
   const world = settledWorld();
   write(world, 'x', '1');
   advanceTo(world, world.now + 500_000);
@@ -26,7 +29,7 @@ function restarted(lose: string): { world: World; server: number; log: number } 
 }
 
 describe('a restart finds what its disk still has', () => {
-  const found = (lose: string) => {
+  const found = (lose: DiskLoss) => {
     const { world, server, log } = restarted(lose);
     const node = world.nodes[server - 1]!;
     expect(node.server.persistent).toEqual(node.durable);
@@ -40,7 +43,7 @@ describe('a restart finds what its disk still has', () => {
     ['term', { currentTerm: 0, voted: false, lost: 0 }],
     ['logtail', { currentTerm: 1, voted: true, lost: 1 }],
     ['all', { currentTerm: 0, voted: false, lost: 2 }],
-  ])('lose %s', (lose, expected) => {
+  ] as const)('lose %s', (lose, expected) => {
     expect(found(lose)).toEqual(expected);
   });
 
@@ -51,7 +54,7 @@ describe('a restart finds what its disk still has', () => {
   });
 
   test('only a loss is a fault; a restart that names none is the old one', () => {
-    const marks = (lose?: string) => {
+    const marks = (lose?: DiskLoss) => {
       const world = settledWorld();
       executeCommand(world, 'crash', { server: 1 });
       const event = executeCommand(world, 'restart', lose === undefined ? { server: 1 } : { server: 1, lose });
@@ -77,7 +80,7 @@ describe('a voter that comes back with less', () => {
         deliver(b, a);
       }
     };
-    const restart = (lose: string) => {
+    const restart = (lose: DiskLoss) => {
       executeCommand(world, 'crash', { server: 2 });
       executeCommand(world, 'restart', { server: 2, lose });
     };
@@ -87,7 +90,7 @@ describe('a voter that comes back with less', () => {
   test.each([
     ['none', []],
     ['vote', ['electionSafety']],
-  ])('two leaders of one term when it has lost its vote: %s', (lose, fallen) => {
+  ] as const)('two leaders of one term when it has lost its vote: %s', (lose, fallen) => {
     const { world, talk, restart, elect } = hand();
     elect(1);
     elect(3);
@@ -100,7 +103,7 @@ describe('a voter that comes back with less', () => {
   test.each([
     ['none', false],
     ['logtail', true],
-  ])('a leader without a committed entry when it has lost the end of its log: %s', (lose, falls) => {
+  ] as const)('a leader without a committed entry when it has lost the end of its log: %s', (lose, falls) => {
     const { world, talk, restart, elect } = hand();
     elect(1);
     talk(1, 2);

@@ -3,8 +3,9 @@ import { checkHistory } from '../../linearizability/index.ts';
 import { clientHistory } from '../clients/client-history.ts';
 import { advance, type History, issueCommand } from '../../history/index.ts';
 import { get, scriptedHistory, playScript, set, type ScriptStep } from '../../history/testing/scripted-runs.ts';
+import type { OptionId } from '../settings/options.ts';
 
-const option = (id: string, state: string): ScriptStep => ['setOption', { option: id, state }];
+const option = (id: OptionId, state: 'on' | 'off'): ScriptStep => ['setOption', { option: id, state }];
 
 describe('switching leases back on', () => {
   /** Stops when S2, which cannot reach the leader S1, has just sent RequestVote. */

@@ -3,6 +3,7 @@ import {
   advanceTo,
   type CommandArgs,
   type CommandDefinition,
+  type CommandName,
   commandRejection,
   commandRejectionText,
   COMMANDS,
@@ -22,7 +23,7 @@ import { busyHistory } from '../../history/testing/random-histories.ts';
 import { createRandomSource, randomArgs } from '../random-runs/fault-runs.ts';
 import { MS } from '../util/time.ts';
 
-describe.each<CommandDefinition>(COMMANDS)('the command $id', (definition) => {
+describe.each<CommandDefinition<CommandName>>(COMMANDS)('the command $id', (definition) => {
   const dice = createRandomSource(7);
 
   test('has words, and parameters that forms can show', () => {
@@ -67,7 +68,7 @@ test('what breaks something is a fault, everything else an act, a write the clie
   expect(faults).toEqual(expect.arrayContaining(['crash', 'pause', 'cut', 'partition', 'drop', 'delay', 'hold']));
   for (const mends of ['restart', 'resume', 'healAll', 'deliver', 'write']) expect(faults).not.toContain(mends);
   const world = settledWorld();
-  const marks = (name: string, args: CommandArgs) =>
+  const marks = (name: CommandName, args: CommandArgs) =>
     executeCommand(world, name, args).marks & (EventMark.fault | EventMark.act);
   expect(marks('crash', { server: 1 })).toBe(EventMark.fault | EventMark.act);
   expect([marks('crash', { server: 1 }), marks('restart', { server: 1 })]).toEqual([EventMark.act, EventMark.act]);
@@ -144,12 +145,12 @@ describe('bad arguments', () => {
 });
 
 describe('what cannot be done is an event that says why', () => {
-  const said = (name: string, args: Record<string, number | string>): string => {
+  const said = (name: CommandName, args: Record<string, number | string>): string => {
     const { refusal } = executeCommand(settledWorld(), name, args);
     return refusal === null ? '' : commandRejectionText(refusal);
   };
 
-  test.each([
+  test.each<[CommandName, Record<string, number | string>, string]>([
     ['crash', { server: 7 }, 'There is no S7: this cluster has S1 to S5.'],
     ['restart', { server: 1 }, 'S1 is running already.'],
     ['resume', { server: 1 }, 'S1 is not paused.'],
@@ -233,7 +234,7 @@ describe('servers', () => {
 
   test('what has not started can crash, but neither pause nor time out', () => {
     const world = createWorld(runWith({ diskLatency: MS }));
-    for (const name of ['pause', 'timeout', 'heartbeat'])
+    for (const name of ['pause', 'timeout', 'heartbeat'] as const)
       expect(executeCommand(world, name, { server: 1 }).refusal).toEqual({
         reason: 'notStarted',
         facts: { server: 1 },
@@ -257,7 +258,7 @@ test('the clock is manual: nothing happens unless it is chosen', () => {
   const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' });
   advanceTo(world, 60_000 * MS);
   expect(world.events).toBe(3);
-  const next = (name: string, args: Record<string, number>) => {
+  const next = (name: CommandName, args: Record<string, number>) => {
     advanceTo(world, world.now + MS);
     return executeCommand(world, name, args);
   };

@@ -1,120 +1,70 @@
-/** All commands, in the order in which menus show them. */
-import { addServer } from './add-server.ts';
-import { changeMembers } from './change-members.ts';
-import { checkQuorum } from './check-quorum.ts';
-import { compact } from './compact.ts';
-import { completeWrite } from './complete-write.ts';
-import { crash } from './crash.ts';
-import { cutClient } from './cut-client.ts';
-import { cut } from './cut.ts';
-import { cutOneWay } from './cut-one-way.ts';
-import type { CommandArgs } from '../state/types.ts';
+/** The registry of commands, and the types that check a command's name and arguments at compile time. */
+import { CLIENT_COMMANDS } from './clients.ts';
 import type { CommandDefinition } from './define.ts';
-import { demote } from './demote.ts';
-import { delay } from './delay.ts';
-import { deliver } from './deliver.ts';
-import { drift } from './drift.ts';
-import { drop } from './drop.ts';
-import { duplicate } from './duplicate.ts';
-import { flakyLink } from './flaky-link.ts';
-import { healAll } from './heal-all.ts';
-import { healLink } from './heal-link.ts';
-import { healOneWay } from './heal-one-way.ts';
-import { heartbeat } from './heartbeat.ts';
-import { hold } from './hold.ts';
-import { partition } from './partition.ts';
-import { pause } from './pause.ts';
-import { promote } from './promote.ts';
-import { read } from './read.ts';
-import { release } from './release.ts';
-import { removeServer } from './remove-server.ts';
-import { replaceServer } from './replace-server.ts';
-import { restart } from './restart.ts';
-import { resume } from './resume.ts';
-import { setClientDial } from './set-client-dial.ts';
-import { setClock } from './set-clock.ts';
-import { setDial } from './set-dial.ts';
-import { setOption } from './set-option.ts';
-import { setPreset } from './set-preset.ts';
-import { setReads } from './set-reads.ts';
-import { setRule } from './set-rule.ts';
-import { silence } from './silence.ts';
-import { slowLink } from './slow-link.ts';
-import { stall } from './stall.ts';
-import { timeout } from './timeout.ts';
-import { transfer } from './transfer.ts';
-import { write } from './write.ts';
+import { LINK_COMMANDS } from './links.ts';
+import { MEMBERSHIP_COMMANDS } from './membership.ts';
+import { MESSAGE_COMMANDS } from './messages.ts';
+import type { CommandArgs, InputOf } from './params.ts';
+import { SERVER_COMMANDS } from './servers.ts';
+import { SETTING_COMMANDS } from './settings.ts';
 
+/** In menu order. */
 export const COMMANDS = [
-  crash,
-  restart,
-  pause,
-  resume,
-  timeout,
-  heartbeat,
-  completeWrite,
-  compact,
-  transfer,
-  checkQuorum,
-  silence,
-  stall,
-  drift,
-  promote,
-  demote,
-  replaceServer,
-  removeServer,
-  addServer,
-  changeMembers,
-  write,
-  read,
-  cutClient,
-  cut,
-  cutOneWay,
-  flakyLink,
-  slowLink,
-  healLink,
-  healOneWay,
-  partition,
-  healAll,
-  deliver,
-  drop,
-  delay,
-  duplicate,
-  hold,
-  release,
-  setDial,
-  setClientDial,
-  setClock,
-  setOption,
-  setPreset,
-  setReads,
-  setRule,
+  ...SERVER_COMMANDS,
+  ...MEMBERSHIP_COMMANDS,
+  ...CLIENT_COMMANDS,
+  ...LINK_COMMANDS,
+  ...MESSAGE_COMMANDS,
+  ...SETTING_COMMANDS,
 ] as const satisfies readonly CommandDefinition[];
 
-export type CommandName = (typeof COMMANDS)[number]['id'];
+type AnyDefinition = (typeof COMMANDS)[number];
 
-const BY_NAME: ReadonlyMap<string, CommandDefinition> = new Map(COMMANDS.map((command) => [command.id, command]));
+export type CommandName = AnyDefinition['id'];
 
-/** Whether it breaks something, done so; the others are the reader's acts. */
-export function isFault(name: string, args: CommandArgs): boolean {
-  const definition = findCommand(name);
-  if (definition?.fault === true) return definition.mends?.(args) !== true;
-  return (
-    definition?.params.some((param) => 'unsafe' in param && (args[param.name] ?? param.default) !== param.default) ??
-    false
-  );
+type Inputs = { readonly [Definition in AnyDefinition as Definition['id']]: InputOf<Definition['params']> };
+
+/**
+ * The arguments for the command `Name`. Code that works on any command, such as a menu built from the registry, has only the
+ * type `CommandName`. Its arguments can't be checked until run time, when `parseCommand` does it.
+ */
+export type CommandInput<Name extends CommandName> = CommandName extends Name ? CommandArgs : Inputs[Name];
+
+/** A function that takes a command, such as `command('crash', { server: 1 })`. */
+export type CommandFunction<Result> = <Name extends CommandName>(name: Name, args: CommandInput<Name>) => Result;
+
+/** A command as an object, with its arguments checked against its name. Use it for commands that are written in code. */
+export type TypedCommand = { [Name in CommandName]: { readonly name: Name; readonly args: Inputs[Name] } }[CommandName];
+
+/** The same as a tuple, such as `['crash', { server: 1 }]`. */
+export type CommandCall = { [Name in CommandName]: readonly [name: Name, args: Inputs[Name]] }[CommandName];
+
+/** A command that was parsed, recorded or built from the registry. */
+export interface NamedCommand {
+  readonly name: CommandName;
+  readonly args: CommandArgs;
 }
 
-/** Writes and reads are a client's doing; all other commands are the reader's. */
-export const isClientCommand = (name: string): boolean => name === 'write' || name === 'read';
+const BY_NAME = new Map<string, CommandDefinition<CommandName>>(COMMANDS.map((command) => [command.id, command]));
 
-export function findCommand(name: string): CommandDefinition | undefined {
-  return BY_NAME.get(name);
+/** Looks up a name from untrusted input. */
+export const findCommand = (name: string): CommandDefinition<CommandName> | undefined => BY_NAME.get(name);
+
+export const commandDefinition = (name: CommandName): CommandDefinition<CommandName> => BY_NAME.get(name)!;
+
+/** Whether the command breaks something when it is given these arguments. */
+export function isFault(name: CommandName, args: CommandArgs): boolean {
+  const definition = commandDefinition(name);
+  if (definition.fault === true) return definition.heals?.(args) !== true;
+  return definition.params.some((param) => 'unsafe' in param && (args[param.name] ?? param.default) !== param.default);
 }
 
-/** What was done; `args` fit the command. `message`: what it is called, where that is more than its number. */
+/** Writes and reads are shown as a client's operations, and all other commands as the user's actions. */
+export const isClientCommand = (name: CommandName): boolean => name === 'write' || name === 'read';
+
+/** The sentence for a parsed command. `message` names the message that it applies to. */
 export const commandSentence = (
-  name: string,
+  name: CommandName,
   args: CommandArgs,
   message = `message m${String(args['message'])}`,
-): string => findCommand(name)!.sentence(args, message);
+): string => commandDefinition(name).sentence(args, message);

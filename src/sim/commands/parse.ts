@@ -1,15 +1,16 @@
-/** Unknown input becomes a command, or a sentence that says what is wrong with it, where, and what would be right. */
+/** Validates commands and arguments from untrusted input. */
 import { MAX_CLIENTS } from '../settings/settings.ts';
 import { describeAllowed } from '../util/spelling.ts';
-import { type ArgValue, type CommandArgs, FIRST_CLIENT } from '../state/types.ts';
-import { MAX_SERVER_ID, type CommandParam } from './define.ts';
-import { COMMANDS, findCommand } from './index.ts';
-
-export interface NamedCommand {
-  readonly name: string;
-  readonly args: CommandArgs;
-}
-export type ParseResult<T> = ({ readonly ok: true } & T) | { readonly ok: false; readonly problem: string };
+import { isInteger, isRecord, type ParseResult, showValue } from '../util/validation.ts';
+import { COMMANDS, findCommand, type NamedCommand } from './index.ts';
+import {
+  type ArgValue,
+  type CommandArgs,
+  type CommandParam,
+  defaultOf,
+  FIRST_CLIENT,
+  MAX_SERVER_ID,
+} from './params.ts';
 
 /** `{ name, args }` from a form, a stored run or a link. Missing arguments take their default where there is one. */
 export function parseCommand(raw: unknown): ParseResult<{ command: NamedCommand }> {
@@ -123,26 +124,4 @@ function sidesProblem(label: string, value: unknown): string | null {
   const members = value.flat() as number[];
   const twice = members.find((server, i) => members.indexOf(server) !== i);
   return twice === undefined ? null : `${label}: S${twice} stands in two places; a server is on one side.`;
-}
-
-function defaultOf(param: CommandParam): ArgValue | undefined {
-  if (param.type === 'client') return FIRST_CLIENT;
-  if (param.type === 'target') return 0;
-  if (param.type === 'servers' && param.mayBeEmpty === true) return [];
-  return 'default' in param ? param.default : undefined;
-}
-
-export function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-export function isInteger(value: unknown, min: number, max: number): value is number {
-  return typeof value === 'number' && Number.isSafeInteger(value) && value >= min && value <= max;
-}
-
-/** A value in a sentence, cut short: it may be anything. */
-export function showValue(value: unknown): string {
-  if (typeof value === 'object' && value !== null) return Array.isArray(value) ? 'a list' : 'an object';
-  const text = String(value);
-  return text.length > 24 ? `${text.slice(0, 23)}…` : text;
 }

@@ -1,4 +1,4 @@
-import { FIRST_CLIENT } from '../state/types.ts';
+import { FIRST_CLIENT } from '../commands/params.ts';
 import { defineCondition } from './define.ts';
 
 const WORDS = { done: 'hears its answer', unknown: 'is left without an answer', any: 'stops waiting' } as const;

@@ -3,6 +3,7 @@ import { append, lastIndex, NOOP, truncate } from '../../raft/core/log.ts';
 import {
   advanceTo,
   type CommandArgs,
+  type CommandName,
   createWorld,
   defaultRun,
   EventMark,
@@ -235,7 +236,7 @@ describe('a run stops where a teacher would stop it', () => {
     const [first, second] = messagesInFlight(world);
     const { holds } = CONDITIONS.find(({ id }) => id === 'messageArrives')!;
     const args = { kind: 'voteRequest', server: 0 } as never;
-    const done = (name: string, message: number) => holds(world, executeCommand(world, name, { message }), args);
+    const done = (name: CommandName, message: number) => holds(world, executeCommand(world, name, { message }), args);
     expect(done('deliver', first!.id)).toBe(true);
     expect([done('deliver', first!.id), done('hold', second!.id), done('drop', second!.id)]).not.toContain(true);
   });
@@ -321,7 +322,7 @@ describe('acts of the reader are waited for', () => {
 
   test('a partition, also link by link, and that all links are whole again', () => {
     const world = settledWorld();
-    const done = (name: string, args: CommandArgs) => {
+    const done = (name: CommandName, args: CommandArgs) => {
       const event = executeCommand(world, name, args);
       return [holding('networkParts', 0)(world, event), holding('networkHeals', 0)(world, event)];
     };

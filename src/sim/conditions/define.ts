@@ -2,8 +2,8 @@
  * What a run can be run until. From this one declaration come the menu of "run until", its form and its sentence;
  * scenarios and lessons wait on the same conditions.
  */
-import type { ArgsOf, CommandParam } from '../commands/define.ts';
-import type { CommandArgs, SimEvent } from '../state/types.ts';
+import type { ArgsOf, CommandArgs, CommandParam } from '../commands/params.ts';
+import type { SimEvent } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
 export interface ConditionDefinitionOf<Id extends string, Params extends readonly CommandParam[]> {

@@ -1,7 +1,8 @@
 /** Unknown input becomes a condition, or a sentence that says what is wrong with it. */
-import { isRecord, parseArgs, type ParseResult, showValue } from '../commands/parse.ts';
+import type { CommandArgs } from '../commands/params.ts';
+import { parseArgs } from '../commands/parse.ts';
 import { describeAllowed } from '../util/spelling.ts';
-import type { CommandArgs } from '../state/types.ts';
+import { isRecord, type ParseResult, showValue } from '../util/validation.ts';
 import { findCondition, CONDITIONS, type ConditionName } from './index.ts';
 
 export interface NamedCondition {

@@ -1,8 +1,8 @@
 /** What several conditions ask of an event, and the parameters they share. */
-import type { CommandParam } from '../commands/define.ts';
 import type { CommandName } from '../commands/index.ts';
 import { configurationAt } from '../../raft/core/configuration.ts';
 import type { Configuration, Server, ServerId } from '../../raft/core/types.ts';
+import type { CommandParam } from '../commands/params.ts';
 import type { SimEvent } from '../state/types.ts';
 
 /** A server, or any. */

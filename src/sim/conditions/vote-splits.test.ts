@@ -4,6 +4,7 @@ import {
   createWorld,
   defaultRun,
   executeCommand,
+  findCommand,
   messagesInFlight,
   type SimEvent,
   takeEvent,
@@ -18,7 +19,7 @@ function stepsThatSatisfy(name: ConditionName, servers: number, script: string):
     const [command = '', first, second] = step.split(' ');
     const [from, to] = [Number(first), Number(second)];
     if (command === 'isolate') return executeCommand(world, 'partition', { sides: [[from]] });
-    if (command !== 'deliver') return executeCommand(world, command, { server: from });
+    if (command !== 'deliver') return executeCommand(world, findCommand(command)!.id, { server: from });
     const message = messagesInFlight(world).findLast((one) => one.from === from && one.to === to)!;
     return executeCommand(world, 'deliver', { message: message.id });
   }

@@ -9,6 +9,7 @@ import {
   forkWorld,
   messagesInFlight,
   nextEventTime,
+  type RunCommand,
   stateHash,
   takeEvent,
   toArray,
@@ -173,7 +174,7 @@ test('who holds the clock belongs to the state: forks have it, and the digest te
 
 /** Changes only with `SIMULATOR_VERSION`, like its neighbour in `determinism.test.ts`. */
 test('the digest of a run whose clock changes hands', () => {
-  const commands = [
+  const commands: RunCommand[] = [
     { at: 1000 * MS, after: 0, name: 'write', args: { op: 'set', key: 'x', value: '1', target: 0 } },
     { at: 1002 * MS, after: 0, name: 'setClock', args: { clock: 'manual' } },
     { at: 1003 * MS, after: 0, name: 'timeout', args: { server: 2 } },

@@ -1,6 +1,7 @@
 /** What a message is called where something is done to it; its number says nothing to a reader. */
 import type { ServerId } from '../../raft/core/types.ts';
-import { CLIENT, FIRST_CLIENT, type MessageKind, type MessageSummary } from '../state/types.ts';
+import { FIRST_CLIENT } from '../commands/params.ts';
+import { CLIENT, type MessageKind, type MessageSummary } from '../state/types.ts';
 
 const NOUNS: Readonly<Record<MessageKind, string>> = {
   voteRequest: 'vote request',

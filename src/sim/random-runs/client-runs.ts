@@ -9,6 +9,7 @@ import type { SimOperation } from '../state/operation.ts';
 import { type ReadModeId, READ_MODES } from '../settings/read-modes.ts';
 import {
   advanceTo,
+  type CommandName,
   createWorld,
   executeCommand,
   messagesInFlight,
@@ -126,7 +127,7 @@ export function randomClientRun(
   return parsed.run;
 }
 
-const FAULTS = [
+const FAULTS: readonly CommandName[] = [
   'crash',
   'stall',
   'partition',
@@ -140,9 +141,9 @@ const FAULTS = [
   'compact',
 ];
 /** A lease assumes that none of these happens (LL-2). A timer that is made to run out is a clock that jumps. */
-const FAULTS_OF_CLOCKS = ['drift', 'pause', 'timeout', 'silence'];
+const FAULTS_OF_CLOCKS: readonly CommandName[] = ['drift', 'pause', 'timeout', 'silence'];
 
-function disturb(world: World, dice: RandomSource, faults: readonly string[]): void {
+function disturb(world: World, dice: RandomSource, faults: readonly CommandName[]): void {
   const server = 1 + dice(world.nodes.length - 1);
   const leader = newestLeader(world)?.id ?? server;
   switch (dice(11)) {

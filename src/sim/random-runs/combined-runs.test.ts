@@ -2,8 +2,9 @@
 import { describe, expect, test, vi } from 'vitest';
 import { rules } from '../../raft/core/rules.ts';
 import { cases } from '../../dev/testing/cases.ts';
+import { MEMBERSHIP_HANDLERS } from '../command-handlers/membership.ts';
 import { type CombinedRunResult, simulateCombinedRun } from './combined-runs.ts';
-import { createWorld, findCommand, newestLeader, takeEvent } from '../index.ts';
+import { createWorld, newestLeader, takeEvent } from '../index.ts';
 import { findLogProblems } from '../starting-logs/validity.ts';
 
 const BATCH = 20;
@@ -47,10 +48,10 @@ describe('combined runs find a bug that is put in', () => {
   });
 
   test('a paused leader that accepts a membership change', () => {
-    const addServer = findCommand('addServer')!;
-    const { possible } = addServer;
-    vi.spyOn(addServer, 'possible').mockImplementation((world, args) =>
-      args['leader'] === 0 && newestLeader(world) !== null ? null : possible(world, args),
+    const { addServer } = MEMBERSHIP_HANDLERS;
+    const { check } = addServer;
+    vi.spyOn(addServer, 'check').mockImplementation((world, args) =>
+      args.leader === 0 && newestLeader(world) !== null ? null : check(world, args),
     );
     expect(finds(({ pausedActivity }) => pausedActivity !== null)).toBe(true);
   });

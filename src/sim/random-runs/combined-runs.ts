@@ -18,7 +18,7 @@ import {
   SAFE_READ_MODES,
 } from './client-runs.ts';
 import type { ReadModeId } from '../settings/read-modes.ts';
-import { plannedConfiguration } from '../command-handlers/membership.ts';
+import { pendingConfiguration } from '../command-handlers/membership.ts';
 import {
   advanceTo,
   COMMANDS,
@@ -124,7 +124,7 @@ function addSeveralServers(world: World, dice: RandomSource, maxServers = MAX_RA
   const leader = newestLeader(world);
   const added = Array.from({ length: 2 + dice(1) }, (_, i) => world.nodes.length + 1 + i);
   if (leader === null || added.at(-1)! > maxServers) return;
-  const { voters, learners } = plannedConfiguration(world, leader.id);
+  const { voters, learners } = pendingConfiguration(world, leader.id);
   const kept = voters.filter(() => dice(4) > 0);
   const { refusal } = executeCommand(world, 'changeMembers', { voters: [...kept, ...added], learners });
   if (refusal === null && dice(1) === 0) executeCommand(world, 'crash', { server: pickRandom(added, dice) });

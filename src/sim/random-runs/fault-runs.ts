@@ -9,13 +9,15 @@ import {
   advanceTo,
   type CommandArgs,
   type CommandDefinition,
+  commandDefinition,
+  type CommandFunction,
+  type CommandName,
   type CommandParam,
   COMMANDS,
   createWorld,
   DEFAULT_SETTINGS,
   defaultRun,
   executeCommand,
-  findCommand,
   findSetting,
   FIRST_CLIENT,
   messagesInFlight,
@@ -210,7 +212,7 @@ export function awaitReplication(world: World, isDone: () => boolean): boolean {
  * Undoes everything that a fault can do; what is not broken is refused, which does no harm. Snapshots are none, and whoever
  * was away is to be brought level by them.
  */
-export function healAllFaults(world: World, doNow: (name: string, args: CommandArgs) => void): void {
+export function healAllFaults(world: World, doNow: CommandFunction<void>): void {
   const turned = SETTINGS.filter(({ id }) => id !== 'compactAfter');
   // Twice, since the shortest timeout may not pass the longest one on the way.
   for (const { id } of [...turned, ...turned]) doNow('setDial', { dial: id, value: DEFAULT_SETTINGS[id] });
@@ -226,11 +228,7 @@ export function healAllFaults(world: World, doNow: (name: string, args: CommandA
 }
 
 /** Under the manual clock most of what a life is made of never comes, so nobody keeps it in hand for long. */
-export function maybeResumeClock(
-  world: World,
-  dice: RandomSource,
-  doNow: (name: string, args: CommandArgs) => void,
-): void {
+export function maybeResumeClock(world: World, dice: RandomSource, doNow: CommandFunction<void>): void {
   if (!world.manual) return;
   for (let choices = dice(8); choices > 0; choices--) {
     const choice = randomChoice(world);
@@ -259,7 +257,7 @@ export function randomRun(seed: number, dice: RandomSource, servers = 1 + dice(6
   };
 }
 
-function randomAct(world: World, dice: RandomSource, possible: readonly CommandDefinition[]): void {
+function randomAct(world: World, dice: RandomSource, possible: readonly CommandDefinition<CommandName>[]): void {
   const server = 1 + dice(world.nodes.length - 1);
   // Half of what happens is work, or there would be nothing to lose; elections need a little help.
   switch (dice(11)) {
@@ -318,14 +316,14 @@ function removeEachOther(world: World, dice: RandomSource): void {
 export function changeMembershipRandomly(world: World, dice: RandomSource, mayForceTimeouts = true): void {
   if (mayForceTimeouts && dice(7) === 0) return removeEachOther(world, dice);
   const name = MEMBERSHIP[dice(MEMBERSHIP.length - 1)]!;
-  const args = randomArgs(world, findCommand(name)!, dice);
+  const args = randomArgs(world, commandDefinition(name), dice);
   const leading = world.nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader');
   const leader = leading.length === 0 ? 0 : leading[dice(leading.length - 1)]!.id;
   executeCommand(world, name, { ...args, leader });
 }
 
-export function executeWithRandomArgs(world: World, name: string, dice: RandomSource): void {
-  executeCommand(world, name, randomArgs(world, findCommand(name)!, dice));
+export function executeWithRandomArgs(world: World, name: CommandName, dice: RandomSource): void {
+  executeCommand(world, name, randomArgs(world, commandDefinition(name), dice));
 }
 
 /**
@@ -336,7 +334,7 @@ const SAFE = COMMANDS.filter(({ subject, id }) => subject !== 'rule' && id !== '
 const MEMBERSHIP = ['addServer', 'removeServer', 'promote', 'demote', 'replaceServer', 'changeMembers'] as const;
 const FAULTS = SAFE.filter(({ id }) => !MEMBERSHIP.some((name) => name === id));
 
-export const randomCommand = (dice: RandomSource): CommandDefinition => SAFE[dice(SAFE.length - 1)]!;
+export const randomCommand = (dice: RandomSource): CommandDefinition<CommandName> => SAFE[dice(SAFE.length - 1)]!;
 
 /** Valid arguments of any command or condition, made from the declaration of its parameters. */
 export function randomArgs(

@@ -3,8 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { advanceTo, executeCommand, takeEvent, type World } from '../index.ts';
 import { followerOf, leaderOf, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
+import type { OptionId } from './options.ts';
 
-const turn = (world: World, option: string, state: 'on' | 'off') =>
+const turn = (world: World, option: OptionId, state: 'on' | 'off') =>
   executeCommand(world, 'setOption', { option, state });
 const leading = (world: World) => world.nodes[leaderOf(world) - 1]!;
 /** Nobody answers the leader any more, though all hear it. */

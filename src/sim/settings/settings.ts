@@ -222,9 +222,8 @@ export type OptionalSettingId = Extract<(typeof SETTINGS)[number], { readonly la
 
 export type ClientSettingId = Extract<(typeof SETTINGS)[number], { readonly of: 'eachClient' }>['id'];
 
-export interface SettingDefinition extends Definition {
-  readonly id: SettingId;
-}
+export type SettingDefinition = Definition &
+  ({ readonly id: ClientSettingId; readonly of: 'eachClient' } | { readonly id: SettingId; readonly of?: 'clients' });
 
 const BY_ID: ReadonlyMap<string, SettingDefinition> = new Map(SETTINGS.map((dial) => [dial.id, dial]));
 

@@ -3,6 +3,8 @@
  * and what is told about it. Times are integer microseconds of simulated time since the start of the run.
  */
 import type { RunOptionValues } from '../settings/options.ts';
+import type { NamedCommand } from '../commands/index.ts';
+import type { CommandRejection } from '../commands/rejections.ts';
 import type { SimOperation } from './operation.ts';
 import type { ReadModeId } from '../settings/read-modes.ts';
 import type { CheckId } from '../checks/index.ts';
@@ -20,9 +22,6 @@ export const NO_EVENT: EventId = -1;
 export type MessageId = number;
 /** Clients stand outside the cluster: an envelope from or to a client has this end. */
 export const CLIENT: ServerId = 0;
-
-/** Clients are numbered from 1. What names none means the first. */
-export const FIRST_CLIENT = 1;
 
 export const SIMULATOR_VERSION = 1;
 
@@ -77,24 +76,10 @@ export interface InitialServer {
   readonly log: readonly Term[];
 }
 
-/**
- * What the user did and when: at `at`, after `after` events (commands included) had been taken at that very instant.
- * `name` is an id of the command registry, `args` its parameters.
- */
-export interface RunCommand {
+/** A command and its position in the run: at time `at`, after `after` events (commands included) at that same time. */
+export interface RunCommand extends NamedCommand {
   readonly at: Micros;
   readonly after: number;
-  readonly name: string;
-  readonly args: CommandArgs;
-}
-export type CommandArgs = Readonly<Record<string, ArgValue>>;
-export type ArgValue = number | string | boolean | readonly ServerId[] | readonly (readonly ServerId[])[];
-
-/** Why a command cannot be carried out, as data: `sim/commands` and the words files turn it into a sentence. */
-export interface CommandRejection {
-  /** A key of the words, such as `unknownServer`, `serverIsDown`, `messageGone`, `outOfRange`. */
-  readonly reason: string;
-  readonly facts: Readonly<Record<string, number | string>>;
 }
 
 export type EventKind = 'boot' | 'deliver' | 'timeout' | 'written' | 'client' | 'command' | 'lost';

@@ -1,4 +1,4 @@
-/** Numbers and lists in English sentences, for every room that has words. */
+/** Numbers and lists in English sentences. */
 
 export const plural = (n: number, one: string, many: string): string => (n === 1 ? one : many);
 
@@ -15,3 +15,19 @@ export const serverNames = (ids: readonly number[], word: 'and' | 'or' = 'and'):
     ids.map((id) => `S${id}`),
     word,
   );
+
+/** Sorted server ids as ranges, which stay short in a large cluster: "S1–3", "S1, S3–5". */
+export function serversText(ids: readonly number[]): string {
+  const ranges: number[][] = [];
+  for (const id of ids) {
+    const last = ranges.at(-1);
+    if (last?.at(-1) === id - 1) last.push(id);
+    else ranges.push([id]);
+  }
+  const texts = ranges.map((range) => {
+    const [first, last] = [range[0]!, range.at(-1)!];
+    if (range.length === 1) return `S${first}`;
+    return range.length === 2 ? `S${first}, S${last}` : `S${first}–${last}`;
+  });
+  return texts.length === 0 ? 'nobody' : texts.join(', ');
+}

@@ -3,6 +3,7 @@ import {
   type CheckId,
   CHECKS,
   type CommandDefinition,
+  type CommandName,
   COMMANDS,
   type OptionDefinition,
   type OptionPreset,
@@ -15,7 +16,7 @@ import {
 } from '../../sim/index.ts';
 
 /** A command as the views need it. */
-export type CatalogCommand = Omit<CommandDefinition, 'possible' | 'apply' | 'problem'>;
+export type CatalogCommand = CommandDefinition<CommandName>;
 
 /** A safety property or an early check: its name and what must hold. */
 export interface CatalogSafetyCheck {
@@ -37,7 +38,7 @@ export interface Catalog {
   readonly checks: readonly CatalogSafetyCheck[];
 }
 
-export { MAX_SERVER_ID } from '../../sim/commands/define.ts';
+export { MAX_SERVER_ID } from '../../sim/commands/params.ts';
 export { MAX_CLIENTS } from '../../sim/settings/settings.ts';
 export { isEarlyCheck, isFault, mainViolation, needsCheckQuorum, presetOf, protectsLeader } from '../../sim/index.ts';
 

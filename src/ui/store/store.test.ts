@@ -142,6 +142,7 @@ describe('acting', () => {
       await actions.command('restart', { server: 1 }),
       await actions.command('crash', { server: 77 }),
       await actions.command('write', { op: 'set', key: 'far too long a key', value: '1', target: 0 }),
+      // @ts-expect-error The worker also rejects an unknown name at run time.
       await actions.command('fly', {}),
       await actions.setDial('loss', 5000),
     ])

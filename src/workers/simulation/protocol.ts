@@ -4,8 +4,9 @@ import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { ScenarioQuestion as Asked } from '../../formats/scenario/types.ts';
 import type { CheckedTimeRange } from '../../history/client-verdict.ts';
 import type { BranchId, Moment, ExplanationQuery, WhatIfSwitch, TimelineQuery } from '../../history/index.ts';
+import type { CommandArgs } from '../../sim/commands/params.ts';
 import type { RunCommand } from '../../sim/index.ts';
-import type { CommandArgs, EventId, MessageId, Micros } from '../../sim/state/types.ts';
+import type { EventId, MessageId, Micros } from '../../sim/state/types.ts';
 
 type RequestNumber = number;
 

@@ -1,5 +1,12 @@
 /** The lives that the benchmarks of the history lead, and what they count with. */
-import { defaultRun, type Micros, type Run, type RunCommand } from '../../../sim/index.ts';
+import {
+  type CommandInput,
+  type CommandName,
+  defaultRun,
+  type Micros,
+  type Run,
+  type RunCommand,
+} from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 
 /** A round of faults takes so long: a crash, a restart, a partition, the network whole again. */
@@ -8,7 +15,8 @@ const ROUND = 20 * SECOND;
 /** A client writes every 100 ms; every so many rounds one of faults. */
 export function createFaultyRun(servers: number, simulated: Micros, faultsEvery = 1): Run {
   const commands: RunCommand[] = [];
-  const doAt = (at: Micros, name: string, args: RunCommand['args']) => commands.push({ at, after: 0, name, args });
+  const doAt = <Name extends CommandName>(at: Micros, name: Name, args: CommandInput<Name>) =>
+    commands.push({ at, after: 0, name, args });
   for (let at = SECOND; at < simulated; at += SECOND / 10) {
     doAt(at, 'write', { op: 'set', key: 'x', value: String(commands.length % 1000), target: 0 });
     const round = Math.floor(at / ROUND);

@@ -2,10 +2,11 @@
  * What numbers in links stand for. Links are for ever, so these lists only grow at their ends: nothing in them is moved,
  * changed or taken out, whatever becomes of the commands. What has no code travels by its name, and is only longer.
  */
-import type { ArgValue } from '../../../sim/state/types.ts';
+import type { ArgValue } from '../../../sim/commands/params.ts';
+import type { CommandName } from '../../../sim/index.ts';
 
 /** A command, and those of its parameters whose values a link has, in this order. */
-export type CommandLayout = readonly [command: string, ...params: readonly string[]];
+export type CommandLayout = readonly [command: CommandName, ...params: readonly string[]];
 
 /** What parameters are that a shape leaves out. */
 export const OMITTED_ARGS: Readonly<Record<string, Readonly<Record<string, ArgValue>>>> = {

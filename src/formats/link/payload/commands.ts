@@ -4,7 +4,14 @@
  * there, a client writes y = 42. Since every part tells where it ends, a command needs no brackets and few commas, and
  * compresses to half of what it takes as a list.
  */
-import { type CommandParam, findCommand, FIRST_CLIENT, type RunCommand } from '../../../sim/index.ts';
+import {
+  commandDefinition,
+  type CommandName,
+  type CommandParam,
+  findCommand,
+  FIRST_CLIENT,
+  type RunCommand,
+} from '../../../sim/index.ts';
 import { COMMAND_LETTERS, OMITTED_ARGS, type CommandLayout, COMMAND_LAYOUTS, KEYWORDS } from './codes.ts';
 import { NewerLinkError, InvalidLinkError } from './errors.ts';
 import { createCommandTextReader, type CommandTextReader, encodeSmallNumber } from './command-text.ts';
@@ -80,9 +87,9 @@ function shapeOf({ name, args }: RunCommand, shapes: typeof COMMAND_LAYOUTS): Co
 }
 
 /** Of a command that no letter stands for: it travels by its name, with all that it has. */
-const wholeShape = (name: string): CommandLayout => [
+const wholeShape = (name: CommandName): CommandLayout => [
   name,
-  ...(findCommand(name)?.params ?? []).map((param) => param.name),
+  ...commandDefinition(name).params.map((param) => param.name),
 ];
 const BY_NAME = '!';
 
@@ -93,16 +100,21 @@ function codeOf(shape: CommandLayout, shapes: typeof COMMAND_LAYOUTS): string {
 
 function readShape(reader: CommandTextReader, shapes: typeof COMMAND_LAYOUTS): CommandLayout {
   const code = reader.character();
-  const shape = code === BY_NAME ? wholeShape(reader.text(reader.small())) : shapes[COMMAND_LETTERS.indexOf(code)];
-  if (shape === undefined || findCommand(shape[0]) === undefined) throw new NewerLinkError(linkMessages.unknownCommand);
+  const shape = code === BY_NAME ? shapeNamed(reader.text(reader.small())) : shapes[COMMAND_LETTERS.indexOf(code)];
+  if (shape === undefined) throw new NewerLinkError(linkMessages.unknownCommand);
   return shape;
+}
+
+function shapeNamed(name: string): CommandLayout | undefined {
+  const definition = findCommand(name);
+  return definition && wholeShape(definition.id);
 }
 
 function paramsOf([command, ...names]: CommandLayout): readonly {
   readonly name: string;
   readonly type: CommandParam['type'];
 }[] {
-  const declared = findCommand(command)?.params ?? [];
+  const declared = commandDefinition(command).params;
   return names.map((name) => ({ name, type: declared.find((param) => param.name === name)?.type ?? 'integer' }));
 }
 

@@ -1,6 +1,6 @@
 /** Arguments of commands, verbs and conditions: what a file may say for a parameter, there and back. */
 import * as v from 'valibot';
-import { MAX_SERVER_ID } from '../../../sim/commands/define.ts';
+import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { findSetting, FIRST_CLIENT, type Micros, SETTINGS } from '../../../sim/index.ts';
 import type { VerbParam } from '../verbs/define.ts';
 import type { StepActionArgs, StepActionValue, MessageRef } from '../types.ts';

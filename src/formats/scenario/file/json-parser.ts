@@ -7,7 +7,7 @@ import {
   parseTree,
   printParseErrorCode,
 } from 'jsonc-parser';
-import { showValue } from '../../../sim/commands/parse.ts';
+import { showValue } from '../../../sim/util/validation.ts';
 import { toPlainText } from '../values/plain-text.ts';
 import type { TextProblem } from './problem.ts';
 

@@ -1,7 +1,7 @@
 /** A message in a file: by its number, or by its type and its ends. */
 import * as v from 'valibot';
-import { showValue } from '../../../sim/commands/parse.ts';
 import { CLIENT, type MessageId } from '../../../sim/index.ts';
+import { showValue } from '../../../sim/util/validation.ts';
 import type { MessageRef } from '../types.ts';
 import { clientSchema, clientId, clientName } from '../values/clients.ts';
 import {

@@ -2,10 +2,10 @@
 import * as v from 'valibot';
 import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
 import { DEFAULT_READ_MODE, optionsRequiredBy, READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
-import { showValue } from '../../../sim/commands/parse.ts';
 import { type ConditionName, findCondition, CONDITIONS } from '../../../sim/conditions/index.ts';
 import { COMMANDS, OPTIONS, PRESETS, type SettingDefinition, SETTINGS } from '../../../sim/index.ts';
 import { formatList } from '../../../sim/util/english.ts';
+import { showValue } from '../../../sim/util/validation.ts';
 import { EXPECTATIONS } from '../expectations/index.ts';
 import type { ExpectationDefinition } from '../expectations/define.ts';
 import type { ScenarioVerb } from '../verbs/define.ts';

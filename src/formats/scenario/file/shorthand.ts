@@ -3,7 +3,7 @@
  * what they say which name one server, or who the members are to be.
  */
 import * as v from 'valibot';
-import { isRecord } from '../../../sim/commands/parse.ts';
+import { isRecord } from '../../../sim/util/validation.ts';
 
 /** For editors, which know the page's own form of a file. */
 export const SHORTHAND_PATTERN = v.pipe(v.string(), v.regex(/^(add|remove|replace|joint)( |$)|^[a-zA-Z]+ S\d+$/));

@@ -1,5 +1,5 @@
 /** The steps of a file as those of a scenario. The final word has what carries them out: `sim` parses every argument. */
-import { MAX_SERVER_ID } from '../../../sim/commands/define.ts';
+import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { findCommand, paramProblem, parseCommand } from '../../../sim/index.ts';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
 import { parseCondition } from '../../../sim/conditions/parse.ts';

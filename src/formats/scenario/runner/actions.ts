@@ -16,9 +16,8 @@ import { awaitTurn, type ScenarioRunState } from './run-state.ts';
 
 /** '' or why it was refused. */
 export function runAction(play: ScenarioRunState, { verb: name, args }: StepAction): string {
-  const stage = stageOf(play);
   const verb = findVerb(name);
-  return verb === undefined ? stage.command(name, args) : verb.perform(stage, args);
+  return verb === undefined ? command(play, name, args) : verb.perform(stageOf(play), args);
 }
 
 function stageOf(play: ScenarioRunState): VerbContext {
@@ -38,7 +37,7 @@ function command(play: ScenarioRunState, name: string, args: StepActionArgs): st
   if (typeof named === 'string') return named;
   const parsed = parseCommand({ name, args: named });
   if (!parsed.ok) return parsed.problem;
-  const { refusal } = issueCommand(play.history, name, parsed.command.args);
+  const { refusal } = issueCommand(play.history, parsed.command.name, parsed.command.args);
   return refusal === null || play.recorded ? '' : commandRejectionText(refusal);
 }
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { findElectionDeadlock } from '../../../sim/analysis/election-deadlock.ts';
 import { explain } from '../../../history/explain/index.ts';
 import { advance, issueCommand } from '../../../history/index.ts';
-import { type CommandArgs, commandRejectionText, newestLeader, toArray } from '../../../sim/index.ts';
+import { type CommandArgs, type CommandName, commandRejectionText, newestLeader, toArray } from '../../../sim/index.ts';
 import { play, problemsOf } from '../testing/scenarios.ts';
 
 const MANUAL = { clock: 'manual', servers: 3 };
@@ -51,7 +51,7 @@ describe('switching membersAtApply on', () => {
     { do: 'partition', sides: [['S3']] },
     ...COMMIT,
   ];
-  const SWITCHES: [string, CommandArgs][] = [
+  const SWITCHES: [CommandName, CommandArgs][] = [
     ['setOption', { option: 'membersAtApply', state: 'on' }],
     ['setPreset', { preset: 'etcd' }],
   ];
@@ -128,7 +128,7 @@ test('a change is aborted when one of two new servers is dead, although clients 
   expect(toArray(history.world.violations)).toEqual([]);
 });
 
-test.each<[string, CommandArgs]>([
+test.each<[CommandName, CommandArgs]>([
   ['addServer', { as: 'voter' }],
   ['removeServer', { server: 3 }],
   ['demote', { server: 3 }],

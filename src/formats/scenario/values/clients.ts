@@ -1,7 +1,7 @@
 /** A client, in the ways in which people name it. */
 import * as v from 'valibot';
-import { showValue } from '../../../sim/commands/parse.ts';
 import { MAX_CLIENTS } from '../../../sim/settings/settings.ts';
+import { showValue } from '../../../sim/util/validation.ts';
 import { plainIntegerSchema, isScalar, listSchema, lenientSchema } from './schemas.ts';
 
 /** Of what `client` has let pass. */

@@ -3,9 +3,10 @@
  * milliseconds with decimals down to the microsecond, servers are "S1".
  */
 import * as v from 'valibot';
-import { serverLimitNote, showValue } from '../../../sim/commands/parse.ts';
+import { serverLimitNote } from '../../../sim/commands/parse.ts';
 import { MAX_RUN_TIME } from '../../../sim/util/time.ts';
 import type { Micros } from '../../../sim/index.ts';
+import { showValue } from '../../../sim/util/validation.ts';
 import { unknownNameMessage } from './suggestions.ts';
 import { codePointLabel } from './plain-text.ts';
 

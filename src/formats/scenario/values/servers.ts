@@ -1,7 +1,8 @@
 /** Several servers at once, in the ways in which people name them. */
 import * as v from 'valibot';
-import { MAX_SERVER_ID } from '../../../sim/commands/define.ts';
-import { serverLimitNote, showValue } from '../../../sim/commands/parse.ts';
+import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
+import { serverLimitNote } from '../../../sim/commands/parse.ts';
+import { showValue } from '../../../sim/util/validation.ts';
 import { plainIntegerSchema, isScalar, lenientSchema, serverSchema, serverId, serverName } from './schemas.ts';
 
 /** Several servers, in whatever way people name them: "S3 S4 S5", "S3-S5", "{S3,S4,S5}", [3, "S4-S5"]. */

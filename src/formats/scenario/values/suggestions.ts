@@ -1,6 +1,6 @@
 /** Words that are not known, in sentences that say which are. */
-import { showValue } from '../../../sim/commands/parse.ts';
 import { describeAllowed, editDistance } from '../../../sim/util/spelling.ts';
+import { showValue } from '../../../sim/util/validation.ts';
 import { codePointLabel } from './plain-text.ts';
 
 export { editDistance };

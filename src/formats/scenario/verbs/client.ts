@@ -1,21 +1,19 @@
 import type { ServerId } from '../../../raft/core/types.ts';
-import { read } from '../../../sim/commands/read.ts';
-import { write } from '../../../sim/commands/write.ts';
-import { CLIENT, type CommandParam, type World } from '../../../sim/index.ts';
+import { CLIENT, commandDefinition, type CommandParam, type World } from '../../../sim/index.ts';
 import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
 import { deliverMessage, finishWrites, onTheWay, whyUnavailable } from './messages.ts';
 
 export const client: ScenarioVerb = {
   id: 'client',
-  params: toLeader(write.params),
+  params: toLeader(commandDefinition('write').params),
   help: 'A client writes, and its request reaches the server at once.',
   perform: (stage, args) => request(stage, 'write', args),
 };
 
 export const clientRead: ScenarioVerb = {
   id: 'clientRead',
-  params: toLeader(read.params),
+  params: toLeader(commandDefinition('read').params),
   help: 'A client reads, and its request reaches the server at once.',
   perform: (stage, args) => request(stage, 'read', args),
 };

@@ -2,7 +2,7 @@
  * Verbs that scripts of Raft are told in, each of which stands for several commands: "S1 is elected by S2 and S3". What
  * the run records is those commands.
  */
-import type { CommandParam, World } from '../../../sim/index.ts';
+import type { CommandFunction, CommandParam, World } from '../../../sim/index.ts';
 import type { StepActionArgs } from '../types.ts';
 
 /** Beyond the parameters of commands: an index that may be left out (0). */
@@ -13,7 +13,7 @@ export interface VerbContext {
   /** As it is now. */
   readonly world: World;
   /** Carries out a command of the registry; the answer is '' or why it was refused. */
-  command(name: string, args: StepActionArgs): string;
+  readonly command: CommandFunction<string>;
 }
 
 export interface ScenarioVerb {

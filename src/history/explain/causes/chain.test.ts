@@ -13,7 +13,7 @@ import { leaderOf, runWith } from '../../../sim/testing/fixtures.ts';
 import { summarizeCauses, stepUntil } from '../../testing/explanations.ts';
 import { explain } from '../index.ts';
 
-const WRITE = { op: 'set', key: 'x', value: '1', target: 0 };
+const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 
 function settled(run: Run = defaultRun(1)): History {
   const history = createHistory(run);
@@ -40,7 +40,7 @@ describe('why a server starts an election', () => {
     ]);
   });
 
-  test.each(['crash', 'pause'])('the leader was stopped: %s', (name) => {
+  test.each(['crash', 'pause'] as const)('the leader was stopped: %s', (name) => {
     const history = settled();
     const leader = leaderOf(history.world);
     issueCommand(history, name, { server: leader });
@@ -60,7 +60,7 @@ describe('why a server starts an election', () => {
     expect(causes[0]!.row.happenings[0]).toMatchObject({ name: 'cutOneWay', args: { from: leader, to: deaf } });
   });
 
-  test.each(['drop', 'hold', 'delay'])('the user stopped the one heartbeat it waited for: %s', (name) => {
+  test.each(['drop', 'hold', 'delay'] as const)('the user stopped the one heartbeat it waited for: %s', (name) => {
     // Heartbeats so rare that one that fails is enough.
     const history = settled(runWith({ heartbeatInterval: 140 * MS }));
     const leader = leaderOf(history.world);

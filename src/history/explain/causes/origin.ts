@@ -157,7 +157,7 @@ function bootOf(history: History, server: ServerId): SimEvent | null {
   }
   return null;
 }
-const ADDS_SERVERS: ReadonlySet<string> = new Set<CommandName>(['addServer', 'replaceServer', 'changeMembers']);
+const ADDS_SERVERS: ReadonlySet<CommandName> = new Set(['addServer', 'replaceServer', 'changeMembers']);
 
 /** Messages are numbered as they are sent, so halving finds the event of one that has ended. */
 function ofMessage(history: History, message: MessageId): SimEvent | null {

@@ -119,7 +119,7 @@ describe('an entry that is not committed', () => {
   test.each([
     ['pause', 'paused'],
     ['crash', 'down'],
-  ])('%s', (name, because) => {
+  ] as const)('%s', (name, because) => {
     const { history, leader, others } = settled();
     for (const server of others.slice(0, 3)) issueCommand(history, name, { server });
     write(history, leader);
@@ -358,7 +358,7 @@ describe('an entry that is committed, but this server does not know', () => {
 
   test('after a crash it has forgotten what it knew', () => {
     const { history } = settled();
-    for (const name of ['crash', 'restart']) for (const server of ALL) issueCommand(history, name, { server });
+    for (const name of ['crash', 'restart'] as const) for (const server of ALL) issueCommand(history, name, { server });
     for (const server of ALL)
       expect(missingAt(history, server)).toMatchObject({
         ...{ kind: 'commitUnknown', blocked: 'noLeader' },

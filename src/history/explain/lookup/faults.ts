@@ -1,8 +1,9 @@
 /** What the user's acts do to a link or a server, read off the commands themselves. */
+import { FIRST_CLIENT } from '../../../sim/commands/params.ts';
 import { clientOfEnvelope } from '../../../sim/state/envelope.ts';
 import type { History } from '../../record/history.ts';
 import { countWhile } from '../../../sim/util/binary-search.ts';
-import { CLIENT, type EventId, FIRST_CLIENT, type RunCommand, type SimEvent } from '../../../sim/state/types.ts';
+import { CLIENT, type EventId, type RunCommand, type SimEvent } from '../../../sim/state/types.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { eventOf } from './events.ts';
 

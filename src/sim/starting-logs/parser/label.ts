@@ -1,6 +1,6 @@
 /** Recognizes the label at the start of a table row, such as "S1:", "Server 1", "(a)" or "leader". */
 import type { ServerId } from '../../../raft/core/types.ts';
-import { showValue } from '../../commands/parse.ts';
+import { showValue } from '../../util/validation.ts';
 
 export interface LabeledRow {
   /** As typed, without its colon; '' if the row has no label. */

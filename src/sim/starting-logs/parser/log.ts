@@ -1,6 +1,6 @@
 /** Parses one log, written as the terms of its entries. Every place that accepts a typed log uses this parser. */
 import type { Index, Term } from '../../../raft/core/types.ts';
-import { showValue } from '../../commands/parse.ts';
+import { showValue } from '../../util/validation.ts';
 import { normalizeLogText } from './normalization.ts';
 
 export interface LogContext {

@@ -1,6 +1,7 @@
 /** Parses the layout of a table of logs: its rows, their labels and its index row. `parseLogs` reads the terms. */
 import type { Index, ServerId } from '../../../raft/core/types.ts';
-import { type ParseResult, serverLimitNote, showValue } from '../../commands/parse.ts';
+import { serverLimitNote } from '../../commands/parse.ts';
+import { type ParseResult, showValue } from '../../util/validation.ts';
 import { type LabeledRow, labelNote, splitLabel } from './label.ts';
 import { normalizeLogText } from './normalization.ts';
 import { contentLines, type TextLine, splitLine } from './rows.ts';

@@ -1,14 +1,15 @@
 import { describe, expect, test } from 'vitest';
+import type { NamedCommand } from '../../../sim/index.ts';
 import { catalog } from '../../store/index.ts';
 import { scene } from '../../testing/scene.ts';
 import { shortcutRows, lessonShortcuts, projectorShortcutRows } from './shortcut-rows.ts';
 import { shortcuts, type ShortcutContext } from './shortcuts.ts';
-import type { KeyboardModeCommand, KeyboardMode } from './modes.ts';
+import type { KeyboardMode } from './modes.ts';
 import { projectorOnlyShortcuts } from './projector-shortcuts.ts';
 
 /** What a key does to the scene of the main picture. */
 function pressed(chord: string, selection: ShortcutContext['state']['selection'] = { kind: 'none' }) {
-  const acts: KeyboardModeCommand[] = [];
+  const acts: NamedCommand[] = [];
   const modes: KeyboardMode[] = [];
   shortcuts
     .find((key) => key.chords.includes(chord))

@@ -1,6 +1,7 @@
 /** Every key of the page, once: the keyboard acts by this table, and the list of keys shows it. */
 import type { ServerId } from '../../../raft/core/types.ts';
-import type { CommandArgs, MessageId } from '../../../sim/state/types.ts';
+import type { CommandFunction } from '../../../sim/index.ts';
+import type { MessageId } from '../../../sim/state/types.ts';
 import { MS } from '../../../sim/util/time.ts';
 import { actions, catalog, type CatalogCommand, type State } from '../../store/index.ts';
 import {
@@ -27,7 +28,7 @@ export interface ShortcutContext {
   readonly chord: KeyChord;
   enter(mode: KeyboardMode): void;
   /** Carries out a command of the registry; a refusal is said in the mode line. */
-  command(name: string, args: CommandArgs): void;
+  readonly command: CommandFunction<void>;
 }
 
 export interface Shortcut {
@@ -248,7 +249,11 @@ function cut({ enter }: ShortcutContext, oneWay: boolean): void {
 }
 
 /** One key for a command and for what takes it back, which is carried out where the server has that status already. */
-function turning(status: 'down' | 'paused', there: string, back: string): Pick<Shortcut, 'needs' | 'commands' | 'run'> {
+function turning(
+  status: 'down' | 'paused',
+  there: 'crash' | 'pause',
+  back: 'restart' | 'resume',
+): Pick<Shortcut, 'needs' | 'commands' | 'run'> {
   const run = onSelectedServer((server, { state, command }) =>
     command(state.servers[server]?.status === status ? back : there, { server }),
   );

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
+import type { CommandFunction } from '../../../sim/index.ts';
 import { hasPassiveFocus } from '../../kit/controls/index.ts';
-import type { CommandArgs } from '../../../sim/state/types.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { chordOf, isCharacterKey } from './chord.ts';
 import { shortcuts, type Shortcut, type ShortcutContext } from './shortcuts.ts';
@@ -22,7 +22,7 @@ export function useKeyboard(own: readonly Shortcut[] = shortcuts): KeyboardMode 
   const [mode, setMode] = useState<KeyboardMode>(NONE);
   const table = useMemo(() => new Map(own.flatMap((key) => key.chords.map((chord) => [chord, key] as const))), [own]);
   useEffect(() => {
-    const command = (name: string, args: CommandArgs) => void say(actions.command(name, args));
+    const command: CommandFunction<void> = (name, args) => void say(actions.command(name, args));
     const say = async (answer: Promise<string>) => {
       const text = await answer;
       if (text !== '') setMode({ kind: 'said', text });

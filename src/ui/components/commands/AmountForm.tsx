@@ -1,5 +1,5 @@
+import type { CommandArgs } from '../../../sim/commands/params.ts';
 import { NumberForm } from '../../kit/controls/NumberForm.tsx';
-import type { CommandArgs } from '../../../sim/state/types.ts';
 import { actions, type CatalogCommand } from '../../store/index.ts';
 import { extraParameterOf } from './available-commands.ts';
 

@@ -2,8 +2,9 @@
  * Which commands make sense for a thing as it is: menus and cards leave out what would be refused at sight. What only
  * the simulation can know it refuses with its sentence.
  */
-import type { CommandParam } from '../../../sim/index.ts';
-import type { CommandArgs, DegradedLink } from '../../../sim/state/types.ts';
+import type { CommandArgs } from '../../../sim/commands/params.ts';
+import type { CommandName, CommandParam } from '../../../sim/index.ts';
+import type { DegradedLink } from '../../../sim/state/types.ts';
 import {
   catalog,
   type CatalogCommand,
@@ -34,13 +35,13 @@ export const sortByLabelLength = <Named extends { readonly label: string }>(
 ): readonly Named[] => [...offers].sort((a, b) => a.label.length - b.label.length);
 
 export const isOfferedForServer = (id: string, server: ServerState): boolean =>
-  findCommand(id)?.suits?.({ server }) ?? true;
+  findCommand(id)?.isOffered?.({ server }) ?? true;
 
 export const isOfferedForMessage = (id: string, message: Pick<MessageInFlight, 'fate'>): boolean =>
-  findCommand(id)?.suits?.({ message }) ?? true;
+  findCommand(id)?.isOffered?.({ message }) ?? true;
 
 interface LinkAct {
-  readonly command: string;
+  readonly command: CommandName;
   readonly args: Readonly<Record<string, number>>;
   readonly label: string;
   readonly key: string;
@@ -72,7 +73,7 @@ function offeredAtLink(id: string, network: NetworkState, ends: Readonly<Record<
   const { cuts } = network;
   const poor = (findDegradedDirection(network, from, to) ?? findDegradedDirection(network, to, from)) !== undefined;
   return (
-    findCommand(id)?.suits?.({
+    findCommand(id)?.isOffered?.({
       link: { poor, there: isDirectionCut(cuts, from, to), back: isDirectionCut(cuts, to, from) },
     }) ?? true
   );

@@ -1,11 +1,12 @@
 /** How a replacement goes on, in moments put together by hand. */
 import { expect, test } from 'vitest';
-import type { CommandArgs } from '../../../sim/state/types.ts';
+import type { CommandArgs } from '../../../sim/commands/params.ts';
+import type { CommandName } from '../../../sim/index.ts';
 import type { ServerState, State } from '../../store/index.ts';
 import { scene, makeServer } from '../../testing/scene.ts';
 import { currentReplacement, unawareRemovedServers } from './replacement.ts';
 
-const command = (name: string, args: CommandArgs, at = 100) => ({ at, after: 1, name, args });
+const command = (name: CommandName, args: CommandArgs, at = 100) => ({ at, after: 1, name, args });
 const replaces = command('replaceServer', { server: 2, leader: 0 });
 
 function moment(standings: Readonly<Record<number, ServerState['standing']>>, changes: Partial<State> = {}): State {

@@ -228,7 +228,7 @@ function MarkShape({ mark, term, unit }: { mark: TimelineMark; term: number; uni
       return <MessageShape kind="snapshot" term={term} unit={5.5} />;
     case 'command':
       return (
-        <g className={isFault(mark.name, mark.args) ? undefined : styles.own}>
+        <g className={mark.kind === 'command' && isFault(mark.name, mark.args) ? undefined : styles.own}>
           <FaultShape kind={glyphOf(mark.name)} unit={unit} />
         </g>
       );
@@ -250,7 +250,7 @@ export function markLabel(mark: TimelineMark, gap?: Micros): string {
     case 'client':
     case 'snapshot':
     case 'command':
-      return findCommand(name)?.short?.(args) ?? actionName(mark);
+      return findCommand(name)?.shortSummary?.(args) ?? actionName(mark);
   }
 }
 

@@ -3,12 +3,21 @@ import { MS } from '../../../sim/util/time.ts';
 import type { TimelineMark } from '../../store/index.ts';
 import { transferGaps } from './transfer-gaps.ts';
 
-const mark = (at: number, changes: Partial<TimelineMark>): TimelineMark => ({
-  ...{ at: at * MS, event: at, server: 1, kind: 'command', name: '', args: {} },
-  ...changes,
+const position = (at: number) => ({ at: at * MS, event: at });
+const transfer: TimelineMark = {
+  ...position(100),
+  server: 1,
+  kind: 'command',
+  name: 'transfer',
+  args: { server: 1, to: 2 },
+};
+const leads = (at: number, server: number): TimelineMark => ({
+  ...position(at),
+  server,
+  kind: 'leader',
+  name: '',
+  args: {},
 });
-const transfer = mark(100, { name: 'transfer', args: { server: 1, to: 2 } });
-const leads = (at: number, server: number) => mark(at, { kind: 'leader', server });
 /** S1 leads until it hears of term 2. */
 const piecesOf = () => [
   { at: 0, role: 'leader', term: 1, status: 'up' } as const,

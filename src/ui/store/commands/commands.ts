@@ -1,6 +1,7 @@
 /** Does something to the run: every act is a command of the registry. */
-import { commandRejectionText } from '../../../sim/index.ts';
-import type { CommandArgs, SettingId } from '../../../sim/state/types.ts';
+import type { CommandArgs } from '../../../sim/commands/params.ts';
+import { type CommandFunction, type CommandName, commandRejectionText } from '../../../sim/index.ts';
+import type { SettingId } from '../../../sim/state/types.ts';
 import type { EventList } from '../commentary/event-list.ts';
 import type { HintActions } from '../commentary/hint.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
@@ -17,12 +18,12 @@ import { reportRedirect } from './redirects.ts';
 
 export interface CommandActions {
   /** Carry out a command of the registry now; the answer is a sentence when it is refused, '' when done. */
-  command(name: string, args: CommandArgs): Promise<string>;
+  readonly command: CommandFunction<Promise<string>>;
   setDial(dial: SettingId, value: number): Promise<string>;
 }
 
 /** Whoever does one of these has more to do, or to wait for. */
-const TAKES_STEPS: ReadonlySet<string> = new Set(['replaceServer', 'removeServer']);
+const TAKES_STEPS: ReadonlySet<CommandName> = new Set(['replaceServer', 'removeServer']);
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LifecycleState>;
@@ -47,7 +48,7 @@ export function createCommands({
 }: Dependencies): CommandActions {
   const { getState, setState } = store;
 
-  async function command(name: string, args: CommandArgs): Promise<string> {
+  async function command(name: CommandName, args: CommandArgs): Promise<string> {
     const refused = policy.whyNoCommand();
     if (refused !== '') return refused;
     const { selection, events, size } = getState();

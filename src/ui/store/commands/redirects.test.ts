@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findLeader, type TestStore, startTestStore } from '../testing/test-store.ts';
 
-const write = { op: 'set', key: 'x', value: '1' };
+const write = { op: 'set', key: 'x', value: '1' } as const;
 const said = ({ state }: TestStore) => state().notices.map(({ text }) => text);
 
 async function led(): Promise<{ scene: TestStore; leader: number }> {

@@ -1,6 +1,6 @@
 /** A run that begins with logs of somebody's choice. */
 import type { Moment } from '../../../history/index.ts';
-import { defaultRun } from '../../../sim/index.ts';
+import { defaultRun, type RunCommand } from '../../../sim/index.ts';
 import { inferVotedFor } from '../../../sim/starting-logs/votes.ts';
 import type { InitialServer, Run } from '../../../sim/state/types.ts';
 
@@ -19,6 +19,6 @@ export function createRunWithLogs(
   // Every server boots first, which is an event each.
   const commands = servers
     .flatMap(({ down }, i) => (down ? [i + 1] : []))
-    .map((server, i) => ({ at: 0, after: size + i, name: 'crash', args: { server } }));
+    .map((server, i): RunCommand => ({ at: 0, after: size + i, name: 'crash', args: { server } }));
   return { run: { ...defaultRun(seed, size), initial, commands }, known: { events: size + commands.length, now: 0 } };
 }

@@ -324,24 +324,27 @@ describe('the manual clock', () => {
     expect(state().headline.text).toBe(length === 1 ? 'Your move: 1 thing can happen next' : `${length}`);
   });
 
-  test.each(['paper', 'etcd'])('says how many things can happen next, wherever one goes, as in %s', async (preset) => {
-    const { state, actions } = await paused();
-    await actions.command('setPreset', { preset });
-    await actions.command('setDial', { dial: 'diskLatency', value: 5000 });
-    await actions.command('setClock', { clock: 'manual' });
-    const counts = new Set<string>();
-    for (let i = 0; i < 40; i++) {
-      if (i === 15) await actions.command('crash', { server: 4 });
-      if (i === 20) await actions.command('pause', { server: 5 });
-      const { length } = state().run!.commands;
-      actions.randomChoice();
-      await vi.waitFor(() => expect(state().run!.commands.length).toBeGreaterThan(length));
-      const { length: count } = (await actions.fetchChoices())!;
-      expect(state().headline.text).toBe(`Your move: ${count} things can happen next`);
-      counts.add(state().headline.text);
-    }
-    expect(counts.size).toBeGreaterThan(3);
-  });
+  test.each(['paper', 'etcd'] as const)(
+    'says how many things can happen next, wherever one goes, as in %s',
+    async (preset) => {
+      const { state, actions } = await paused();
+      await actions.command('setPreset', { preset });
+      await actions.command('setDial', { dial: 'diskLatency', value: 5000 });
+      await actions.command('setClock', { clock: 'manual' });
+      const counts = new Set<string>();
+      for (let i = 0; i < 40; i++) {
+        if (i === 15) await actions.command('crash', { server: 4 });
+        if (i === 20) await actions.command('pause', { server: 5 });
+        const { length } = state().run!.commands;
+        actions.randomChoice();
+        await vi.waitFor(() => expect(state().run!.commands.length).toBeGreaterThan(length));
+        const { length: count } = (await actions.fetchChoices())!;
+        expect(state().headline.text).toBe(`Your move: ${count} things can happen next`);
+        counts.add(state().headline.text);
+      }
+      expect(counts.size).toBeGreaterThan(3);
+    },
+  );
 });
 
 test('interests and the view of the dock outlive the page', async () => {

@@ -3,7 +3,8 @@
  * in slices, so the page sees the search go by and can give it up where it is.
  */
 import { formatClock } from '../../../narration/core/numbers.ts';
-import { type CommandArgs, EventMark, type Micros } from '../../../sim/state/types.ts';
+import type { CommandArgs } from '../../../sim/commands/params.ts';
+import { EventMark, type Micros } from '../../../sim/state/types.ts';
 import type { EventSearchGoal } from '../../../workers/simulation/frame/types.ts';
 import type { Notices } from '../notices/notices.ts';
 import { endsOnManualClock, isHeld } from '../run/position.ts';

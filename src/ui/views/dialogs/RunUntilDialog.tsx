@@ -1,4 +1,5 @@
 import { type FormEvent, useState } from 'react';
+import type { CommandArgs } from '../../../sim/commands/params.ts';
 import {
   buildCondition,
   initialParameterValue,
@@ -8,7 +9,6 @@ import { markInitialFocus } from '../../kit/focus/initial-focus.ts';
 import { Button, Dialog, ToggleGroup } from '../../kit/controls/index.ts';
 import { OFFERED_CONDITIONS, type OfferedCondition } from '../../../narration/navigation/run-until.ts';
 import { whyUnsupported } from '../../../model-checker/supported-checks.ts';
-import type { CommandArgs } from '../../../sim/state/types.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { DialogField } from './DialogField.tsx';
 import { dialogText } from './text.ts';

@@ -24,7 +24,7 @@ test('the first question of a scenario has its moment, wherever the page stands'
 });
 
 test('in another future than the one that is told there is no such moment', () => {
-  const run = { ...scene.run!, commands: [{ at: 500_000, after: 9, name: 'crash', args: { server: 1 } }] };
+  const run = { ...scene.run!, commands: [{ at: 500_000, after: 9, name: 'crash', args: { server: 1 } } as const] };
   expect(firstQuestionMoment({ ...scene, scenario, run })).toBeNull();
   expect(firstQuestionMoment({ ...scene, scenario, end: { events: 80, now: 1_000_000 } })).toBeNull();
 });

@@ -1,5 +1,6 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeEach, describe, expect, test } from 'vitest';
+import type { CommandName } from '../../../sim/index.ts';
 import { MS } from '../../../sim/util/time.ts';
 import { rowLayout } from '../../geometry/row-layout.ts';
 import { DEFAULT_WINDOW_STEP, timeScale } from '../../geometry/timeline/window.ts';
@@ -125,7 +126,7 @@ test('the header names faults and key events, but not on a phone', () => {
 });
 
 test('what was done says to whom, and what it covers', () => {
-  const label = (name: string, args: TimelineMark['args']) =>
+  const label = (name: CommandName, args: TimelineMark['args']) =>
     markLabel({ at: 0, event: 0, server: 1, kind: 'command', name, args });
   expect(label('partition', { sides: [[1, 2], [3]] })).toBe('S3 cut off');
   expect(label('partition', { sides: [[1, 2]] })).toBe('Partition');
@@ -136,14 +137,14 @@ test('what was done says to whom, and what it covers', () => {
 
 test('only what breaks something is drawn in danger', () => {
   const header = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
-  const drawn = (name: string) => {
+  const drawn = (name: CommandName) => {
     const marks = [{ at: 1104 * MS, event: 50, server: 0, kind: 'command', name, args: { sides: [[1, 2]] } } as const];
     return renderToStaticMarkup(
       <TimelineHeader {...header} tiles={[{ ...tile, timeline: { ...timeline, marks } }]} silent />,
     );
   };
-  for (const name of ['crash', 'partition', 'drop']) expect(drawn(name)).not.toContain('_own_');
-  for (const name of ['deliver', 'restart', 'healAll', 'setClock']) expect(drawn(name)).toContain('_own_');
+  for (const name of ['crash', 'partition', 'drop'] as const) expect(drawn(name)).not.toContain('_own_');
+  for (const name of ['deliver', 'restart', 'healAll', 'setClock'] as const) expect(drawn(name)).toContain('_own_');
 });
 
 test('where acts crowd, the crash among them keeps its size, its words and its line', () => {
@@ -153,7 +154,7 @@ test('where acts crowd, the crash among them keeps its size, its words and its l
     (_, i) => ({ at: at(i), event: i, server: 0, kind: 'command', name: 'deliver' }) as const,
   );
   const marks = acts.map((act) =>
-    act.event === 7 ? { ...act, name: 'crash', args: { server: 2 } } : { ...act, args: {} },
+    act.event === 7 ? ({ ...act, name: 'crash', args: { server: 2 } } as const) : { ...act, args: {} },
   );
   const header = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
   const text = renderToStaticMarkup(
@@ -203,6 +204,6 @@ test.each([
   ['healLink', { a: 2, b: 7 }, 'S2–S7 healed'],
   ['write', { op: 'set', key: 'x', value: '8', target: 0 }, 'x=8'],
   ['write', { op: 'delete', key: 'x', value: '', target: 0 }, 'del x'],
-])('%s reads %s above the timeline', (name, args, label) =>
+] as const)('%s reads %s above the timeline', (name, args, label) =>
   expect(markLabel({ at: 0, event: 0, server: 0, kind: 'command', name, args })).toBe(label),
 );

@@ -3,7 +3,15 @@ import { plainText } from '../../../narration/core/parts.ts';
 import { sentencesOf, spokenSentence } from '../../../narration/events/event-sentence.ts';
 import { headlineOf } from '../../../narration/state/headline.ts';
 import { describeEvent } from '../../../history/index.ts';
-import { createWorld, defaultRun, executeCommand, forkWorld, takeEvent, type World } from '../../../sim/index.ts';
+import {
+  type CommandName,
+  createWorld,
+  defaultRun,
+  executeCommand,
+  forkWorld,
+  takeEvent,
+  type World,
+} from '../../../sim/index.ts';
 import { pageViewOf } from '../testing/page-view.ts';
 
 // What narration says of what this room tells, in real runs with faults of all kinds: what the headline claims must be so, in
@@ -23,7 +31,7 @@ function disturb(world: World, roll: (below: number) => number): void {
   const some = () => 1 + roll(size);
   const other = (id: number) => 1 + ((id - 1 + 1 + roll(Math.max(1, size - 1))) % size);
   const a = some();
-  const acts: [string, Parameters<typeof executeCommand>[2]][] = [
+  const acts: [CommandName, Parameters<typeof executeCommand>[2]][] = [
     ['crash', { server: a }],
     ['crash', { server: a }],
     ['restart', { server: a }],
@@ -113,10 +121,10 @@ test('every event of a disturbed run can be told in short plain sentences', () =
   expect(told.size).toBeGreaterThan(40);
 });
 
-function randomCommand(roll: (below: number) => number): [string, Parameters<typeof executeCommand>[2]] {
+function randomCommand(roll: (below: number) => number): [CommandName, Parameters<typeof executeCommand>[2]] {
   const server = 1 + roll(5);
   const message = 1 + roll(3000);
-  const all: [string, Parameters<typeof executeCommand>[2]][] = [
+  const all: [CommandName, Parameters<typeof executeCommand>[2]][] = [
     ['crash', { server }],
     ['restart', { server }],
     ['pause', { server }],

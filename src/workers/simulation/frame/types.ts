@@ -26,6 +26,7 @@ import type {
   TimelineData,
   Undoable,
 } from '../../../history/index.ts';
+import type { CommandRejection } from '../../../sim/commands/rejections.ts';
 import type { ClientStatus, MemberStatus, ReadModeId } from '../../../sim/index.ts';
 import type { MembershipState } from './membership-state.ts';
 import type { ResultRemark } from '../../../sim/state/state-machine.ts';
@@ -40,7 +41,6 @@ import type {
   MessageKind,
   Micros,
   DegradedLink,
-  CommandRejection,
   Run,
   RunCommand,
   Violation,

@@ -31,8 +31,9 @@ describe('a crowded timeline', () => {
 
   test('keeps the marks that tell most, in the order of time', () => {
     const marks = Array.from({ length: 500 }, (_, event): TimelineMark => {
-      const kind = event === 3 ? 'violation' : event % 2 === 0 ? 'client' : 'timeout';
-      return { at: event, event, server: 1, kind, name: '', args: {} };
+      const mark = { at: event, event, server: 1, args: {} };
+      if (event % 2 === 0) return { ...mark, kind: 'client', name: 'write' };
+      return { ...mark, kind: event === 3 ? 'violation' : 'timeout', name: '' };
     });
     const kept = thinTimeline({ ...empty, marks }).marks;
     expect(kept.length).toBeLessThan(100);

@@ -2,7 +2,7 @@
 import type { ScenarioResult } from '../../../formats/scenario/index.ts';
 import {
   advanceTo,
-  type CommandArgs,
+  type CommandCall,
   commandRejection,
   createWorld,
   defaultRun,
@@ -27,7 +27,6 @@ const STREAM = 0x5eed;
 
 /** Uniform integers from 0 to `most`. */
 type Dice = (most: number) => number;
-type Choice = readonly [name: string, args: CommandArgs];
 
 export function createSurpriseRun(seed: number): ScenarioResult {
   let drawn = 0;
@@ -44,7 +43,7 @@ export function createSurpriseRun(seed: number): ScenarioResult {
 }
 
 /** What a reader would try: half of the time something is written. */
-function choose(world: World, dice: Dice): Choice {
+function choose(world: World, dice: Dice): CommandCall {
   const leader = leaderOf(world);
   const any = 1 + dice(world.nodes.length - 1);
   const down = world.nodes.find(({ status }) => status === 'down')?.id;
@@ -79,7 +78,7 @@ function mend(world: World): void {
 }
 
 /** What would be refused is left out. */
-function carryOut(world: World, [name, args]: Choice): void {
+function carryOut(world: World, [name, args]: CommandCall): void {
   if (commandRejection(world, name, args) === null) executeCommand(world, name, args);
 }
 

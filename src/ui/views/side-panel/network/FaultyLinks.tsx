@@ -1,9 +1,9 @@
 import { range } from 'd3';
 import { useState } from 'react';
+import type { CommandCall } from '../../../../sim/index.ts';
 import { isDirectionCut, describeDegradation } from '../../../components/commands/available-commands.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { plural } from '../../../../narration/index.ts';
-import type { CommandArgs } from '../../../../sim/state/types.ts';
 import { actions, type NetworkState, type Selection, useStore } from '../../../store/index.ts';
 import { IdSelect } from '../clients/form-fields.tsx';
 import { useCommand } from '../shared/CommandButtons.tsx';
@@ -34,7 +34,7 @@ interface Fault {
   readonly name: string;
   readonly state: string;
   readonly thing: Selection;
-  readonly heal: readonly [command: string, args: CommandArgs];
+  readonly heal: CommandCall;
 }
 
 const faultsOf = ({ cuts, poor, clients }: NetworkState): readonly Fault[] => [
@@ -80,7 +80,7 @@ export function FaultyLinks() {
           <li key={name}>
             <LineButton onClick={() => actions.select(thing)}>{name}</LineButton>
             <span>{state}</span>
-            <Button aria-label={words.heal(name)} onClick={() => void run(...heal)}>
+            <Button aria-label={words.heal(name)} onClick={() => void run(heal[0], heal[1])}>
               {words.healShort}
             </Button>
           </li>

@@ -9,7 +9,11 @@ const choice = (what: NextEventChoice['what']): NextEventChoice => ({
   then: {} as NextEventChoice['then'],
   dueAt: Infinity,
 });
-const timer = (server: number, timer: TimerKind = 'election', name = timer === 'election' ? 'timeout' : timer) => ({
+const timer = (
+  server: number,
+  timer: TimerKind = 'election',
+  name: 'timeout' | 'checkQuorum' | 'heartbeat' | 'silence' = timer === 'election' ? 'timeout' : timer,
+): NextEventChoice => ({
   ...choice({ kind: 'timer', server, timer, share: 0.5 }),
   acts: [{ name, args: { server } }],
 });

@@ -1,4 +1,4 @@
-import type { OptionDefinition } from '../../../../sim/index.ts';
+import type { OptionDefinition, PresetId } from '../../../../sim/index.ts';
 import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
 import { ToggleGroup } from '../../../kit/controls/index.ts';
 import { catalog, needsCheckQuorum, presetOf, useStore } from '../../../store/index.ts';
@@ -29,14 +29,14 @@ export function ProtocolOptions() {
   const switches = useStore((state) => state.network.options);
   const { run, problem } = useCommand();
   const preset = presetOf(switches);
-  const choices = catalog.presets.map(({ id, short, label }) => ({ value: id as string, label: short, name: label }));
+  const choices = catalog.presets.map(({ id, short, label }) => ({ value: id, label: short, name: label }));
   return (
     <section className={styles.options} aria-label={words.title}>
-      <ToggleGroup
+      <ToggleGroup<PresetId | typeof OWN>
         label={words.presets}
         choices={preset ? choices : [...choices, { value: OWN, label: words.own }]}
         value={preset?.id ?? OWN}
-        onChange={(id) => void run('setPreset', { preset: id })}
+        onChange={(id) => id !== OWN && void run('setPreset', { preset: id })}
       />
       <div className={styles.preset}>
         <PanelNote size="small">{preset?.help ?? words.ownWords}</PanelNote>

@@ -136,7 +136,7 @@ function RuleSwitch({ rule, ways, unsafe }: SwitchProps) {
           at={at}
           onChoose={(id) => {
             setAt(null);
-            void run('setRule', { rule: id, state: isOff(id) ? 'on' : 'off' });
+            void run('setRule', { rule: ways.find((way) => way.id === id)!.id, state: isOff(id) ? 'on' : 'off' });
           }}
           onClose={() => setAt(null)}
         />

@@ -1,10 +1,11 @@
 import { range } from 'd3';
 import { type ComponentProps, useState } from 'react';
+import type { CommandArgs } from '../../../../sim/commands/params.ts';
+import type { CommandFunction } from '../../../../sim/index.ts';
 import { AmountForm } from '../../../components/commands/AmountForm.tsx';
 import { extraParameterOf, sortByLabelLength } from '../../../components/commands/available-commands.ts';
 import { Button, NumberField } from '../../../kit/controls/index.ts';
 import { unsafeVariants } from '../../../../narration/rules/unsafe-variants.ts';
-import type { CommandArgs } from '../../../../sim/state/types.ts';
 import { actions, type CatalogCommand, useStore } from '../../../store/index.ts';
 import { RejectionMessage, PanelNote } from './parts.tsx';
 import { sidePanelText } from './text.ts';
@@ -159,7 +160,7 @@ function Duration(props: { label: string; initial: number; action: string; onSen
 /** Carries out commands and keeps the sentence of the last refusal, '' when it was carried out. */
 export function useCommand() {
   const [problem, setProblem] = useState('');
-  const run = async (name: string, args: CommandArgs): Promise<string> => {
+  const run: CommandFunction<Promise<string>> = async (name, args) => {
     const answer = await actions.command(name, args);
     setProblem(answer);
     return answer;

@@ -1,9 +1,9 @@
 import { range } from 'd3';
 import { useState } from 'react';
+import type { CommandArgs } from '../../../../sim/commands/params.ts';
 import { extraParameterOf } from '../../../components/commands/available-commands.ts';
 import { AmountForm } from '../../../components/commands/AmountForm.tsx';
 import { LazyMenu, LazyPopup } from '../../../kit/controls/lazy-popups.tsx';
-import type { CommandArgs } from '../../../../sim/state/types.ts';
 import { actions, type CatalogCommand, useStore } from '../../../store/index.ts';
 import { menuActionsFor, type StageAction, modelCheckQueriesFor, selectHasPages } from './available-actions.ts';
 import styles from '../Stage.module.css';

@@ -1,5 +1,7 @@
 /** What can be done to the things of the stage, as menus and buttons offer it. */
 import { range } from 'd3';
+import type { CommandArgs } from '../../../../sim/commands/params.ts';
+import type { CommandFunction, CommandName, NamedCommand } from '../../../../sim/index.ts';
 import {
   extraParameterOf,
   findCommand,
@@ -9,7 +11,6 @@ import {
 } from '../../../components/commands/available-commands.ts';
 import { selectHasSidePanel, toggleClientLinkArgs } from '../../../components/clients/client-settings.ts';
 import { unsafeVariants } from '../../../../narration/rules/unsafe-variants.ts';
-import type { CommandArgs } from '../../../../sim/state/types.ts';
 import {
   type ModelCheckPreset,
   catalog,
@@ -27,18 +28,23 @@ export interface StageAction {
   readonly key: string;
   /** A command of the registry, with something to ask for first or without; or what the stage itself does. */
   readonly act:
-    | { readonly kind: 'command'; readonly name: string; readonly args: CommandArgs }
+    | ({ readonly kind: 'command' } & NamedCommand)
     | { readonly kind: 'ask'; readonly command: CatalogCommand; readonly args: CommandArgs }
     | { readonly kind: 'search'; readonly ask: ModelCheckPreset }
     | { readonly kind: 'write' | 'read' | 'inspect' };
 }
 
+const commandAction: CommandFunction<StageAction['act']> = (name, args) => ({ kind: 'command', name, args });
+
 /** All that a menu offers: also what Raft does not allow for. */
 export const menuActionsFor = (thing: StageTarget, world: StageActionContext): StageAction[] =>
   availableActionsFor(thing, world)
-    .flatMap((offer) =>
-      thing.kind === 'server' ? [offer, ...unsafeActions(offer.id, { server: thing.server })] : [offer],
-    )
+    .flatMap((offer) => {
+      const command = findCommand(offer.id);
+      return thing.kind === 'server' && command
+        ? [offer, ...unsafeActions(command.id, { server: thing.server })]
+        : [offer];
+    })
     .concat(thing.kind === 'client' ? linksOfClient(thing.client, world) : []);
 
 /** What can be done to a thing now, in the order of the registry. */
@@ -82,15 +88,15 @@ function toStageAction(command: CatalogCommand, args: CommandArgs): StageAction 
   const { id, label, key } = command;
   return extraParameterOf(command, args)
     ? { id, label: `${label}…`, key, act: { kind: 'ask', command, args } }
-    : { id, label, key, act: { kind: 'command', name: id, args } };
+    : { id, label, key, act: commandAction(id, args) };
 }
 
-const unsafeActions = (name: string, given: CommandArgs): StageAction[] =>
+const unsafeActions = (name: CommandName, given: CommandArgs): StageAction[] =>
   unsafeVariants(name, given).map(({ args, label }) => ({
     id: label,
     label,
     key: '',
-    act: { kind: 'command', name, args },
+    act: commandAction(name, args),
   }));
 
 function ofServer(server: number, { size }: StageActionContext): StageAction[] {
@@ -99,22 +105,17 @@ function ofServer(server: number, { size }: StageActionContext): StageAction[] {
   const read: StageAction = { id: 'read', label: stageText.readHere, key: 'R', act: { kind: 'read' } };
   if (others.length === 0) return [write, read];
   const args = { sides: [[server], others] };
-  return [
-    write,
-    read,
-    { id: 'cutOff', label: stageText.cutOff, key: '', act: { kind: 'command', name: 'partition', args } },
-  ];
+  return [write, read, { id: 'cutOff', label: stageText.cutOff, key: '', act: commandAction('partition', args) }];
 }
 
 function ofClient({ network }: StageActionContext): StageAction[] {
   const { add, settings } = stageText.ofClient;
-  const args = { dial: 'clients', value: network.dials.clients + 1 };
+  const args = { dial: 'clients', value: network.dials.clients + 1 } as const;
   const offers: StageAction[] = [
     { id: 'write', label: stageText.write, key: 'W', act: { kind: 'write' } },
     { id: 'read', label: stageText.read, key: 'R', act: { kind: 'read' } },
   ];
-  if (args.value <= MAX_CLIENTS)
-    offers.push({ id: 'add', label: add, key: '', act: { kind: 'command', name: 'setDial', args } });
+  if (args.value <= MAX_CLIENTS) offers.push({ id: 'add', label: add, key: '', act: commandAction('setDial', args) });
   if (selectHasSidePanel(useStore.getState()))
     offers.push({ id: 'inspect', label: settings, key: '', act: { kind: 'inspect' } });
   return offers;
@@ -127,5 +128,5 @@ const linksOfClient = (client: number, { network, size }: StageActionContext): S
   range(1, size > MOST_LINKS ? 1 : size + 1).map((server) => {
     const args = toggleClientLinkArgs(network, client, server);
     const label = stageText.ofClient[args.servers.includes(server) ? 'cut' : 'heal'](server);
-    return { id: `cutClient ${server}`, label, key: '', act: { kind: 'command', name: 'cutClient', args } };
+    return { id: `cutClient ${server}`, label, key: '', act: commandAction('cutClient', args) };
   });

@@ -65,9 +65,9 @@ function actOnTimerRing(
   id: number,
   servers: StageActionContext['servers'],
   { at, arrangement, playing }: Clicked,
-): string | undefined {
+): 'timeout' | 'checkQuorum' | undefined {
   const server = servers[id];
   const middle = arrangement.positions[id];
   if (playing || !server || !middle || distance(at, middle) <= TIMER_RING * arrangement.ring.radius) return undefined;
-  return ['timeout', 'checkQuorum'].find((act) => isOfferedForServer(act, server));
+  return (['timeout', 'checkQuorum'] as const).find((act) => isOfferedForServer(act, server));
 }

@@ -1,4 +1,5 @@
 import { Fragment, useEffect, useRef, useState } from 'react';
+import type { CommandFunction } from '../../../../sim/index.ts';
 import { currentReplacement, unawareRemovedServers } from '../../../components/membership/replacement.ts';
 import { membershipWaitText } from '../../../components/membership/waiting-text.ts';
 import { assessMembershipChange } from '../../../components/membership/change-assessment.ts';
@@ -84,7 +85,7 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
       card.current!.querySelector('button')!.focus();
   }, [isChoosing]);
 
-  const ask = async (name: string, args: Parameters<typeof actions.command>[1]) => {
+  const ask: CommandFunction<Promise<void>> = async (name, args) => {
     const sentence = await actions.command(name, args);
     setRefused({ sentence, wanted, leader });
     if (sentence === '') onWant(null);

@@ -1,5 +1,4 @@
-/** Why a command cannot be carried out, as a sentence. Apart from the reasons, because the simulation needs no words. */
-import type { CommandRejection } from '../state/types.ts';
+/** The reasons why a command can be rejected, and their text. */
 
 export const NO_MAJORITY_TEXT =
   'A membership change needs a majority of the voters to be running and connected. Restart or reconnect them first. Forcing a new cluster without a majority is outside Raft and can lose committed data.';
@@ -73,11 +72,17 @@ const SENTENCES = {
   tooManyServers: ({ servers }) => `A run has at most ${servers} servers.`,
   outOfRange: ({ problem }) => String(problem),
   dialStandsThere: ({ dial, value }) => `${dial} stands at ${value} already.`,
-} satisfies Record<string, (facts: CommandRejection['facts']) => string>;
+} satisfies Record<string, (facts: RejectionFacts) => string>;
 
 export type CommandRejectionReason = keyof typeof SENTENCES;
 
-/** What was refused, and what to do instead. */
-export function commandRejectionText({ reason, facts }: CommandRejection): string {
-  return SENTENCES[reason as CommandRejectionReason](facts);
+type RejectionFacts = Readonly<Record<string, number | string>>;
+
+export interface CommandRejection {
+  readonly reason: CommandRejectionReason;
+  /** The values that its sentence mentions. */
+  readonly facts: RejectionFacts;
 }
+
+/** Says why the command was rejected, and what to do instead. */
+export const commandRejectionText = ({ reason, facts }: CommandRejection): string => SENTENCES[reason](facts);

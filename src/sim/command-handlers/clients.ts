@@ -1,0 +1,42 @@
+/** Executes the commands that apply to a client. */
+import { countDifferences } from '../../raft/core/configuration.ts';
+import { invokeOperation } from '../clients/client.ts';
+import { ensureClient } from '../clients/workload.ts';
+import type { CLIENT_COMMANDS } from '../commands/clients.ts';
+import { FIRST_CLIENT } from '../commands/params.ts';
+import { cutClientFrom } from '../network/network.ts';
+import { isReadModeId } from '../settings/read-modes.ts';
+import type { CommandHandlers } from './handler.ts';
+import { rejectCommand, unknownServer } from './preconditions.ts';
+
+export const CLIENT_HANDLERS: CommandHandlers<typeof CLIENT_COMMANDS> = {
+  write: {
+    check: (world, { target }) => (target === 0 ? null : unknownServer(world, target)),
+    apply: (world, { op, key, value, target, client = FIRST_CLIENT }) => {
+      const command = op === 'set' ? { op, key, value } : { op, key };
+      invokeOperation(world, ensureClient(world, client), command, target, null);
+    },
+  },
+  read: {
+    check: (world, { target }) => (target === 0 ? null : unknownServer(world, target)),
+    apply: (world, { key, way, target, client = FIRST_CLIENT }) => {
+      invokeOperation(
+        world,
+        ensureClient(world, client),
+        { op: 'get', key },
+        target,
+        isReadModeId(way) ? way : world.clients.reads,
+      );
+    },
+  },
+  cutClient: {
+    check: (world, { client = FIRST_CLIENT, servers }) => {
+      const before = world.clients.all[client - 1]?.cutFrom ?? [];
+      if (countDifferences(before, servers) === 0) return rejectCommand('clientLinksAreSo', { client });
+      return unknownServer(world, Math.max(1, ...servers));
+    },
+    apply: (world, { client = FIRST_CLIENT, servers }) => {
+      cutClientFrom(world, ensureClient(world, client), servers);
+    },
+  },
+};

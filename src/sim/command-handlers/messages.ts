@@ -1,0 +1,68 @@
+/** Executes the commands that apply to one message in flight. */
+import { markDuplicated } from '../clients/client.ts';
+import type { MESSAGE_COMMANDS } from '../commands/messages.ts';
+import { deliverMessage, loseMessage } from '../engine/event-handlers.ts';
+import { messageInFlight, removeFromFlight, rescheduleMessage, sendDuplicate } from '../network/network.ts';
+import type { CommandHandlers } from './handler.ts';
+import { notInFlight, rejectCommand } from './preconditions.ts';
+
+export const MESSAGE_HANDLERS: CommandHandlers<typeof MESSAGE_COMMANDS> = {
+  deliver: {
+    check: (world, { message }) => notInFlight(world, message),
+    apply: (world, { message }) => {
+      const envelope = messageInFlight(world, message)!;
+      removeFromFlight(world, message);
+      deliverMessage(world, envelope);
+    },
+  },
+  drop: {
+    check: (world, { message }) => notInFlight(world, message),
+    apply: (world, { message }) => {
+      const envelope = messageInFlight(world, message)!;
+      removeFromFlight(world, message);
+      loseMessage(world, envelope, 'dropped');
+    },
+  },
+  delay: {
+    check: (world, { message }) =>
+      notInFlight(world, message) ??
+      (messageInFlight(world, message)!.fate === 'held' ? rejectCommand('messageIsHeld', { message }) : null),
+    apply: (world, { message, by }) => {
+      const envelope = messageInFlight(world, message)!;
+      world.draft.envelope = envelope;
+      rescheduleMessage(world, envelope, envelope.deliverAt + by);
+    },
+  },
+  duplicate: {
+    check: (world, { message }) => notInFlight(world, message),
+    apply: (world, { message }) => {
+      const envelope = messageInFlight(world, message)!;
+      world.draft.envelope = envelope;
+      sendDuplicate(world, envelope);
+      if (envelope.body.type === 'ClientRequest') markDuplicated(world, envelope.body.request);
+    },
+  },
+  hold: {
+    check: (world, { message }) =>
+      notInFlight(world, message) ??
+      (messageInFlight(world, message)!.fate === 'held' ? rejectCommand('messageIsHeld', { message }) : null),
+    apply: (world, { message }) => {
+      const envelope = messageInFlight(world, message)!;
+      world.draft.envelope = envelope;
+      rescheduleMessage(world, envelope, Infinity);
+    },
+  },
+  release: {
+    check: (world, { message }) => {
+      if (world.manual) return rejectCommand('manualClock');
+      const gone = notInFlight(world, message);
+      if (gone !== null) return gone;
+      return messageInFlight(world, message)!.fate === 'held' ? null : rejectCommand('messageIsNotHeld', { message });
+    },
+    apply: (world, { message }) => {
+      const envelope = messageInFlight(world, message)!;
+      world.draft.envelope = envelope;
+      rescheduleMessage(world, envelope, world.now + world.dials.latency);
+    },
+  },
+};

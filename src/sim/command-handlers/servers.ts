@@ -1,0 +1,229 @@
+/** Executes the commands that apply to one server: its process, timers, disk and clock. */
+import { configurationOf, isVoterIn } from '../../raft/core/configuration.ts';
+import { lastIndex, truncate } from '../../raft/core/log.ts';
+import { freshPersistent, persistentOf } from '../../raft/core/state.ts';
+import { NOBODY, type Persistent, type ServerId } from '../../raft/core/types.ts';
+import { bootNewServer } from '../../raft/persistence/recovery.ts';
+import type { SERVER_COMMANDS } from '../commands/servers.ts';
+import { finishWrite, fireTimer } from '../engine/event-handlers.ts';
+import { compactServerLog, stepServer } from '../engine/raft-driver.ts';
+import { setClockRate } from '../engine/server-clock.ts';
+import { dropTimers, freezeTimers, thawTimers } from '../engine/timers.ts';
+import { setEventServer } from '../state/event-draft.ts';
+import { DueKind, enqueue, FROM_INBOX } from '../state/event-queue.ts';
+import { EMPTY_STATE_MACHINE, stateMachineAt } from '../state/state-machine.ts';
+import { nodeOf, type World } from '../state/world.ts';
+import type { CommandHandlers } from './handler.ts';
+import { notRunning, rejectCommand, unknownServer } from './preconditions.ts';
+
+export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
+  crash: {
+    check: (world, { server }) =>
+      unknownServer(world, server) ??
+      (nodeOf(world, server).status === 'down' ? rejectCommand('serverIsDown', { server }) : null),
+    /** Volatile state and unfinished disk writes are lost (PS-4). `node.server` is kept so that the page can still show it. */
+    apply: (world, { server }) => {
+      const node = nodeOf(world, server);
+      setEventServer(world, node);
+      node.status = 'down';
+      node.since = world.now;
+      node.booted = true;
+      node.writes = [];
+      node.writeSeq = -1;
+      node.held = [];
+      node.inbox = [];
+      node.reports = [];
+      node.requests = [];
+      node.stalled = false;
+      dropTimers(node);
+    },
+  },
+  restart: {
+    check: (world, { server }) =>
+      unknownServer(world, server) ??
+      (nodeOf(world, server).status === 'down' ? null : rejectCommand('serverIsNotDown', { server })),
+    apply: (world, { server, lose }) => {
+      const node = nodeOf(world, server);
+      setEventServer(world, node);
+      node.status = 'up';
+      node.since = world.now;
+      node.durable = lose === 'all' ? emptyDisk(world, server) : damagedDisk(node.durable, lose);
+      world.astray ||= lose !== 'none';
+      // Write numbers continue. All earlier writes count as done, so that nothing waits for one that was lost.
+      const { id, volatile } = node.server;
+      node.durableWrite = volatile.writes.issued;
+      node.server = { id, persistent: node.durable, volatile };
+      node.machine = EMPTY_STATE_MACHINE;
+      stepServer(world, node, { type: 'restart' });
+    },
+  },
+  pause: {
+    check: (world, { server }) => notRunning(world, server),
+    apply: (world, { server }) => pauseServer(world, server),
+  },
+  resume: {
+    check: (world, { server }) =>
+      unknownServer(world, server) ??
+      (nodeOf(world, server).status === 'paused' ? null : rejectCommand('serverIsNotPaused', { server })),
+    apply: (world, { server }) => {
+      const node = nodeOf(world, server);
+      setEventServer(world, node);
+      const { stalled, since } = node;
+      setClockRate(world, node, node.clock.rate);
+      node.stalled = false;
+      node.status = 'up';
+      node.since = world.now;
+      // Queue the inbox first, so that it is handled before a timer that is already due.
+      for (const { envelope, write } of node.inbox) {
+        const seq = world.seq++;
+        if (envelope !== null) enqueue(world.queue, world.now, seq, DueKind.message, FROM_INBOX, envelope);
+        if (write !== null) {
+          node.reports.push({ seq, write });
+          enqueue(world.queue, world.now, seq, DueKind.report, server, null);
+        }
+      }
+      node.inbox = [];
+      thawTimers(world, node, (remaining) => (stalled ? Math.max(0, remaining - (world.now - since)) : remaining));
+    },
+  },
+  timeout: {
+    check: (world, { server }) => {
+      const rejection = notRunning(world, server);
+      if (rejection !== null) return rejection;
+      const { role } = nodeOf(world, server).server.volatile;
+      // A leader has an election timer during a leadership transfer (LT-4).
+      const waits = role.name !== 'leader' || role.extras.transferee !== NOBODY;
+      return waits ? null : rejectCommand('leaderHasNoTimer', { server });
+    },
+    apply: (world, { server }) => {
+      fireTimer(world, nodeOf(world, server), 'election');
+    },
+  },
+  heartbeat: {
+    check: (world, { server }) => {
+      const rejection = notRunning(world, server);
+      if (rejection !== null) return rejection;
+      const leads = nodeOf(world, server).server.volatile.role.name === 'leader';
+      return leads ? null : rejectCommand('noHeartbeat', { server });
+    },
+    apply: (world, { server }) => {
+      fireTimer(world, nodeOf(world, server), 'heartbeat');
+    },
+  },
+  completeWrite: {
+    check: (world, { server }) =>
+      unknownServer(world, server) ??
+      (nodeOf(world, server).writes.length === 0 ? rejectCommand('nothingToWrite', { server }) : null),
+    apply: (world, { server }) => {
+      finishWrite(world, nodeOf(world, server));
+    },
+  },
+  compact: {
+    check: (world, { server, upTo }) => {
+      const rejection = notRunning(world, server);
+      if (rejection !== null) return rejection;
+      const { machine, server: raft } = nodeOf(world, server);
+      const { base } = raft.persistent.log;
+      const { applied } = machine;
+      if (upTo > applied) return rejectCommand('notApplied', { server, index: upTo, applied });
+      const last = upTo || applied;
+      return last > base.index ? null : rejectCommand('nothingToCompact', { server, index: last, last: base.index });
+    },
+    apply: (world, { server, upTo }) => {
+      const node = nodeOf(world, server);
+      setEventServer(world, node);
+      compactServerLog(world, node, upTo === 0 ? node.machine : stateMachineAt(node.server.persistent.log, upTo));
+    },
+  },
+  transfer: {
+    check: (world, { server, to }) => {
+      const problem = unknownServer(world, server) ?? unknownServer(world, to) ?? notRunning(world, server);
+      if (problem !== null) return problem;
+      const { role } = nodeOf(world, server).server.volatile;
+      if (role.name !== 'leader') return rejectCommand('leadsNobody', { server });
+      if (to === server) return rejectCommand('leadsAlready', { server });
+      if (!isVoterIn(configurationOf(nodeOf(world, server).server, world.options), to)) {
+        return rejectCommand('cannotLead', { server: to });
+      }
+      if (to === role.extras.transferee) return rejectCommand('handsOverAlready', { server, to });
+      return nodeOf(world, to).status === 'down' ? rejectCommand('serverIsDown', { server: to }) : null;
+    },
+    apply: (world, { server, to }) => {
+      const node = nodeOf(world, server);
+      setEventServer(world, node);
+      stepServer(world, node, { type: 'transfer', to });
+    },
+  },
+  checkQuorum: {
+    check: (world, { server }) => {
+      const rejection = notRunning(world, server);
+      if (rejection !== null) return rejection;
+      // Check the option, not the timer: during a leadership transfer, the timer also runs without CheckQuorum.
+      const leads = nodeOf(world, server).server.volatile.role.name === 'leader';
+      return leads && world.options.checkQuorum === true ? null : rejectCommand('checksNothing', { server });
+    },
+    apply: (world, { server }) => {
+      fireTimer(world, nodeOf(world, server), 'election');
+    },
+  },
+  silence: {
+    check: (world, { server }) => {
+      const rejection = notRunning(world, server);
+      if (rejection !== null) return rejection;
+      return nodeOf(world, server).silence.deadline === Infinity ? rejectCommand('waitsForNobody', { server }) : null;
+    },
+    apply: (world, { server }) => {
+      fireTimer(world, nodeOf(world, server), 'silence');
+    },
+  },
+  stall: {
+    check: (world, { server }) => notRunning(world, server),
+    apply: (world, { server }) => {
+      pauseServer(world, server);
+      nodeOf(world, server).stalled = true;
+    },
+  },
+  drift: {
+    check: (world, { server, rate }) =>
+      notRunning(world, server) ??
+      (nodeOf(world, server).clock.rate === rate ? rejectCommand('clockRunsSo', { server, rate }) : null),
+    apply: (world, { server, rate }) => {
+      const node = nodeOf(world, server);
+      const before = node.clock.rate;
+      setEventServer(world, node);
+      freezeTimers(world, node);
+      setClockRate(world, node, rate);
+      thawTimers(world, node, (remaining) => Math.ceil((remaining * before) / rate));
+    },
+  },
+};
+
+function pauseServer(world: World, server: ServerId): void {
+  const node = nodeOf(world, server);
+  setEventServer(world, node);
+  node.status = 'paused';
+  node.since = world.now;
+  freezeTimers(world, node);
+}
+
+/**
+ * The disk at the server's first start (PS-6). An original member falls back to the initial configuration, and a server that
+ * was added later has no configuration.
+ */
+const emptyDisk = ({ run }: World, server: ServerId): Persistent =>
+  server > run.options.servers ? bootNewServer(server).persistent : freshPersistent();
+
+/** The disk after it has lost part of its contents, which Raft does not tolerate (PS-6). */
+function damagedDisk(durable: Persistent, lose: string): Persistent {
+  const { currentTerm, votedFor, log } = durable;
+  switch (lose) {
+    case 'vote':
+      return persistentOf(currentTerm, NOBODY, log);
+    case 'term':
+      return persistentOf(0, NOBODY, log);
+    case 'logtail':
+      return persistentOf(currentTerm, votedFor, truncate(log, Math.max(log.base.index, lastIndex(log) - 1)));
+    default:
+      return durable;
+  }
+}

@@ -1,0 +1,128 @@
+/** Executes the commands that change settings, options and rules during a run. */
+import { NOBODY } from '../../raft/core/types.ts';
+import { conflictingMutant, MUTANT_RULES, rulesWith, sortMutants } from '../../raft/mutants/index.ts';
+import { usesLeases, withoutLease } from '../../raft/replication/heartbeat-rounds.ts';
+import { applySettingToClients, ensureClient, ensureWorkload } from '../clients/workload.ts';
+import { FIRST_CLIENT } from '../commands/params.ts';
+import { mutantPhrase, presetPhrase, type SETTING_COMMANDS } from '../commands/settings.ts';
+import { switchToAutoClock, switchToManualClock } from '../engine/manual-clock.ts';
+import { serverTime } from '../engine/server-clock.ts';
+import { clearTimer, isTimerRunning, setTimer } from '../engine/timers.ts';
+import {
+  matchesPreset,
+  type OptionId,
+  optionOf,
+  type OptionValues,
+  optionValuesOf,
+  presetNamed,
+} from '../settings/options.ts';
+import { optionsRequiredBy, readModeOf } from '../settings/read-modes.ts';
+import { findSetting, formatSetting, settingsProblem } from '../settings/settings.ts';
+import type { SimNode } from '../state/node.ts';
+import type { World } from '../state/world.ts';
+import { atApplySwitchRejection } from './at-apply-guard.ts';
+import type { CommandHandlers } from './handler.ts';
+import { rejectCommand } from './preconditions.ts';
+
+export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
+  setDial: {
+    check: (world, { dial, value }) => {
+      const { label } = findSetting(dial)!;
+      const holdsForAll = !world.clients.all.some(({ dials }) => dial in dials);
+      if (holdsForAll && world.dials[dial] === value) {
+        return rejectCommand('dialStandsThere', { dial: label, value: formatSetting(findSetting(dial)!, value) });
+      }
+      const problem = settingsProblem({ ...world.dials, [dial]: value });
+      return problem === null ? null : rejectCommand('outOfRange', { problem });
+    },
+    apply: (world, { dial, value }) => {
+      world.dials = { ...world.dials, [dial]: value };
+      applySettingToClients(world, dial);
+    },
+  },
+  setClientDial: {
+    check: () => null,
+    apply: (world, { client: id = FIRST_CLIENT, dial, value }) => {
+      const client = ensureClient(world, id);
+      client.dials = { ...client.dials, [dial]: value };
+      ensureWorkload(world, client, world.events);
+    },
+  },
+  setClock: {
+    check: (world, { clock }) => (world.manual === (clock === 'manual') ? rejectCommand('clockIsSo', { clock }) : null),
+    apply: (world, { clock }) => {
+      if (clock === 'manual') switchToManualClock(world);
+      else switchToAutoClock(world);
+    },
+  },
+  setOption: {
+    check: (world, { option, state }) => {
+      const isOn = state === 'on';
+      if ((world.options[option] === true) === isOn) {
+        return rejectCommand('optionIsSo', { option: optionOf(option).label, state });
+      }
+      return option === 'membersAtApply' ? atApplySwitchRejection(world) : null;
+    },
+    apply: (world, { option, state }) => {
+      switchOptions(world, { [option]: state === 'on' });
+    },
+  },
+  setPreset: {
+    check: (world, { preset }) => {
+      const wanted = presetNamed(preset);
+      const now = optionValuesOf(world);
+      if (matchesPreset(now, wanted)) return rejectCommand('presetIsSo', { preset: presetPhrase(preset) });
+      return wanted.switches.membersAtApply === now.membersAtApply ? null : atApplySwitchRejection(world);
+    },
+    apply: (world, { preset }) => {
+      switchOptions(world, presetNamed(preset).switches);
+    },
+  },
+  setReads: {
+    check: ({ clients, options }, { way }) => {
+      const needed = Object.keys(optionsRequiredBy(way)) as OptionId[];
+      const isSo = clients.reads === way && needed.every((id) => options[id] === true);
+      return isSo ? rejectCommand('readsAreSo', { how: readModeOf(way).how }) : null;
+    },
+    apply: (world, { way }) => {
+      world.clients.reads = way;
+      switchOptions(world, optionsRequiredBy(way));
+    },
+  },
+  setRule: {
+    check: ({ unsafe }, { rule, state }) => {
+      if (unsafe.includes(rule) === (state === 'off'))
+        return rejectCommand('ruleIsSo', { rule: MUTANT_RULES[rule], state });
+      const rival = state === 'off' ? conflictingMutant(rule, unsafe) : undefined;
+      return rival === undefined
+        ? null
+        : rejectCommand('ruleHasRival', { rule: MUTANT_RULES[rival], change: mutantPhrase(rival) });
+    },
+    /** Switching the last rule back on restores the paper's rules. Only `world.astray` records that one was off. */
+    apply: (world, { rule, state }) => {
+      const others = world.unsafe.filter((other) => other !== rule);
+      world.astray ||= state === 'off';
+      world.unsafe = state === 'off' ? sortMutants([...others, rule]) : others;
+      world.options = { ...world.options, rules: rulesWith(world.unsafe) };
+    },
+  },
+};
+
+function switchOptions(world: World, switches: Partial<OptionValues>): void {
+  const usedLeases = usesLeases(world.options);
+  world.options = { ...world.options, ...switches };
+  // While leases were not in use, the voters were free to elect another leader. A lease from before that time is invalid.
+  if (!usedLeases && usesLeases(world.options)) {
+    for (const node of world.nodes) node.server = withoutLease(node.server, serverTime(world, node));
+  }
+  if (switches.checkQuorum === undefined) return;
+  for (const node of world.nodes) updateQuorumTimer(world, node, switches.checkQuorum);
+}
+
+/** A current leader starts or stops its quorum checks. During a leadership transfer, the timer keeps running for the transfer (LT-4). */
+function updateQuorumTimer(world: World, node: SimNode, isOn: boolean): void {
+  const { role } = node.server.volatile;
+  if (node.status === 'down' || role.name !== 'leader' || role.extras.transferee !== NOBODY) return;
+  if (!isOn) clearTimer(node, 'election');
+  else if (!isTimerRunning(node, 'election')) setTimer(world, node, 'election');
+}

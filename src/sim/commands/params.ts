@@ -1,0 +1,103 @@
+/** The parameters of commands and conditions, and the argument types that follow from them. */
+import type { ServerId } from '../../raft/core/types.ts';
+
+/** The highest server id, and so the size of the largest cluster. */
+export const MAX_SERVER_ID = 51;
+
+/** Clients are numbered from 1. A command that names no client means this one. */
+export const FIRST_CLIENT = 1;
+
+export type ArgValue = number | string | boolean | readonly ServerId[] | readonly (readonly ServerId[])[];
+
+/** The arguments of a command or condition whose name is known only at run time. */
+export type CommandArgs = Readonly<Record<string, ArgValue>>;
+
+export type CommandParam =
+  /** A server's id. */
+  | { readonly name: string; readonly type: 'server'; readonly label: string }
+  /** A server's id, or 0, whose meaning `zero` describes. */
+  | { readonly name: string; readonly type: 'target'; readonly label: string; readonly zero: string }
+  /** A client's number. Parsed arguments omit it for C1, as runs did before there were several clients. */
+  | { readonly name: string; readonly type: 'client'; readonly label: string }
+  | { readonly name: string; readonly type: 'message'; readonly label: string }
+  /** numbereconds. */
+  | {
+      readonly name: string;
+      readonly type: 'duration';
+      readonly label: string;
+      readonly min: number;
+      readonly max: number;
+      readonly default: number;
+    }
+  | {
+      readonly name: string;
+      readonly type: 'integer';
+      readonly label: string;
+      readonly min: number;
+      readonly max: number;
+      /** Without a default, the argument is required. */
+      readonly default?: number;
+    }
+  | {
+      readonly name: string;
+      readonly type: 'choice';
+      readonly label: string;
+      readonly choices: readonly string[];
+      readonly default: string;
+      /** Any other value than the default breaks an assumption of Raft. That is a fault, and random runs avoid it. */
+      readonly unsafe?: true;
+    }
+  | {
+      readonly name: string;
+      readonly type: 'text';
+      readonly label: string;
+      readonly minLength: number;
+      readonly maxLength: number;
+      /** word: letters, digits, `_`, `-` and `.`; line: anything that prints. */
+      readonly alphabet: 'word' | 'line';
+      readonly default: string;
+    }
+  /** A list of distinct servers. */
+  | { readonly name: string; readonly type: 'servers'; readonly label: string; readonly mayBeEmpty?: true }
+  /** Disjoint groups of servers. */
+  | { readonly name: string; readonly type: 'sides'; readonly label: string };
+
+/** The server that a command applies to. */
+export const SERVER_PARAM = { name: 'server', type: 'server', label: 'Server' } as const satisfies CommandParam;
+
+type ValueOf<P extends CommandParam> = P extends { readonly choices: readonly (infer Choice)[] }
+  ? Choice
+  : P['type'] extends 'text'
+    ? string
+    : P['type'] extends 'sides'
+      ? readonly (readonly ServerId[])[]
+      : P['type'] extends 'servers'
+        ? readonly ServerId[]
+        : number;
+
+/** An object with one property for each parameter. Parameters that match `Optional` may be omitted. */
+type ArgsObject<P extends CommandParam, Optional> = {
+  readonly [Param in Exclude<P, Optional> as Param['name']]: ValueOf<Param>;
+} & { readonly [Param in Extract<P, Optional> as Param['name']]?: ValueOf<Param> };
+
+/** The parameters for which `defaultOf` has a value. */
+type HasDefault =
+  | { readonly type: 'client' | 'target' }
+  | { readonly default: unknown }
+  | { readonly mayBeEmpty: true };
+
+/** The arguments that a caller passes. Those with a default are optional. */
+export type InputOf<Params extends readonly CommandParam[]> = Params extends readonly []
+  ? Readonly<Record<string, never>>
+  : ArgsObject<Params[number], HasDefault>;
+
+/** The arguments after parsing, with the defaults filled in. */
+export type ArgsOf<Params extends readonly CommandParam[]> = ArgsObject<Params[number], { readonly type: 'client' }>;
+
+/** The value of an omitted argument, or undefined if the argument is required. */
+export function defaultOf(param: CommandParam): ArgValue | undefined {
+  if (param.type === 'client') return FIRST_CLIENT;
+  if (param.type === 'target') return 0;
+  if (param.type === 'servers' && param.mayBeEmpty === true) return [];
+  return 'default' in param ? param.default : undefined;
+}
