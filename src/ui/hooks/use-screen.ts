@@ -1,7 +1,6 @@
 import { useSyncExternalStore } from 'react';
-import { create } from 'zustand';
 import { screenClassOf, type ScreenClass, availableTimelineHeight } from '../geometry/row-layout.ts';
-import { useStore } from '../store/index.ts';
+import { type State, useStore } from '../store/index.ts';
 
 /** Something that follows from the size of the window; it changes rarely, however often the window is dragged. */
 export const useWindowValue = <T extends string | number | boolean>(read: () => T, unknown: T): T =>
@@ -14,22 +13,21 @@ function subscribe(changed: () => void): () => void {
 
 const isNarrow = (): boolean => window.innerWidth < 600;
 
-/** On a low page the timeline is a strip of leaders until the reader unfolds it. */
-const useUnfolded = create<{ readonly unfolded: boolean }>()(() => ({ unfolded: false }));
-export const setUnfolded = (unfolded: boolean): void => useUnfolded.setState({ unfolded });
+const selectUnfolded = (state: State): boolean => state.timelineUnfolded;
+
 /** True while there are rows that can be unfolded. */
 export const isTimelineFolded = (): boolean =>
   !useStore.getState().presenting &&
-  screenClassOf(window.innerWidth, window.innerHeight, useUnfolded.getState().unfolded) === 'low';
+  screenClassOf(window.innerWidth, window.innerHeight, selectUnfolded(useStore.getState())) === 'low';
 /** True where the reader has unfolded rows for which the page is low. */
 export const useCanFoldTimeline = (): boolean => {
-  const { unfolded } = useUnfolded();
+  const unfolded = useStore(selectUnfolded);
   return useWindowValue(() => unfolded && screenClassOf(window.innerWidth, window.innerHeight) === 'low', false);
 };
 
 /** The breakpoint of the window. */
 export function useBreakpoint(): ScreenClass {
-  const { unfolded } = useUnfolded();
+  const unfolded = useStore(selectUnfolded);
   return useWindowValue(() => screenClassOf(window.innerWidth, window.innerHeight, unfolded), 'desktop');
 }
 

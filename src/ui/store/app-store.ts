@@ -27,6 +27,7 @@ import { createPlayer, type Player } from './playback/player.ts';
 import { createSearch, type SearchActions } from './playback/search.ts';
 import { createSeek, type SeekActions } from './playback/seek.ts';
 import { persistPreferences } from './preferences.ts';
+import { createHandCount, type HandCountActions } from './presentation/hand-count.ts';
 import { createPresentation, type PresentationActions } from './presentation/presentation.ts';
 import { createFramePublisher } from './run/frames.ts';
 import { createLiveState, type WritableLiveState } from './run/live.ts';
@@ -40,6 +41,7 @@ import { createSharing, type SharingActions } from './sharing/sharing.ts';
 import { initialState, type State } from './state.ts';
 import { createDeviceStorage, type DeviceStorage } from './storage/device-storage.ts';
 import { createSavedScenarios, type SavedScenarioActions } from './storage/saved-scenarios.ts';
+import { createSettingsNavigation, type SettingsNavigationActions } from './view/settings-navigation.ts';
 import { createView, type ViewActions } from './view/view.ts';
 
 /** Everything that views can do. */
@@ -48,6 +50,7 @@ export interface Actions
     NoticeActions,
     SavedScenarioActions,
     ViewActions,
+    SettingsNavigationActions,
     QueryActions,
     SearchActions,
     PlaybackActions,
@@ -67,7 +70,8 @@ export interface Actions
     QuizActions,
     SyllabusActions,
     SharingActions,
-    PresentationActions {}
+    PresentationActions,
+    HandCountActions {}
 
 export interface AppStore {
   readonly store: UseBoundStore<StoreApi<State>>;
@@ -92,6 +96,7 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
   const storage = createDeviceStorage({ environment, notices });
   const savedScenarios = createSavedScenarios(environment.storage);
   const view = createView(store);
+  const settingsNavigation = createSettingsNavigation(store, view.actions);
 
   // Run
   const live = createLiveState();
@@ -158,11 +163,13 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
     lessonActions: lessons.actions,
     syllabusActions,
   });
+  const handCount = createHandCount(store, lessons.actions);
 
   const actions: Actions = {
     ...notices.actions,
     ...savedScenarios,
     ...view.actions,
+    ...settingsNavigation,
     ...queries,
     ...search,
     ...playback,
@@ -183,6 +190,7 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
     ...syllabusActions,
     ...sharing,
     ...presentation.actions,
+    ...handCount,
   };
 
   function start(): void {

@@ -1,8 +1,8 @@
-import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { scene } from '../../testing/scene.ts';
 import { showScene } from '../../testing/show-scene.ts';
-import { selectProjectorShowsLogs, useProjectorOverlay } from '../../views/projector/overlay-state.ts';
+import { selectProjectorShowsLogs } from '../../views/projector/logs-visibility.ts';
 import { closeTopLayer, projectorOnlyShortcuts, projectorShortcuts } from './projector-shortcuts.ts';
 
 const question = {
@@ -16,8 +16,6 @@ const press = (chord: string) =>
   projectorShortcuts
     .find(({ chords }) => chords.includes(chord))
     ?.run({ state: useStore.getState(), chord, enter: () => {}, command: () => {} });
-
-beforeEach(() => useProjectorOverlay.setState({ why: false, logs: null, typing: false, counted: [] }));
 
 describe('keys in front of a class', () => {
   test('have one meaning each', () => {
@@ -45,11 +43,6 @@ describe('keys in front of a class', () => {
 
 describe('hands', () => {
   test('are counted by digits while a question is open, and taken back by U', () => {
-    const setHands = vi.spyOn(actions, 'setHands').mockImplementation((option, count) => {
-      const { lesson } = useStore.getState();
-      const hands = lesson!.hands.map((n, i) => (i === option ? count : n));
-      useStore.setState({ lesson: { ...lesson!, hands } });
-    });
     const undo = vi.spyOn(actions, 'undo').mockImplementation(() => {});
     show({ lesson: asking as unknown as State['lesson'] });
     press('2');
@@ -60,7 +53,6 @@ describe('hands', () => {
     expect(useStore.getState().lesson?.hands).toEqual([1, 2]);
     press('U');
     expect(useStore.getState().lesson?.hands).toEqual([0, 2]);
-    expect(setHands).toHaveBeenCalledTimes(4);
     expect(undo).not.toHaveBeenCalled();
   });
 
@@ -87,7 +79,7 @@ test('to the start is no way without return while a question is open', () => {
 });
 
 describe('the logs in front of a class', () => {
-  const shown = () => selectProjectorShowsLogs(useProjectorOverlay.getState().logs)(useStore.getState());
+  const shown = () => selectProjectorShowsLogs(useStore.getState());
   const empty = { ...scene.logs, longest: 0 };
   const asks = (shows: 'logs' | 'timeline') =>
     ({ ...asking, lesson: { steps: [{ question, shows }] } }) as unknown as State['lesson'];
@@ -137,7 +129,7 @@ test('Esc takes away one thing at a time, the presentation last', () => {
     spotlight: true,
     selection: { kind: 'server', server: 1 },
   });
-  useProjectorOverlay.setState({ why: true });
+  useStore.setState({ projectorWhy: true });
   for (let i = 0; i < 7; i++) closeTopLayer();
   expect(did).toEqual(['blank', 'dialog', 'pointer', 'spotlight', 'selection', 'presentation']);
 });

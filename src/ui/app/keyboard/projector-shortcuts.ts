@@ -2,14 +2,7 @@
 import { actions, useStore, type State } from '../../store/index.ts';
 import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
 import { choiceOfDigit } from '../../views/projector/choices.ts';
-import {
-  countHand,
-  showProjectorWhy,
-  toggleProjectorLogs,
-  setTypingHands,
-  undoLastHand,
-  useProjectorOverlay,
-} from '../../views/projector/overlay-state.ts';
+import { toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
 import { overrideShortcut, shortcutsInGroup, shortcutsExcept, type Shortcut } from './shortcuts.ts';
 import { expectSecondWindow } from '../../views/projector/screen.ts';
 
@@ -19,15 +12,15 @@ const askedNow = ({ lesson }: State) =>
   lesson?.standing.phase === 'asking' ? (lesson.lesson.steps[lesson.standing.step]?.question ?? null) : null;
 
 /** Nothing lies over the picture, and nothing is selected. */
-const rests = ({ pointer, spotlight, selection, search }: State): boolean =>
-  !useProjectorOverlay.getState().why && pointer === null && !spotlight && !search && selection.kind === 'none';
+const rests = ({ projectorWhy, pointer, spotlight, selection, search }: State): boolean =>
+  !projectorWhy && pointer === null && !spotlight && !search && selection.kind === 'none';
 
 /** Leaves what lies on top: the blank screen, a dialog, Why?, the ring, the spotlight, the selection, then the presentation. */
 export function closeTopLayer(): void {
-  const { blank, dialog, pointer, spotlight, tool, selection, search } = useStore.getState();
+  const { blank, dialog, projectorWhy, pointer, spotlight, tool, selection, search } = useStore.getState();
   if (blank) actions.setBlank(false);
   else if (dialog !== 'none') actions.openDialog('none');
-  else if (useProjectorOverlay.getState().why) showProjectorWhy(false);
+  else if (projectorWhy) actions.setProjectorWhy(false);
   else if (pointer !== null) actions.setPointer(null);
   else if (spotlight) actions.setSpotlight(false);
   else if (search) actions.cancelSearch();
@@ -52,15 +45,15 @@ export const projectorOnlyShortcuts: readonly Shortcut[] = shortcutsInGroup('pre
   { chords: ['Z'], does: 'spotlight', run: ({ state }) => actions.setSpotlight(!state.spotlight) },
   { chords: ['A'], does: 'presentationCode', run: () => actions.openDialog('code') },
   { chords: ['G'], does: 'presentationLogs', run: toggleProjectorLogs },
-  { chords: ['Y'], does: 'presentationWhy', run: () => showProjectorWhy(!useProjectorOverlay.getState().why) },
+  { chords: ['Y'], does: 'presentationWhy', run: ({ state }) => actions.setProjectorWhy(!state.projectorWhy) },
   {
     chords: ['U'],
     does: 'takeBack',
     run: ({ state }) => {
-      if (askedNow(state) === null || !undoLastHand()) actions.undo();
+      if (askedNow(state) === null || !actions.undoLastHand()) actions.undo();
     },
   },
-  { chords: ['V'], does: 'typeHands', run: ({ state }) => askedNow(state) && setTypingHands(true) },
+  { chords: ['V'], does: 'typeHands', run: ({ state }) => askedNow(state) && actions.setTypingHands(true) },
   { chords: ['Enter'], does: 'reveal', run: ({ state }) => askedNow(state) && actions.reveal() },
   { chords: ['Shift+N'], does: 'notes', run: () => void openNotesWindow() },
   // Many clickers send it to begin: it must not load the page anew.
@@ -86,7 +79,7 @@ const ofThePage = shortcutsExcept(
       const asked = askedNow(pressed.state);
       if (asked === null) return select(pressed);
       const option = choiceOfDigit(pollChoicesFor(asked.prompt, pressed.state.size), pressed.chord);
-      if (option >= 0) countHand(option);
+      if (option >= 0) actions.countHand(option);
     }),
   )
   // Whoever goes to the start while a question is open is told how the moment it is about is had again.

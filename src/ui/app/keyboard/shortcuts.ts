@@ -10,8 +10,7 @@ import {
   loadExplanation,
   LATEST_KEY_EVENT,
 } from '../../views/side-panel/why/explanation.ts';
-import { isTimelineFolded, setUnfolded } from '../../hooks/use-screen.ts';
-import { openClientSettings } from '../../components/clients/client-settings.ts';
+import { isTimelineFolded } from '../../hooks/use-screen.ts';
 import { whyQueryFor } from '../../components/why-query.ts';
 import type { KeyChord } from './chord.ts';
 import type { shortcutText } from './shortcut-text.ts';
@@ -167,7 +166,7 @@ const own: readonly Shortcut[] = [
     { chords: ['I'], does: 'inspect', run: () => actions.openPanel('inspect') },
     { chords: ['V'], does: 'safety', run: () => actions.openPanel('safety') },
     { chords: ['O'], does: 'network', run: () => actions.openPanel('network') },
-    { chords: ['Shift+W'], does: 'clientSettings', run: openClientSettings },
+    { chords: ['Shift+W'], does: 'clientSettings', run: actions.openClientSettings },
     { chords: ['Q'], does: 'tell', run: () => actions.openPanel('notes') },
     { chords: ['Shift+Y'], does: 'events', run: () => actions.openPanel('events') },
     { chords: ['\\'], does: 'panel', run: ({ state }) => actions.setPanelOpen(!state.panelOpen) },
@@ -217,7 +216,7 @@ function keyOf({ id, label, key, subject, params }: CatalogCommand): readonly Sh
 /** Each time more of it: strip, rows, space-time diagram; then back. Only low pages have the strip. */
 function unfoldTime(dock: State['dock']): void {
   const folded = isTimelineFolded();
-  setUnfolded(dock === 'timeline' && folded);
+  actions.setTimelineUnfolded(dock === 'timeline' && folded);
   if (dock === 'spaceTime' || !folded) actions.setDock(dock === 'timeline' ? 'spaceTime' : 'timeline');
 }
 

@@ -1,16 +1,12 @@
 import { type CSSProperties, type MouseEvent, useEffect } from 'react';
 import { recoverFocus } from '../../kit/controls/index.ts';
-import { useStore, type State } from '../../store/index.ts';
+import { actions, type State, useStore } from '../../store/index.ts';
 import { selectShowsVerdicts, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
 import { lessonPlayerText as lessonWords } from '../../views/lesson-player/text.ts';
 import { QuestionAside } from '../../views/projector/QuestionAside.tsx';
 import { selectShowsQuestion } from '../../views/projector/question-state.ts';
 import { ProjectorClock, ProjectorEnding, ProjectorWhy } from '../../views/projector/overlays.tsx';
-import {
-  selectProjectorShowsLogs,
-  showProjectorWhy,
-  useProjectorOverlay,
-} from '../../views/projector/overlay-state.ts';
+import { selectProjectorShowsLogs } from '../../views/projector/logs-visibility.ts';
 import { ProjectorCaption, ProjectorHeadline } from '../../views/projector/ProjectorHeadline.tsx';
 import { ProjectorWindow } from '../../views/projector/ProjectorWindow.tsx';
 import { Stage } from '../../views/stage/Stage.tsx';
@@ -49,7 +45,7 @@ export function ProjectorLayout() {
     document.documentElement.dataset['presenting'] = '';
     return () => {
       delete document.documentElement.dataset['presenting'];
-      showProjectorWhy(false);
+      actions.setProjectorWhy(false);
       // The page is there again by then.
       setTimeout(recoverFocus);
     };
@@ -59,7 +55,7 @@ export function ProjectorLayout() {
   const judges = useStore(selectShowsVerdicts);
   const hasClients = useStore((state) => state.verdict.clients > 0);
   const dock = useStore((state) => state.dock);
-  const logs = useStore(selectProjectorShowsLogs(useProjectorOverlay((overlay) => overlay.logs)));
+  const logs = useStore(selectProjectorShowsLogs);
   const spotlight = useStore(selectSpotlight);
   const heights = useRegionHeights('presentation');
   return (

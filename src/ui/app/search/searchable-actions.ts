@@ -1,8 +1,5 @@
 /** What there is to do, for whoever looks for it by a word: it is done, or the place opens where it is done. */
 import { actions, catalog, type CatalogCommand, type State, useStore } from '../../store/index.ts';
-import { openOptions } from '../../components/rules/options-shown.ts';
-import { openClientSettings } from '../../components/clients/client-settings.ts';
-import { openSetting } from '../../components/asked-dial.ts';
 import { dialogText as dialogs } from '../../views/dialogs/text.ts';
 import { editorText as editor } from '../../views/editor/text.ts';
 import { experimentText as experiment } from '../../views/experiment/text.ts';
@@ -60,7 +57,7 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
     title: label,
     help,
     key: '',
-    run: () => openSetting(id),
+    run: () => actions.openSetting(id),
   }));
   const options = catalog.options.map(({ id, group, label, help }): SearchableAction => ({
     // A command may have the same name.
@@ -68,7 +65,7 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
     title: label,
     help,
     key: '',
-    run: group === 'clients' ? openClientSettings : openOptions,
+    run: group === 'clients' ? actions.openClientSettings : actions.openOptions,
   }));
   const ways = catalog.ways.map(({ id, how, label, words: gives }): SearchableAction => ({
     id: `way/${id}`,
@@ -127,6 +124,6 @@ function runOf({ id, subject, params }: CatalogCommand, hasPanel: boolean): (() 
   const key = shortcuts.find(({ commands }) => commands?.[0] === (subject === 'members' ? 'changeMembers' : id));
   if (key) return () => triggerShortcut(key);
   if (!hasPanel) return null;
-  if (id === 'setReads' || params.some(({ type }) => type === 'client')) return openClientSettings;
-  return subject === 'option' ? openOptions : () => actions.openPanel(subject === 'rule' ? 'rules' : 'network');
+  if (id === 'setReads' || params.some(({ type }) => type === 'client')) return actions.openClientSettings;
+  return subject === 'option' ? actions.openOptions : () => actions.openPanel(subject === 'rule' ? 'rules' : 'network');
 }

@@ -9,7 +9,7 @@ import { actions, live, useStore } from '../../store/index.ts';
 import { useRovingGrid } from '../../hooks/use-roving-grid.ts';
 import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
 import { SlidingStrip } from '../timeline/shapes.tsx';
-import { useTranslateX } from '../timeline/timeline-viewport.ts';
+import { useTranslateX } from '../timeline/viewport-hooks.ts';
 import { BarShape } from './BarShape.tsx';
 import { selectChosenClient, selectConflictingOperations, useVisibleClients } from './visible-clients.ts';
 import { useClientBars } from './use-client-bars.ts';

@@ -3,7 +3,7 @@ import type { OperationBar } from '../../../history/client-verdict.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import { keepRefreshing, refreshIntervalAt } from '../timeline/refresh.ts';
-import { useTimelineViewport } from '../timeline/timeline-viewport.ts';
+import { useTimelineViewport } from '../../store/viewports/timeline.ts';
 
 interface Seen {
   /** Null: too many to draw. */

@@ -1,5 +1,4 @@
-import { presetOf, useStore, type State } from '../../store/index.ts';
-import { openOptions } from './options-shown.ts';
+import { actions, presetOf, type State, useStore } from '../../store/index.ts';
 import styles from './rules.module.css';
 
 const words = {
@@ -18,7 +17,13 @@ export function OptionsChip() {
   const preset = useStore(selectPreset);
   if (preset?.id === 'paper') return null;
   return (
-    <button type="button" className={styles.options} data-control="" title={words.openThem} onClick={openOptions}>
+    <button
+      type="button"
+      className={styles.options}
+      data-control=""
+      title={words.openThem}
+      onClick={actions.openOptions}
+    >
       <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
         <path d="M1 4h12M1 10h12" />
         <circle cx="9" cy="4" r="2" />

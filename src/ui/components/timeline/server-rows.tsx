@@ -1,17 +1,14 @@
 /** The rows that timeline and logs show: which servers, in which order, how high; how both scroll through them; their heads. */
 import { range } from 'd3';
 import { memo, useMemo } from 'react';
-import { create } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { type RowLayout, rowLayout, type ScreenClass, chooseVisibleRows } from '../../geometry/row-layout.ts';
-import { type State, useStore } from '../../store/index.ts';
+import { actions, type State, useStore } from '../../store/index.ts';
 import { useTimelineHeight } from '../../hooks/use-screen.ts';
 import { timelineText } from './text.ts';
 import styles from './Timeline.module.css';
 
-const useFirst = create<{ readonly first: number }>()(() => ({ first: 0 }));
-const selectFirst = (state: { readonly first: number }) => state.first;
 /** Ids of leaders and candidates, as text: it is equal as long as they are. */
 const selectPinned = (state: State) =>
   state.servers
@@ -35,7 +32,7 @@ export interface ServerRows {
 export function useServerRows(screen: ScreenClass): ServerRows {
   const size = useStore((state) => state.size);
   const pinned = useStore(selectPinned);
-  const first = useFirst(selectFirst);
+  const first = useStore((state) => state.firstServerRow);
   const clients = useStore((state) => state.verdict.clients);
   const room = useTimelineHeight();
   return useMemo(() => {
@@ -51,7 +48,7 @@ export function useServerRows(screen: ScreenClass): ServerRows {
 
 /** Scrolls the rows of timeline and logs by some rows. */
 export function scrollRows(by: number, { hidden }: ServerRows): void {
-  useFirst.setState(({ first }) => ({ first: Math.max(0, Math.min(hidden, first + by)) }));
+  actions.scrollServerRows(by, hidden);
 }
 
 const headOf = (id: number) => (state: State) => {

@@ -28,6 +28,8 @@ export interface PresentationActions {
   setBlank(blank: boolean): void;
   setPointer(pointer: PresentationState['pointer']): void;
   setSpotlight(on: boolean): void;
+  setProjectorWhy(shown: boolean): void;
+  setProjectorLogs(shown: boolean): void;
   /** A window of its own for whoever speaks; the answer is '' or why it cannot be opened. */
   openSpeaker(): string;
 }
@@ -168,6 +170,8 @@ export function createPresentation(
     setBlank: (blank) => setState({ blank }),
     setPointer: (pointer) => setState({ pointer }),
     setSpotlight: (spotlight) => setState({ spotlight }),
+    setProjectorWhy: (projectorWhy) => setState({ projectorWhy }),
+    setProjectorLogs: (projectorLogs) => setState({ projectorLogs }),
     openSpeaker() {
       const name = around.presentationName();
       if (presentation === null) return presentationText.noLine;

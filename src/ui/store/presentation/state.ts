@@ -9,6 +9,14 @@ export interface PresentationState {
   readonly justAsked: boolean;
   /** A second window tells the notes. */
   readonly speaker: boolean;
+  /** The "Why?" explanation covers the projector view. */
+  readonly projectorWhy: boolean;
+  /** Whether the presenter has turned the logs on or off; null lets the projector view decide. */
+  readonly projectorLogs: boolean | null;
+  /** The presenter is typing the hand counts as numbers. */
+  readonly typingHands: boolean;
+  /** The option of each hand, in the order counted. */
+  readonly countedHands: readonly number[];
 }
 
 export const initialPresentationState: PresentationState = {
@@ -17,4 +25,8 @@ export const initialPresentationState: PresentationState = {
   spotlight: false,
   justAsked: false,
   speaker: false,
+  projectorWhy: false,
+  projectorLogs: null,
+  typingHands: false,
+  countedHands: [],
 };

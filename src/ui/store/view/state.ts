@@ -2,7 +2,7 @@
 import type { BranchId, ExplanationQuery } from '../../../history/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
-import type { EventId, MessageId } from '../../../sim/state/types.ts';
+import type { EventId, MessageId, SettingId } from '../../../sim/state/types.ts';
 import type { ModelCheckRequest, ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
 
 export interface ViewState {
@@ -26,10 +26,25 @@ export interface ViewState {
   readonly comparing: BranchId;
   /** The timeline, or the same rows large, as the space-time diagram. */
   readonly dock: 'timeline' | 'spaceTime';
+  /** In a short window the timeline is a single strip of leaders until the user unfolds it. */
+  readonly timelineUnfolded: boolean;
+  /** How many server rows of the timeline and the logs are scrolled out of view at the top. */
+  readonly firstServerRow: number;
+  /**
+   * The client that was selected last, which keeps its timeline row until a new linearizability conflict needs the space.
+   * `conflictEvent` identifies the conflict that was shown when it was selected; -1 for none.
+   */
+  readonly pinnedClient: { readonly client: number; readonly conflictEvent: number };
   readonly panelTab: PanelTab;
   readonly panelOpen: boolean;
   /** The rule that the Rules panel has open; '' = none. */
   readonly rule: RuleId | '';
+  /** Whether the Rules panel shows the run's options. */
+  readonly optionsExpanded: boolean;
+  /** Increases with each request to show the options, so that the panel scrolls to them even if they are expanded. */
+  readonly optionsRequests: number;
+  /** A setting that its panel should scroll to and focus. */
+  readonly requestedSetting: SettingId | null;
   /** Asked in so many words, "why is there no leader?"; null: Why? follows the selection. */
   readonly question: ExplanationQuery | null;
   /** Phones show one view at a time. */
@@ -88,9 +103,15 @@ export const initialViewState: ViewState = {
   viewAs: 0,
   comparing: 0,
   dock: 'timeline',
+  timelineUnfolded: false,
+  firstServerRow: 0,
+  pinnedClient: { client: 0, conflictEvent: -1 },
   panelTab: 'why',
   panelOpen: true,
   rule: '',
+  optionsExpanded: false,
+  optionsRequests: 0,
+  requestedSetting: null,
   question: null,
   phoneView: 'stage',
   theme: 'system',

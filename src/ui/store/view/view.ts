@@ -15,6 +15,10 @@ export interface ViewActions {
   openPanel(tab: PanelTab): void;
   setPanelOpen(open: boolean): void;
   setDock(dock: ViewState['dock']): void;
+  setTimelineUnfolded(unfolded: boolean): void;
+  /** `hidden` is the number of rows that don't fit, and so the furthest that they can scroll. */
+  scrollServerRows(by: number, hidden: number): void;
+  pinClient(client: number, conflictEvent: number): void;
   setViewAs(server: ServerId): void;
   /** Opens the Rules panel at this rule; '' closes the rule. */
   openRule(rule: RuleId | ''): void;
@@ -67,6 +71,10 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
       setState({ panelTab, panelOpen: true, phoneView: panelTab === 'events' ? 'events' : 'more' }),
     setPanelOpen: (panelOpen) => setState({ panelOpen }),
     setDock: (dock) => setState({ dock }),
+    setTimelineUnfolded: (timelineUnfolded) => setState({ timelineUnfolded }),
+    scrollServerRows: (by, hidden) =>
+      setState({ firstServerRow: Math.max(0, Math.min(hidden, getState().firstServerRow + by)) }),
+    pinClient: (client, conflictEvent) => setState({ pinnedClient: { client, conflictEvent } }),
     setViewAs: (viewAs) => setState({ viewAs }),
     openRule: (rule) =>
       setState(rule === '' ? { rule } : { rule, panelTab: 'rules', panelOpen: true, phoneView: 'more' }),

@@ -8,7 +8,8 @@ import type { TimeScale } from '../../geometry/timeline/window.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { type BranchId, type BranchInfo, isFault } from '../../store/index.ts';
 import { SlidingStrip } from '../../components/timeline/shapes.tsx';
-import { getTimelineOrigin, getTimelineReach, useTranslateX } from '../../components/timeline/timeline-viewport.ts';
+import { getTimelineOrigin, getTimelineReach } from '../../store/viewports/timeline.ts';
+import { useTranslateX } from '../../components/timeline/viewport-hooks.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 import styles from './Branches.module.css';
 

@@ -1,8 +1,7 @@
 import { markInitialFocus } from '../../kit/focus/initial-focus.ts';
-import { openSetting } from '../../components/asked-dial.ts';
 import { selectHasSidePanel } from '../../components/clients/client-settings.ts';
 import { Button, Dialog } from '../../kit/controls/index.ts';
-import { useStore } from '../../store/index.ts';
+import { actions, useStore } from '../../store/index.ts';
 import { OperationForm } from '../side-panel/clients/OperationForm.tsx';
 import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
@@ -13,7 +12,7 @@ export function OperationDialog({ onClose }: { readonly onClose: () => void }) {
   const hasDials = useStore(selectHasSidePanel);
   const toDial = () => {
     onClose();
-    openSetting(`${kind}Rate`);
+    actions.openSetting(`${kind}Rate`);
   };
   return (
     <Dialog key={kind} title={dialogText[kind].title} closeLabel={dialogText.close} onClose={onClose}>

@@ -1,9 +1,9 @@
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import type { AnswerOption } from '../../../formats/multiple-choice.ts';
 import { areShortChoices } from './choices.ts';
-import { setHandCount, setTypingHands } from './overlay-state.ts';
-import styles from './question.module.css';
 import { projectorText } from './text.ts';
+import { actions } from '../../store/index.ts';
+import styles from './question.module.css';
 
 const DIGITS = 3;
 
@@ -24,12 +24,12 @@ export function HandCountInput({ choices }: { readonly choices: readonly AnswerO
     if (event.key !== 'Enter' && event.key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();
-    if (event.key === 'Escape') return setTypingHands(false);
+    if (event.key === 'Escape') return actions.setTypingHands(false);
     // Nothing typed leaves the answer as it was counted.
-    if (digits !== '') setHandCount(option, Number(digits));
+    if (digits !== '') actions.enterHandCount(option, Number(digits));
     setDigits('');
     if (option + 1 < choices.length) setOption(option + 1);
-    else setTypingHands(false);
+    else actions.setTypingHands(false);
   };
   return (
     <label className={styles.typed}>

@@ -8,7 +8,7 @@ import { Prose } from '../../components/text/Prose.tsx';
 import headline from '../../components/headline/Headline.module.css';
 import { HeadlineText } from '../../components/headline/HeadlineText.tsx';
 import { ClickerButtons } from './ClickerButtons.tsx';
-import { toggleProjectorLogs } from './overlay-state.ts';
+import { toggleProjectorLogs } from './logs-visibility.ts';
 import styles from './projector.module.css';
 import { projectorText } from './text.ts';
 

@@ -9,7 +9,6 @@ import { Prose } from '../../components/text/Prose.tsx';
 import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
 import { type AnswerOption, gradeOption, optionText } from '../../../formats/multiple-choice.ts';
 import { areShortChoices, mostPopularWrongChoice } from './choices.ts';
-import { countHand, resetHandCounts, setTypingHands, undoLastHand, useProjectorOverlay } from './overlay-state.ts';
 import styles from './question.module.css';
 import { HandCountInput } from './HandCountInput.tsx';
 import { projectorText } from './text.ts';
@@ -19,7 +18,7 @@ export function QuestionAside() {
   const lesson = useStore(selectLesson);
   const question = lesson && currentLessonStep(lesson).question;
   const id = lesson ? `${lesson.lesson.id}/${currentLessonStep(lesson).id}` : '';
-  useEffect(resetHandCounts, [id]);
+  useEffect(() => actions.resetHandCount(), [id]);
   useEnterToReveal(lesson?.standing.phase === 'asking');
   if (!lesson || !question) return null;
   return (
@@ -137,7 +136,7 @@ interface CountingProps {
 /** The answers as large buttons: one press, one hand. How many chose which nobody sees before it is revealed. */
 function Counting({ choices, open, total }: CountingProps) {
   const short = areShortChoices(choices);
-  const typing = useProjectorOverlay((overlay) => overlay.typing);
+  const typing = useStore((state) => state.typingHands);
   return (
     <>
       {open && typing && choices.length > 0 && <HandCountInput choices={choices} />}
@@ -150,7 +149,7 @@ function Counting({ choices, open, total }: CountingProps) {
               aria-disabled={!open || undefined}
               // A pointer leaves the focus where it is: the next Enter reveals.
               onMouseDown={(event) => event.preventDefault()}
-              onClick={() => open && countHand(i)}
+              onClick={() => open && actions.countHand(i)}
             >
               {!short && <span className={styles.letter}>{projectorText.letter(i)}</span>}
               <span>
@@ -174,10 +173,10 @@ function Counting({ choices, open, total }: CountingProps) {
               <span role="status">{total === 0 ? projectorText.howToCount : projectorText.total(total)}</span>
             )}
             {choices.length > 0 && !typing && (
-              <Button onClick={() => setTypingHands(true)}>{projectorText.type}</Button>
+              <Button onClick={() => actions.setTypingHands(true)}>{projectorText.type}</Button>
             )}
             {total > 0 && (
-              <Button aria-label={projectorText.uncount} onClick={undoLastHand}>
+              <Button aria-label={projectorText.uncount} onClick={actions.undoLastHand}>
                 −1
               </Button>
             )}

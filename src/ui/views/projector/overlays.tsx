@@ -4,7 +4,6 @@ import { formatClock } from '../../../narration/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { selectLesson } from '../../components/question/lesson-selectors.ts';
 import { WhyTab } from '../side-panel/why/WhyTab.tsx';
-import { showProjectorWhy, useProjectorOverlay } from './overlay-state.ts';
 import styles from './projector.module.css';
 import question from './question.module.css';
 import { useNextLesson } from './use-next-lesson.ts';
@@ -17,12 +16,12 @@ export function ProjectorClock() {
 
 /** The reason, over the picture's right side; the picture goes on beside it. */
 export function ProjectorWhy() {
-  if (!useProjectorOverlay(({ why }) => why)) return null;
+  if (!useStore((state) => state.projectorWhy)) return null;
   return (
     <section className={styles.why} aria-label={projectorText.why}>
       <div className={styles.whyHead}>
         <h2>{projectorText.why}</h2>
-        <IconButton label={projectorText.closeWhy} look="quiet" onClick={() => showProjectorWhy(false)}>
+        <IconButton label={projectorText.closeWhy} look="quiet" onClick={() => actions.setProjectorWhy(false)}>
           <icons.Cross />
         </IconButton>
       </div>

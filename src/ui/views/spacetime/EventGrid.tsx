@@ -11,7 +11,7 @@ import { useRowHeader } from '../../components/timeline/server-rows.tsx';
 import { timelineText } from '../../components/timeline/text.ts';
 import { ClientHead } from './ClientRow.tsx';
 import type { SpaceTimeData, DiagramEvent } from './diagram.ts';
-import { bringIntoView, holdWindow, panBy, visibleWindow } from './viewport.ts';
+import { bringIntoView, holdWindow, panBy, visibleWindow } from '../../store/viewports/space-time.ts';
 import lines from '../../components/timeline/shapes.module.css';
 import styles from './SpaceTime.module.css';
 import { useEventRows } from './use-causal-chain.ts';

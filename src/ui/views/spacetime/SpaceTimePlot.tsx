@@ -7,7 +7,7 @@ import { formatClock } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { live, useStore } from '../../store/index.ts';
 import { TimeTicks, PartitionBands, HeartbeatRounds, SlidingStrip } from '../../components/timeline/shapes.tsx';
-import { useTranslateX } from '../../components/timeline/timeline-viewport.ts';
+import { useTranslateX } from '../../components/timeline/viewport-hooks.ts';
 import { ClientRow } from './ClientRow.tsx';
 import { type DiagramEvent, diagramPointOf, type AnnotatedLayerProps } from './diagram.ts';
 import { Annotations } from './Annotations.tsx';

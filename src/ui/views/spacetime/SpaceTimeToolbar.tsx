@@ -1,6 +1,6 @@
 import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
-import { fitTo, followNow, toggleHeartbeatsCollapsed, useDiagramViewport } from './viewport.ts';
+import { fitTo, followNow, toggleHeartbeatsCollapsed, useDiagramViewport } from '../../store/viewports/space-time.ts';
 import { chainQueryFor } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
 

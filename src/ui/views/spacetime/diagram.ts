@@ -23,7 +23,7 @@ import {
 } from '../../store/index.ts';
 import { keepRefreshing, refreshIntervalAt } from '../../components/timeline/refresh.ts';
 import { areSameTiles, type TimelineTile, TileCache } from '../../components/timeline/tiles.ts';
-import { visibleWindow, useDiagramViewport } from './viewport.ts';
+import { visibleWindow, useDiagramViewport } from '../../store/viewports/space-time.ts';
 import type { HighlightedChain } from './use-causal-chain.ts';
 
 export interface SpaceTimeData {

@@ -2,7 +2,7 @@
 import { type MouseEvent, type PointerEvent, type RefObject, useEffect, useRef } from 'react';
 import type { Point } from '../../geometry/plane.ts';
 import { pointerPositionIn } from '../../components/pointer-position.ts';
-import { panBy, visibleWindow, zoomBy } from './viewport.ts';
+import { panBy, visibleWindow, zoomBy } from '../../store/viewports/space-time.ts';
 
 interface PointerInput {
   /** Pixels left of the plot. */

@@ -15,12 +15,8 @@ import {
   useStore,
 } from '../../store/index.ts';
 import { OVERVIEW_MOVING_PARTS, timeSliderProps, useSliderDrag } from '../../components/timeline/time-slider.ts';
-import {
-  getLeftEdgeTime,
-  getTimelineOrigin,
-  panTimeline,
-  useTranslateX,
-} from '../../components/timeline/timeline-viewport.ts';
+import { getLeftEdgeTime, getTimelineOrigin, panTimeline } from '../../store/viewports/timeline.ts';
+import { useTranslateX } from '../../components/timeline/viewport-hooks.ts';
 import { useWholeRunTimeline } from '../../components/timeline/refresh.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 import { useBranchBookmarks } from './overlays.tsx';

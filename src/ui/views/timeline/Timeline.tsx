@@ -14,9 +14,9 @@ import {
   WINDOW_STEPS,
 } from '../../geometry/timeline/window.ts';
 import { leaderOf } from '../../../narration/index.ts';
-import { type State, useStore } from '../../store/index.ts';
+import { actions, type State, useStore } from '../../store/index.ts';
 import { Deferred, later } from '../../components/loading/Deferred.tsx';
-import { setUnfolded, useCanFoldTimeline, useScreen } from '../../hooks/use-screen.ts';
+import { useCanFoldTimeline, useScreen } from '../../hooks/use-screen.ts';
 import { useWidth } from '../../hooks/use-size.ts';
 import { scrollRows, useServerRows } from '../../components/timeline/server-rows.tsx';
 import {
@@ -25,10 +25,10 @@ import {
   panTimeline,
   selectAway,
   selectZoom,
-  useAutomaticStep,
   useTimelineViewport,
   zoomTimeline,
-} from '../../components/timeline/timeline-viewport.ts';
+} from '../../store/viewports/timeline.ts';
+import { useAutomaticStep } from '../../components/timeline/viewport-hooks.ts';
 import { commitsOf, marksOf, type TimelineTile } from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 import { BranchStrip } from '../branches/BranchStrip.tsx';
@@ -57,7 +57,7 @@ export const Timeline = memo(function Timeline() {
   return (
     <div className={styles.folded}>
       <LeaderStrip screen="low" />
-      <Button look="quiet" onClick={() => setUnfolded(true)}>
+      <Button look="quiet" onClick={() => actions.setTimelineUnfolded(true)}>
         {timelineText.unfold}
       </Button>
     </div>
@@ -167,7 +167,7 @@ function FullTimeline() {
                 label={timelineText.fold}
                 sign="M4,6l4,4l4,-4"
                 off={false}
-                onClick={() => setUnfolded(false)}
+                onClick={() => actions.setTimelineUnfolded(false)}
               />
             )}
           </div>

@@ -12,13 +12,8 @@ import { pointerPositionIn } from '../../components/pointer-position.ts';
 import { TimelineHeader, HeaderMarks } from '../../components/timeline/TimelineHeader.tsx';
 import { TimeTicks, PartitionBands, SlidingStrip } from '../../components/timeline/shapes.tsx';
 import type { ServerRows } from '../../components/timeline/server-rows.tsx';
-import {
-  getLeftEdgeTime,
-  getTimelineOrigin,
-  getTimelineReach,
-  getTimeAtX,
-  useTranslateX,
-} from '../../components/timeline/timeline-viewport.ts';
+import { getLeftEdgeTime, getTimelineOrigin, getTimelineReach, getTimeAtX } from '../../store/viewports/timeline.ts';
+import { useTranslateX } from '../../components/timeline/viewport-hooks.ts';
 import { TileFuture, TileLines, TileMarks } from '../../components/timeline/tile-layers.tsx';
 import {
   stripOrigin,

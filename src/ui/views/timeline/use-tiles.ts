@@ -4,7 +4,7 @@ import { tilesAround, type TimeScale } from '../../geometry/timeline/window.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, type State, type TimelineMessage, type TimelineData, useStore } from '../../store/index.ts';
 import { keepRefreshing, refreshIntervalAt } from '../../components/timeline/refresh.ts';
-import { getTimelineOrigin, useTimelineViewport } from '../../components/timeline/timeline-viewport.ts';
+import { getTimelineOrigin, useTimelineViewport } from '../../store/viewports/timeline.ts';
 import { areSameTiles, drawableTiles, type TimelineTile, TileCache } from '../../components/timeline/tiles.ts';
 
 /** Of a manual clock, in microseconds. */

@@ -7,12 +7,7 @@ import type { TimeScale } from '../../geometry/timeline/window.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, type Bookmark } from '../../store/index.ts';
 import { pointerPositionIn } from '../../components/pointer-position.ts';
-import {
-  getTimelineOrigin,
-  panTimeline,
-  getTimelineReach,
-  getTimeAtX,
-} from '../../components/timeline/timeline-viewport.ts';
+import { getTimelineOrigin, panTimeline, getTimelineReach, getTimeAtX } from '../../store/viewports/timeline.ts';
 import { timelineRowY } from '../../components/timeline/tile-layers.tsx';
 import { commitsOf, marksOf, snapshotsOf } from '../../components/timeline/tiles.ts';
 import type { TimelineLayerProps } from './overlays.tsx';

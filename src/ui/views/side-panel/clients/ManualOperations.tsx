@@ -1,9 +1,9 @@
-import { openClientSettings } from '../../../components/clients/client-settings.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { PanelSection } from '../shared/parts.tsx';
-import styles from './clients.module.css';
 import { OperationForm } from './OperationForm.tsx';
 import { OperationList } from './OperationList.tsx';
+import { actions } from '../../../store/index.ts';
+import styles from './clients.module.css';
 
 const words = { title: 'Client write or read', settings: 'Clients: rates, reads, sessions' } as const;
 
@@ -20,7 +20,7 @@ export const ManualOperations = () => (
 
 /** Stands wherever somebody may look for what is set for clients. */
 export const ClientSettingsLink = () => (
-  <Button className={styles.below} onClick={openClientSettings}>
+  <Button className={styles.below} onClick={actions.openClientSettings}>
     {words.settings}
   </Button>
 );

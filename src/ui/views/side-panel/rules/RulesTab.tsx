@@ -1,5 +1,4 @@
 import { useEffect, useRef, useState } from 'react';
-import { showOptions, useOptionsShown } from '../../../components/rules/options-shown.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useEventRow } from '../../../hooks/use-event-row.ts';
 import { Button, icons } from '../../../kit/controls/index.ts';
@@ -41,7 +40,8 @@ export function RulesTab() {
   const open = useStore((state) => state.rule);
   const unsafe = useStore((state) => state.unsafe);
   const [only, setOnly] = useState(false);
-  const { shown: options, wishes } = useOptionsShown();
+  const options = useStore((state) => state.optionsExpanded);
+  const wishes = useStore((state) => state.optionsRequests);
   const panel = useLitInSight(row, open !== '' || options);
   useEffect(() => {
     if (options) panel.current?.scrollTo({ top: 0 });
@@ -49,7 +49,7 @@ export function RulesTab() {
   return (
     <TabScrollArea ref={panel} className={styles.panel}>
       <div className={styles.head}>
-        <Button aria-expanded={options} onClick={() => showOptions(!options)}>
+        <Button aria-expanded={options} onClick={() => actions.setOptionsExpanded(!options)}>
           {words.options}
           <icons.Down />
         </Button>

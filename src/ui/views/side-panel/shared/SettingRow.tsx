@@ -1,11 +1,10 @@
 import { memo, useEffect, useRef, useState } from 'react';
-import { useRequestedSetting } from '../../../components/asked-dial.ts';
 import { NumberField, Slider } from '../../../kit/controls/index.ts';
 import { valueAfterSliderMove, sliderPositionOf, SLIDER_STEPS } from '../../../geometry/slider-scale.ts';
 import { formatPerMille, formatSpan } from '../../../../narration/index.ts';
 import type { SettingDefinition } from '../../../../sim/index.ts';
 import type { SettingId, Settings } from '../../../../sim/state/types.ts';
-import { actions } from '../../../store/index.ts';
+import { actions, useStore } from '../../../store/index.ts';
 import { RejectionMessage, PanelNote } from './parts.tsx';
 import styles from '../network/NetworkTab.module.css';
 
@@ -45,10 +44,10 @@ export const SettingRow = memo(function DialRow({ dial, value, verdict, client =
   const [problem, setProblem] = useState('');
   const shown = (dragged ?? value) / perShown(dial);
   const row = useRef<HTMLDivElement>(null);
-  const isAsked = useRequestedSetting((asked) => asked.dial === dial.id);
+  const isAsked = useStore((state) => state.requestedSetting === dial.id);
   useEffect(() => {
     if (!isAsked) return;
-    useRequestedSetting.setState({ dial: null });
+    actions.clearRequestedSetting();
     row.current?.scrollIntoView({ block: 'center' });
     row.current?.querySelector<HTMLElement>('input:not([type=range])')?.focus();
   }, [isAsked]);

@@ -1,11 +1,13 @@
-/** How the reader looks at the diagram: which time, how wide, with or without heartbeats. It lasts as long as the page. */
-import { useEffect } from 'react';
+/**
+ * The space-time diagram's visible time range, and whether it collapses heartbeats. It changes with every pointer move, so it
+ * has its own zustand store, which doesn't wake the main store's subscribers.
+ */
 import { create } from 'zustand';
-import { fitWindow, windowFollowing, panWindow, type TimeWindow, zoomWindow } from '../../geometry/spacetime/window.ts';
 import type { Micros } from '../../../sim/state/types.ts';
-import { live, useStore } from '../../store/index.ts';
+import { fitWindow, windowFollowing, panWindow, type TimeWindow, zoomWindow } from '../../geometry/spacetime/window.ts';
+import { live, useStore } from '../index.ts';
 
-interface Look {
+interface DiagramViewport {
   /** null: it follows the present. */
   readonly window: TimeWindow | null;
   /** Width while it follows; null: as the speed wants it. */
@@ -20,7 +22,7 @@ const USUAL_SPAN = 50_000;
 const WIDEST = 1.6;
 const MOST_EMPTY = 200_000;
 
-export const useDiagramViewport = create<Look>()(() => ({ window: null, span: null, collapsed: false }));
+export const useDiagramViewport = create<DiagramViewport>()(() => ({ window: null, span: null, collapsed: false }));
 let automaticSpan = USUAL_SPAN;
 
 /** The span while nobody has chosen one. */
@@ -65,19 +67,3 @@ export function bringIntoView(at: Micros): void {
 
 export const toggleHeartbeatsCollapsed = (): void =>
   useDiagramViewport.setState(({ collapsed }) => ({ collapsed: !collapsed }));
-
-/** Play goes on with the present in view; a step or a jump out of view takes the window along. */
-export function useFollowPlayhead(): void {
-  useEffect(
-    () =>
-      useStore.subscribe((state, before) => {
-        if (state.playing && !before.playing) followNow();
-        const { window } = useDiagramViewport.getState();
-        if (window === null || state.playing || state.clock === before.clock) return;
-        const { clock } = state;
-        if (clock < window.from || clock > window.from + window.span)
-          useDiagramViewport.setState({ window: windowFollowing(clock, window.span) });
-      }),
-    [],
-  );
-}

@@ -1,0 +1,45 @@
+/** Counts a show of hands one hand at a time, and remembers the order so that the last hand can be undone. */
+import type { LessonActions } from '../lessons/lesson-player.ts';
+import type { LessonState } from '../lessons/state.ts';
+import type { SliceStore } from '../slice.ts';
+import type { PresentationState } from './state.ts';
+
+export interface HandCountActions {
+  countHand(option: number): void;
+  /** Returns false if there is no hand to undo. */
+  undoLastHand(): boolean;
+  /** Sets an option's total. Its hands can then be undone one by one, like counted ones. */
+  enterHandCount(option: number, count: number): void;
+  setTypingHands(typing: boolean): void;
+  /** Call when the question changes. Forgets the order of the hands; the totals belong to the lesson. */
+  resetHandCount(): void;
+}
+
+export function createHandCount(
+  { getState, setState }: SliceStore<LessonState & PresentationState>,
+  { setHands }: Pick<LessonActions, 'setHands'>,
+): HandCountActions {
+  const getTotal = (option: number): number => getState().lesson?.hands[option] ?? 0;
+
+  return {
+    countHand(option) {
+      setHands(option, getTotal(option) + 1);
+      setState({ countedHands: [...getState().countedHands, option] });
+    },
+    undoLastHand() {
+      const { countedHands } = getState();
+      const option = countedHands.at(-1);
+      if (option === undefined || getTotal(option) === 0) return false;
+      setHands(option, getTotal(option) - 1);
+      setState({ countedHands: countedHands.slice(0, -1) });
+      return true;
+    },
+    enterHandCount(option, count) {
+      setHands(option, count);
+      const others = getState().countedHands.filter((other) => other !== option);
+      setState({ countedHands: [...others, ...Array<number>(count).fill(option)] });
+    },
+    setTypingHands: (typingHands) => setState({ typingHands }),
+    resetHandCount: () => setState({ countedHands: [], typingHands: false }),
+  };
+}

@@ -1,0 +1,21 @@
+/** Keeps the playhead inside the space-time diagram's viewport. */
+import { useEffect } from 'react';
+import { windowFollowing } from '../../geometry/spacetime/window.ts';
+import { useStore } from '../../store/index.ts';
+import { followNow, useDiagramViewport } from '../../store/viewports/space-time.ts';
+
+/** Play goes on with the present in view; a step or a jump out of view takes the window along. */
+export function useFollowPlayhead(): void {
+  useEffect(
+    () =>
+      useStore.subscribe((state, before) => {
+        if (state.playing && !before.playing) followNow();
+        const { window } = useDiagramViewport.getState();
+        if (window === null || state.playing || state.clock === before.clock) return;
+        const { clock } = state;
+        if (clock < window.from || clock > window.from + window.span)
+          useDiagramViewport.setState({ window: windowFollowing(clock, window.span) });
+      }),
+    [],
+  );
+}
