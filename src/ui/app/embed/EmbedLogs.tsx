@@ -1,15 +1,14 @@
 import { range } from 'd3';
 import { useMemo, useRef } from 'react';
-import { useShallow } from 'zustand/shallow';
-import { RoleGlyph } from '../../kit/glyphs/index.ts';
 import { logColumns, type LogColumns } from '../../geometry/logs/columns.ts';
 import { CELL_GAP } from '../../geometry/logs/cells.ts';
-import { useStore, type LogWindow, type State } from '../../store/index.ts';
-import { LogGrid } from '../../views/logs/LogGrid.tsx';
+import { useStore, type LogWindow } from '../../store/index.ts';
 import { selectHasSnapshot, useVisibleLogs } from '../../views/logs/use-visible-logs.ts';
 import { useSize } from '../../hooks/use-size.ts';
+import { LogTable } from '../../views/logs/LogTable.tsx';
+import { ServerHead } from '../../views/logs/ServerHead.tsx';
 import styles from './EmbedLayout.module.css';
-import { embedText as words } from './text.ts';
+import { embedText } from './text.ts';
 
 /** What is drawn before the box has been measured. */
 const UNMEASURED = { width: 220, height: 292 };
@@ -25,10 +24,7 @@ const BESIDE = 18;
 /** Beside the stage the range of a snapshot has no more room. */
 const READABLE = 44;
 
-const look = (id: number) => (state: State) => {
-  const server = state.servers[id];
-  return [server?.role ?? 'follower', server?.status ?? 'up', server?.currentTerm ?? 0] as const;
-};
+const renderHead = (id: number) => <ServerHead id={id} glyphSize={26} className={styles.head} />;
 
 /** The logs of all servers; beside the stage as terms: what was agreed on is seen, what it was is not. */
 export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
@@ -38,23 +34,22 @@ export function EmbedLogs({ termsOnly }: { readonly termsOnly: boolean }) {
   const window = useStore((state) => state.logs);
   const ids = useMemo(() => range(1, size + 1), [size]);
   const room = Math.max(20, width - HEAD - BESIDE);
-  const packed = useStore(selectHasSnapshot);
+  const hasSnapshot = useStore(selectHasSnapshot);
   const layout = useMemo(
-    () => (termsOnly ? termColumns(room, window.entries) : logColumns(room, window, false, { packed })),
-    [room, window, termsOnly, packed],
+    () => (termsOnly ? termColumns(room, window.entries) : logColumns(room, window, false, { hasSnapshot })),
+    [room, window, termsOnly, hasSnapshot],
   );
-  const seen = useVisibleLogs(window, layout, undefined, termsOnly ? READABLE : undefined);
+  const visible = useVisibleLogs(window, layout, undefined, termsOnly ? READABLE : undefined);
   const row = Math.max(ROW.least, Math.min(ROW.most, Math.floor((height - HEADER) / size)));
   return (
-    <section ref={element} className={styles.logs} aria-label={words.logs}>
-      <div className={styles.rows} style={{ height: HEADER + size * row }}>
-        <div className={styles.heads} style={{ top: HEADER }} aria-hidden="true">
-          {ids.map((id) => (
-            <Head key={id} id={id} height={row} />
-          ))}
-        </div>
-        <LogGrid seen={seen} ids={ids} layout={layout} row={row} header={HEADER} left={HEAD} room={room} leader={0} />
-      </div>
+    <section ref={element} className={styles.logs} aria-label={embedText.logs}>
+      <LogTable
+        {...{ visible, ids, layout, row, room, renderHead }}
+        className={styles.rows}
+        style={{ height: HEADER + size * row }}
+        header={HEADER}
+        left={HEAD}
+      />
     </section>
   );
 }
@@ -65,14 +60,4 @@ function termColumns(room: number, entries: LogWindow['entries']): LogColumns {
   const cell = digits * DIGIT + AROUND;
   const pitch = cell + CELL_GAP;
   return { columns: Math.max(1, Math.floor((room + CELL_GAP) / pitch)), pitch, cell, termsOnly: true, whole: false };
-}
-
-/** The rows of the grid carry the names. */
-function Head({ id, height }: { readonly id: number; readonly height: number }) {
-  const [role, status, term] = useStore(useShallow(look(id)));
-  return (
-    <span className={styles.head} style={{ height }}>
-      <RoleGlyph role={role} status={status} term={term} size={26} />S{id}
-    </span>
-  );
 }

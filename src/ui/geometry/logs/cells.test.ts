@@ -4,12 +4,12 @@ import {
   columnLayout,
   entryAt,
   hasUnsafeCommitIndex,
-  visibleIndexRange,
   shortCommand,
   shortEntryText,
   fullEntryText,
   type LogWindowData,
 } from './cells.ts';
+import { visibleIndexRange } from './table.ts';
 
 /** Logs as strings of terms, one a server; an entry is committed up to `committed`. */
 function logs(rows: readonly string[], committed = 0, first = 1): LogWindowData {

@@ -1,7 +1,7 @@
 /** The logs as columns of cells: how many fit, which are seen, and what each cell says (design §4.3). */
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
 
-interface LogEntryData {
+export interface LogEntryData {
   readonly index: Index;
   readonly term: Term;
   readonly command: string;
@@ -60,18 +60,6 @@ export function columnLayout(room: number, entries: readonly LogEntryData[], ter
   };
 }
 
-/**
- * The indices that are seen: as many columns as fit, ending where the window ends; index 1 stays left while all fit.
- * While all logs are empty the columns stand there, waiting.
- */
-export function visibleIndexRange(
-  window: LogWindowData,
-  columns: number,
-): { readonly first: Index; readonly last: Index } {
-  const last = window.longest === 0 ? columns : window.last;
-  return { first: Math.max(1, window.first, last - columns + 1), last };
-}
-
 /** A command in a cell: `x=4` is x4, `del x` is −x, `x+1` is x+, `get x` is x?, a no-op is a dash. */
 export function shortCommand(command: string): string {
   if (command === '') return '–';
@@ -99,10 +87,10 @@ export const shortEntryText = (entry: EntryContent): string =>
   entry.kind === 'configuration' ? fullEntryText(entry) : withDuplicateMark(shortCommand(entry.command), entry);
 
 export type EntryState = 'committed' | 'removed' | 'majority' | 'open';
-/** How safe an entry is. `judges`: it may be told that another one is committed in its place. */
-export function entryState({ committed, majority, doomed }: LogEntryData, judges = true): EntryState {
+/** How safe an entry is. Without `showsVerdicts`, an entry that will be overwritten is not marked. */
+export function entryState({ committed, majority, doomed }: LogEntryData, showsVerdicts = true): EntryState {
   if (committed) return 'committed';
-  if (doomed && judges) return 'removed';
+  if (doomed && showsVerdicts) return 'removed';
   return majority ? 'majority' : 'open';
 }
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { firstDifference, logColumns } from './columns.ts';
-import { visibleIndexRange, type LogWindowData } from './cells.ts';
+import type { LogWindowData } from './cells.ts';
+import { visibleIndexRange } from './table.ts';
 
 /** Logs as strings of terms, one a server. */
 function logs(...rows: readonly string[]): LogWindowData {
@@ -57,9 +58,9 @@ test('cells shrink to their terms where that brings an old conflict into sight',
 test('and where that shows all that a snapshot covers', () => {
   const ten = logs('1 1 1 1 1 1 1 1 1 1', '1 1');
   expect(logColumns(372, ten, false)).toMatchObject({ columns: 6, termsOnly: false });
-  expect(logColumns(372, ten, false, { packed: true })).toMatchObject({ columns: 10, termsOnly: true });
+  expect(logColumns(372, ten, false, { hasSnapshot: true })).toMatchObject({ columns: 10, termsOnly: true });
   const long = logs(Array.from({ length: 30 }, () => '1').join(' '));
-  expect(logColumns(372, long, false, { packed: true }).termsOnly).toBe(false);
+  expect(logColumns(372, long, false, { hasSnapshot: true }).termsOnly).toBe(false);
 });
 
 test('cells keep their commands where logs agree, and where no cell could be narrow enough', () => {

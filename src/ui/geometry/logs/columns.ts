@@ -24,20 +24,20 @@ export interface LogColumns extends LogColumnLayout {
 const NARROW = 32;
 
 /**
- * `beside`: pixels that stay free behind the last entry while cells need no more than they must have; `packed`: a log
+ * `beside`: pixels that stay free behind the last entry while cells need no more than they must have; `hasSnapshot`: a log
  * begins behind a snapshot.
  */
 export function logColumns(
   room: number,
   window: LogWindowData,
   termsOnly: boolean,
-  { beside = 0, packed = false } = {},
+  { beside = 0, hasSnapshot = false } = {},
 ): LogColumns {
   const { entries, longest } = window;
   const usual = columnLayout(room, entries, termsOnly);
   if (termsOnly) return { ...usual, termsOnly, whole: false };
   const narrow = fitting(room, Math.max(NARROW, ...entries.map(({ term }) => cellWidth(term, 0))));
-  const telling = packed ? 1 : firstDifference(window);
+  const telling = hasSnapshot ? 1 : firstDifference(window);
   if (telling < longest - usual.columns + 1 && telling >= longest - narrow + 1)
     return { ...stretched(room, Math.min(narrow, longest)), termsOnly: true, whole: false };
   // Never fewer columns than cells of the widest kind would make: the first entries do not shift one another.

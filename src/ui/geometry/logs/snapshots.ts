@@ -3,11 +3,10 @@
  * place at the left when these have scrolled out of sight.
  */
 import type { Index } from '../../../raft/core/types.ts';
-import { CELL_GAP, type LogColumnLayout, visibleIndexRange, type LogWindowData } from './cells.ts';
+import { CELL_GAP, type LogColumnLayout, type LogWindowData } from './cells.ts';
+import { type LogColumnRange, visibleIndexRange } from './table.ts';
 
-export interface VisibleColumns {
-  readonly first: Index;
-  readonly last: Index;
+export interface VisibleColumns extends LogColumnRange {
   /** So many columns before `first` are one place, which stands for all entries before it; mostly none. */
   readonly folded: number;
   /** Pixels from one cell to the next. */

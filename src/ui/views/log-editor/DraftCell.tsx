@@ -1,7 +1,6 @@
 import type { Term } from '../../../raft/core/types.ts';
-import { FaultGlyph } from '../../kit/glyphs/index.ts';
-import { termColorSlot } from '../../kit/term-colors.ts';
 import type { EntrySafetyRange } from '../../../narration/safety/impossible-logs.ts';
+import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import styles from './LogEditor.module.css';
 
 /**
@@ -17,19 +16,13 @@ export function DraftCell(props: {
 }) {
   const { term, stretch, wrong = false } = props;
   return (
-    <span
+    <EntryBox
       className={styles.cell}
-      data-term={termColorSlot(term)}
+      term={term}
+      state={stretch && (stretch.majority ? 'majority' : 'open')}
+      doomed={stretch?.fate === 'removed'}
       data-fate={stretch?.fate}
-      data-majority={stretch?.majority}
       data-wrong={wrong || undefined}
-    >
-      {term}
-      {stretch?.fate === 'removed' && (
-        <span className={styles.stop}>
-          <FaultGlyph kind="stop" size={14} />
-        </span>
-      )}
-    </span>
+    />
   );
 }

@@ -1,13 +1,13 @@
-import { range } from 'd3';
 import type { RovingGrid } from '../../hooks/use-roving-grid.ts';
 import { CELL_GAP } from '../../geometry/logs/cells.ts';
 import { formatUpTo } from '../../../narration/index.ts';
+import { columnIndexes } from '../../geometry/logs/table.ts';
 import styles from './Logs.module.css';
 import type { VisibleLogs } from './use-visible-logs.ts';
 import { logsText } from './text.ts';
 
 interface IndexRowProps extends Pick<RovingGrid, 'cellProps'> {
-  readonly seen: VisibleLogs;
+  readonly visible: VisibleLogs;
   readonly drawnFirst: number;
   readonly base: number;
   readonly cell: number;
@@ -18,8 +18,8 @@ interface IndexRowProps extends Pick<RovingGrid, 'cellProps'> {
 const DIGIT = 9;
 
 /** The indices above the columns. Where these are narrower than long numbers, only some of them are written. */
-export function IndexRow({ seen, drawnFirst, base, cell, height, cellProps }: IndexRowProps) {
-  const { first, last, folded, pitch } = seen;
+export function IndexRow({ visible, drawnFirst, base, cell, height, cellProps }: IndexRowProps) {
+  const { first, last, folded, pitch } = visible;
   const every = Math.ceil((String(last).length * DIGIT + CELL_GAP) / pitch);
   const left = (index: number) => (index - base) * pitch;
   const firstColumn = folded > 0 ? 2 : 1;
@@ -44,7 +44,7 @@ export function IndexRow({ seen, drawnFirst, base, cell, height, cellProps }: In
           {logsText.folded}
         </span>
       )}
-      {range(drawnFirst, last + 1).map((index) => (
+      {columnIndexes({ first: drawnFirst, last }).map((index) => (
         <span
           key={index}
           role="columnheader"

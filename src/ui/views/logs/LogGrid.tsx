@@ -10,8 +10,8 @@ import type { VisibleLogs } from './use-visible-logs.ts';
 import { logsText } from './text.ts';
 import styles from './Logs.module.css';
 
-interface LogGridProps {
-  readonly seen: VisibleLogs;
+export interface LogGridProps {
+  readonly visible: VisibleLogs;
   readonly ids: readonly number[];
   readonly layout: LogColumns;
   readonly row: number;
@@ -21,7 +21,7 @@ interface LogGridProps {
   readonly left: number;
   readonly room: number;
   /** Whose nextIndex and matchIndex are shown; 0 = nobody's. */
-  readonly leader: number;
+  readonly leader?: number;
 }
 
 /** Whether what is in memory and what is on disk are worth telling apart: writes wait for the reader. */
@@ -36,8 +36,8 @@ const MARGIN = CELL_GAP;
 
 /** The cells: a grid with one tab stop, on a strip that slides left when the logs grow beyond the room. */
 export const LogGrid = memo(function LogGrid(props: LogGridProps) {
-  const { seen, ids, layout, row, header, left, room, leader } = props;
-  const { window, first, last, folded, snapshots } = seen;
+  const { visible, ids, layout, row, header, left, room, leader = 0 } = props;
+  const { window, first, last, folded, snapshots } = visible;
   const { columns, pitch, cell } = layout;
   /** Cells of a row: the place of what is folded is one. */
   const ahead = folded > 0 ? 1 : 0;
@@ -64,7 +64,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
         choose(here);
         return true;
       }
-      const end = endAfter(key, here, cells, seen, columns);
+      const end = endAfter(key, here, cells, visible, columns);
       if (end === null) return false;
       scrollLogsTo(end, columns);
       return key === 'Home' ? { ...here, column: 1 } : key === 'End' ? { ...here, column: cells } : true;
@@ -75,7 +75,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
   // The column that slides out stays drawn while it slides, unless it slides under the others.
   const drawnFirst = folded > 0 ? first : Math.max(window.first, first - 1);
   const slide = { transform: `translateX(${MARGIN - (first - folded - base) * pitch}px)` };
-  const shared = { seen, drawnFirst, base, layout, leader, disk, height: row, cell: props.cell ?? cellHeight(row) };
+  const shared = { visible, drawnFirst, base, layout, leader, disk, height: row, cell: props.cell ?? cellHeight(row) };
   const size = { '--cell-height': `${shared.cell}px` };
   return (
     <div
@@ -97,7 +97,7 @@ export const LogGrid = memo(function LogGrid(props: LogGridProps) {
           if (clicked) choose(clicked);
         }}
       >
-        <IndexRow {...{ seen, drawnFirst, base, cell, height: header, cellProps }} />
+        <IndexRow {...{ visible, drawnFirst, base, cell, height: header, cellProps }} />
         {ids.map((id, i) => (
           <LogRow key={id} id={id} place={i + 1} tabColumn={at.row === i + 1 ? at.column : -1} {...shared} />
         ))}

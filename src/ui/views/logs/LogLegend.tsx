@@ -4,10 +4,11 @@ import { selectShowsVerdicts } from '../../components/question/lesson-selectors.
 import { FaultGlyph } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { cutCornersPath } from '../../geometry/logs/cut-corners.ts';
-import { type EntryState, entryState, entryAt } from '../../geometry/logs/cells.ts';
+import type { EntryState } from '../../geometry/logs/cells.ts';
 import { placeLogPrefix } from '../../geometry/logs/snapshots.ts';
 import { headerTextWidth } from '../../geometry/timeline/header.ts';
 import { type State, useStore } from '../../store/index.ts';
+import { logOfServer, logRowCells } from '../../geometry/logs/table.ts';
 import styles from './Logs.module.css';
 import { snapshotBlockText, Hatching } from './snapshots.tsx';
 import type { VisibleLogs } from './use-visible-logs.ts';
@@ -48,7 +49,7 @@ const DESKTOP_LEGEND: LegendType = { size: 12.5, between: 9, lines: 1 };
 const POINTERS = ['match', 'next'] as const;
 
 interface LegendProps {
-  readonly seen: VisibleLogs;
+  readonly visible: VisibleLogs;
   readonly ids: readonly number[];
   /** The leader whose nextIndex and matchIndex are shown; 0 = none. */
   readonly leader: number;
@@ -61,11 +62,11 @@ interface LegendProps {
 /** What the cells mean, in one line at the foot. */
 export const LogLegend = memo(function LogLegend(props: LegendProps) {
   const { ids, leader, width, height, type = DESKTOP_LEGEND } = props;
-  const judges = useStore(selectShowsVerdicts);
+  const showsVerdicts = useStore(selectShowsVerdicts);
   const known = useStore(reaches(props, 'commitIndex'));
   const applied = useStore(reaches(props, 'lastApplied'));
   const arriving = useStore((state) => ids.some((id) => findIncomingSnapshot(state, id) !== null));
-  const met = findLegendItems(props, judges);
+  const met = findLegendItems(props, showsVerdicts);
   const others: Partial<Record<Item, boolean>> = { known, applied, arriving };
   const drawn = ORDER.filter((item) => others[item] ?? met.has(item));
   return (
@@ -108,25 +109,24 @@ const ORDER: readonly Item[] = [
 
 /** Whether a server knows, or has applied, entries that are seen. */
 const reaches =
-  ({ ids, seen }: LegendProps, upTo: 'commitIndex' | 'lastApplied') =>
+  ({ ids, visible }: LegendProps, upTo: 'commitIndex' | 'lastApplied') =>
   ({ servers }: State): boolean =>
-    ids.some((id) => (servers[id]?.[upTo] ?? 0) >= seen.first);
+    ids.some((id) => (servers[id]?.[upTo] ?? 0) >= visible.first);
 
 /** What a reader meets among the seen cells, with the highest term that is drawn so. */
-function findLegendItems({ ids, seen }: LegendProps, judges: boolean): ReadonlyMap<Item, number> {
-  const { window, snapshots, first, last } = seen;
+function findLegendItems({ ids, visible }: LegendProps, showsVerdicts: boolean): ReadonlyMap<Item, number> {
+  const { window, snapshots, first } = visible;
   const met = new Map<Item, number>();
   const meet = (item: Item, term: number) => met.set(item, Math.max(term, met.get(item) ?? 0));
   for (const id of ids) {
-    const packed = snapshots[id] ?? 0;
-    const block = packed > 0 ? placeLogPrefix(seen, packed, first) : null;
-    if (block && !snapshotBlockText(packed, block.width, seen.size).whole) meet('snapshot', 0);
-    for (let index = Math.max(first, packed + 1); index <= last; index++) {
-      const entry = entryAt(window, id, index);
-      meet(entry ? entryState(entry, judges) : 'missing', entry?.term ?? 0);
+    const snapshotIndex = snapshots[id] ?? 0;
+    const block = snapshotIndex > 0 ? placeLogPrefix(visible, snapshotIndex, first) : null;
+    if (block && !snapshotBlockText(snapshotIndex, block.width, visible.size).whole) meet('snapshot', 0);
+    for (const { state, entry } of logRowCells(logOfServer(window, id, snapshotIndex), visible, showsVerdicts)) {
+      if (state !== 'covered') meet(state, entry?.term ?? 0);
       if (entry?.command === '') meet('noop', entry.term);
       if (entry?.command === 'register') meet('register', 0);
-      if (judges && entry?.repeats !== undefined) meet('copy', 0);
+      if (entry?.repeats !== undefined) meet('copy', 0);
       if (entry?.kind === 'configuration') meet('members', 0);
     }
   }

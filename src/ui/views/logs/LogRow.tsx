@@ -1,4 +1,3 @@
-import { range } from 'd3';
 import { memo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { markedEntries, selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
@@ -6,7 +5,7 @@ import { selectHasMembershipChanged } from '../../components/quorum/configuratio
 import type { LogColumns } from '../../geometry/logs/columns.ts';
 import {
   CELL_GAP,
-  entryState,
+  type LogEntryData,
   entryAt,
   shortEntryText,
   spokenEntryState,
@@ -14,6 +13,7 @@ import {
 } from '../../geometry/logs/cells.ts';
 import { configurationText, configurationKnownTo } from '../../../narration/index.ts';
 import { type State, useStore } from '../../store/index.ts';
+import { logOfServer, logRowCells } from '../../geometry/logs/table.ts';
 import { EntryCell, CoveredCell, MissingCell } from './cells.tsx';
 import styles from './Logs.module.css';
 import { IncomingSnapshotBar, LogPrefix, useIncomingSnapshot } from './snapshots.tsx';
@@ -23,7 +23,7 @@ import type { VisibleLogs } from './use-visible-logs.ts';
 import { logsText } from './text.ts';
 
 interface LogRowProps {
-  readonly seen: VisibleLogs;
+  readonly visible: VisibleLogs;
   readonly id: number;
   /** Place among the rows of the grid, and the column that has its tab stop (-1: another row has it). */
   readonly place: number;
@@ -42,34 +42,35 @@ interface LogRowProps {
   readonly disk: boolean;
 }
 
-const standing = (leader: number, id: number) => (state: State) => {
+const selectReplication = (leader: number, id: number) => (state: State) => {
   const { matchIndex, nextIndex } = (leader !== id ? state.servers[leader] : undefined) ?? {};
   return [matchIndex?.[id] ?? 0, nextIndex?.[id] ?? 0] as const;
 };
 
-const durability = (id: number) => (state: State) => {
+const selectDurability = (id: number) => (state: State) => {
   const server = state.servers[id];
   if (!server || server.status === 'down') return '';
   return server.durable.sameTo < server.lastIndex ? logsText.inMemory : logsText.onDisk;
 };
-const hidden = (id: number) => (state: State) => state.viewAs > 0 && state.viewAs !== id;
+const selectIsUnknown = (id: number) => (state: State) => state.viewAs > 0 && state.viewAs !== id;
 
 /** The log of one server: its entries, up to where it knows them committed, and which of them it has applied. */
 export const LogRow = memo(function LogRow(props: LogRowProps) {
-  const { seen, id, place, tabColumn, drawnFirst, base, layout, height, leader } = props;
-  const { window, first, last, folded, snapshots } = seen;
+  const { visible, id, place, tabColumn, drawnFirst, base, layout, height, leader } = props;
+  const { window, first, last, folded, snapshots } = visible;
   const known = useLogProgress(id, window);
   const { commitIndex, lastApplied, status, danger } = known;
-  const [matchIndex, nextIndex] = useStore(useShallow(standing(leader, id)));
-  const durable = useStore(durability(id));
+  const [matchIndex, nextIndex] = useStore(useShallow(selectReplication(leader, id)));
+  const durable = useStore(selectDurability(id));
   const marks = useStore(markedEntries(id)).split(',');
   const chosen = useStore((state) => (state.selection.kind === 'entry' ? state.selection : null));
-  const judges = useStore(selectShowsVerdicts);
+  const showsVerdicts = useStore(selectShowsVerdicts);
   const disk = props.disk && durable !== '';
   const { pitch, cell } = layout;
   const hollow = status === 'down';
   const left = (index: number) => (index - base) * pitch;
   const snapshot = snapshots[id] ?? 0;
+  const cells = logRowCells(logOfServer(window, id, snapshot), { first: drawnFirst, last }, showsVerdicts);
   const tab = (column: number) => (tabColumn === column ? 0 : -1);
 
   return (
@@ -77,7 +78,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       role="row"
       className={styles.row}
       style={{ height }}
-      data-unknown={useStore(hidden(id)) || undefined}
+      data-unknown={useStore(selectIsUnknown(id)) || undefined}
       data-lit={marks.includes('log') || undefined}
     >
       <span
@@ -89,9 +90,8 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
       >
         <RowName id={id} known={known} snapshot={snapshot} durable={disk ? durable : ''} />
       </span>
-      <LogPrefix {...{ id, seen, base, known, snapshot }} place={`${place}:1`} tabIndex={tab(1)} />
-      {range(drawnFirst, last + 1).map((index) => {
-        const entry = entryAt(window, id, index);
+      <LogPrefix {...{ id, visible, base, known, snapshot }} place={`${place}:1`} tabIndex={tab(1)} />
+      {cells.map(({ index, state, entry }) => {
         const column = index - first + (folded > 0 ? 2 : 1);
         const common = {
           left: left(index),
@@ -104,15 +104,12 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
           ...({ applied, lit: marks.includes(`hi ${index}`) } as const),
           selected:
             marks.includes(`pick ${index}`) ||
-            (index >= first && index === chosen?.index && entry?.term === chosen.term),
+            (index >= first && index === chosen?.index && entryAt(window, id, index)?.term === chosen.term),
         };
-        if (index <= snapshot)
+        if (state === 'covered')
           return <CoveredCell key={index} {...common} {...look} name={logsText.packedEntry(index, id, snapshot)} />;
         if (!entry)
           return <MissingCell key={index} {...common} height={props.cell} name={logsText.missing(index, id)} />;
-        const state = entryState(entry, judges);
-        // Whether a copy is executed may be what a lesson asks.
-        const said = judges ? entry : { ...entry, repeats: undefined };
         return (
           <EntryCell
             key={index}
@@ -122,19 +119,19 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
               index,
               id,
               entry.term,
-              saidIn(said),
+              spokenContent(entry),
               spokenEntryState(entry, state),
               index <= lastApplied,
             )}
             term={entry.term}
-            text={textOf(said, layout)}
-            isMembers={entry.kind === 'configuration'}
+            command={commandText(entry, layout)}
+            isConfiguration={entry.kind === 'configuration'}
             height={props.cell}
             state={state}
           />
         );
       })}
-      <IncomingSnapshotBar id={id} seen={seen} base={base} />
+      <IncomingSnapshotBar id={id} visible={visible} base={base} />
       {commitIndex >= first - 1 && commitIndex <= last && commitIndex > 0 && (
         <i
           className={styles.bar}
@@ -183,12 +180,11 @@ function RowName({ id, known, snapshot, durable }: RowNameProps) {
   return <span className="visually-hidden">{told.filter(Boolean).join(' ')}</span>;
 }
 
-type Entry = Parameters<typeof shortEntryText>[0];
-const saidIn = ({ kind, command, repeats }: Entry): string =>
+const spokenContent = ({ kind, command, repeats }: LogEntryData): string =>
   kind === 'configuration' ? logsText.members(command) : repeats === undefined ? command : logsText.repeats(repeats);
 
 /** As much of a command as the columns have room for. */
-function textOf(entry: Entry, { termsOnly, whole }: LogColumns): string {
+function commandText(entry: LogEntryData, { termsOnly, whole }: LogColumns): string {
   if (termsOnly) return '';
   return whole && entry.command !== '' ? fullEntryText(entry) : shortEntryText(entry);
 }

@@ -11,15 +11,15 @@ import { logColumns } from '../../geometry/logs/columns.ts';
 import { CELL_GAP } from '../../geometry/logs/cells.ts';
 import { formatClock, leaderOf } from '../../../narration/index.ts';
 import { type LogWindow, type State, useStore } from '../../store/index.ts';
-import { CONFIGURATION_COLUMN_WIDTH, ConfigurationColumn } from './ConfigurationColumn.tsx';
+import type { LogSideColumnProps } from './ConfigurationColumn.tsx';
 import { LogLegend } from './LogLegend.tsx';
-import { DISK_STATUS_WIDTH, LogGrid, selectShowsDiskStatus } from './LogGrid.tsx';
+import { DISK_STATUS_WIDTH, selectShowsDiskStatus } from './LogGrid.tsx';
 import styles from './Logs.module.css';
 import { useLogProgress } from './use-log-progress.ts';
 import { scrollLogsTo } from './use-log-scroll.ts';
 import { selectHasSnapshot, useVisibleLogs } from './use-visible-logs.ts';
-import { selectShowsStateMachines, StateMachineColumn, STATE_MACHINE_COLUMN_WIDTH } from './StateMachineColumn.tsx';
 import { logsText } from './text.ts';
+import { LogTable, selectSideColumn, sideColumnWidth } from './LogTable.tsx';
 
 /** The leader whose nextIndex and matchIndex are asked for: the selected one, else, in Inspect, whoever leads; 0 = none. */
 const selectAskedLeader = (state: State): number => {
@@ -63,18 +63,17 @@ export const Logs = memo(function Logs() {
   const broken = useStore((state) => state.violations.length > 0) && !alone;
   const tight = !alone && width < TERMS_ONLY_BELOW;
   const left = alone ? 88 : tight ? 14 : 24;
-  const hasGoesBy = useStore(selectHasMembershipChanged);
-  const hasStores = useStore(selectShowsStateMachines);
-  const column = hasGoesBy ? CONFIGURATION_COLUMN_WIDTH : hasStores ? STATE_MACHINE_COLUMN_WIDTH : 0;
+  const sideColumn = useStore(selectSideColumn);
+  const column = sideColumnWidth(sideColumn);
   const aside = column > 0 ? column + 12 : broken ? FACTS_WIDTH : alone ? 12 : 24;
   const room = Math.max(60, width - left - aside);
   const beside = useStore(selectShowsDiskStatus) ? DISK_STATUS_WIDTH + CELL_GAP + 1 : 0;
-  const packed = useStore(selectHasSnapshot);
+  const hasSnapshot = useStore(selectHasSnapshot);
   const layout = useMemo(
-    () => logColumns(room, window, tight, { beside, packed }),
-    [room, window, tight, beside, packed],
+    () => logColumns(room, window, tight, { beside, hasSnapshot }),
+    [room, window, tight, beside, hasSnapshot],
   );
-  const seen = useVisibleLogs(window, layout);
+  const visible = useVisibleLogs(window, layout);
 
   const leader = useStore(selectAskedLeader);
   const rowsHeight = (alone ? ids.length : shared.layout.visible) * row;
@@ -92,41 +91,32 @@ export const Logs = memo(function Logs() {
       <Head
         termsOnly={layout.termsOnly}
         columns={layout.columns}
-        folded={seen.folded}
-        last={seen.last}
+        folded={visible.folded}
+        last={visible.last}
         longest={window.longest}
       />
-      <div className={styles.body} style={{ height }}>
-        <svg className={styles.rules} width="100%" height={height} aria-hidden="true">
-          {lines.map((y) => (
-            <line key={y} x1={alone ? 12 : 0} x2={Math.max(0, width - 20)} y1={y} y2={y} />
-          ))}
-        </svg>
-        {alone && <Heads ids={ids} header={header} row={row} small={alone === 'foot'} />}
-        <LogGrid
-          seen={seen}
-          ids={ids}
-          layout={layout}
-          row={row}
-          header={header}
-          left={left}
-          room={room}
-          leader={leader}
-        />
-        {hasStores && <StateMachineColumn ids={ids} header={header} row={row} />}
-        {hasGoesBy ? (
-          <ConfigurationColumn ids={ids} header={header} row={row} />
-        ) : (
-          broken && <Facts ids={ids} header={header} row={row} window={window} />
-        )}
+      <LogTable
+        {...{ visible, ids, layout, row, header, left, room, leader, sideColumn }}
+        className={styles.body}
+        style={{ height }}
+        backdrop={
+          <svg className={styles.rules} width="100%" height={height} aria-hidden="true">
+            {lines.map((y) => (
+              <line key={y} x1={alone ? 12 : 0} x2={Math.max(0, width - 20)} y1={y} y2={y} />
+            ))}
+          </svg>
+        }
+        renderHead={alone ? (id) => <RowHeader id={id} small={alone === 'foot'} letters={false} /> : undefined}
+      >
+        {broken && sideColumn === null && <Facts ids={ids} header={header} row={row} window={window} />}
         {window.longest === 0 && size > 0 ? (
           <p className={styles.empty} style={{ top: header + rowsHeight / 2 - 15 }}>
             {logsText.empty}
           </p>
         ) : (
-          axis >= 20 && <LogLegend seen={seen} ids={ids} leader={leader} width={width - 34} height={axis} />
+          axis >= 20 && <LogLegend visible={visible} ids={ids} leader={leader} width={width - 34} height={axis} />
         )}
-      </div>
+      </LogTable>
       {!alone && shared.layout.clients > 0 && (
         <div className={styles.bars}>
           <BarLegend />
@@ -196,27 +186,8 @@ function Title() {
   return <h2>{useStore((state) => logsText.logsAt(formatClock(state.clock)))}</h2>;
 }
 
-interface RowsProps {
-  readonly ids: readonly number[];
-  readonly header: number;
-  readonly row: number;
-}
-
-/** Ids of the rows where no timeline beside the logs shows them; the grid's own row heads carry the names. */
-const Heads = memo(function Heads({ ids, header, row, small }: RowsProps & { readonly small: boolean }) {
-  return (
-    <div className={styles.heads} style={{ top: header }} aria-hidden="true">
-      {ids.map((id) => (
-        <div key={id} style={{ height: row }}>
-          <RowHeader id={id} small={small} letters={false} />
-        </div>
-      ))}
-    </div>
-  );
-});
-
 /** While a property is broken: in figures, up to where each server knows entries committed and has applied them. */
-const Facts = memo(function Facts({ ids, header, row, window }: RowsProps & { readonly window: LogWindow }) {
+const Facts = memo(function Facts({ ids, header, row, window }: LogSideColumnProps & { readonly window: LogWindow }) {
   return (
     <div className={styles.facts} aria-hidden="true">
       <div className={styles.factRow} data-head="" style={{ height: header }}>

@@ -1,8 +1,6 @@
 import { memo } from 'react';
-import { FaultGlyph } from '../../kit/glyphs/index.ts';
-import { termColorSlot } from '../../kit/term-colors.ts';
-import { cutCornersPath, cutCornersFootPath } from '../../geometry/logs/cut-corners.ts';
 import type { EntryState } from '../../geometry/logs/cells.ts';
+import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import styles from './cells.module.css';
 
 export interface GridCellProps {
@@ -23,12 +21,11 @@ const gridCell = ({ name, left, width, place, tabIndex }: GridCellProps) => ({
   tabIndex,
 });
 
-interface CellProps extends GridCellProps {
+interface EntryCellProps extends GridCellProps {
   readonly term: number;
   /** The command in its short form; '' = term only. */
-  readonly text: string;
-  /** It changes the members. */
-  readonly isMembers: boolean;
+  readonly command: string;
+  readonly isConfiguration: boolean;
   readonly height: number;
   readonly state: EntryState;
   /** hollow: the server is down, the crash took it. */
@@ -39,48 +36,27 @@ interface CellProps extends GridCellProps {
   readonly lit: boolean;
 }
 
-/** One entry of one log. How it is drawn says how safe it is; nothing lies on or behind half of its text. */
-export const EntryCell = memo(function EntryCell(props: CellProps) {
-  const { term, text, isMembers, width, height, state, applied, selected, lit } = props;
+export const EntryCell = memo(function EntryCell(props: EntryCellProps) {
+  const { term, command, isConfiguration, width, height, state, applied, selected, lit } = props;
   return (
     <div
       {...gridCell(props)}
       aria-selected={selected}
       data-lit={lit || undefined}
-      data-term={termColorSlot(term)}
       data-state={state}
       data-applied={applied}
     >
-      <span className={styles.box} data-members={isMembers || undefined} aria-hidden="true">
-        {isMembers && <CutBox width={width} height={height} />}
-        <span className={styles.text}>
-          <b>{term}</b>
-          {text !== '' && <span className={styles.command}>{text}</span>}
-        </span>
-        {state === 'removed' && (
-          <span className={styles.stop}>
-            <FaultGlyph kind="stop" size={14} />
-          </span>
-        )}
-      </span>
+      <EntryBox
+        className={styles.box}
+        aria-hidden="true"
+        {...{ term, command, state }}
+        cutCorners={isConfiguration ? { width, height } : undefined}
+      />
     </div>
   );
 });
 
-/** Of a cell on a majority: the part below its text that is filled. */
-const FOOT = 0.2;
-
-function CutBox(size: { readonly width: number; readonly height: number }) {
-  const box = { x: 0, y: 0, ...size };
-  return (
-    <svg {...size}>
-      <path d={cutCornersPath(box)} />
-      <path d={cutCornersFootPath(box, FOOT)} />
-    </svg>
-  );
-}
-
-interface CoveredProps extends GridCellProps, Partial<Pick<CellProps, 'applied' | 'selected' | 'lit'>> {}
+interface CoveredProps extends GridCellProps, Partial<Pick<EntryCellProps, 'applied' | 'selected' | 'lit'>> {}
 
 /** What a snapshot covers, or what has scrolled out of sight: the block of all of it is drawn beneath. */
 export const CoveredCell = memo(function CoveredCell(props: CoveredProps) {

@@ -29,7 +29,7 @@ export const Hatching = () => (
 /** Of which log, and from which index on places are counted. */
 interface RowPosition {
   readonly id: number;
-  readonly seen: VisibleLogs;
+  readonly visible: VisibleLogs;
   readonly base: number;
 }
 
@@ -40,20 +40,20 @@ interface LogPrefixProps extends RowPosition, Pick<GridCellProps, 'place' | 'tab
 }
 
 /** What a log begins with where that is not drawn entry by entry: a snapshot, and what has scrolled out of sight. */
-export function LogPrefix({ id, seen, base, known, snapshot, ...cell }: LogPrefixProps) {
-  const { first, folded } = seen;
+export function LogPrefix({ id, visible, base, known, snapshot, ...cell }: LogPrefixProps) {
+  const { first, folded } = visible;
   const { lastIndex, lastApplied, status } = known;
-  const block = snapshot > 0 ? placeLogPrefix(seen, snapshot, base) : null;
+  const block = snapshot > 0 ? placeLogPrefix(visible, snapshot, base) : null;
   if (folded === 0)
-    return block && <Block text={snapshotBlockText(snapshot, block.width, seen.size).text} {...block} />;
+    return block && <Block text={snapshotBlockText(snapshot, block.width, visible.size).text} {...block} />;
   const before = Math.min(first - 1, lastIndex);
-  const place = placeLogPrefix(seen, first - 1, base)!;
+  const place = placeLogPrefix(visible, first - 1, base)!;
   const isApplied = before > 0 && lastApplied >= before;
   const name = before > 0 ? logsText.earlierEntries(before, id) : logsText.noEarlier(id);
   return (
     <>
       {block ? (
-        <Block text={snapshotBlockText(snapshot, block.width, seen.size).text} {...block} />
+        <Block text={snapshotBlockText(snapshot, block.width, visible.size).text} {...block} />
       ) : (
         <span className={styles.entries} style={place} aria-hidden="true">
           {before > 0 && formatUpTo(before)}
@@ -89,9 +89,9 @@ export const useIncomingSnapshot = (id: number) =>
   useStore(useShallow((state: State) => findIncomingSnapshot(state, id)));
 
 /** How much of a snapshot has arrived, below the places that it will take. */
-export function IncomingSnapshotBar({ id, seen, base }: RowPosition) {
+export function IncomingSnapshotBar({ id, visible, base }: RowPosition) {
   const arriving = useIncomingSnapshot(id);
-  const place = arriving && placeLogPrefix(seen, arriving.last, base);
+  const place = arriving && placeLogPrefix(visible, arriving.last, base);
   return (
     place && (
       <span className={styles.arriving} style={place} aria-hidden="true">

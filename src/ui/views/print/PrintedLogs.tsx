@@ -1,8 +1,14 @@
-import { range } from 'd3';
 import { configurationName, selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
-import { entryAt, fullEntryText } from '../../geometry/logs/cells.ts';
+import { fullEntryText } from '../../geometry/logs/cells.ts';
 import { formatClock, formatUpTo } from '../../../narration/core/numbers.ts';
 import type { State } from '../../store/index.ts';
+import {
+  columnIndexes,
+  countCoveredColumns,
+  lastColumns,
+  logOfServer,
+  logRowCells,
+} from '../../geometry/logs/table.ts';
 import styles from './print.module.css';
 import { handoutText } from './text.ts';
 
@@ -17,8 +23,9 @@ const LONGEST_COMMAND = 5;
 /** The logs as figures of the paper have them: terms and commands, and no word on what is safe. */
 export function PrintedLogs({ logs, servers, clock, ...others }: PrintedLogsState) {
   if (logs.longest === 0) return null;
-  const indexes = range(Math.max(logs.first, logs.last - MOST + 1), logs.last + 1);
-  const first = indexes[0]!;
+  const columns = lastColumns(logs, MOST);
+  const { first } = columns;
+  const indexes = columnIndexes(columns);
   const membersChange = selectHasMembershipChanged(others);
   // What a snapshot covers may lie before all that has room.
   const isCut = first > 1 && servers.some((server) => server && server.snapshotIndex > 0);
@@ -45,26 +52,21 @@ export function PrintedLogs({ logs, servers, clock, ...others }: PrintedLogsStat
             <tr key={id}>
               <th scope="row">{handoutText.server(id, status)}</th>
               {snapshotIndex > 0 && (isCut || snapshotIndex >= first) ? (
-                <td
-                  data-snapshot=""
-                  colSpan={Math.max(0, Math.min(snapshotIndex, logs.last) - first + 1) + (isCut ? 1 : 0)}
-                >
+                <td data-snapshot="" colSpan={countCoveredColumns(columns, snapshotIndex) + (isCut ? 1 : 0)}>
                   {handoutText.snapshot(snapshotIndex)}
                 </td>
               ) : (
                 isCut && <td>{lastIndex > 0 && formatUpTo(Math.min(lastIndex, first - 1))}</td>
               )}
-              {indexes
-                .filter((index) => index > snapshotIndex)
-                .map((index) => {
-                  const entry = entryAt(logs, id, index);
-                  return (
-                    <td key={index} data-entry={entry?.kind ?? (entry && '')}>
+              {logRowCells(logOfServer(logs, id, snapshotIndex), columns).map(
+                ({ index, state, entry }) =>
+                  state !== 'covered' && (
+                    <td key={index} data-entry={entry ? (entry.kind ?? '') : undefined}>
                       <b>{entry?.term}</b>
                       {!isWide && <span>{entry && (fullEntryText(entry) || handoutText.noop)}</span>}
                     </td>
-                  );
-                })}
+                  ),
+              )}
               {membersChange && <td>{configurationName(others.members, id)}</td>}
             </tr>
           ))}

@@ -1,9 +1,9 @@
-import { range } from 'd3';
 import type { CSSProperties } from 'react';
-import { FaultGlyph, RoleGlyph, TermBullet } from '../../../kit/glyphs/index.ts';
-import { termColorSlot } from '../../../kit/term-colors.ts';
-import { entryState, shortEntryText } from '../../../geometry/logs/cells.ts';
+import { RoleGlyph, TermBullet } from '../../../kit/glyphs/index.ts';
+import { shortEntryText } from '../../../geometry/logs/cells.ts';
 import type { RunDiagramCluster } from '../../../store/model-checker/index.ts';
+import { EntryBox } from '../../../components/log-entry/EntryBox.tsx';
+import { columnIndexes, logRowCells } from '../../../geometry/logs/table.ts';
 import type { RunLogColumns } from './layout.ts';
 import { runPictureText } from './text.ts';
 import styles from './cluster-state.module.css';
@@ -28,32 +28,30 @@ export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readon
   const { servers, longest } = props.cluster;
   const { count, pitch, hasCommands } = props.columns;
   const first = Math.max(1, longest - count + 1);
-  const indices = range(first, first + count);
+  const columns = { first, last: first + count - 1 };
   return (
     <div style={{ '--pitch': `${pitch}px` } as CSSProperties}>
       <div className={styles.indices} aria-hidden="true">
-        {indices.map((index) => (
+        {columnIndexes(columns).map((index) => (
           <span key={index}>{index}</span>
         ))}
       </div>
       {servers.map((server) => {
-        const entries = indices.map((index) => server.entries.find((entry) => entry.index === index));
+        const entryAt = (index: number) => server.entries.find((entry) => entry.index === index);
         return (
           <div key={server.id} className={styles.row} role="img" aria-label={runPictureText.log(server)}>
-            {entries.map((entry, i) =>
-              entry === undefined ? (
-                <span key={i} className={styles.cell} />
+            {logRowCells({ snapshotIndex: 0, entryAt }, columns).map(({ index, state, entry }) =>
+              entry ? (
+                <EntryBox
+                  key={index}
+                  className={styles.entry}
+                  term={entry.term}
+                  command={hasCommands ? shortEntryText(entry) : ''}
+                  state={state}
+                  doomed={entry.doomed}
+                />
               ) : (
-                <span
-                  key={i}
-                  className={styles.cell}
-                  data-term={termColorSlot(entry.term)}
-                  data-state={entryState(entry)}
-                >
-                  <b>{entry.term}</b>
-                  {hasCommands && <span>{shortEntryText(entry)}</span>}
-                  {entry.doomed && <FaultGlyph kind="stop" size={14} />}
-                </span>
+                <span key={index} className={styles.missing} />
               ),
             )}
           </div>

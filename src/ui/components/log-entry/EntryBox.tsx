@@ -1,0 +1,64 @@
+import type { ComponentProps } from 'react';
+import type { Term } from '../../../raft/core/types.ts';
+import type { EntryState } from '../../geometry/logs/cells.ts';
+import { cutCornersFootPath, cutCornersPath } from '../../geometry/logs/cut-corners.ts';
+import { FaultGlyph } from '../../kit/glyphs/index.ts';
+import { termColorSlot } from '../../kit/term-colors.ts';
+import styles from './EntryBox.module.css';
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+interface EntryBoxProps extends ComponentProps<'span'> {
+  readonly term: Term;
+  /** Shown after the term, unless it is empty. */
+  readonly command?: string;
+  /** Undefined if nothing is known about the entry. */
+  readonly state: EntryState | undefined;
+  /** Adds the stop sign of an entry that will be overwritten. */
+  readonly doomed?: boolean;
+  /** The size of the box, for a configuration entry only: its outline has two cut corners. */
+  readonly cutCorners?: Size | undefined;
+  /** Sets the size and position. The custom properties that it can set are listed in the style sheet. */
+  readonly className: string | undefined;
+}
+
+/** One log entry. Its color shows the term, and its fill and border show how safe it is. */
+export function EntryBox(props: EntryBoxProps) {
+  const { term, command = '', state, doomed = state === 'removed', cutCorners, className, ...attributes } = props;
+  return (
+    <span
+      {...attributes}
+      className={`${styles.entry} ${className}`}
+      data-term={termColorSlot(term)}
+      data-entry-state={state}
+      data-cut={cutCorners && ''}
+    >
+      {cutCorners && <CutOutline {...cutCorners} />}
+      <span className={styles.text}>
+        <b>{term}</b>
+        {command !== '' && <span className={styles.command}>{command}</span>}
+      </span>
+      {doomed && (
+        <span className={styles.stop} data-stop="">
+          <FaultGlyph kind="stop" size={14} />
+        </span>
+      )}
+    </span>
+  );
+}
+
+/** The filled part of an entry that is on a majority, as a fraction of its height. */
+const FOOT = 0.2;
+
+function CutOutline(size: Size) {
+  const box = { x: 0, y: 0, ...size };
+  return (
+    <svg {...size}>
+      <path d={cutCornersPath(box)} />
+      <path d={cutCornersFootPath(box, FOOT)} />
+    </svg>
+  );
+}

@@ -1,0 +1,117 @@
+import { FaultShape } from '../../kit/glyphs/index.ts';
+import { termColorSlot } from '../../kit/term-colors.ts';
+import { cutCornersPath, cutCornersFootPath } from '../../geometry/logs/cut-corners.ts';
+import {
+  CELL_GAP,
+  columnLayout,
+  hasUnsafeCommitIndex,
+  type EntryState,
+  type LogEntryData,
+} from '../../geometry/logs/cells.ts';
+import { previewLayout } from '../../geometry/timeline/preview.ts';
+import { textWidth } from '../../geometry/text-width.ts';
+import { formatUpTo } from '../../../narration/core/numbers.ts';
+import type { ScenarioPreview } from '../../store/index.ts';
+import { countCoveredColumns, logOfServer, logRowCells, visibleIndexRange } from '../../geometry/logs/table.ts';
+import styles from './Preview.module.css';
+
+/** Cells are wider than they are high, and leave each row some air. */
+const HIGHEST = 25;
+const WIDEST = 120;
+
+/** The logs at the end of a scenario, with terms only. They are SVG, because a preview scales with its card. */
+export function PreviewLogs({ preview }: { readonly preview: ScenarioPreview }) {
+  const { logs, servers, size } = preview;
+  const { left, room, row, first, shrunk } = previewLayout(size);
+  const columns = columnLayout(room, logs.entries, true);
+  const seen = visibleIndexRange(logs, columns.columns);
+  const height = Math.min(HIGHEST, row - 4);
+  const to = Math.min(seen.last, logs.longest);
+  const drawn = { first: seen.first, last: to };
+  // Few entries are drawn wide: half a picture without anything says nothing.
+  const pitch = Math.max(columns.pitch, Math.min(WIDEST, room / (to - seen.first + 1)));
+  const box = { y: -height / 2, width: pitch - CELL_GAP, height, rx: 3 };
+  return servers.slice(1, size + 1).map(({ id, commitIndex, status, snapshotIndex }, i) => (
+    <g key={id} transform={`translate(${left} ${first + i * row})`}>
+      {snapshotIndex >= seen.first && (
+        <Snapshot
+          last={snapshotIndex}
+          box={{ ...box, x: 0, width: countCoveredColumns(drawn, snapshotIndex) * pitch - CELL_GAP }}
+          shrunk={shrunk}
+        />
+      )}
+      {logRowCells(logOfServer(logs, id, snapshotIndex), drawn).map(({ index, state, entry }) => {
+        if (state === 'covered') return null;
+        const place = { ...box, x: (index - seen.first) * pitch };
+        if (!entry) return <rect key={index} className={styles.missing} {...place} />;
+        return <Entry key={index} entry={entry} state={state} box={place} shrunk={shrunk} />;
+      })}
+      {commitIndex >= seen.first && commitIndex <= to && (
+        <rect
+          className={styles.bar}
+          data-danger={hasUnsafeCommitIndex(logs, id, commitIndex) || undefined}
+          data-hollow={status === 'down' || undefined}
+          x={(commitIndex - seen.first + 1) * pitch - CELL_GAP / 2 - 1.7}
+          y={-height / 2 - 2}
+          width={3.4}
+          height={height + 4}
+        />
+      )}
+    </g>
+  ));
+}
+
+interface BoxProps {
+  readonly box: { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
+  readonly shrunk: number;
+}
+
+/** What a log begins with in the place of entries: sheets that lie on each other, and which entries they are. */
+function Snapshot({ last, box, shrunk }: BoxProps & { readonly last: number }) {
+  const { x, width } = box;
+  const text = formatUpTo(last);
+  const plate = textWidth(text, 12.6 * shrunk, true) + 8;
+  return (
+    <g>
+      <rect className={styles.cell} {...box} x={x + 3} y={box.y - 3} />
+      <rect className={styles.cell} {...box} />
+      <rect className={styles.hatching} {...box} />
+      <rect className={styles.plate} x={x + (width - plate) / 2} y={-8 * shrunk} width={plate} height={16 * shrunk} />
+      <text className={styles.term} x={x + width / 2} y={4.5 * shrunk} fontSize={12.6 * shrunk}>
+        {text}
+      </text>
+    </g>
+  );
+}
+
+/** Of a cell on a majority: the part below its text that is filled. */
+const FOOT = 0.26;
+
+function Entry({ entry, state, box, shrunk }: BoxProps & { readonly entry: LogEntryData; readonly state: EntryState }) {
+  const { x, y, width, height } = box;
+  const isConfiguration = entry.kind === 'configuration';
+  const foot = state === 'majority' ? FOOT * height : 0;
+  return (
+    <g data-term={termColorSlot(entry.term)} data-state={state}>
+      {isConfiguration ? (
+        <path className={styles.cell} d={cutCornersPath(box)} />
+      ) : (
+        <rect className={styles.cell} {...box} />
+      )}
+      {foot > 0 &&
+        (isConfiguration ? (
+          <path className={styles.foot} d={cutCornersFootPath(box, FOOT)} />
+        ) : (
+          <rect className={styles.foot} {...box} y={y + height - foot} height={foot} rx={1} />
+        ))}
+      <text className={styles.term} x={x + width / 2} y={4.5 * shrunk - foot / 2} fontSize={12.6 * shrunk}>
+        {entry.term}
+      </text>
+      {state === 'removed' && (
+        <g transform={`translate(${x + width - 3} ${y + 2}) scale(0.65)`}>
+          <FaultShape kind="stop" unit={8.5} />
+        </g>
+      )}
+    </g>
+  );
+}
