@@ -68,7 +68,7 @@ export interface LinearizabilityViolation {
 export type AnomalyCause = { readonly event: EventId; readonly at: Micros; readonly server: ServerId } & (
   | {
       readonly kind: 'stale';
-      /** Its store ended at `applied`, and entry `lacked` had changed the key. */
+      /** Its store ended at `applied`, and entry `missingIndex` had changed the key. */
       readonly applied: Index;
       readonly missingIndex: Index;
       /** If it took itself for the leader: who had been elected since. Else 0. */
@@ -87,7 +87,7 @@ export type AnomalyCause = { readonly event: EventId; readonly at: Micros; reado
 export type AnomalyReason =
   | { readonly kind: 'way'; readonly way: ReadModeId }
   | { readonly kind: 'rule'; readonly rule: MutantId }
-  /** `act` broke what a lease assumes. */
+  /** `command` broke what a lease assumes. */
   | { readonly kind: 'lease'; readonly command: RunCommand | null }
   | { readonly kind: 'noSession' };
 

@@ -8,7 +8,7 @@ import { createRegister, type Register } from './register.ts';
 import type { Anomaly, HistoryOperation } from './types.ts';
 
 /** So many writes are tried as the one that was executed twice. */
-const MOST_REPEATED = 4;
+const MAX_REPEATED = 4;
 const STEPS_PER_OPERATION = 20;
 
 /** `conflict`: sorted by return. */
@@ -54,7 +54,7 @@ function repeatable(past: readonly OperationInterval[], last: OperationInterval)
   const couldShow = ({ request }: OperationInterval): boolean =>
     request.op === 'increment' ||
     (request.op === 'append' && seen.indexOf(request.value) !== seen.lastIndexOf(request.value));
-  return [...new Set([last, ...past])].filter(couldShow).slice(0, MOST_REPEATED);
+  return [...new Set([last, ...past])].filter(couldShow).slice(0, MAX_REPEATED);
 }
 
 /** Whether `write` names the value that `read` saw, or its end. */

@@ -95,7 +95,7 @@ function partnersOf({ answered }: Register, last: OperationInterval): OperationI
 }
 
 /** So many wrong answers of one key are set aside in order to explain the others. */
-const MOST_SET_ASIDE = 16;
+const MAX_SET_ASIDE = 16;
 
 /** An order for as many of the other answers as the budget allows. It holds no operation whose answer it ignores. */
 export function orderDespite(
@@ -105,7 +105,7 @@ export function orderDespite(
   const first = suspects.at(-1)!;
   const wrong = new Set([first]);
   const isRight = (bar: OperationInterval): boolean => !wrong.has(bar);
-  while (wrong.size <= MOST_SET_ASIDE && budget.left > 0) {
+  while (wrong.size <= MAX_SET_ASIDE && budget.left > 0) {
     const decision = decideRegister(register, register.answered.filter(isRight), budget);
     if (decision.outcome === 'possible') return decision.order.filter(isRight);
     if (decision.outcome === 'impossible')

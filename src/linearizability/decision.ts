@@ -16,7 +16,7 @@ export type RegisterDecision =
 
 const FIRST_PATIENCE = 20_000;
 /** What a search costs if nothing is in its way. */
-const STEPS_PER_BAR = 100;
+const STEPS_PER_INTERVAL = 100;
 const MORE_CAUTION = 8;
 const SHORTEST_BEGINNING = 16;
 
@@ -41,7 +41,7 @@ export function decideRegister(
         : (refuteNear(register, bars, search.furthest, budget.part(patience)) ??
           refuteEarlier(register, bars, search.furthest, budget.part(patience)));
     if (suspects !== null) return { outcome: 'impossible', suspects };
-    if (search.furthest.doubt === 0 || patience < STEPS_PER_BAR * trusted.length) continue;
+    if (search.furthest.doubt === 0 || patience < STEPS_PER_INTERVAL * trusted.length) continue;
     // An unanswered write that is missing here may have been used up too far away to go back for it.
     cautious ??= new OrderSearch(register, trusted, budget, MORE_CAUTION);
     if (cautious.run(patience / 2) === 'possible') return { outcome: 'possible', order: cautious.order() };

@@ -16,9 +16,9 @@ export interface ValueReader {
 }
 
 /** A reader with more sources is not worth watching. */
-const MOST_SOURCES = 8;
+const MAX_SOURCES = 8;
 /** A row of unanswered increments that another reader has led to is followed only so far. */
-const MOST_RETRACED = 4;
+const MAX_RETRACED = 4;
 
 export class ReaderIndex {
   readonly byWrite = new Map<OperationInterval, ValueReader[]>();
@@ -77,7 +77,7 @@ export class ReaderIndex {
       const [source] = sources;
       if (source === undefined) {
         if (certain) this.orphan = fence === null || fence === observer ? [observer] : [observer, fence];
-        if (!mayBeCounted || ++gaps > writes.unansweredIncrements || (gaps > MOST_RETRACED && this.gaps.has(seen)))
+        if (!mayBeCounted || ++gaps > writes.unansweredIncrements || (gaps > MAX_RETRACED && this.gaps.has(seen)))
           return;
         this.gaps.add(seen);
         seen = precondition(uncounted.request, seen);
@@ -96,11 +96,11 @@ export class ReaderIndex {
     if (horizon === Infinity && holdsForValue(seen, initial)) return null;
     const sources: OperationInterval[] = [];
     for (const group of writes.sourcesOf(seen)) {
-      this.#budget.spend(MOST_SOURCES);
+      this.#budget.spend(MAX_SOURCES);
       for (const alike of group === writes.increments ? seen.listed.map((v) => this.#counted.get(v)) : [group]) {
-        sources.push(...(alike?.openBetween(bar.opens, horizon, (other) => other !== bar, MOST_SOURCES + 1) ?? []));
+        sources.push(...(alike?.openBetween(bar.opens, horizon, (other) => other !== bar, MAX_SOURCES + 1) ?? []));
       }
-      if (sources.length > MOST_SOURCES) return null;
+      if (sources.length > MAX_SOURCES) return null;
     }
     return sources;
   }

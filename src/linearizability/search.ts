@@ -9,7 +9,7 @@ import { isTaken, type OrderSearchState, OrderSearchSpace } from './states.ts';
 export type OrderSearchOutcome = 'possible' | 'impossible' | 'unknown';
 
 /** A state is compared with at most so many like it. */
-const MOST_COMPARED = 64;
+const MAX_COMPARED = 64;
 
 interface Task {
   readonly state: OrderSearchState;
@@ -89,7 +89,7 @@ export class OrderSearch {
       const alike = this.#visited.get(key) ?? [];
       this.#budget.spend(alike.length);
       if (alike.some((other) => this.#dominates(other, state))) return false;
-      if (alike.length >= MOST_COMPARED) continue;
+      if (alike.length >= MAX_COMPARED) continue;
       addToGroup(this.#visited, key, state);
       break;
     }

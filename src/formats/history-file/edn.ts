@@ -25,7 +25,7 @@ export function parseEdnRecord(source: string, span: SourceSpan): RecordFields {
     if (value === undefined || typeof key !== 'object' || key === null || !('key' in key)) {
       throw fields.error('This is not a valid record: it must consist of pairs of a keyword and a value.');
     }
-    fields.add(key.key, toDatum(value));
+    fields.add(key.key, toFieldValue(value));
   }
   return fields;
 }
@@ -39,11 +39,11 @@ function parseItems(content: string, span: SourceSpan): EDNVal[] {
   }
 }
 
-function toDatum(value: EDNVal): FieldValue {
+function toFieldValue(value: EDNVal): FieldValue {
   if (typeof value === 'bigint') return exactNumber(String(value));
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map(toDatum);
+  if (Array.isArray(value)) return value.map(toFieldValue);
   if ('key' in value) return value.key;
   // A tagged value such as #uuid "…" is identified by its content.
-  return 'tag' in value ? toDatum(value.val) : NESTED;
+  return 'tag' in value ? toFieldValue(value.val) : NESTED;
 }

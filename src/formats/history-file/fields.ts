@@ -1,4 +1,4 @@
-/** The fields of one record, in any syntax. Each accessor checks the type and throws `BadRecord`. */
+/** The fields of one record, in any syntax. Each accessor checks the type and throws `BadRecordError`. */
 import type { RegisterValue } from '../../linearizability/types.ts';
 import { formatList } from '../../sim/util/english.ts';
 import { isNumeral } from './numbers.ts';

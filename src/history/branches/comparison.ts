@@ -7,7 +7,7 @@ import { branchById, type Branches, divergenceOf, shownBranch } from './branch.t
 import type { BranchId, BranchComparison, BranchDifference } from './types.ts';
 
 /** What can be the same in both; that nobody has a snapshot would only be noise. */
-const WHAT = [
+const COMPARED_FIELDS = [
   'status',
   'role',
   'currentTerm',
@@ -40,7 +40,7 @@ export function compareBranches(branches: Branches, other: BranchId): BranchComp
     b: b.id,
     at,
     differences: found,
-    same: WHAT.filter((what) => found.every((difference) => difference.what !== what)),
+    same: COMPARED_FIELDS.filter((what) => found.every((difference) => difference.what !== what)),
     divergesAt: parting?.now ?? 0,
     aEndsAt: null,
     bEndsAt: end < at ? end : null,

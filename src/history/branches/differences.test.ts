@@ -4,7 +4,7 @@ import { appendItem } from '../../sim/util/append-only-list.ts';
 import type { Violation } from '../../sim/state/types.ts';
 import { leaderOf, settledWorld, write } from '../../sim/testing/fixtures.ts';
 import { MS } from '../../sim/util/time.ts';
-import { diffWorlds } from '../explain/index.ts';
+import { diffWorlds } from './differences.ts';
 
 function two(): { a: World; b: World; leader: number; others: number[] } {
   const a = settledWorld();

@@ -133,9 +133,9 @@ function without(list: readonly string[], taken: readonly string[]): string[] {
   });
 }
 
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 const shortened = (list: readonly string[]): string =>
-  list.length > MOST_NAMED ? `${list.slice(0, MOST_NAMED).join(', ')}, ...` : list.join(', ');
+  list.length > MAX_NAMED ? `${list.slice(0, MAX_NAMED).join(', ')}, ...` : list.join(', ');
 
 /** Two futures number their messages differently, so one is known by what it is: kind, ends, term. */
 function messagesOf(world: World): string[] {

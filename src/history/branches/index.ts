@@ -1,4 +1,4 @@
-/** The door of this folder. `compare` has a file of its own, because a page needs it only once somebody asks. */
+/** The entry point of this folder. It omits `compareBranches` and other code that the worker loads on demand. */
 export { issueOnBranch, type IssueResult, MAX_BRANCHES } from './issue-command.ts';
 export { type Branches, branchById, createBranches, shownHistory } from './branch.ts';
 export { removeBranch, renameBranch, showBranch } from './management.ts';

@@ -14,7 +14,7 @@ interface ParsedBranches {
   readonly problems: readonly string[];
 }
 
-const HIGHEST_NUMBER = 1_000_000_000;
+const MAX_BRANCH_ID = 1_000_000_000;
 
 /** `run` says everything but the commands. */
 export function parseBranches(raw: unknown, run: Run): ParsedBranches {
@@ -36,15 +36,15 @@ export function parseBranches(raw: unknown, run: Run): ParsedBranches {
   if (shown === undefined)
     return { kept: null, problems: [...problems, 'The branch that was shown is not among them.'] };
   const next = list.reduce((most, { id }) => Math.max(most, id), 0) + 1;
-  return { kept: { list, shown, next: isInteger(raw['next'], next, HIGHEST_NUMBER) ? raw['next'] : next }, problems };
+  return { kept: { list, shown, next: isInteger(raw['next'], next, MAX_BRANCH_ID) ? raw['next'] : next }, problems };
 }
 
 /** A branch, or the sentence that says why it is none. */
 function readBranch(raw: unknown, run: Run): StoredBranch | string {
-  if (!isRecord(raw) || !isInteger(raw['id'], 1, HIGHEST_NUMBER)) return 'A branch has no number.';
+  if (!isRecord(raw) || !isInteger(raw['id'], 1, MAX_BRANCH_ID)) return 'A branch has no number.';
   const { id, name, parent, acted, shared } = raw;
   const wrong = (what: string) => `Branch ${id}: ${what}`;
-  if (typeof name !== 'string' || typeof acted !== 'boolean' || !isInteger(parent, NO_BRANCH, HIGHEST_NUMBER)) {
+  if (typeof name !== 'string' || typeof acted !== 'boolean' || !isInteger(parent, NO_BRANCH, MAX_BRANCH_ID)) {
     return wrong('its name, its origin or what made it cannot be read.');
   }
   const fork = parseMoment(raw['fork']);
@@ -54,7 +54,7 @@ function readBranch(raw: unknown, run: Run): StoredBranch | string {
   if (!parsed.ok) return wrong(parsed.problem);
   const { commands } = parsed.run;
   const begins = parent === NO_BRANCH ? !acted && shared === 0 : !acted || commands.length > 0;
-  if (!isInteger(shared, 0, HIGHEST_NUMBER) || !begins || commands.some(({ at }) => at < fork.now)) {
+  if (!isInteger(shared, 0, MAX_BRANCH_ID) || !begins || commands.some(({ at }) => at < fork.now)) {
     return wrong('its commands do not fit its fork.');
   }
   const given = [...name.trim()].slice(0, MAX_BRANCH_NAME_LENGTH).join('');

@@ -30,7 +30,7 @@ export function restoreBranches(
   const lost: BranchId[] = [];
   const shortened: BranchId[] = [];
   for (const branch of inOrder(all, shown)) {
-    const history = begun(run, lines.get(branch.parent), branch, options);
+    const history = historyAtFork(run, lines.get(branch.parent), branch, options);
     if (history === null) {
       lost.push(branch.id);
       continue;
@@ -61,7 +61,12 @@ function inOrder(all: readonly StoredBranch[], shown: BranchId): readonly Stored
 }
 
 /** The line of a branch up to its fork; null when its parent is not known so far, or is another there. */
-function begun(run: Run, parent: Branch | undefined, branch: StoredBranch, options: HistoryOptions): History | null {
+function historyAtFork(
+  run: Run,
+  parent: Branch | undefined,
+  branch: StoredBranch,
+  options: HistoryOptions,
+): History | null {
   const { fork, shared, commands } = branch;
   if (branch.parent === NO_BRANCH) return createHistory({ ...run, commands }, options);
   if (parent === undefined || endMoment(parent.history).events < fork.events) return null;

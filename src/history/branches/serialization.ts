@@ -6,10 +6,10 @@ import { type StoredBranch, type StoredBranches, NO_BRANCH } from './types.ts';
 
 /** What was undone or removed is not among it. */
 export function serializeBranches({ list, shown, nextId }: Branches): StoredBranches {
-  return { list: list.map(kept), shown, next: nextId };
+  return { list: list.map(serializeBranch), shown, next: nextId };
 }
 
-function kept({ id, name, parent, fork, firstCommand, history }: Branch): StoredBranch {
+function serializeBranch({ id, name, parent, fork, firstCommand, history }: Branch): StoredBranch {
   const shared = parent === NO_BRANCH ? 0 : countWhile(history.commandEvents, (event) => event < fork.events);
   const commands = history.end.run.commands.slice(shared);
   return { id, name, parent, fork, acted: firstCommand !== null, end: endMoment(history), shared, commands };

@@ -16,7 +16,7 @@ export type WhatIfSwitch = MutantId | OptionId | ReadModeId;
 /** One future: a run of its own that shares everything before `fork` with its parent. */
 export interface BranchInfo {
   readonly id: BranchId;
-  /** Given by the user; '' while it has none, then its words are made from `act`. */
+  /** Given by the user; '' while it has none, then its label is derived from `firstCommand`. */
   readonly name: string;
   /** NO_BRANCH for one that forks from nobody. */
   readonly parent: BranchId;

@@ -20,7 +20,7 @@ export type Undoable =
   | { readonly kind: 'command'; readonly command: RunCommand; readonly message?: MessageSummary }
   | { readonly kind: 'removal'; readonly branch: BranchId }
   | { readonly kind: 'replay'; readonly turnedOn: WhatIfSwitch | null };
-type UndoneAct = Extract<RedoEntry, { kind: 'command' }>;
+type UndoneCommand = Extract<RedoEntry, { kind: 'command' }>;
 
 export function canUndo(branches: Branches): Undoable | null {
   const removed = branches.removed.at(-1);
@@ -47,7 +47,7 @@ export function canRedo({ undone }: Branches): Undoable | null {
 
 /** Returns to just before the last act at or before the present, or a replay; false when there is none, or no room for its line. */
 export function undo(branches: Branches): boolean {
-  if (bringBack(branches)) return true;
+  if (undoRemoval(branches)) return true;
   const replay = undoableReplay(branches);
   if (replay !== null) {
     undoReplay(branches, replay);
@@ -58,8 +58,8 @@ export function undo(branches: Branches): boolean {
   const command = world.run.commands[world.nextCommand - 1];
   if (command === undefined) return false;
   const id = commandEvents[world.nextCommand - 1]!;
-  const owner = actorOf(branches, shown, id);
-  const after = afterAct(owner.history, id);
+  const owner = branchOfEvent(branches, shown, id);
+  const after = momentAfterCommand(owner.history, id);
   const entry = { kind: 'command', command, shown: shown.id, after } as const;
   const undone =
     owner.firstCommand === command
@@ -92,7 +92,7 @@ export function redo(branches: Branches): boolean {
 }
 
 /** A removal since the last act is taken back first. */
-function bringBack(branches: Branches): boolean {
+function undoRemoval(branches: Branches): boolean {
   const last = branches.removed.at(-1);
   if (last === undefined) return false;
   branches.removed = branches.removed.slice(0, -1);
@@ -103,7 +103,7 @@ function bringBack(branches: Branches): boolean {
 }
 
 /** The act made its branch: back to where that parted from its parent. */
-function depart(branches: Branches, branch: Branch, undone: UndoneAct): UndoneAct {
+function depart(branches: Branches, branch: Branch, undone: UndoneCommand): UndoneCommand {
   if (!isWanted(branches, branch, undone.after, branch.fork))
     branches.list = branches.list.filter(({ id }) => id !== branch.id);
   dropCaches(branch.history);
@@ -116,16 +116,16 @@ function depart(branches: Branches, branch: Branch, undone: UndoneAct): UndoneAc
 function exchange(
   branches: Branches,
   branch: Branch,
-  entry: Omit<UndoneAct, 'undoneBranch' | 'continuedAs' | 'replaced'>,
+  entry: Omit<UndoneCommand, 'undoneBranch' | 'continuedAs' | 'replaced'>,
   id: EventId,
-): UndoneAct | null {
-  const before = beforeAct(branch.history, id);
+): UndoneCommand | null {
+  const before = momentBeforeCommand(branch.history, id);
   const known = branches.list.find(
     ({ parent, firstCommand, fork }) => parent === branch.id && firstCommand === null && fork.events === id,
   );
   const isListed = isWanted(branches, branch, entry.after, before);
   if (isListed && known === undefined && isFull(branches)) return null;
-  const history = known?.history ?? withoutAct(branch.history, id);
+  const history = known?.history ?? forkWithoutCommand(branch.history, id);
   const undoneBranch: Branch = {
     id: isListed ? branches.nextId++ : NO_BRANCH,
     name: '',
@@ -145,7 +145,7 @@ function exchange(
 }
 
 /** The inverse: the branch has its act again. What has become of it without the act stays as a branch of its own. */
-function exchangeBack(branches: Branches, { undoneBranch, continuedAs, replaced }: UndoneAct): void {
+function exchangeBack(branches: Branches, { undoneBranch, continuedAs, replaced }: UndoneCommand): void {
   const branch = branchById(branches, continuedAs)!;
   const { history } = branch;
   if (isWanted(branches, branch, undoneBranch.fork)) {
@@ -160,7 +160,7 @@ function exchangeBack(branches: Branches, { undoneBranch, continuedAs, replaced 
 
 const isFull = ({ list }: Branches): boolean => list.length >= MAX_BRANCHES;
 
-function hasRoomToRedo(branches: Branches, { undoneBranch, continuedAs }: UndoneAct): boolean {
+function hasRoomToRedo(branches: Branches, { undoneBranch, continuedAs }: UndoneCommand): boolean {
   if (!isFull(branches) || branchById(branches, undoneBranch.id) !== undefined) return true;
   return continuedAs !== NO_BRANCH && !isWanted(branches, branchById(branches, continuedAs)!, undoneBranch.fork);
 }
@@ -188,24 +188,24 @@ function list(branches: Branches, branch: Branch): void {
 }
 
 /** The branch in whose own part of the line the event lies. */
-function actorOf(branches: Branches, branch: Branch, id: EventId): Branch {
+function branchOfEvent(branches: Branches, branch: Branch, id: EventId): Branch {
   const parent = branchById(branches, branch.parent);
-  return parent !== undefined && id < branch.fork.events ? actorOf(branches, parent, id) : branch;
+  return parent !== undefined && id < branch.fork.events ? branchOfEvent(branches, parent, id) : branch;
 }
 
 /** Under the manual clock time passes for the sake of an act alone, so it is taken back with it. */
-function beforeAct(history: History, id: EventId): Moment {
+function momentBeforeCommand(history: History, id: EventId): Moment {
   const { manual, now } = worldAt(history, { events: id, now: 0 });
   return { events: id, now: manual ? now : eventById(history, id)!.at };
 }
 
 /** All that is the same without the act, and under the manual clock the time that it took, where others may fork. */
-function withoutAct(history: History, id: EventId): History {
+function forkWithoutCommand(history: History, id: EventId): History {
   return forkHistory(history, { events: id, now: eventById(history, id)!.at });
 }
 
 /** With the messages that a cut stopped. */
-function afterAct(history: History, id: EventId): Moment {
+function momentAfterCommand(history: History, id: EventId): Moment {
   const { at } = eventById(history, id)!;
   let events = id + 1;
   for (const event of eventsFrom(history, id + 1)) {

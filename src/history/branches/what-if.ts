@@ -45,7 +45,7 @@ export function forkWithSwitch(
   history: History,
   id: WhatIfSwitch,
 ): { fork: Moment; firstCommand: RunCommand | null; history: History } | null {
-  const fork = partingOf(history, id);
+  const fork = forkPointOf(history, id);
   if (fork === null) return null;
   const line = forkHistory(history, fork);
   const isOff = isOffIn(line.world, id);
@@ -58,14 +58,14 @@ export function forkWithSwitch(
 }
 
 /** Once all servers have started, or just before it is switched off; null when it is on throughout. */
-function partingOf(history: History, id: WhatIfSwitch): Moment | null {
+function forkPointOf(history: History, id: WhatIfSwitch): Moment | null {
   const { checkpoints, commandEvents, end } = history;
   const { world } = checkpoints[0]!;
   const start = { events: Math.min(world.nodes.length, end.events), now: 0 };
   const switches = commandEvents.flatMap((event, place) => {
     const command = end.run.commands[place]!;
     const off = isReadModeId(id)
-      ? namesOtherWay(command, id)
+      ? namesOtherReadMode(command, id)
       : isSwitch(command, id) && command.args['state'] === 'off';
     return off || isSwitch(command, id) ? [{ event, off }] : [];
   });
@@ -90,7 +90,7 @@ const isSwitch = ({ name, args }: RunCommand, id: WhatIfSwitch): boolean =>
   name === switchOn(id).name && (isReadModeId(id) || (args['rule'] ?? args['option']) === id);
 
 /** For all clients, or for a single read. */
-const namesOtherWay = ({ args: { way } }: RunCommand, id: WhatIfSwitch): boolean =>
+const namesOtherReadMode = ({ args: { way } }: RunCommand, id: WhatIfSwitch): boolean =>
   isReadModeId(id) && isReadModeId(way) && way !== id;
 
 /** All but the switches of this one, each at its place: what went before it at its instant is one more or fewer. */
@@ -107,7 +107,7 @@ function without(id: WhatIfSwitch, commands: readonly RunCommand[], addedAt: num
     else
       kept.push({
         ...command,
-        args: namesOtherWay(command, id) ? { ...command.args, way: id } : command.args,
+        args: namesOtherReadMode(command, id) ? { ...command.args, way: id } : command.args,
         after: Math.max(0, command.after + shift),
       });
   }

@@ -27,8 +27,8 @@ import type { Diagnosis, Explanation, CausalLink, ExplanationQuery } from './typ
 /** Why something is as it is, up to the present. What the question names need not exist: the answer is then empty. */
 export function explain(history: History, query: ExplanationQuery): Explanation {
   const { world } = history;
-  const event = isAskable(world, query) ? originOf(history, query) : null;
-  const diagnosis = isAskable(world, query) ? absenceIn(history, query, event) : null;
+  const event = namesKnownServer(world, query) ? originOf(history, query) : null;
+  const diagnosis = namesKnownServer(world, query) ? diagnose(history, query, event) : null;
   return {
     query,
     now: world.now,
@@ -51,11 +51,11 @@ function causesOf(history: History, event: SimEvent, absence: Diagnosis | null):
 }
 
 /** Whether there is such a server. */
-function isAskable({ nodes }: World, question: ExplanationQuery): boolean {
+function namesKnownServer({ nodes }: World, question: ExplanationQuery): boolean {
   return !('server' in question) || nodes[question.server - 1] !== undefined;
 }
 
-function absenceIn(history: History, question: ExplanationQuery, event: SimEvent | null): Diagnosis | null {
+function diagnose(history: History, question: ExplanationQuery, event: SimEvent | null): Diagnosis | null {
   const { world } = history;
   switch (question.about) {
     case 'entry':
@@ -79,13 +79,13 @@ function absenceIn(history: History, question: ExplanationQuery, event: SimEvent
     }
     case 'client':
     case 'operation':
-      return absenceForClient(history, operationOf(world, question), event);
+      return diagnoseClient(history, operationOf(world, question), event);
     case 'event': {
       // Nothing in a single failed election shows that all later ones will fail too.
       if (event?.operation === null && findElectionDeadlock(world) !== null) return diagnoseElection(world);
       // A read often waits with nothing to show for it. A write has its entry, which can be asked about.
       const operation = event && operationIn(history, event);
-      return absenceForClient(
+      return diagnoseClient(
         history,
         operation?.way ? operationOf(world, { operation: operation.id }) : undefined,
         event,
@@ -97,7 +97,7 @@ function absenceIn(history: History, question: ExplanationQuery, event: SimEvent
 }
 
 /** What the answer in `event` should have shown; or why there is none yet. */
-function absenceForClient(
+function diagnoseClient(
   history: History,
   operation: SimOperation | undefined,
   event: SimEvent | null,

@@ -1,4 +1,3 @@
-/** The door to what explains a history. A door of its own, because a page needs it only once somebody asks. */
-export { diffWorlds } from '../branches/differences.ts';
+/** The entry point for explanations. It is separate from history's own, because the worker loads it on demand. */
 export { explain } from './explain.ts';
 export { serverKnowledge } from './knowledge.ts';

@@ -15,7 +15,7 @@ const TURNS = EventMark.role | EventMark.act;
 /** What was under way at such a moment arrived this soon. */
 const SOON = 300;
 /** In a very long run somebody may have been heard before all that is read. */
-const MOST_READ = 6000;
+const MAX_READ = 6000;
 
 /** Of every other server the last it heard from it, up to the present. A server that is down knows nothing. */
 export function serverKnowledge(history: History, server: ServerId): ServerKnowledge {
@@ -30,7 +30,7 @@ export function serverKnowledge(history: History, server: ServerId): ServerKnowl
 /** From the server's event `last` back to its start, or until all others have been heard. */
 function listen(history: History, last: EventId, others: number, heard: Map<ServerId, LastHeard>): void {
   let event = eventOf(history, last);
-  for (let read = 1; event !== null && read <= MOST_READ; read++) {
+  for (let read = 1; event !== null && read <= MAX_READ; read++) {
     const { envelope, kind, lost, marks, refusal } = event;
     if (kind === 'boot' || isCommand(event, 'restart')) return;
     const reached = envelope !== null && lost === null && refusal === null && (marks & EventMark.waits) === 0;

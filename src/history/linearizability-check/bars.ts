@@ -12,13 +12,13 @@ import { type LinearizedCall, countLinearizedBefore } from '../../sim/linearizat
 import type { OperationBar, LinearizationTail, CheckedTimeRange } from '../client-verdict.ts';
 
 /** The eye cannot part more bars, and the answer stays about as small as a frame. */
-const MOST_BARS = 200;
+const MAX_BARS = 200;
 /** In a history this short the operations after a conflict get points too. That takes a check of the whole. */
-const SHORT = 150;
-const MOST_LISTED = 8;
-const MOST_WAITING = 3;
+const SHORT_HISTORY = 150;
+const MAX_LISTED = 8;
+const MAX_WAITING = 3;
 
-/** The bars of `clients` that touch the stretch, in the order of their calls; null if there are too many. */
+/** The bars of `clients` that touch the time range, in the order of their calls; null if there are too many. */
 export function operationBarsIn(
   history: History,
   { from, to }: CheckedTimeRange,
@@ -28,7 +28,7 @@ export function operationBarsIn(
   const ended = endedOperations(world, ({ returnedAt }) => returnedAt < from);
   const all = [...ended, ...world.clients.open].filter(({ invokedAt }) => invokedAt <= to);
   const shown = all.filter(({ client }) => clients.includes(client)).sort((a, b) => a.id - b.id);
-  if (shown.length > MOST_BARS) return null;
+  if (shown.length > MAX_BARS) return null;
   if (shown.length === 0) return [];
   const lastEvent = Math.max(...shown.map((one) => (one.outcome === 'done' ? one.returnedBy : world.events - 1)));
   const points = pointsBetween(history, shown[0]!.invokedBy, lastEvent + 1);
@@ -57,7 +57,7 @@ function neededIn(order: readonly LinearizedCall[], { events, clients }: World):
 /** By the id of the operation. */
 function pointsBetween(history: History, first: EventId, before: EventId): Map<number, number> {
   const { world, linearization } = history;
-  if (checkLinearizability(history).kind === 'notLinearizable' && world.clients.nextOperation <= SHORT) {
+  if (checkLinearizability(history).kind === 'notLinearizable' && world.clients.nextOperation <= SHORT_HISTORY) {
     const { verdict, calls } = checkTimeRange(world, { from: 0, to: world.now });
     return new Map(verdict.points.flatMap((point, i) => (point === null ? [] : [[calls[i]!.id, point]])));
   }
@@ -91,18 +91,18 @@ export function linearizationTail(history: History): LinearizationTail {
   const { world, linearization, conflict } = history;
   const waiting = new Map(world.clients.open.map((operation) => [operation.id, operation]));
   const orders = [...linearization.keys.values()].map(({ order }) => ({ order, end: neededIn(order, world) }));
-  const ends = orders.flatMap(({ order, end }) => order.slice(Math.max(0, end - MOST_LISTED - waiting.size), end));
+  const ends = orders.flatMap(({ order, end }) => order.slice(Math.max(0, end - MAX_LISTED - waiting.size), end));
   const listed = ends
     .sort((a, b) => a.point - b.point)
     .flatMap(({ id, operation }) => waiting.get(id) ?? operation ?? [])
     .filter(hasEffect);
   const earlier = orders.reduce((sum, { end }) => sum + end, -ends.length);
   return {
-    last: listed.slice(-MOST_LISTED).map(toOperationBar),
+    last: listed.slice(-MAX_LISTED).map(toOperationBar),
     length: earlier + listed.length,
     waiting: world.clients.open
       .filter((one) => !listed.includes(one))
-      .slice(0, MOST_WAITING)
+      .slice(0, MAX_WAITING)
       .map(toOperationBar),
     nextViolation: conflict !== null && conflict.event >= world.events ? conflict.event : null,
   };

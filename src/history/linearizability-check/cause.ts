@@ -25,7 +25,7 @@ interface Write {
 }
 
 /** So many entries are traced back to their operations: each may take a replay. */
-const MOST_TRACED = 400;
+const MAX_TRACED = 400;
 
 /** The read among `operations` whose server lacked a write that some client had been shown before the read began. */
 export function findStaleReadCause(
@@ -95,7 +95,7 @@ function suspects(writes: readonly Write[], operations: readonly SimOperation[])
   }
   return writes
     .filter(({ command }) => texts.has(clientCommandText(command)))
-    .slice(-MOST_TRACED)
+    .slice(-MAX_TRACED)
     .reverse();
 }
 

@@ -14,12 +14,12 @@ export function countClientsToCheck({ end: { run }, timeline }: History): number
 }
 
 function clientsIn({ options, commands }: Run): number {
-  let count = Math.max(...Object.entries(options.dials).map(([dial, value]) => broughtBy({ dial, value })));
-  for (const { name, args } of commands) count = Math.max(count, broughtBy(args), Number(name === 'read'));
+  let count = Math.max(...Object.entries(options.dials).map(([dial, value]) => clientsImpliedBy({ dial, value })));
+  for (const { name, args } of commands) count = Math.max(count, clientsImpliedBy(args), Number(name === 'read'));
   return count;
 }
 
-function broughtBy({ client = 0, dial, value }: CommandArgs): number {
+function clientsImpliedBy({ client = 0, dial, value }: CommandArgs): number {
   const highest = Number(dial === 'clients' ? value : client);
   return highest > 1 ? highest : Number((dial === 'readRate' || dial === 'retries') && value !== 0);
 }

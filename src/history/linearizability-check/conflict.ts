@@ -7,7 +7,7 @@ import type { LinearizabilityViolation } from '../client-verdict.ts';
 import type { Refutation } from '../../sim/linearization/incremental-check.ts';
 
 /** A frame stays small, and their numbers have one digit. */
-const MOST_TOLD = 9;
+const MAX_REPORTED = 9;
 
 export function explainRefutation(
   history: History,
@@ -23,7 +23,7 @@ export function explainRefutation(
   const other = operations.at(-2);
   return {
     event: last.returnedBy,
-    operations: operations.slice(-MOST_TOLD).map(toOperationBar),
+    operations: operations.slice(-MAX_REPORTED).map(toOperationBar),
     size: operations.length,
     minimal,
     withInitial,

@@ -18,16 +18,16 @@ import { toOperationBar } from './operation-bar.ts';
 import type { ReadModeComparison, ReadModeOutcome } from '../client-verdict.ts';
 
 /** Each line goes so far beyond the present: a safe read may take some elections. */
-const BEYOND: Micros = SECOND;
+const LOOKAHEAD: Micros = SECOND;
 
 /** Null if it is `exhausted` before all six are lived. */
 export function compareReadModes(history: History, exhausted: () => boolean): ReadModeComparison | null {
-  const until = history.world.now + BEYOND;
+  const until = history.world.now + LOOKAHEAD;
   const read = readInQuestion(history);
   const ways: ReadModeOutcome[] = [];
   for (const way of READ_MODE_IDS) {
     const other = forkWithSwitch(history, way)?.history;
-    const line = other ?? asItIs(history);
+    const line = other ?? forkUnchanged(history);
     if (!catchUp(line, { events: Infinity, now: until }, exhausted)) return null;
     ways.push({ way, isShown: other === undefined, ...outcomeIn(line.world, read) });
   }
@@ -36,7 +36,7 @@ export function compareReadModes(history: History, exhausted: () => boolean): Re
   return { until, read: isInAll ? toOperationBar(read) : null, ways };
 }
 
-function asItIs(history: History): History {
+function forkUnchanged(history: History): History {
   const line = forkHistory(history);
   line.world.run = history.end.run;
   return line;

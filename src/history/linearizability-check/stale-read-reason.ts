@@ -56,10 +56,10 @@ function whyLeaseFailed(history: History, world: World, answer: SimEvent): Anoma
     last((act) => act.name === 'drift' && isAdrift(act));
   if (clock !== undefined) return { kind: 'lease', command: clock };
   const forgot = last(({ name, at }) => name === 'restart' && at >= began) && ifOff(world, 'votesAfterRestart');
-  return forgot ?? { kind: 'lease', command: last((act) => act.at >= began && endsLoyalty(act)) ?? null };
+  return forgot ?? { kind: 'lease', command: last((act) => act.at >= began && endsStickiness(act)) ?? null };
 }
 
-const endsLoyalty = ({ name, args }: RunCommand): boolean =>
+const endsStickiness = ({ name, args }: RunCommand): boolean =>
   name === 'timeout' ||
   name === 'silence' ||
   args['dial'] === 'electionTimeoutMin' ||

@@ -1,4 +1,4 @@
-/** Whether one order explains what the clients were told: up to the present, or within a stretch of time. */
+/** Whether one order explains what the clients were told: up to the present, or within a time range. */
 import { checkHistory } from '../../linearizability/check.ts';
 import { requestOf } from '../../linearizability/model.ts';
 import type { LinearizabilityVerdict } from '../../linearizability/types.ts';
@@ -36,9 +36,9 @@ function newerValue({ nodes, ghost }: World, { missed }: LinearizabilityViolatio
   return readKey(newest.machine, missed.key).result === missed.value ? missed.value : null;
 }
 
-/** About the answers within the stretch. Earlier writes count, since they made the values, but not what they were told. */
-export function checkLinearizabilityIn(history: History, stretch: CheckedTimeRange): LinearizabilityResult {
-  const { verdict, calls } = checkTimeRange(history.world, stretch);
+/** About the answers within the range. Earlier writes count, since they made the values, but not what they were told. */
+export function checkLinearizabilityIn(history: History, range: CheckedTimeRange): LinearizabilityResult {
+  const { verdict, calls } = checkTimeRange(history.world, range);
   if (verdict.kind === 'linearizable') return { kind: verdict.kind };
   if (verdict.kind === 'undecided') return { kind: verdict.kind, key: verdict.key };
   return { kind: verdict.kind, conflict: explainRefutation(history, toRefutation(verdict.conflict, calls)) };

@@ -50,11 +50,11 @@ export function countEvents(history: History, filter: EventFilter, server: Serve
   return count;
 }
 
-/** Rows of the events that match, up to the present; stretches that are known to hold none are passed by. */
+/** Rows of the events that match, up to the present; segments that are known to hold none are passed by. */
 export function listRowsNewestFirst(
   history: History,
   { before, after, limit }: { readonly before: EventId; readonly after: EventId; readonly limit: number },
-  hasAny: (stretch: number) => boolean,
+  hasAny: (segment: number) => boolean,
   matches: (event: SimEvent) => boolean,
 ): EventRow[] {
   const rows: EventRow[] = [];

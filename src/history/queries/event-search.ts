@@ -1,4 +1,4 @@
-/** Looks for events by their marks, as far as the history is known; stretches without any are passed by. */
+/** Looks for events by their marks, as far as the history is known; segments without any are passed by. */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { EventId, SimEvent } from '../../sim/state/types.ts';
 import { concernsServer } from '../record/event-filter.ts';

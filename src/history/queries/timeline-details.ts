@@ -1,4 +1,4 @@
-/** Messages and events of a stretch of time, one by one, while they are few enough to be drawn. */
+/** Messages and events of a time range, one by one, while they are few enough to be drawn. */
 import { isIgnoredVoteRequest } from '../../raft/roles/leader-stickiness.ts';
 import { clientStatusChange } from '../../sim/clients/knowledge.ts';
 import { messageKind, messageTerm } from '../../sim/network/message-kind.ts';
@@ -13,10 +13,10 @@ import { countWhile } from '../../sim/util/binary-search.ts';
 import type { TimelineEvent, TimelineMessage } from './timeline.ts';
 
 /** So many events are looked at for one picture, and so many behind it for the ends of what was on its way. */
-const MOST_EVENTS = 30_000;
-const MOST_BEHIND = 2000;
+const MAX_EVENTS = 30_000;
+const MAX_LOOKAHEAD = 2000;
 
-/** Messages that were on their way at some time of the stretch; null when there are more than `most`. */
+/** Messages that were on their way at some time in the range; null when there are more than `most`. */
 export function messagesBetween(history: History, from: Micros, to: Micros, most: number): TimelineMessage[] | null {
   if (arrivals(history, from, to) > most) return null;
   const strokes = new Map<MessageId, TimelineMessage>();
@@ -30,10 +30,10 @@ export function messagesBetween(history: History, from: Micros, to: Micros, most
     if (envelope === null || !endsMessage(event) || event.at < from) continue;
     // What waited at a paused server is handled later, but it came when it came first.
     if (event.kind === 'deliver' && event.at !== envelope.deliverAt) continue;
-    if (!strokes.has(envelope.id)) strokes.set(envelope.id, strokeOf(envelope, event));
-    if (strokes.size > most || ++looked > MOST_EVENTS) return null;
+    if (!strokes.has(envelope.id)) strokes.set(envelope.id, toTimelineMessage(envelope, event));
+    if (strokes.size > most || ++looked > MAX_EVENTS) return null;
   }
-  addFlying(history, strokes, Math.max(last + 1, first), to);
+  addMessagesInFlight(history, strokes, Math.max(last + 1, first), to);
   return strokes.size > most ? null : [...strokes.values()];
 }
 
@@ -55,7 +55,12 @@ export function eventsBetween(history: History, from: Micros, to: Micros, most: 
 }
 
 /** What is on its way at `to`: where and when it ended is seen a little later, if that is known. */
-function addFlying(history: History, strokes: Map<MessageId, TimelineMessage>, next: EventId, to: Micros): void {
+function addMessagesInFlight(
+  history: History,
+  strokes: Map<MessageId, TimelineMessage>,
+  next: EventId,
+  to: Micros,
+): void {
   const { end } = history;
   const world: World = to >= end.now ? end : worldAtTime(history, to);
   const flying = new Map<MessageId, Envelope>();
@@ -65,18 +70,18 @@ function addFlying(history: History, strokes: Map<MessageId, TimelineMessage>, n
     for (const event of eventsFrom(history, next)) {
       const { envelope } = event;
       if (envelope === null || !flying.has(envelope.id) || !endsMessage(event)) {
-        if (++looked > MOST_BEHIND) break;
+        if (++looked > MAX_LOOKAHEAD) break;
         continue;
       }
-      strokes.set(envelope.id, strokeOf(envelope, event));
+      strokes.set(envelope.id, toTimelineMessage(envelope, event));
       flying.delete(envelope.id);
       if (flying.size === 0) break;
     }
   }
-  for (const envelope of flying.values()) strokes.set(envelope.id, strokeOf(envelope, null));
+  for (const envelope of flying.values()) strokes.set(envelope.id, toTimelineMessage(envelope, null));
 }
 
-function strokeOf(envelope: Envelope, end: SimEvent | null): TimelineMessage {
+function toTimelineMessage(envelope: Envelope, end: SimEvent | null): TimelineMessage {
   const { id, from, to, sentAt, sentBy, deliverAt, body } = envelope;
   return {
     id,
@@ -95,7 +100,7 @@ function strokeOf(envelope: Envelope, end: SimEvent | null): TimelineMessage {
   };
 }
 
-/** The first event at `time` or later, or one at most a stretch before it. */
+/** The first event at `time` or later, or one at most a segment before it. */
 function firstEvent({ checkpoints }: History, time: Micros): EventId {
   const before = countWhile(checkpoints, ({ world }) => world.now < time);
   return before === 0 ? 0 : checkpoints[before - 1]!.world.events;

@@ -1,4 +1,4 @@
-/** What the timeline draws of a stretch of time: lives of the servers, marks, partitions, and messages while few. */
+/** What the timeline draws of a time range: lives of the servers, marks, partitions, and messages while few. */
 import type { Configuration, ServerId, Term } from '../../raft/core/types.ts';
 import {
   CLIENT,
@@ -38,7 +38,7 @@ export interface TimelineData {
   /** In the order of events. */
   readonly commits: readonly TimelineCommit[];
   readonly messages: readonly TimelineMessage[];
-  /** There are more messages in this stretch than were asked for. Of what is older than the recent events none is left. */
+  /** There are more messages in this range than were asked for. Of what is older than the recent events none is left. */
   readonly messagesOmitted: boolean;
   readonly partitions: readonly TimelinePartition[];
   /** Who decided from when to when; nothing where the members have never changed. */
@@ -104,30 +104,30 @@ export interface TimelineConfiguration {
 }
 
 /** As many as the eye can part on a wide screen; the tracks share theirs. */
-const MOST_PIECES = 2000;
-const MOST_MARKS = 250;
-const MOST_COMMITS = 250;
+const MAX_PIECES = 2000;
+const MAX_MARKS = 250;
+const MAX_COMMITS = 250;
 
 export function queryTimeline(history: History, { from, to, maxMessages, maxEvents }: TimelineQuery): TimelineData {
   const { tracks, marks, partitions, configurations, commits } = history.timeline;
-  const strokes = maxMessages === 0 ? null : messagesBetween(history, from, to, maxMessages);
-  const dots = maxEvents === 0 ? [] : eventsBetween(history, from, to, maxEvents);
-  const most = Math.floor(MOST_PIECES / tracks.length);
+  const messages = maxMessages === 0 ? null : messagesBetween(history, from, to, maxMessages);
+  const events = maxEvents === 0 ? [] : eventsBetween(history, from, to, maxEvents);
+  const most = Math.floor(MAX_PIECES / tracks.length);
   const recorded = Object.values(marks).flatMap(({ items }) =>
-    sampleEvenly(timeOf(items), items.length, from, to, MOST_MARKS).map((place) => items[place]!),
+    sampleEvenly(timeOf(items), items.length, from, to, MAX_MARKS).map((place) => items[place]!),
   );
   return {
     from,
     to,
     tracks: tracks.map(({ items }, i) => ({ server: i + 1, pieces: piecesIn(items, from, to, most) })),
     marks: [...recorded, ...operationsIn(history, from, to)].sort((a, b) => a.event - b.event),
-    commits: commitsBetween(commits, from, to, MOST_COMMITS),
-    messages: strokes ?? [],
-    messagesOmitted: strokes === null,
-    partitions: cutsIn(partitions.items, from, to),
-    configurations: membersIn(configurations.items, from, to),
-    events: dots ?? [],
-    eventsOmitted: dots === null,
+    commits: commitsBetween(commits, from, to, MAX_COMMITS),
+    messages: messages ?? [],
+    messagesOmitted: messages === null,
+    partitions: partitionsBetween(partitions.items, from, to),
+    configurations: configurationsBetween(configurations.items, from, to),
+    events: events ?? [],
+    eventsOmitted: events === null,
   };
 }
 
@@ -156,7 +156,7 @@ function operationsIn({ end, commandEvents }: History, from: Micros, to: Micros)
   const { commands } = end.run;
   const marks: TimelineMark[] = [];
   let before = -1;
-  for (const place of sampleEvenly(timeOf(commands), commandEvents.length, from, to, MOST_MARKS)) {
+  for (const place of sampleEvenly(timeOf(commands), commandEvents.length, from, to, MAX_MARKS)) {
     // Of neighbours that are drawn as one, the last that is an operation; none where all are something else.
     let last = place;
     while (last > before && !isClientCommand(commands[last]!) && commands[last]!.at >= from) last--;
@@ -169,7 +169,11 @@ function operationsIn({ end, commandEvents }: History, from: Micros, to: Micros)
   return marks;
 }
 
-function membersIn(points: readonly ConfigurationPoint[], from: Micros, to: Micros): readonly TimelineConfiguration[] {
+function configurationsBetween(
+  points: readonly ConfigurationPoint[],
+  from: Micros,
+  to: Micros,
+): readonly TimelineConfiguration[] {
   if (points.length === 1) return [];
   const first =
     Math.max(
@@ -177,7 +181,7 @@ function membersIn(points: readonly ConfigurationPoint[], from: Micros, to: Micr
       countWhile(points, ({ at }) => at <= from),
     ) - 1;
   const since = points[first]!.at;
-  const later = sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, MOST_MARKS);
+  const later = sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, MAX_MARKS);
   return [first, ...later].map((place, i, places) => {
     const { at, configuration } = points[place]!;
     const next = points[places[i + 1] ?? place + 1];
@@ -186,7 +190,7 @@ function membersIn(points: readonly ConfigurationPoint[], from: Micros, to: Micr
 }
 
 /** The last of them that began before `from` may last into it. */
-function cutsIn(points: readonly PartitionPoint[], from: Micros, to: Micros): TimelinePartition[] {
+function partitionsBetween(points: readonly PartitionPoint[], from: Micros, to: Micros): TimelinePartition[] {
   const first =
     Math.max(
       1,
@@ -196,7 +200,7 @@ function cutsIn(points: readonly PartitionPoint[], from: Micros, to: Micros): Ti
   const since = points[first]?.at ?? 0;
   for (const place of [
     first,
-    ...sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, MOST_MARKS),
+    ...sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, MAX_MARKS),
   ]) {
     const { at, sides } = points[place] ?? { at: 0, sides: [] };
     const until = points[place + 1]?.at ?? Infinity;

@@ -12,9 +12,9 @@ export interface Checkpoint {
 const BYTES_PER_WORLD = 3_000;
 const BYTES_PER_SERVER = 1_500;
 const BYTES_PER_LINK = 5;
-const MOST_BYTES = 64_000_000;
+const MAX_BYTES = 64_000_000;
 /** Of small clusters two million events are no more than an interval away from one. */
-const MOST_CHECKPOINTS = 2000;
+const MAX_CHECKPOINTS = 2000;
 /** In events. Nothing is gained by more: the older half is then a few checkpoints. */
 const LARGEST_GAP = 1e9;
 
@@ -23,7 +23,7 @@ const LARGEST_GAP = 1e9;
  * is then found as quickly wherever it lies. One that stands by itself, behind an event that takes long, stays.
  */
 export function thinCheckpoints(checkpoints: Checkpoint[], interval: number): Checkpoint[] {
-  const most = mostOf(checkpoints);
+  const most = maxCheckpoints(checkpoints);
   if (checkpoints.length <= most) return checkpoints;
   const half = checkpoints.length >> 1;
   let kept = checkpoints;
@@ -41,7 +41,7 @@ export function thinSharedCheckpoints(
 ): void {
   const [first] = lines;
   if (first === undefined) return;
-  const most = 2 * mostOf(first.checkpoints);
+  const most = 2 * maxCheckpoints(first.checkpoints);
   const count = () => new Set(lines.flatMap(({ checkpoints }) => checkpoints)).size;
   // Every line keeps the same ones of what it shares; the start is always among them.
   for (let apart = 2 * first.segmentSize; count() > most; apart *= 2) {
@@ -49,8 +49,8 @@ export function thinSharedCheckpoints(
   }
 }
 
-function mostOf(checkpoints: readonly Checkpoint[]): number {
+function maxCheckpoints(checkpoints: readonly Checkpoint[]): number {
   const servers = checkpoints.at(-1)!.world.nodes.length;
   const each = BYTES_PER_WORLD + BYTES_PER_SERVER * servers + BYTES_PER_LINK * (servers + 1) * (servers + 1);
-  return Math.min(MOST_CHECKPOINTS, Math.floor(MOST_BYTES / each));
+  return Math.min(MAX_CHECKPOINTS, Math.floor(MAX_BYTES / each));
 }

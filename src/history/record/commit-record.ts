@@ -24,13 +24,13 @@ export interface CommitRecord {
   indexes: Int32Array;
 }
 
-const FIRST_ROOM = 64;
+const INITIAL_CAPACITY = 64;
 /** 17 bytes each; of more than this the older half goes. */
-const MOST = 1 << 20;
+const MAX_COMMITS = 1 << 20;
 
-export const createCommitRecord = (): CommitRecord => withRoom(FIRST_ROOM);
+export const createCommitRecord = (): CommitRecord => withCapacity(INITIAL_CAPACITY);
 
-const withRoom = (room: number): CommitRecord => ({
+const withCapacity = (room: number): CommitRecord => ({
   length: 0,
   at: new Float64Array(room),
   events: new Int32Array(room),
@@ -40,8 +40,8 @@ const withRoom = (room: number): CommitRecord => ({
 
 export function addCommit(record: CommitRecord, { at, event, server, index }: TimelineCommit): void {
   const { length } = record;
-  if (length === MOST) Object.assign(record, copied(record, MOST >> 1, MOST, MOST));
-  else if (length === record.at.length) Object.assign(record, copied(record, 0, length, 2 * length));
+  if (length === MAX_COMMITS) Object.assign(record, copyRange(record, MAX_COMMITS >> 1, MAX_COMMITS, MAX_COMMITS));
+  else if (length === record.at.length) Object.assign(record, copyRange(record, 0, length, 2 * length));
   const place = record.length++;
   record.at[place] = at;
   record.events[place] = event;
@@ -52,7 +52,7 @@ export function addCommit(record: CommitRecord, { at, event, server, index }: Ti
 /** What was recorded before the event `id`. */
 export function forkCommits(record: CommitRecord, id: EventId): CommitRecord {
   const length = partitionPoint(0, record.length, (place) => record.events[place]! < id);
-  return copied(record, 0, length, Math.max(FIRST_ROOM, length));
+  return copyRange(record, 0, length, Math.max(INITIAL_CAPACITY, length));
 }
 
 /** From `from` to `to`, of more than `most` about as many, evenly in time: each tells how far it went by then. */
@@ -65,8 +65,8 @@ export function commitsBetween(record: CommitRecord, from: Micros, to: Micros, m
   }));
 }
 
-function copied(record: CommitRecord, from: number, to: number, room: number): CommitRecord {
-  const copy = withRoom(room);
+function copyRange(record: CommitRecord, from: number, to: number, room: number): CommitRecord {
+  const copy = withCapacity(room);
   copy.at.set(record.at.subarray(from, to));
   copy.events.set(record.events.subarray(from, to));
   copy.servers.set(record.servers.subarray(from, to));

@@ -5,7 +5,7 @@ import type { EventRow } from '../describe/types.ts';
 import type { History } from './history.ts';
 
 /** How many rows are kept ready: those of a list that somebody pages through. */
-const MOST_ROWS = 1024;
+const MAX_ROWS = 1024;
 
 /** With the violations that it brought about. */
 export function describeRecordedEvent({ end }: History, event: SimEvent): EventRow {
@@ -23,7 +23,7 @@ export function cachedEventRow(history: History, event: SimEvent): EventRow {
   const kept = rowCache.get(event.id);
   if (kept !== undefined) return kept;
   const row = describeRecordedEvent(history, event);
-  if (rowCache.size >= MOST_ROWS) rowCache.clear();
+  if (rowCache.size >= MAX_ROWS) rowCache.clear();
   rowCache.set(event.id, row);
   return row;
 }

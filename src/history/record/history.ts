@@ -1,7 +1,6 @@
 /**
- * A world with a memory. What has happened is kept in stretches of events between two boundaries: the newest stretch
- * and a few others are there as they were, every other is made again by replaying the run from a checkpoint. So every
- * event of a run of millions stays reachable, and checkpoints are a cache: they can be thinned.
+ * A recorded run. Events are grouped in segments of equal size. Only the newest segment and a few cached ones are in
+ * memory; any other is recomputed by replaying from a checkpoint, so every event of a long run stays reachable.
  */
 import { type LinearizationRecord, createLinearizationRecord } from '../../sim/linearization/record.ts';
 import { createWorld, type WorldOptions } from '../../sim/world-factory.ts';
@@ -22,7 +21,7 @@ export interface History {
   end: World;
   /** Whoever looks on is to know no more: nothing is taken beyond the end. */
   closed: boolean;
-  /** Events between two boundaries. */
+  /** The number of events in a segment. */
   readonly segmentSize: number;
   /** Oldest first: the start, every boundary, and behind events that take long to replay. */
   checkpoints: Checkpoint[];
@@ -30,10 +29,10 @@ export interface History {
   readonly tallies: Tally[];
   /** Shared by every line that parts from this one. */
   readonly ruleNumbers: RuleNumbers;
-  /** The events after the last boundary. */
+  /** The events of the newest segment, which is still growing. */
   openSegment: SimEvent[];
   readonly segmentCache: SegmentCache;
-  /** Rows that were told, ready to be told again. */
+  /** Recently described events. */
   readonly rowCache: Map<EventId, EventRow>;
   readonly timeline: TimelineRecord;
   /** Filled only when somebody asks whether the clients' history is linearizable. */
@@ -49,7 +48,7 @@ export type HistoryOptions = WorldOptions;
 /** From so many servers on a checkpoint is larger, and there are half as many. */
 const BIG_CLUSTER = 25;
 /** Behind an event in which more entries were applied stands a checkpoint of its own. */
-const MOST_APPLIED = 500;
+const MAX_APPLIED = 500;
 
 export function createHistory(run: Run, options: HistoryOptions = {}): History {
   const world = createWorld(run, options);
@@ -86,7 +85,7 @@ export function recordEvent(history: History): void {
 
 /** A server that has restarted applies its whole log again. No replay to a later moment has to go through that. */
 function isLongToReplay({ before, after }: SimEvent): boolean {
-  return after!.volatile.lastApplied - before!.volatile.lastApplied > MOST_APPLIED;
+  return after!.volatile.lastApplied - before!.volatile.lastApplied > MAX_APPLIED;
 }
 
 /** The events are let go, though somebody may be about to look at them again: those that die young cost least. */

@@ -10,7 +10,7 @@ import { cacheSegment, cachedSegment } from './segment-cache.ts';
 
 export { describeRecordedEvent } from './event-rows.ts';
 
-/** The events of stretch `number`, oldest first; the last stretch is still growing. */
+/** The events of segment `number`, oldest first; the last segment is still growing. */
 export function segmentEvents(history: History, number: number): readonly SimEvent[] {
   const { segmentCache, tallies, openSegment } = history;
   if (number === tallies.length - 1) return openSegment;
@@ -66,7 +66,7 @@ export function worldAtTime(history: History, at: Micros): World {
     ]!.world;
   // Where the present is nearer, the replay from there is shorter.
   const ready = present !== end && present.now <= time && present.events > checkpoint.events;
-  const world = ofRun(history, forkWorld(ready ? present : checkpoint));
+  const world = attachRun(history, forkWorld(ready ? present : checkpoint));
   while (world.events < end.events && takeEventDueBy(world, time));
   passTimeTo(world, time);
   return world;
@@ -74,7 +74,7 @@ export function worldAtTime(history: History, at: Micros): World {
 
 /** Brings a world of this line that is not after `moment` there. Times between two events only. */
 export function replayTo(history: History, world: World, { events, now }: Moment): World {
-  ofRun(history, world);
+  attachRun(history, world);
   while (world.events < events && takeEventDueBy(world, Infinity));
   const latest = world.events < history.end.events ? nextEventTime(world) : history.end.now;
   passTimeTo(world, Math.min(now, latest));
@@ -102,13 +102,13 @@ function checkpointBefore(checkpoints: readonly Checkpoint[], id: EventId): Chec
 }
 
 /** A checkpoint knows no commands; up to the end of what is known, those of the history's run are the right ones. */
-function ofRun({ end }: History, world: World): World {
+function attachRun({ end }: History, world: World): World {
   world.run = end.run;
   return world;
 }
 
 function replayEvents(history: History, from: EventId, before: EventId): SimEvent[] {
-  const world = ofRun(history, forkWorld(checkpointBefore(history.checkpoints, from).world));
+  const world = attachRun(history, forkWorld(checkpointBefore(history.checkpoints, from).world));
   const events: SimEvent[] = [];
   while (world.events < before && takeEventDueBy(world, Infinity)) if (world.draft.id >= from) events.push(world.draft);
   return events;

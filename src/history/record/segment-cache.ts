@@ -1,7 +1,7 @@
-/** The stretches of events that were looked at last, whole; any other can be made again. */
+/** The segments of events that were looked at last, whole; any other can be made again. */
 import type { SimEvent } from '../../sim/state/types.ts';
 
-/** By number of the stretch; the one that was wanted last comes last. */
+/** By number of the segment; the one that was wanted last comes last. */
 export type SegmentCache = Map<number, readonly SimEvent[]>;
 
 const MAX_SEGMENTS = 12;

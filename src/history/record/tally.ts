@@ -1,6 +1,6 @@
 /**
  * What is counted of the events of a run, so that nobody has to scan a million of them: a row of numbers at every
- * boundary between two stretches. The rows are cumulative, so the difference of two tells what lies between.
+ * boundary between two segments. The rows are cumulative, so the difference of two tells what lies between.
  */
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -13,7 +13,7 @@ const FILTERS = ['all', 'key', 'faults', 'refused'] as const satisfies readonly 
 /** Both lists may grow from one boundary to the next: servers are added, rules are met for the first time. */
 export interface Tally {
   /**
-   * By server, and first for all together: events since the start for each filter, then the marks of the stretch that ends
+   * By server, and first for all together: events since the start for each filter, then the marks of the segment that ends
    * here joined by "or".
    */
   readonly servers: Int32Array;
@@ -65,7 +65,7 @@ function count(counts: Int32Array, server: ServerId, marks: number): void {
 export const talliedEvents = ({ servers }: Tally, filter: EventFilter, server: ServerId): number =>
   servers[WIDTH * server + FILTERS.indexOf(filter)] ?? 0;
 
-/** The marks that the events of the stretch before hold; `server` 0 for all. */
+/** The marks that the events of the segment before hold; `server` 0 for all. */
 export const talliedMarks = ({ servers }: Tally, server: ServerId): number => servers[WIDTH * server + JOINED] ?? 0;
 
 /** How often rule number `rule` gave this verdict since the start. */

@@ -78,26 +78,26 @@ export interface ConfigurationPoint {
 }
 
 /** Shared by the tracks. Days of a run in which something goes wrong every second, and some tens of megabytes. */
-const MOST_POINTS = 300_000;
-const MOST_MARKS = 50_000;
+const MAX_POINTS = 300_000;
+const MAX_MARKS = 50_000;
 const NO_ARGS: CommandArgs = {};
 
 export function createTimelineRecord(world: World): TimelineRecord {
   const tracks = world.nodes.map((node) => createTrack(world, node, NO_EVENT));
-  const marks = () => createBoundedList<TimelineMark>(MOST_MARKS);
-  const configurations = createBoundedList<ConfigurationPoint>(MOST_MARKS);
+  const marks = () => createBoundedList<TimelineMark>(MAX_MARKS);
+  const configurations = createBoundedList<ConfigurationPoint>(MAX_MARKS);
   pushBounded(configurations, { at: world.now, event: NO_EVENT, configuration: currentConfiguration(world) });
   return {
     tracks,
     marks: { command: marks(), timeout: marks(), leader: marks(), violation: marks(), snapshot: marks() },
-    partitions: createBoundedList(MOST_MARKS),
+    partitions: createBoundedList(MAX_MARKS),
     configurations,
     commits: createCommitRecord(),
   };
 }
 
 function createTrack({ nodes, now }: World, { server, status }: SimNode, event: EventId): BoundedList<TrackPoint> {
-  const points = createBoundedList<TrackPoint>(Math.floor(MOST_POINTS / nodes.length));
+  const points = createBoundedList<TrackPoint>(Math.floor(MAX_POINTS / nodes.length));
   const { persistent, volatile } = server;
   pushBounded(points, { at: now, event, role: volatile.role.name, term: persistent.currentTerm, status });
   return points;
@@ -109,10 +109,10 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
   const added = world.nodes.slice(timeline.tracks.length);
   for (const node of added) timeline.tracks.push(createTrack(world, node, id));
   // A new server stands on one of the sides.
-  if (added.length > 0) addCut(timeline, { at, event: id, sides: partitionSides(world) });
+  if (added.length > 0) addPartition(timeline, { at, event: id, sides: partitionSides(world) });
   if (event.server !== 0 && (marks & (EventMark.role | EventMark.term | EventMark.act)) !== 0)
     addToTrack(timeline, world, event);
-  if (mayChangeMembers(timeline, event)) addMembers(timeline, world, event);
+  if (mayChangeConfiguration(timeline, event)) addConfiguration(timeline, world, event);
   const packed = compactedIndex(event);
   if (packed > 0 && command?.name !== 'compact') {
     const args = { server: event.server, upTo: packed };
@@ -132,7 +132,7 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
     const message = 'message' in args && envelope !== null ? { message: summarizeMessage(envelope) } : {};
     if (!isClientCommand(command))
       pushBounded(timeline.marks.command, { at, event: id, server, kind: 'command', name, args, ...message });
-    if (refusal === null && changesLinks(name)) addCut(timeline, { at, event: id, sides: partitionSides(world) });
+    if (refusal === null && changesLinks(name)) addPartition(timeline, { at, event: id, sides: partitionSides(world) });
   } else if (kind === 'timeout' && (marks & EventMark.term) !== 0) mark(timeline, event, 'timeout');
   if ((marks & EventMark.commit) !== 0 && event.after?.volatile.role.name === 'leader')
     addCommit(timeline.commits, { at, event: id, server: event.server, index: event.after.volatile.commitIndex });
@@ -141,12 +141,12 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
 }
 
 /** An entry that names the members came or went; once there is one, another leader or a commit may bring it into force. */
-function mayChangeMembers({ configurations }: TimelineRecord, { before, after, marks }: SimEvent): boolean {
+function mayChangeConfiguration({ configurations }: TimelineRecord, { before, after, marks }: SimEvent): boolean {
   if (configurations.items.length > 1 && (marks & (EventMark.role | EventMark.commit)) !== 0) return true;
   return before?.persistent.log.change !== after?.persistent.log.change;
 }
 
-function addMembers({ configurations }: TimelineRecord, world: World, { at, id }: SimEvent): void {
+function addConfiguration({ configurations }: TimelineRecord, world: World, { at, id }: SimEvent): void {
   const configuration = currentConfiguration(world);
   const last = configurations.items.at(-1)!;
   if (!sameConfiguration(last.configuration, configuration))
@@ -212,7 +212,7 @@ function changesLinks(name: CommandName): boolean {
   return subject === 'link' || subject === 'network';
 }
 
-function addCut({ partitions }: TimelineRecord, point: PartitionPoint): void {
+function addPartition({ partitions }: TimelineRecord, point: PartitionPoint): void {
   const sides = partitions.items.at(-1)?.sides ?? [];
   const same = sides.length === point.sides.length && sides.every((side, i) => side.join() === point.sides[i]!.join());
   if (!same) pushBounded(partitions, point);

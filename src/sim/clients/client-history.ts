@@ -1,5 +1,5 @@
 /** What the clients have seen so far, as a history that can be checked for linearizability. */
-import type { RegisterAction, HistoryOperation as Recorded } from '../../linearizability/types.ts';
+import type { RegisterAction, HistoryOperation } from '../../linearizability/types.ts';
 import { itemAt, toArray } from '../util/append-only-list.ts';
 import type { EventId, Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
@@ -9,7 +9,7 @@ export interface ClientHistory {
   /** In the order of invocation, without those that certainly did nothing. */
   readonly operations: readonly SimOperation[];
   /** The same at the same positions, in nanoseconds. Behind them stand the writes of logs that the run began with. */
-  readonly recorded: readonly Recorded[];
+  readonly recorded: readonly HistoryOperation[];
 }
 
 export const NANOS_PER_MICRO = 1000;
@@ -20,7 +20,7 @@ export function clientHistory(world: Pick<World, 'clients' | 'run' | 'ghost'>): 
   const operations = all.filter(({ outcome }) => outcome !== 'gaveUp').sort((a, b) => a.id - b.id);
   const initial = initialWrites(world);
   const times = timesOf(operations, initial);
-  const recorded = operations.map((operation): Recorded => {
+  const recorded = operations.map((operation): HistoryOperation => {
     const { client, command, outcome, invokedBy, returnedBy } = operation;
     const called = { client, ...toHistoryAction(operation), key: String(command['key']), call: times.get(invokedBy)! };
     return outcome === 'done' ? { ...called, return: times.get(returnedBy)! } : called;
@@ -30,7 +30,10 @@ export function clientHistory(world: Pick<World, 'clients' | 'run' | 'ghost'>): 
 }
 
 /** Events of one instant lie a nanosecond apart: whoever pauses at an answer and then reads, reads after that answer. */
-function timesOf(operations: readonly SimOperation[], initial: readonly Recorded[]): ReadonlyMap<EventId, number> {
+function timesOf(
+  operations: readonly SimOperation[],
+  initial: readonly HistoryOperation[],
+): ReadonlyMap<EventId, number> {
   const ends: [EventId, Micros][] = operations.map(({ invokedBy, invokedAt }) => [invokedBy, invokedAt]);
   for (const { outcome, returnedBy, returnedAt } of operations)
     if (outcome === 'done') ends.push([returnedBy, returnedAt]);
@@ -57,8 +60,11 @@ export function toHistoryAction({ command, outcome, result, remark }: SimOperati
  * count as answered by that application. The others have shown nowhere, and could only excuse a wrong answer. The clock
  * counts events.
  */
-export function initialWrites({ run, ghost }: Pick<World, 'run' | 'ghost'>, before: EventId = Infinity): Recorded[] {
-  const writes: Recorded[] = [];
+export function initialWrites(
+  { run, ghost }: Pick<World, 'run' | 'ghost'>,
+  before: EventId = Infinity,
+): HistoryOperation[] {
+  const writes: HistoryOperation[] = [];
   for (let index = 1; ; index++) {
     const first = ghost === null ? undefined : itemAt(ghost.applied, index - 1);
     if (first === undefined || first.event >= before) return writes;

@@ -21,7 +21,7 @@ import {
 import type { World } from '../state/world.ts';
 
 /** Operations that are checked together when many have ended since the last look. */
-const AT_ONCE = 400;
+const BATCH_SIZE = 400;
 /** So many more places of the order are opened again in each attempt. */
 const REOPENED = [0, 8, 128, Infinity];
 
@@ -39,7 +39,7 @@ export interface Refutation extends Pick<HistoryConflict, 'kind' | 'minimal'> {
 }
 
 /** What is new about one key. */
-interface News {
+interface KeyUpdate {
   readonly ended: readonly SimOperation[];
   /** Those that still wait. A write among them may have taken effect already. */
   readonly open: readonly CheckerCall[];
@@ -56,7 +56,7 @@ export function extendLinearization(checked: CheckedWorld, budget?: number): Ref
   const { linearization, end } = checked;
   while (linearization.events < end.events) {
     const unchecked = endedOperations(end, ({ returnedBy }) => returnedBy < linearization.events);
-    let refuted = checkBefore(checked, unchecked, unchecked[AT_ONCE]?.returnedBy ?? end.events, budget);
+    let refuted = checkBefore(checked, unchecked, unchecked[BATCH_SIZE]?.returnedBy ?? end.events, budget);
     while (refuted !== null) {
       // Another key may have gone wrong earlier. If none has, the answers before this one get their order.
       const earlier = checkBefore(checked, unchecked, refuted.operations.at(-1)!.returnedBy, budget);
@@ -75,8 +75,8 @@ function checkBefore(
   budget?: number,
 ): Refutation | null {
   const { linearization } = checked;
-  const extended: [KeyLinearization, News, Exclude<Extension, Refutation>][] = [];
-  for (const [key, news] of newsBefore(checked, unchecked, event)) {
+  const extended: [KeyLinearization, KeyUpdate, Exclude<Extension, Refutation>][] = [];
+  for (const [key, news] of updatesBefore(checked, unchecked, event)) {
     const record = linearization.keys.get(key) ?? { order: [], unknown: [], undecidedFrom: Infinity };
     linearization.keys.set(key, record);
     if (record.undecidedFrom < event) continue;
@@ -96,7 +96,11 @@ function checkBefore(
   return null;
 }
 
-function newsBefore({ end }: CheckedWorld, unchecked: readonly SimOperation[], event: EventId): [string, News][] {
+function updatesBefore(
+  { end }: CheckedWorld,
+  unchecked: readonly SimOperation[],
+  event: EventId,
+): [string, KeyUpdate][] {
   const count = countWhile(unchecked, ({ returnedBy }) => returnedBy < event);
   if (count === 0) return [];
   const byKey = new Map<string, SimOperation[]>();
@@ -108,7 +112,7 @@ function newsBefore({ end }: CheckedWorld, unchecked: readonly SimOperation[], e
   return [...byKey].map(([key, ended]) => [key, { ended, open: open.filter(({ recorded }) => recorded.key === key) }]);
 }
 
-function extend(record: KeyLinearization, news: News, budget?: number): Extension {
+function extend(record: KeyLinearization, news: KeyUpdate, budget?: number): Extension {
   const { order } = record;
   // An operation may have got a place while it waited. Now its answer must fit too, so that place is opened again.
   const settled = countLinearizedBefore(order, Math.min(...news.ended.map(({ invokedBy }) => invokedBy)));
@@ -137,7 +141,7 @@ function callsBehind(
   { order, unknown }: KeyLinearization,
   kept: number,
   floor: number,
-  { ended, open }: News,
+  { ended, open }: KeyUpdate,
 ): CheckerCall[] {
   const recent = unknown.slice(countWhile(unknown, ({ returnedBy }) => returnedBy < floor));
   const all = [...order.slice(kept), ...open, ...[...recent, ...ended].map((operation) => toCheckerCall(operation))];

@@ -106,14 +106,14 @@ function ofLeadersTimer(history: History, event: SimEvent): CausalStep | null {
 function ofRepeatedElection(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
   let first = eventOf(history, event.cause);
   if (next === null || next.timer !== 'election') return stepTo(first, 'timer');
-  for (let hops = 0; hops < MOST_HOPS && first !== null && hasTried(first); hops++) {
+  for (let hops = 0; hops < MAX_HOPS && first !== null && hasTried(first); hops++) {
     const earlier = eventOf(history, first.cause);
     if (earlier === null) break;
     first = earlier;
   }
   return stepTo(first, 'timer');
 }
-const MOST_HOPS = 64;
+const MAX_HOPS = 64;
 
 /** It was a candidate already, or has asked who would vote for it. */
 const hasTried = ({ before }: SimEvent): boolean => /andidate$/.test(before?.volatile.role.name ?? '');

@@ -12,9 +12,9 @@ import type { CausalLink } from '../types.ts';
 import { eventsBehindViolation } from './violation.ts';
 
 /** With more a chain is no explanation any more. */
-const MOST_LINKS = 16;
+const MAX_LINKS = 16;
 /** How far back the beginning of a story is looked for. */
-const MOST_HOPS = 48;
+const MAX_HOPS = 48;
 /** Kept free for the beginning of what a violation contradicts. */
 const FOR_THE_BEGINNING = 3;
 
@@ -26,7 +26,7 @@ export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
   const contradicted = eventsBehindViolation(history, event);
   const refused = eventsBehindRejection(history, event);
   const ofClient = contradicted.length > 0 ? [] : relatedClientEvents(history, event);
-  const most = MOST_LINKS - 1 - (contradicted.length > 0 ? contradicted.length + FOR_THE_BEGINNING : 0);
+  const most = MAX_LINKS - 1 - (contradicted.length > 0 ? contradicted.length + FOR_THE_BEGINNING : 0);
   const path = mainPath(history, event, refused.length > 0 || ofClient.length > 0, most);
   for (const step of path) links.set(step.event.id, step);
   for (const step of snapshotCauses(history, [event, ...path.map((one) => one.event)]))
@@ -54,7 +54,7 @@ function pathTo(history: History, event: SimEvent): CausalStep[] {
   const path: CausalStep[] = [];
   let next: SimEvent | null = null;
   let current = event;
-  while (path.length < MOST_HOPS) {
+  while (path.length < MAX_HOPS) {
     const cause = causeOf(history, current, next);
     if (cause === null || cause.event.id >= current.id) break;
     path.push(cause);
@@ -81,27 +81,27 @@ function fromItsStart(path: readonly CausalStep[], most: number): readonly Causa
 
 /** Something else that decided, with its own causes as far as they are not told already. */
 function addBranch(history: History, links: Links, event: SimEvent): void {
-  if (links.has(event.id) || links.size === MOST_LINKS) return;
-  const path = fromItsStart(pathTo(history, event), MOST_LINKS);
+  if (links.has(event.id) || links.size === MAX_LINKS) return;
+  const path = fromItsStart(pathTo(history, event), MAX_LINKS);
   // Of what happens all the time, such as a heartbeat that is heard, the beginning nearest to it is enough.
   const branch = untold(links, event.marks === 0 ? upToStart(path) : path);
-  if (links.size + 1 + branch.length > MOST_LINKS && event.id < oldestOf(links).id) return;
+  if (links.size + 1 + branch.length > MAX_LINKS && event.id < oldestOf(links).id) return;
   links.set(event.id, { event, by: 'state' });
   addSteps(links, branch);
 }
 
 function addCauses(history: History, links: Links, event: SimEvent): void {
-  addSteps(links, untold(links, fromItsStart(pathTo(history, event), MOST_LINKS)));
+  addSteps(links, untold(links, fromItsStart(pathTo(history, event), MAX_LINKS)));
 }
 
 /** `spare`: how many places must stay free. */
 function addIfRoom(links: Links, step: CausalStep, spare: number): void {
-  if (!links.has(step.event.id) && links.size + spare < MOST_LINKS) links.set(step.event.id, step);
+  if (!links.has(step.event.id) && links.size + spare < MAX_LINKS) links.set(step.event.id, step);
 }
 
 /** The whole or none of it: half a story would begin nowhere. */
 function addSteps(links: Links, steps: readonly CausalStep[]): void {
-  if (links.size + steps.length > MOST_LINKS) return;
+  if (links.size + steps.length > MAX_LINKS) return;
   for (const step of steps) links.set(step.event.id, step);
 }
 
@@ -115,7 +115,7 @@ function untold(links: Links, path: readonly CausalStep[]): readonly CausalStep[
 function beginAtAStart(history: History, links: Links): void {
   for (let oldest = oldestOf(links); links.size > 1 && !isChainStart(oldest); oldest = oldestOf(links)) {
     const path = upToStart(pathTo(history, oldest));
-    if (path.length > 0 && links.size + path.length <= MOST_LINKS) addSteps(links, path);
+    if (path.length > 0 && links.size + path.length <= MAX_LINKS) addSteps(links, path);
     else links.delete(oldest.id);
   }
 }
@@ -123,7 +123,7 @@ function beginAtAStart(history: History, links: Links): void {
 /** Steps that belong to the story but do not begin one, where there is room. */
 function addAside(history: History, links: Links, event: SimEvent): void {
   const aside = asideOf(history, event);
-  if (aside === null || links.size === MOST_LINKS || links.has(aside.id) || aside.id < oldestOf(links).id) return;
+  if (aside === null || links.size === MAX_LINKS || links.has(aside.id) || aside.id < oldestOf(links).id) return;
   links.set(aside.id, { event: aside, by: 'message' });
 }
 

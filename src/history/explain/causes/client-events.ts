@@ -25,7 +25,7 @@ import { firstExecutionIndex, logBeforeCompaction, explainStaleRead, writeObserv
 type Found = readonly (SimEvent | null)[];
 
 /** The rest of a chain needs room too. */
-const MOST_STEPS = 8;
+const MAX_STEPS = 8;
 
 /** Earlier events, the most telling first. */
 export function relatedClientEvents(history: History, event: SimEvent): SimEvent[] {
@@ -41,7 +41,7 @@ export function relatedClientEvents(history: History, event: SimEvent): SimEvent
     ...(operation?.retries ? [answering?.arrival ?? null, eventOf(history, operation.invokedBy)] : []),
   ];
   const earlier = found.filter((other): other is SimEvent => other !== null && other.id < event.id);
-  return [...new Map(earlier.map((other) => [other.id, other])).values()].slice(0, MOST_STEPS);
+  return [...new Map(earlier.map((other) => [other.id, other])).values()].slice(0, MAX_STEPS);
 }
 
 function ofRead(history: History, answering: ServerResponse): Found {

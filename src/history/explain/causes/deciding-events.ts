@@ -19,7 +19,7 @@ import {
 } from '../lookup/events.ts';
 
 /** At most so many voters are named beside the one whose vote decided. */
-const MOST_VOTERS = 4;
+const MAX_VOTERS = 4;
 
 /** In the order of their importance; none of them need have a message to do with `event`. */
 export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
@@ -28,7 +28,7 @@ export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
   const found = [
     lost === 'down' ? lastCrash(history, id, envelope!.to) : null,
     waited ? lastCommand(history, id, ({ name, args }) => name === 'resume' && args['server'] === server) : null,
-    ...(becameLeader(event) ? voteEventsOf(history, event).slice(0, MOST_VOTERS) : []),
+    ...(becameLeader(event) ? voteEventsOf(history, event).slice(0, MAX_VOTERS) : []),
     ofCommit(history, event),
     ...answersStoppedBy(history, event),
   ];
@@ -39,12 +39,12 @@ export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
 export function eventsBehindRejection(history: History, event: SimEvent): SimEvent[] {
   return event.fired
     .filter(({ verdict }) => verdict === 'refused')
-    .map((fired) => ofRefusal(history, event, fired))
+    .map((fired) => ofRejection(history, event, fired))
     .filter((other) => other !== null);
 }
 
 /** What the rule that said no looked at was made in an earlier event at the same server. */
-function ofRefusal(history: History, event: SimEvent, { rule, facts }: Fired): SimEvent | null {
+function ofRejection(history: History, event: SimEvent, { rule, facts }: Fired): SimEvent | null {
   const { before, id, server } = event;
   if (before === null) return null;
   const { log, currentTerm, votedFor } = before.persistent;

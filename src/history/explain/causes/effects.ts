@@ -9,20 +9,20 @@ import { eventOf } from '../lookup/events.ts';
 import { silenceBefore } from './silence.ts';
 import type { Explanation } from '../types.ts';
 
-const MOST_EFFECTS = 8;
+const MAX_EFFECTS = 8;
 /** What comes of an event comes soon, or not at all. */
 const FAR_AHEAD = 5000;
 /** A fault may be the reason of many a silence; the first of them make the point. */
-const MOST_SILENCES = 4;
+const MAX_SILENCES = 4;
 
 export function effectsOf(history: History, event: SimEvent): EventRow[] {
   const found: EventRow[] = [];
-  let silences = (event.marks & (EventMark.act | EventMark.lost)) === 0 ? MOST_SILENCES : 0;
-  for (let id = event.id + 1; id <= event.id + FAR_AHEAD && found.length < MOST_EFFECTS; id++) {
+  let silences = (event.marks & (EventMark.act | EventMark.lost)) === 0 ? MAX_SILENCES : 0;
+  for (let id = event.id + 1; id <= event.id + FAR_AHEAD && found.length < MAX_EFFECTS; id++) {
     const other = eventOf(history, id);
     if (other === null) break;
     let follows = other.cause === event.id;
-    if (!follows && silences < MOST_SILENCES && other.timer === 'election') {
+    if (!follows && silences < MAX_SILENCES && other.timer === 'election') {
       silences++;
       follows = silenceBefore(history, other)?.id === event.id;
     }

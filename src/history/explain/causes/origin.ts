@@ -25,13 +25,13 @@ export function originOf(history: History, question: ExplanationQuery): SimEvent
       return eventOf(history, question.event);
     case 'entry': {
       const { server, index, term } = question;
-      return isPacked(history, server, index)
-        ? ofPacked(history, server, index)
+      return isCompacted(history, server, index)
+        ? ofCompacted(history, server, index)
         : ofEntry(history, server, index, term);
     }
     case 'unsent':
-      return isPacked(history, question.server, question.index)
-        ? ofPacked(history, question.server, question.index)
+      return isCompacted(history, question.server, question.index)
+        ? ofCompacted(history, question.server, question.index)
         : null;
     case 'role':
       return ofRole(history, question.server);
@@ -50,7 +50,7 @@ export function originOf(history: History, question: ExplanationQuery): SimEvent
   }
 }
 
-/** An entry may be as old as the run: first the stretch in which the log got it is looked for, then the event. */
+/** An entry may be as old as the run: first the segment in which the log got it is looked for, then the event. */
 function ofEntry(history: History, server: ServerId, index: Index, term: Term): SimEvent | null {
   const { world, segmentSize } = history;
   const has = ({ nodes }: World) => holdsEntry(nodes[server - 1]!.server, index, term);
@@ -71,11 +71,11 @@ function ofEntry(history: History, server: ServerId, index: Index, term: Term): 
   return lastEventWhere(history, after, EventMark.append, server, (event) => gainedEntry(event, index, term));
 }
 
-const isPacked = ({ world }: History, server: ServerId, index: Index): boolean =>
+const isCompacted = ({ world }: History, server: ServerId, index: Index): boolean =>
   index <= nodeOf(world, server).server.persistent.log.base.index;
 
 /** SN-3: why the entry cannot be sent: where the snapshot went instead, or else what has put the entry within it. */
-function ofPacked(history: History, server: ServerId, index: Index): SimEvent | null {
+function ofCompacted(history: History, server: ServerId, index: Index): SimEvent | null {
   const { world } = history;
   const { volatile } = nodeOf(world, server).server;
   const sending = volatile.role.name === 'leader' ? volatile.role.extras.sending : [];

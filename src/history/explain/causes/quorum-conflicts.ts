@@ -19,11 +19,11 @@ import type { QuorumConflict, QuorumOverlap, OverlapFailure } from '../types.ts'
 export function findQuorumConflicts(history: History, event: SimEvent): readonly QuorumConflict[] {
   if ((event.marks & EventMark.violation) === 0) return [];
   const violations = toArray(history.end.violations).filter((violation) => violation.event === event.id);
-  return bySeverity(violations).flatMap((violation) => clashOf(history, violation) ?? []);
+  return bySeverity(violations).flatMap((violation) => quorumConflictOf(history, violation) ?? []);
 }
 
 /** Null where the property fell for another reason than what a majority decided. */
-function clashOf(history: History, violation: Violation): QuorumConflict | null {
+function quorumConflictOf(history: History, violation: Violation): QuorumConflict | null {
   const decisions = decisionsBehind(history, violation)
     .filter((decision) => decision !== null)
     .sort((a, b) => a.event - b.event);
@@ -33,7 +33,7 @@ function clashOf(history: History, violation: Violation): QuorumConflict | null 
   const both = second === undefined ? [] : quorumOf(first).filter((id) => quorumOf(second).includes(id));
   const inBoth = (server: ServerId): QuorumOverlap => ({
     server,
-    because: whyInVain(history, violation, server, first, second!),
+    because: whyOverlapFailed(history, violation, server, first, second!),
   });
   return { violation, decisions, overlap: both.map(inBoth) };
 }
@@ -108,7 +108,7 @@ function trulyCommitted(history: History, entry: Entry, event: EventId): QuorumD
   return null;
 }
 
-function whyInVain(
+function whyOverlapFailed(
   history: History,
   { index, term, facts }: Violation,
   server: ServerId,

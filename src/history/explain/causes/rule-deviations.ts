@@ -11,7 +11,7 @@ import { eventOf } from '../lookup/events.ts';
 /** How many events before the violation are looked at. */
 const FAR_BACK = 5000;
 /** The nearest broken steps say most. */
-const MOST_STEPS = 3;
+const MAX_STEPS = 3;
 
 /** Newest first; none where all rules were on and no disk was lost. `roots`: the events that exclude each other. */
 export function findRuleDeviations(history: History, roots: readonly EventId[]): SimEvent[] {
@@ -19,7 +19,7 @@ export function findRuleDeviations(history: History, roots: readonly EventId[]):
   const found: SimEvent[] = [];
   const before = new Set(roots.filter((id) => id !== NO_EVENT));
   const newest = Math.max(...before);
-  for (let id = newest; id >= Math.max(0, newest - FAR_BACK) && found.length < MOST_STEPS; id--) {
+  for (let id = newest; id >= Math.max(0, newest - FAR_BACK) && found.length < MAX_STEPS; id--) {
     if (!before.has(id)) continue;
     const event = eventOf(history, id);
     if (event === null) continue;

@@ -13,7 +13,7 @@ import type { CausalStep } from './cause.ts';
 import type { CausalLinkKind, MissingCopy } from '../types.ts';
 
 /** A snapshot that takes longer to send began too long ago to be looked for. */
-const MOST_EVENTS = 4000;
+const MAX_EVENTS = 4000;
 
 /** Whether a leader begins to send `to` a snapshot in this event. */
 const beginsSending = ({ before, after }: SimEvent, to: ServerId): boolean =>
@@ -27,7 +27,7 @@ function isSending(server: SimEvent['after'], to: ServerId): boolean {
 /** Where a leader has begun to send `to` the snapshot that it was sending after `event`; null where that is too long ago. */
 export function snapshotTransferStart(history: History, event: SimEvent | null, to: ServerId): SimEvent | null {
   let found = event;
-  for (let read = 0; found !== null && isSending(found.after, to) && read < MOST_EVENTS; read++) {
+  for (let read = 0; found !== null && isSending(found.after, to) && read < MAX_EVENTS; read++) {
     if (!isSending(found.before, to)) return found;
     found = eventOf(history, found.previous);
   }

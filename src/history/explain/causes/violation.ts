@@ -7,7 +7,7 @@ import { voteGrantEvent, voteEventsOf } from './deciding-events.ts';
 import { eventOf } from '../lookup/events.ts';
 
 /** Of a violation that shows in many places the first ones. */
-const MOST_EVENTS = 6;
+const MAX_EVENTS = 6;
 
 /** In the order of their importance. */
 export function eventsBehindViolation(history: History, event: SimEvent): SimEvent[] {
@@ -21,7 +21,7 @@ export function eventsBehindViolation(history: History, event: SimEvent): SimEve
     ...against,
   ];
   const earlier = found.filter((other): other is SimEvent => other !== null && other.id < event.id);
-  return [...new Map(earlier.map((other) => [other.id, other])).values()].slice(0, MOST_EVENTS);
+  return [...new Map(earlier.map((other) => [other.id, other])).values()].slice(0, MAX_EVENTS);
 }
 
 /** Election Safety falls where somebody votes in both elections, unless a majority was not asked for. */

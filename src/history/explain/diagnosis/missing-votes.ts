@@ -83,7 +83,7 @@ function whyNever(world: World, candidate: SimNode, node: SimNode, term: Term): 
   const { log } = candidate.server.persistent;
   if (isCut(world, candidate.id, node.id)) return indefiniteWait('cut');
   if (own.currentTerm > term) return indefiniteWait('newerTerm');
-  const loyal = loyalUntil(world, candidate, node, term);
+  const loyal = stickyUntil(world, candidate, node, term);
   if (loyal !== null) return { because: 'sticky', at: loyal };
   if (own.currentTerm === term && !rules.mayVote(own.votedFor, candidate.id)) return indefiniteWait('votedFor');
   const ends = [lastTerm(log), lastIndex(log), lastTerm(own.log), lastIndex(own.log)] as const;
@@ -109,7 +109,7 @@ function whyNotYet(
 }
 
 /** PV-2, CQ-3: until when the server wants no other leader; Infinity while it goes on hearing its own, null if it would. */
-function loyalUntil(world: World, candidate: SimNode, node: SimNode, term: Term): Micros | null {
+function stickyUntil(world: World, candidate: SimNode, node: SimNode, term: Term): Micros | null {
   const { preVote, stickiness } = world.options;
   const asksFirst = candidate.server.volatile.role.name === 'preCandidate';
   if (stickiness !== true && !(asksFirst && preVote === true)) return null;

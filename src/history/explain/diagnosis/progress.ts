@@ -53,7 +53,7 @@ export function diagnoseCommit(history: History, server: ServerId, index: Index,
   // Nobody has it any more.
   if (log === undefined) return notCommitted(history, leaderOf(world), { index, term, prevTerm: 0, payload: NOOP });
   const entry = entryHeldAt(world, log, index)!;
-  if (isCommitted(world, entry)) return notKnown(history, node, entry);
+  if (isCommitted(world, entry)) return commitUnknown(history, node, entry);
   const other = committedConflictIn(world, log, index);
   if (other === index || willBeOverwritten(world, log, index))
     return { kind: 'superseded', index, term, other, stays: world.astray };
@@ -106,7 +106,7 @@ export function diagnoseTransfer(world: World, node: SimNode): Diagnosis | null 
 }
 
 /** It is committed, and the server has not heard so. */
-function notKnown(history: History, node: SimNode, entry: Entry): Diagnosis {
+function commitUnknown(history: History, node: SimNode, entry: Entry): Diagnosis {
   const { world } = history;
   const { index, term } = entry;
   // One that is deposed and knows still tells its followers.
@@ -242,7 +242,7 @@ export function diagnoseElection(world: World, only?: SimNode): Diagnosis {
     up: running,
     most: Math.max(0, ...together.map(({ agreed }) => agreed)),
     candidates,
-    stickyVoters: idsOf(up.filter((node) => isLoyalTo(world, node, stuck))),
+    stickyVoters: idsOf(up.filter((node) => sticksToLeader(world, node, stuck))),
     checksQuorum: stuck !== null && isOvertaken(world, stuck) ? 'newerTerm' : checksQuorum(world),
     slow: candidates.length === 0 ? null : slowVotes(world),
     next: manual ? 0 : (next?.id ?? 0),
@@ -267,7 +267,7 @@ function isOvertaken(world: World, leader: SimNode): boolean {
 }
 
 /** PV-2, CQ-3: it goes on hearing this leader, and wants no other. */
-const isLoyalTo = (world: World, node: SimNode, leader: SimNode | null): boolean =>
+const sticksToLeader = (world: World, node: SimNode, leader: SimNode | null): boolean =>
   leader !== null &&
   node !== leader &&
   node.server.volatile.leaderId === leader.id &&

@@ -7,8 +7,8 @@ import { type EventId, EventMark, NO_EVENT, type SimEvent } from '../../../sim/s
 import { entryAt, lastIndex, type Log, termAt } from '../../../raft/core/log.ts';
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
 
-/** A search ends after so many stretches with the right marks and the wrong events: made again, each takes its time. */
-const MOST_STRETCHES = 40;
+/** A search ends after so many segments with the right marks and the wrong events: made again, each takes its time. */
+const MAX_SEGMENTS = 40;
 
 export function eventOf(history: History, id: EventId): SimEvent | null {
   return id === NO_EVENT ? null : (eventById(history, id) ?? null);
@@ -22,15 +22,15 @@ export function lastEventWhere(
   server: ServerId,
   fits: (event: SimEvent) => boolean,
 ): SimEvent | null {
-  let stretches = 0;
-  let stretch = -1;
+  let segments = 0;
+  let segment = -1;
   let event = findLastEvent(history, before, marks, server);
   while (event !== null) {
     if ((server === 0 || event.server === server) && fits(event)) return event;
     event = findLastEvent(history, event.id, marks, server);
-    if (event === null || segmentOf(history, event.id) === stretch) continue;
-    stretch = segmentOf(history, event.id);
-    if (++stretches > MOST_STRETCHES) return null;
+    if (event === null || segmentOf(history, event.id) === segment) continue;
+    segment = segmentOf(history, event.id);
+    if (++segments > MAX_SEGMENTS) return null;
   }
   return null;
 }

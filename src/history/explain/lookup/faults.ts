@@ -100,7 +100,7 @@ export function lastCrash(history: History, before: EventId, server: ServerId): 
   return lastCommand(history, before, ({ name, args }) => name === 'crash' && args['server'] === server);
 }
 
-/** The last such act before `before` that was carried out. The run lists them all, so no stretch is made again to look. */
+/** The last such act before `before` that was carried out. The run lists them all, so no segment is made again to look. */
 export function lastCommand(
   history: History,
   before: EventId,
