@@ -4,7 +4,6 @@ import type { BuildEnvironmentOptions, UserConfig } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { serviceWorker } from './src/dev/build/service-worker.ts';
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
-import { registries } from './src/dev/build/registries.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
 
 /**
@@ -66,7 +65,7 @@ export default defineConfig(({ mode }) => {
   const { plugins, build, ...rest } = mode === 'single' ? forSticks : forHosts;
   return {
     ...rest,
-    plugins: [react(), registries, plugins],
+    plugins: [react(), plugins],
     base: './',
     build: { target: 'es2022', ...build },
     test: {

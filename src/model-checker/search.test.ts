@@ -1,12 +1,13 @@
 /** Each kind of question: a run that is found shows it in the simulator, and what cannot be judged is refused. */
 import { describe, expect, test } from 'vitest';
+import { predicateFor } from '../sim/conditions/predicates/index.ts';
 import { replicate, campaign, clientWrite } from './claims/claim.ts';
 import { CLAIMS, type ClaimId } from './claims/index.ts';
 import { checkHistory } from '../linearizability/index.ts';
 import { termAt } from '../raft/index.ts';
 import { findExpectation } from '../formats/scenario/expectations/index.ts';
 import { clientHistory } from '../sim/clients/client-history.ts';
-import { findCondition, type ConditionName } from '../sim/conditions/index.ts';
+import type { ConditionName } from '../sim/conditions/index.ts';
 import { parseCondition } from '../sim/conditions/parse.ts';
 import type { History } from '../history/index.ts';
 import {
@@ -118,7 +119,7 @@ describe('conditions', () => {
     const asked = condition(name, ARGS[name]);
     let holds = false;
     replayFromStart(findRun((WORLDS[name] ?? running)(), { kind: 'condition', condition: asked }), (world, event) => {
-      holds ||= findCondition(name)!.holds(world, event, asked.args);
+      holds ||= predicateFor(name)(world, event, asked.args);
     });
     expect(holds).toBe(true);
   });

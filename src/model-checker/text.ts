@@ -1,11 +1,11 @@
 /** Questions and the three endings as sentences. */
+import { serverOrAny } from '../sim/conditions/definitions.ts';
 import { getClaim } from './claims/index.ts';
 import type { Index, Term } from '../raft/index.ts';
 import { readModeOf } from '../sim/settings/read-modes.ts';
 import { checkName } from '../sim/checks/index.ts';
 import { type ConditionName, findCondition } from '../sim/conditions/index.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
-import { serverOrAny } from '../sim/conditions/parts.ts';
 import { pluralize, plural, serverNames } from '../sim/util/english.ts';
 import { boundsText } from './bounds.ts';
 import type { ModelCheckBounds, ModelCheckProgress, ModelCheckQuery, QueryGoal } from './types.ts';
@@ -20,7 +20,7 @@ export function queryText(query: ModelCheckQuery): string {
   return `Does any run ${kind === 'can' ? 'show' : 'refute'} this${before}? “${statement}”`;
 }
 
-const conditionText = ({ name, args }: NamedCondition): string => findCondition(name)!.words.sentence(args);
+const conditionText = ({ name, args }: NamedCondition): string => findCondition(name)!.sentence(args);
 
 export const entryText = (index: Index, term?: Term): string =>
   term === undefined ? `entry ${index}` : `entry ${index} of term ${term}`;

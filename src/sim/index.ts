@@ -31,6 +31,8 @@ export { type QuorumDecision, quorumDecisionIn } from './analysis/quorum-decisio
 export {
   DEFAULT_SETTINGS,
   type SettingDefinition,
+  type SettingId,
+  type Settings,
   findSetting,
   SETTINGS,
   formatSetting,
@@ -77,7 +79,7 @@ export {
   namedViolationSentence,
   violationSentence,
 } from './checks/index.ts';
-export type { CheckDefinition } from './checks/define.ts';
+export type { CheckDefinition } from './checks/definitions.ts';
 export {
   type Commitment,
   commitmentAt,

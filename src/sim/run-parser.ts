@@ -3,20 +3,19 @@ import { MAX_SERVER_ID } from './commands/params.ts';
 import { DEFAULT_READ_MODE, isReadModeId, READ_MODE_IDS } from './settings/read-modes.ts';
 import { parseCommand } from './commands/parse.ts';
 import { sortMutants, isMutantId, MUTANT_IDS, type MutantId, conflictingMutant } from '../raft/mutants/index.ts';
-import { SETTINGS, settingProblem, settingsProblem, toRunSettings } from './settings/settings.ts';
+import {
+  type RunSettings,
+  settingProblem,
+  SETTINGS,
+  type Settings,
+  settingsProblem,
+  toRunSettings,
+} from './settings/settings.ts';
 import { MAX_RUN_TIME, SECOND } from './util/time.ts';
 import { findLogMatchingViolation } from './starting-logs/validity.ts';
 import { OPTION_IDS, PAPER_OPTION_IDS, paperOptionsOf } from './settings/options.ts';
 import { describeAllowed } from './util/spelling.ts';
-import {
-  type Settings,
-  type InitialServer,
-  type Run,
-  type RunCommand,
-  type RunSettings,
-  type RunOptions,
-  SIMULATOR_VERSION,
-} from './state/types.ts';
+import { type InitialServer, type Run, type RunCommand, type RunOptions, SIMULATOR_VERSION } from './state/types.ts';
 import { isInteger, isRecord, type ParseResult, showValue } from './util/validation.ts';
 
 /** No run that a person makes is longer; what is, would not fit into the memory of the page. */

@@ -1,11 +1,11 @@
 /** The conditions of "Run until", asked of the steps of a search. */
+import { predicateFor } from '../../sim/conditions/predicates/index.ts';
+import { haveAppliedSameLog } from '../../sim/conditions/predicates/replication.ts';
 import { isLeading } from '../engine/predicates.ts';
 import { stepServer } from '../engine/server-step.ts';
 import { reachesGoal } from '../engine/scripted-steps.ts';
 import { NO_GHOST } from '../engine/commit-ghost.ts';
 import type { ModelEvent, SearchGoal, ModelStep } from '../engine/types.ts';
-import { findCondition } from '../../sim/conditions/index.ts';
-import { haveAppliedSameLog } from '../../sim/conditions/logs-agree.ts';
 import type { NamedCondition } from '../../sim/conditions/parse.ts';
 import { EventMark, type SimEvent, type World } from '../../sim/index.ts';
 import { SUPPORTED_CONDITIONS } from '../supported-checks.ts';
@@ -69,7 +69,7 @@ function goalOf(prepared: World, { name, args }: NamedCondition): SearchGoal<unk
   }
   const world = createProxyWorld(prepared);
   const ghost = world.ghost!;
-  const { holds } = findCondition(name)!;
+  const holds = predicateFor(name);
   if (SUPPORTED_CONDITIONS[name] !== 'cluster')
     return { matchesEvent: once((event) => holds(world, replayEvent(world, ghost, event), args)) };
 

@@ -57,11 +57,11 @@ export function matchCondition(normalized: string): NamedCondition | null {
 }
 
 function phrasesFor({ name, args }: NamedCondition): readonly string[] {
-  const { words } = findCondition(name)!;
+  const { label, sentence } = findCondition(name)!;
   const values = Object.entries(args)
     .map(([param, value]) => (param === 'server' ? (value ? `S${value}` : '') : value === 'any' ? '' : value))
     .join(' ');
-  return [words.sentence(args), `${name} ${values}`, `${words.label} ${values}`];
+  return [sentence(args), `${name} ${values}`, `${label} ${values}`];
 }
 
 /** A phrase without its verb endings. */

@@ -80,9 +80,7 @@ describe.each(Object.entries(WORDINGS))('%s', (query, wordings) => {
 });
 
 test.each([0, 2])('accepts the sentence of every condition (server %i)', (server) => {
-  const sentences = conditionsWith({ server, number: 3 }).map(({ name, args }) =>
-    findCondition(name)!.words.sentence(args),
-  );
+  const sentences = conditionsWith({ server, number: 3 }).map(({ name, args }) => findCondition(name)!.sentence(args));
   expect(sentences.length).toBeGreaterThan(0);
   expect(sentences.filter((sentence) => restated(sentence) === null)).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /** Which step of a found run to look at first. */
-import { becomesLeader } from '../../sim/conditions/parts.ts';
 import { describeEvent } from '../../history/index.ts';
+import { becomesLeader } from '../../sim/conditions/predicates/event-tests.ts';
 import type { SimEvent } from '../../sim/index.ts';
 import type { WitnessRun } from '../types.ts';
 

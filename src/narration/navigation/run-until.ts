@@ -33,4 +33,4 @@ export function conditionNotReachedText(
 }
 
 const sentenceOf = (condition: string, args: CommandArgs): string =>
-  findCondition(condition)?.words.sentence(args) ?? condition;
+  findCondition(condition)?.sentence(args) ?? condition;

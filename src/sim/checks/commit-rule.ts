@@ -1,55 +1,32 @@
 import { type Entry, entryAt, sameEntry } from '../../raft/core/log.ts';
 import type { Persistent } from '../../raft/core/types.ts';
-import { itemAt } from '../util/append-only-list.ts';
-import { NO_EVENT, type Violation } from '../state/types.ts';
-import type { CheckDefinition } from './define.ts';
 import { type Ghost, type LeaderGhost, leaderGhost } from '../state/ghost.ts';
+import { NO_EVENT } from '../state/types.ts';
+import { itemAt } from '../util/append-only-list.ts';
+import type { CheckHooks } from './hooks.ts';
 
 /** Fails at Figure 8 (c), where commitIndex advances too early. State Machine Safety holds until (d). */
-export const commitRule: CheckDefinition<'commitRule'> = {
-  id: 'commitRule',
-  label: 'Commit rule',
-  section: '§5.3, §5.4.2',
-  statement: 'Servers advance commitIndex only over committed entries, and they agree on which entries those are.',
-  headline: ({ index, facts }) =>
-    facts['unacknowledged'] === 1 ? `Premature commit of entry ${index}` : `Conflict at index ${index}`,
-  sentence: (violation) => {
-    const { servers, index, facts } = violation;
-    return `S${servers[0]} advances commitIndex to ${facts['commitIndex'] ?? index}, but ${reasonOf(violation)}.`;
-  },
-  watch: {
-    commitAdvanced: ({ ghost, server, after, report }) => {
-      const { log, currentTerm } = after.persistent;
-      const { commitIndex } = after.volatile;
-      for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= commitIndex; index++) {
-        const row = itemAt(ghost.ledger, index - 1);
-        const entry = entryAt(log, index);
-        if (row !== undefined && entry !== undefined && sameEntry(row.entry, entry)) continue;
-        const against = row?.event ?? NO_EVENT;
-        const facts = {
-          unacknowledged: row === undefined ? 1 : 0,
-          claimed: row?.claimed === true ? 1 : 0,
-          ...copiesOf(ghost, entry, leaderGhost(ghost, server, currentTerm)),
-          currentTerm,
-          commitIndex,
-        };
-        report('commitRule', { against, servers: [server], index, term: entry?.term ?? currentTerm, facts });
-        return;
-      }
-    },
+export const commitRule: CheckHooks = {
+  commitAdvanced: ({ ghost, server, after, report }) => {
+    const { log, currentTerm } = after.persistent;
+    const { commitIndex } = after.volatile;
+    for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= commitIndex; index++) {
+      const row = itemAt(ghost.ledger, index - 1);
+      const entry = entryAt(log, index);
+      if (row !== undefined && entry !== undefined && sameEntry(row.entry, entry)) continue;
+      const against = row?.event ?? NO_EVENT;
+      const facts = {
+        unacknowledged: row === undefined ? 1 : 0,
+        claimed: row?.claimed === true ? 1 : 0,
+        ...copiesOf(ghost, entry, leaderGhost(ghost, server, currentTerm)),
+        currentTerm,
+        commitIndex,
+      };
+      report('commitRule', { against, servers: [server], index, term: entry?.term ?? currentTerm, facts });
+      return;
+    }
   },
 };
-
-function reasonOf({ index, term, facts }: Violation): string {
-  const { unacknowledged, claimed, copies = 0, of = 0, currentTerm = term } = facts;
-  if (unacknowledged !== 1) {
-    return `a different entry ${index} ${claimed === 1 ? 'was already treated as' : 'is already'} committed`;
-  }
-  // Figure 8: there are enough replicas, but no entry from the leader's own term (§5.4.2).
-  return term < currentTerm && 2 * copies > of
-    ? `entry ${index} is not committed: it is on ${copies} of ${of} servers, but its term is ${term}, not the current term ${currentTerm}`
-    : `entry ${index} is not committed: no majority has acknowledged it`;
-}
 
 /**
  * How many voters have the entry on disk: voters of the leader's configuration, or all servers without a leader. In joint

@@ -1,29 +1,15 @@
-/** Everything that is checked after each event. */
-import type { Violation } from '../state/types.ts';
-import { applyOrder } from './apply-order.ts';
-import { commitRule } from './commit-rule.ts';
-import type { CheckDefinition } from './define.ts';
-import { electionSafety } from './election-safety.ts';
-import { leaderAppendOnly } from './leader-append-only.ts';
-import { leaderCompleteness } from './leader-completeness.ts';
-import { logMatching } from './log-matching.ts';
-import { stateMachineSafety } from './state-machine-safety.ts';
+/** The registry of checks, and the text of their violations. */
+import type { CheckId, Violation } from '../state/types.ts';
+import { type CheckDefinition, CHECKS } from './definitions.ts';
 
-/** The five safety properties of Figure 3, in its order, which is also the order of the safety strip. */
-const PROPERTIES = [electionSafety, leaderAppendOnly, logMatching, leaderCompleteness, stateMachineSafety] as const;
-
-/** Stricter checks that are not in Figure 3. They can fail while all five properties still hold. */
-const EARLY_CHECKS = [commitRule, applyOrder] as const;
-
-export const CHECKS = [...PROPERTIES, ...EARLY_CHECKS] as const;
-
-export type CheckId = (typeof CHECKS)[number]['id'];
+export { CHECKS };
 
 export function checkOf(id: CheckId): CheckDefinition {
   return CHECKS.find((check) => check.id === id)!;
 }
 
-export const isEarlyCheck = (id: CheckId): boolean => EARLY_CHECKS.some((check) => check.id === id);
+/** Early checks are stricter than Figure 3. They can fail while all five properties still hold. */
+export const isEarlyCheck = (id: CheckId): boolean => id === 'commitRule' || id === 'applyOrder';
 
 /** The name of a check in the middle of a sentence: "Log matching", "the commit rule". */
 export function checkName(id: CheckId): string {

@@ -1,46 +1,35 @@
 import { lastIndex, termAt } from '../../raft/core/log.ts';
 import type { Server } from '../../raft/core/types.ts';
-import type { CheckDefinition } from './define.ts';
 import { createdAt, termGhost } from '../state/ghost.ts';
 import { NO_EVENT } from '../state/types.ts';
+import type { CheckHooks } from './hooks.ts';
 
-export const leaderAppendOnly: CheckDefinition<'leaderAppendOnly'> = {
-  id: 'leaderAppendOnly',
-  label: 'Leader append-only',
-  section: '§5.3',
-  statement: 'A leader never removes or overwrites an entry of its own log; it only adds to it.',
-  headline: ({ index, facts }) =>
-    facts['lastApplied'] === undefined ? `A leader changed its entry ${index}` : `A leader dropped its entry ${index}`,
-  sentence: ({ servers, index, term, facts }) =>
-    facts['lastApplied'] === undefined
-      ? `S${servers[0]}, leader of term ${term}, has changed its own entry ${index}.`
-      : `S${servers[0]}, leader of term ${term}, has dropped its own entry ${index} without applying it.`,
-  watch: {
-    logChanged: ({ ghost, server, before, after, report }, from) => {
-      const term = after.persistent.currentTerm;
-      const { log } = before.persistent;
-      if (!leadsOn(before, after) || from > lastIndex(log)) return;
-      const creation = termGhost(ghost, termAt(log, from));
-      report('leaderAppendOnly', {
-        against: (creation && createdAt(creation, from)?.event) ?? NO_EVENT,
-        servers: [server],
-        index: from,
-        term,
-        facts: { lastIndex: lastIndex(log) },
-      });
-    },
-    /** A snapshot stands for the entries that it takes away, and knows only those that were applied (§7). */
-    snapshotChanged: ({ server, before, after, report }, { index }) => {
-      const { lastApplied } = before.volatile;
-      if (!leadsOn(before, after) || index <= lastApplied) return;
-      report('leaderAppendOnly', {
-        against: NO_EVENT,
-        servers: [server],
-        index: lastApplied + 1,
-        term: after.persistent.currentTerm,
-        facts: { lastApplied },
-      });
-    },
+/** Leader append-only (§5.3). */
+export const leaderAppendOnly: CheckHooks = {
+  logChanged: ({ ghost, server, before, after, report }, from) => {
+    const term = after.persistent.currentTerm;
+    const { log } = before.persistent;
+    if (!leadsOn(before, after) || from > lastIndex(log)) return;
+    const creation = termGhost(ghost, termAt(log, from));
+    report('leaderAppendOnly', {
+      against: (creation && createdAt(creation, from)?.event) ?? NO_EVENT,
+      servers: [server],
+      index: from,
+      term,
+      facts: { lastIndex: lastIndex(log) },
+    });
+  },
+  /** A snapshot stands for the entries that it takes away, and knows only those that were applied (§7). */
+  snapshotChanged: ({ server, before, after, report }, { index }) => {
+    const { lastApplied } = before.volatile;
+    if (!leadsOn(before, after) || index <= lastApplied) return;
+    report('leaderAppendOnly', {
+      against: NO_EVENT,
+      servers: [server],
+      index: lastApplied + 1,
+      term: after.persistent.currentTerm,
+      facts: { lastApplied },
+    });
   },
 };
 

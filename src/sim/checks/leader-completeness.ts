@@ -1,47 +1,34 @@
 import { entryAt, sameEntry } from '../../raft/core/log.ts';
-import { itemAt } from '../util/append-only-list.ts';
-import type { CheckDefinition } from './define.ts';
 import { allLeaders, type CommittedRecord } from '../state/ghost.ts';
+import { itemAt } from '../util/append-only-list.ts';
+import type { CheckHooks } from './hooks.ts';
 
-export const leaderCompleteness: CheckDefinition<'leaderCompleteness'> = {
-  id: 'leaderCompleteness',
-  label: 'Leader completeness',
-  section: '§5.4',
-  statement: 'An entry committed in some term is in the log of the leader of every later term.',
-  headline: ({ index }) => `A leader without entry ${index}`,
-  sentence: ({ servers, index, term, facts }) => {
-    const committed = `${facts['claimed'] === 1 ? 'treated as committed' : 'committed'} in term ${facts['committedIn']}`;
-    return facts['afterElection'] === 1
-      ? `Entry ${index} is now ${committed}, but S${servers[0]} was already elected leader of term ${term} without it.`
-      : `S${servers[0]} has become leader of term ${term} without entry ${index}, which was ${committed}.`;
+/**
+ * Runs at every election, and again for the leaders of later terms when an entry becomes committed. An entry that a
+ * server only treated as committed counts too, because a client may have been told that it succeeded.
+ */
+export const leaderCompleteness: CheckHooks = {
+  elected: ({ ghost, server, after, report }) => {
+    const { currentTerm, log } = after.persistent;
+    // What a snapshot covers counts as present.
+    for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= ghost.ledger.length; index++) {
+      const row = itemAt(ghost.ledger, index - 1)!;
+      const entry = entryAt(log, index);
+      if (row.committedIn >= currentTerm || (entry !== undefined && sameEntry(entry, row.entry))) continue;
+      const facts = factsOf(row);
+      report('leaderCompleteness', { against: row.event, servers: [server], index, term: currentTerm, facts });
+      return;
+    }
   },
-  /**
-   * Runs at every election, and again for the leaders of later terms when an entry becomes committed. An entry that a
-   * server only treated as committed counts too, because a client may have been told that it succeeded.
-   */
-  watch: {
-    elected: ({ ghost, server, after, report }) => {
-      const { currentTerm, log } = after.persistent;
-      // What a snapshot covers counts as present.
-      for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= ghost.ledger.length; index++) {
-        const row = itemAt(ghost.ledger, index - 1)!;
-        const entry = entryAt(log, index);
-        if (row.committedIn >= currentTerm || (entry !== undefined && sameEntry(entry, row.entry))) continue;
-        const facts = factsOf(row);
-        report('leaderCompleteness', { against: row.event, servers: [server], index, term: currentTerm, facts });
-        return;
-      }
-    },
-    rowWritten: ({ ghost, report }, index, row) => {
-      if (row.committedIn >= ghost.highestTerm) return;
-      for (const { term, server, log, electedBy } of allLeaders(ghost)) {
-        if (term <= row.committedIn) continue;
-        const entry = entryAt(log, index);
-        if (entry !== undefined && sameEntry(entry, row.entry)) continue;
-        const facts = { ...factsOf(row), afterElection: 1 };
-        report('leaderCompleteness', { against: electedBy, servers: [server], index, term, facts });
-      }
-    },
+  rowWritten: ({ ghost, report }, index, row) => {
+    if (row.committedIn >= ghost.highestTerm) return;
+    for (const { term, server, log, electedBy } of allLeaders(ghost)) {
+      if (term <= row.committedIn) continue;
+      const entry = entryAt(log, index);
+      if (entry !== undefined && sameEntry(entry, row.entry)) continue;
+      const facts = { ...factsOf(row), afterElection: 1 };
+      report('leaderCompleteness', { against: electedBy, servers: [server], index, term, facts });
+    }
   },
 };
 

@@ -10,9 +10,8 @@ import type { AppendEntriesResponse } from '../../raft/core/messages.ts';
 import type { Index, Server, ServerId } from '../../raft/core/types.ts';
 import type { SimNode } from '../state/node.ts';
 import { appendItem } from '../util/append-only-list.ts';
-import { EventMark, NO_EVENT, type Violation } from '../state/types.ts';
+import { type CheckId, EventMark, NO_EVENT, type Violation } from '../state/types.ts';
 import type { World } from '../state/world.ts';
-import type { ServerChange, CheckHooks } from './define.ts';
 import {
   beginLeadership,
   endLeadership,
@@ -22,16 +21,32 @@ import {
   recordEntry,
   type CommittedRecord,
 } from '../state/ghost.ts';
-import { CHECKS } from './index.ts';
+import { applyOrder } from './apply-order.ts';
+import { commitRule } from './commit-rule.ts';
+import { electionSafety } from './election-safety.ts';
+import type { CheckHooks, ServerChange } from './hooks.ts';
+import { leaderAppendOnly } from './leader-append-only.ts';
+import { leaderCompleteness } from './leader-completeness.ts';
+import { logMatching } from './log-matching.ts';
+import { stateMachineSafety } from './state-machine-safety.ts';
 
-const WATCHES: readonly CheckHooks[] = CHECKS.map(({ watch }) => watch);
-/** Who looks at which moment. */
-const ELECTED = WATCHES.flatMap(({ elected }) => elected ?? []);
-const LOG_CHANGED = WATCHES.flatMap(({ logChanged }) => logChanged ?? []);
-const SNAPSHOT_CHANGED = WATCHES.flatMap(({ snapshotChanged }) => snapshotChanged ?? []);
-const ROW_WRITTEN = WATCHES.flatMap(({ rowWritten }) => rowWritten ?? []);
-const COMMIT_ADVANCED = WATCHES.flatMap(({ commitAdvanced }) => commitAdvanced ?? []);
-const APPLIED = WATCHES.flatMap(({ applied }) => applied ?? []);
+/** In the order in which they report the violations of one event. */
+const HOOKS = Object.values({
+  electionSafety,
+  leaderAppendOnly,
+  logMatching,
+  leaderCompleteness,
+  stateMachineSafety,
+  commitRule,
+  applyOrder,
+} satisfies Record<CheckId, CheckHooks>);
+
+const ELECTED = HOOKS.flatMap(({ elected }) => elected ?? []);
+const LOG_CHANGED = HOOKS.flatMap(({ logChanged }) => logChanged ?? []);
+const SNAPSHOT_CHANGED = HOOKS.flatMap(({ snapshotChanged }) => snapshotChanged ?? []);
+const ROW_WRITTEN = HOOKS.flatMap(({ rowWritten }) => rowWritten ?? []);
+const COMMIT_ADVANCED = HOOKS.flatMap(({ commitAdvanced }) => commitAdvanced ?? []);
+const APPLIED = HOOKS.flatMap(({ applied }) => applied ?? []);
 
 /** After so many violations nothing new is learnt from another one. */
 const MOST_VIOLATIONS = 200;

@@ -11,14 +11,15 @@ import {
   readAtOldLeader,
   set,
 } from '../../history/testing/scripted-runs.ts';
-import { type ConditionName, findCondition } from './index.ts';
+import type { ConditionName } from './index.ts';
+import { predicateFor } from './predicates/index.ts';
 
 function stops({ end }: History, name: ConditionName, args: CommandArgs = {}): SimEvent[] {
   const world = createWorld(end.run);
   const found: SimEvent[] = [];
   while (world.events < end.events) {
     const event = takeEvent(world)!;
-    if (findCondition(name)!.holds(world, event, args)) found.push(event);
+    if (predicateFor(name)(world, event, args)) found.push(event);
   }
   return found;
 }

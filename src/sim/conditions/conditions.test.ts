@@ -21,8 +21,9 @@ import { createRandomSource, randomArgs, simulateFaultRun } from '../random-runs
 import { currentConfiguration, configurationText } from '../analysis/configuration.ts';
 import { MS } from '../util/time.ts';
 import type { ConditionDefinition } from './define.ts';
-import { CONDITIONS } from './index.ts';
+import { type ConditionName, CONDITIONS } from './index.ts';
 import { parseCondition } from './parse.ts';
+import { predicateFor } from './predicates/index.ts';
 
 /** Random lives, as they were and with a broken rule, told to `look` event by event, until it has seen enough. */
 function live(look: (world: World, event: SimEvent) => void, isEnough: () => boolean): void {
@@ -58,8 +59,8 @@ test(
   'each comes true in some life, with every choice that it offers, and asking changes nothing',
   { tags: ['slow'] },
   () => {
-    const open = new Map<string, { definition: ConditionDefinition; args: CommandArgs }>();
-    for (const definition of CONDITIONS as readonly ConditionDefinition[]) {
+    const open = new Map<string, { definition: ConditionDefinition<ConditionName>; args: CommandArgs }>();
+    for (const definition of CONDITIONS as readonly ConditionDefinition<ConditionName>[]) {
       for (const args of argsOf(definition)) {
         if (Object.values(args).some((value) => ELSEWHERE.includes(String(value)))) continue;
         open.set(`${definition.id} ${JSON.stringify(args)}`, { definition, args: Object.freeze(args) });
@@ -70,8 +71,8 @@ test(
       (world, event) => {
         const before = stateHash(world);
         for (const [key, { definition, args }] of open) {
-          const holds = definition.holds(world, event, args);
-          expect(definition.holds(world, event, args)).toBe(holds);
+          const holds = predicateFor(definition.id)(world, event, args);
+          expect(predicateFor(definition.id)(world, event, args)).toBe(holds);
           if (holds) open.delete(key);
         }
         expect(stateHash(world)).toBe(before);
@@ -82,9 +83,9 @@ test(
   },
 );
 
-describe.each<ConditionDefinition>(CONDITIONS)('the condition $id', (definition) => {
+describe.each<ConditionDefinition<ConditionName>>(CONDITIONS)('the condition $id', (definition) => {
   test('has words that continue "Run until"', () => {
-    const { label, sentence } = definition.words;
+    const { label, sentence } = definition;
     expect(label).toMatch(/^[a-z][\p{L} ’-]+$/u);
     const dice = createRandomSource(3);
     for (let i = 0; i < 20; i++) {
@@ -120,8 +121,8 @@ test('ids are unique; an unknown one is answered with those there are', () => {
 });
 
 /** The first event from now on in which it holds. */
-function runUntil(world: World, name: string, args: CommandArgs): SimEvent {
-  const { holds } = (CONDITIONS as readonly ConditionDefinition[]).find(({ id }) => id === name)!;
+function runUntil(world: World, name: ConditionName, args: CommandArgs): SimEvent {
+  const holds = predicateFor(name);
   for (;;) {
     const event = takeEvent(world);
     if (event === null || event.at > 60_000 * MS) throw new Error(`${name} never comes true`);
@@ -129,8 +130,8 @@ function runUntil(world: World, name: string, args: CommandArgs): SimEvent {
   }
 }
 
-const holding = (name: string, server: number) => {
-  const { holds } = (CONDITIONS as readonly ConditionDefinition[]).find(({ id }) => id === name)!;
+const holding = (name: ConditionName, server: number) => {
+  const holds = predicateFor(name);
   return (world: World, event: SimEvent) => holds(world, event, { server });
 };
 
@@ -206,8 +207,7 @@ describe('a run stops where a teacher would stop it', () => {
   test('two leaders exist: the old one stood still and wakes up', () => {
     const world = settledWorld();
     const server = leaderOf(world);
-    const holds = (event: SimEvent) =>
-      CONDITIONS.find(({ id }) => id === 'twoLeaders')!.holds(world, event, {} as never);
+    const holds = (event: SimEvent) => predicateFor('twoLeaders')(world, event, {});
     executeCommand(world, 'pause', { server });
     expect(holds(runUntil(world, 'leaderElected', { server: 0 }))).toBe(false);
     expect(holds(executeCommand(world, 'resume', { server }))).toBe(true);
@@ -234,8 +234,8 @@ describe('a run stops where a teacher would stop it', () => {
     advanceTo(world, 0);
     executeCommand(world, 'timeout', { server: 1 });
     const [first, second] = messagesInFlight(world);
-    const { holds } = CONDITIONS.find(({ id }) => id === 'messageArrives')!;
-    const args = { kind: 'voteRequest', server: 0 } as never;
+    const holds = predicateFor('messageArrives');
+    const args = { kind: 'voteRequest', server: 0 };
     const done = (name: CommandName, message: number) => holds(world, executeCommand(world, name, { message }), args);
     expect(done('deliver', first!.id)).toBe(true);
     expect([done('deliver', first!.id), done('hold', second!.id), done('drop', second!.id)]).not.toContain(true);
@@ -252,11 +252,11 @@ describe('a run stops where a teacher would stop it', () => {
     write(world, 'x', '1', leaderOf(world));
     const [request] = messagesInFlight(world).filter(({ body }) => body.type === 'ClientRequest');
     executeCommand(world, 'duplicate', { message: request!.id });
-    const { holds } = CONDITIONS.find(({ id }) => id === 'clientHears')!;
+    const holds = predicateFor('clientHears');
     const answers: boolean[] = [];
     while (answers.length < 2) {
       const event = takeEvent(world)!;
-      if (event.envelope?.body.type === 'ClientAnswer') answers.push(holds(world, event, { outcome: 'any' } as never));
+      if (event.envelope?.body.type === 'ClientAnswer') answers.push(holds(world, event, { outcome: 'any' }));
     }
     expect([answers, world.draft.operation!.returnedAt]).toEqual([[true, false], world.now]);
   });
@@ -275,8 +275,8 @@ describe('a run stops where a teacher would stop it', () => {
     const deliver = (from: number, to: number) => {
       const message = messagesInFlight(world).find((one) => one.from === from && one.to === to)!;
       const event = executeCommand(world, 'deliver', { message: message.id });
-      const { holds } = CONDITIONS.find(({ id }) => id === 'violation')!;
-      return ['any', 'electionSafety', 'logMatching'].map((property) => holds(world, event, { property } as never));
+      const holds = predicateFor('violation');
+      return ['any', 'electionSafety', 'logMatching'].map((property) => holds(world, event, { property }));
     };
     for (const [from, to] of [
       [1, 2],
@@ -293,14 +293,14 @@ describe('a run stops where a teacher would stop it', () => {
     runUntil(world, 'logsAgree', {});
     expect(world.nodes.map(({ machine }) => machine.values)).toEqual(Array(5).fill(['1']));
     // As long as the others and applied to its end, and yet another log: a broken rule may come to that.
-    const { holds } = CONDITIONS.find(({ id }) => id === 'logsAgree')!;
+    const holds = predicateFor('logsAgree');
     const applied = { ...world.draft, marks: EventMark.apply };
-    expect(holds(world, applied, {} as never)).toBe(true);
+    expect(holds(world, applied, {})).toBe(true);
     const [node] = world.nodes;
     const { persistent } = node!.server;
     const log = append(truncate(persistent.log, lastIndex(persistent.log) - 1), persistent.currentTerm + 1, NOOP);
     node!.server = { ...node!.server, persistent: { ...persistent, log } };
-    expect(holds(world, applied, {} as never)).toBe(false);
+    expect(holds(world, applied, {})).toBe(false);
   });
 });
 

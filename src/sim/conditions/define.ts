@@ -1,35 +1,23 @@
-/**
- * What a run can be run until. From this one declaration come the menu of "run until", its form and its sentence;
- * scenarios and lessons wait on the same conditions.
- */
+/** A condition is something that can happen in an event. "Run until", scenarios, lessons and the model checker wait for one. */
 import type { ArgsOf, CommandArgs, CommandParam } from '../commands/params.ts';
-import type { SimEvent } from '../state/types.ts';
-import type { World } from '../state/world.ts';
 
-export interface ConditionDefinitionOf<Id extends string, Params extends readonly CommandParam[]> {
+/** Without type arguments, this is the definition of any condition. */
+export interface ConditionDefinition<
+  Id extends string = string,
+  Params extends readonly CommandParam[] = readonly CommandParam[],
+  Args = CommandArgs,
+> {
   readonly id: Id;
   readonly params: Params;
-  readonly words: {
-    /** In the menu: "a leader is elected". */
-    readonly label: string;
-    /** With its values: "S3 applies index 4". Continues "Run until ...". */
-    sentence(args: ArgsOf<Params>): string;
-  };
-  /** Whether it has come true in the event that was taken last. Asked after every event: it must be cheap. */
-  holds(world: World, event: SimEvent, args: ArgsOf<Params>): boolean;
+  /** The text of its menu item: "a leader is elected". */
+  readonly label: string;
+  /** Completes "Run until ...": "S3 applies index 4". */
+  sentence(args: Args): string;
 }
 
-/** A condition as everybody else sees it, whatever its parameters are. */
-export interface ConditionDefinition<Id extends string = string> {
-  readonly id: Id;
-  readonly params: readonly CommandParam[];
-  readonly words: { readonly label: string; sentence(args: CommandArgs): string };
-  holds(world: World, event: SimEvent, args: CommandArgs): boolean;
-}
-
-/** Declares a condition: keeps the literal types of its id and its parameters. */
+/** Infers the literal types of a condition's id and parameters, and from them the type of its arguments. */
 export function defineCondition<const Id extends string, const Params extends readonly CommandParam[]>(
-  definition: ConditionDefinitionOf<Id, Params>,
-): ConditionDefinitionOf<Id, Params> {
+  definition: ConditionDefinition<Id, Params, NoInfer<ArgsOf<Params>>>,
+): ConditionDefinition<Id, Params, ArgsOf<Params>> {
   return definition;
 }

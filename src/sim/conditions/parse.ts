@@ -1,4 +1,4 @@
-/** Unknown input becomes a condition, or a sentence that says what is wrong with it. */
+/** Validates conditions from untrusted input. */
 import type { CommandArgs } from '../commands/params.ts';
 import { parseArgs } from '../commands/parse.ts';
 import { describeAllowed } from '../util/spelling.ts';
@@ -22,6 +22,6 @@ export function parseCondition(raw: unknown): ParseResult<{ condition: NamedCond
     );
     return { ok: false, problem: `There is no condition “${showValue(name)}”. It may be ${allowed}.` };
   }
-  const parsed = parseArgs(definition, `Run until ${definition.words.label}`, args ?? {});
+  const parsed = parseArgs(definition, `Run until ${definition.label}`, args ?? {});
   return parsed.ok ? { ok: true, condition: { name: definition.id, args: parsed.args } } : parsed;
 }

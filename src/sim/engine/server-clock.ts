@@ -1,7 +1,8 @@
 /** Each server has a clock of its own, which may run fast or slow. Its timers and its lease go by that clock. */
 import type { Clock } from '../../raft/core/types.ts';
+import type { Settings } from '../settings/settings.ts';
 import { type SimNode, ACCURATE_CLOCK } from '../state/node.ts';
-import type { Settings, Micros } from '../state/types.ts';
+import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
 /** What it shows now. That of a paused server stands still, as in a suspended virtual machine. */

@@ -1,5 +1,4 @@
 /** The dials: ranges, units and words of everything about the world that can be turned while it runs. */
-import type { Settings, RunSettings } from '../state/types.ts';
 import { MS } from '../util/time.ts';
 
 interface Definition {
@@ -218,9 +217,14 @@ export const SETTINGS = [
 ] as const satisfies readonly Definition[];
 
 export type SettingId = (typeof SETTINGS)[number]['id'];
-export type OptionalSettingId = Extract<(typeof SETTINGS)[number], { readonly later: true }>['id'];
+type OptionalSettingId = Extract<(typeof SETTINGS)[number], { readonly later: true }>['id'];
 
 export type ClientSettingId = Extract<(typeof SETTINGS)[number], { readonly of: 'eachClient' }>['id'];
+
+/** The value of every setting. */
+export type Settings = Readonly<Record<SettingId, number>>;
+/** As a run stores them: settings that were added after the first release are omitted when they have their default. */
+export type RunSettings = Omit<Settings, OptionalSettingId> & Partial<Pick<Settings, OptionalSettingId>>;
 
 export type SettingDefinition = Definition &
   ({ readonly id: ClientSettingId; readonly of: 'eachClient' } | { readonly id: SettingId; readonly of?: 'clients' });

@@ -1,8 +1,8 @@
 /** The clients of a world, and what each of them remembers. */
 import type { Index, RequestId, ServerId } from '../../raft/core/types.ts';
-import type { ClientSettingId } from '../settings/settings.ts';
+import type { ClientSettingId, Settings } from '../settings/settings.ts';
 import { emptyList, type AppendOnlyList } from '../util/append-only-list.ts';
-import { type Settings, type EventId, NO_EVENT } from './types.ts';
+import { type EventId, NO_EVENT } from './types.ts';
 import type { SimOperation } from './operation.ts';
 import { DEFAULT_READ_MODE, type ReadModeId } from '../settings/read-modes.ts';
 

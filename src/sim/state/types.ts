@@ -5,10 +5,9 @@
 import type { RunOptionValues } from '../settings/options.ts';
 import type { NamedCommand } from '../commands/index.ts';
 import type { CommandRejection } from '../commands/rejections.ts';
+import type { RunSettings } from '../settings/settings.ts';
 import type { SimOperation } from './operation.ts';
 import type { ReadModeId } from '../settings/read-modes.ts';
-import type { CheckId } from '../checks/index.ts';
-import type { SettingId, OptionalSettingId } from '../settings/settings.ts';
 import type { Envelope, ServedRequest } from './envelope.ts';
 import type { Facts, Fired } from '../../raft/core/reports.ts';
 import type { MutantId } from '../../raft/mutants/index.ts';
@@ -60,13 +59,6 @@ export interface RunOptions extends RunOptionValues {
    */
   readonly askWithin?: Micros;
 }
-
-/** Where each dial of the registry stands. */
-export type Settings = Readonly<Record<SettingId, number>>;
-/** Of a run: those that came later than the first runs are absent where they stand at their default. */
-export type RunSettings = Omit<Settings, OptionalSettingId> & Partial<Pick<Settings, OptionalSettingId>>;
-export type { SettingId };
-export type { OptionValues } from '../settings/options.ts';
 
 export interface InitialServer {
   readonly id: ServerId;
@@ -154,7 +146,15 @@ export const KEY_EVENT_MARKS =
   EventMark.client |
   EventMark.violation;
 
-export type { CheckId };
+/** The five safety properties of Figure 3, and two early checks. */
+export type CheckId =
+  | 'electionSafety'
+  | 'leaderAppendOnly'
+  | 'logMatching'
+  | 'leaderCompleteness'
+  | 'stateMachineSafety'
+  | 'commitRule'
+  | 'applyOrder';
 
 /** A failed check: which, where, and the two events that exclude each other. */
 export interface Violation {

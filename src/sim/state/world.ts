@@ -4,6 +4,8 @@
  */
 import type { MutantId } from '../../raft/mutants/index.ts';
 import type { Options, ServerId } from '../../raft/core/types.ts';
+import type { OptionValues } from '../settings/options.ts';
+import type { Settings } from '../settings/settings.ts';
 import { forkGhost, type Ghost } from './ghost.ts';
 import { type ClientPool, forkClients } from './clients.ts';
 import { createEventDraft, type EventDraft } from './event-draft.ts';
@@ -12,7 +14,7 @@ import type { ApplyCache, ApplyResult } from './state-machine.ts';
 import { forkNode, type SimNode } from './node.ts';
 import { forkQueue, type EventQueue } from './event-queue.ts';
 import type { AppendOnlyList } from '../util/append-only-list.ts';
-import type { Settings, MessageId, Micros, DegradedLink, Run, OptionValues, Violation } from './types.ts';
+import type { MessageId, Micros, DegradedLink, Run, Violation } from './types.ts';
 
 export interface World {
   /** The run so far; its commands from `nextCommand` on are still to come. */

@@ -2,7 +2,7 @@
  * A moment to draw without a simulation: the leader S1 is cut off with S2, S4 runs in term 4 and S3's vote is on its
  * way to it. Tests and sketches start here and change what they are about.
  */
-import { DEFAULT_SETTINGS } from '../../sim/settings/settings.ts';
+import { DEFAULT_SETTINGS, type Settings } from '../../sim/settings/settings.ts';
 import { MS } from '../../sim/util/time.ts';
 import type {
   ClientOperationState,
@@ -14,7 +14,6 @@ import type {
   State,
 } from '../store/index.ts';
 import { DEFAULT_OPTIONS } from '../../sim/settings/options.ts';
-import type { Settings } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { initialState } from '../store/state.ts';
 

@@ -10,8 +10,8 @@ import { openCounterexample } from '../../history/branches/counterexample.ts';
 import { replayWith } from '../../history/branches/what-if.ts';
 import { listChoices } from '../../history/choices/choice-previews.ts';
 import { randomChoice } from '../../sim/choices/random-choice.ts';
+import { predicateFor } from '../../sim/conditions/predicates/index.ts';
 import { isReadModeId } from '../../sim/settings/read-modes.ts';
-import { findCondition } from '../../sim/conditions/index.ts';
 import { parseCondition } from '../../sim/conditions/parse.ts';
 import { explain, serverKnowledge } from '../../history/explain/index.ts';
 import { stateHash } from '../../sim/analysis/state-hash.ts';
@@ -96,9 +96,9 @@ export async function answerInquiry(
       const parsed = parseCondition({ name: request.name, args: request.args });
       if (!parsed.ok) return failed(n, problem('badRequest', parsed.problem).problem);
       const { name, args } = parsed.condition;
-      const condition = findCondition(name)!;
+      const holds = predicateFor(name);
       const search = { until: request.until, exhausted: within(request.budgetMs) };
-      const meets = (event: SimEvent) => condition.holds(history.world, event, args);
+      const meets = (event: SimEvent) => holds(history.world, event, args);
       const done = runSearchSlice(showing, request.begins, () => runUntilEvent(history, search, meets));
       return respond(showing, request, done);
     }

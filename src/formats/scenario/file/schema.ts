@@ -96,7 +96,7 @@ export const whenSchema = described(
     'condition',
     CONDITIONS.map(({ id }) => id),
     [
-      ...CONDITIONS.map((condition) => conditionSchema(condition.id, `Until ${condition.words.label}.`, condition)),
+      ...CONDITIONS.map((condition) => conditionSchema(condition.id, `Until ${condition.label}.`, condition)),
       ...[...RENAMED_CONDITIONS].map(([name, id]) =>
         conditionSchema(name, `The former name of “${id}”.`, findCondition(id)!),
       ),

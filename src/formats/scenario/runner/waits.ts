@@ -2,6 +2,7 @@
 import { findCondition } from '../../../sim/conditions/index.ts';
 import { type NamedCondition, parseCondition } from '../../../sim/conditions/parse.ts';
 import { eventById } from '../../../history/index.ts';
+import { predicateFor } from '../../../sim/conditions/predicates/index.ts';
 import { CHECKS, type CommandArgs, type EventId, type Micros, type SimEvent, type World } from '../../../sim/index.ts';
 import { passTimeTo } from '../../../sim/event-loop.ts';
 import { MS } from '../../../sim/util/time.ts';
@@ -55,7 +56,7 @@ function awaitCondition(play: ScenarioRunState, { condition: name, args, within 
   const parsed = parseCondition({ name, args });
   if (!parsed.ok) return parsed.problem;
   const { condition } = parsed;
-  const { holds, words } = findCondition(condition.name)!;
+  const holds = predicateFor(condition.name);
   const alternatives = alternativesOf(condition);
   const meets = (event: SimEvent | undefined, world: World) =>
     event !== undefined && alternatives.some((one) => holds(world, event, one));
@@ -70,5 +71,7 @@ function awaitCondition(play: ScenarioRunState, { condition: name, args, within 
     if (meets(history.world.draft, history.world)) return '';
   }
   // What ends the scenario is told instead: it has not waited so long.
-  return play.stopReason !== '' ? '' : `It waited ${within / MS} ms until ${words.sentence(condition.args)}, in vain.`;
+  return play.stopReason !== ''
+    ? ''
+    : `It waited ${within / MS} ms until ${findCondition(condition.name)!.sentence(condition.args)}, in vain.`;
 }

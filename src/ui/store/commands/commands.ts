@@ -1,7 +1,7 @@
 /** Does something to the run: every act is a command of the registry. */
 import type { CommandArgs } from '../../../sim/commands/params.ts';
 import { type CommandFunction, type CommandName, commandRejectionText } from '../../../sim/index.ts';
-import type { SettingId } from '../../../sim/state/types.ts';
+import type { SettingId } from '../../../sim/settings/settings.ts';
 import type { EventList } from '../commentary/event-list.ts';
 import type { HintActions } from '../commentary/hint.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';

@@ -1,5 +1,5 @@
 /** Opens the side panel at a setting or option, for buttons and search results elsewhere on the page. */
-import type { SettingId } from '../../../sim/state/types.ts';
+import type { SettingId } from '../../../sim/settings/settings.ts';
 import { catalog } from '../catalog.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from './state.ts';

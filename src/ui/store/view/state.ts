@@ -2,7 +2,8 @@
 import type { BranchId, ExplanationQuery } from '../../../history/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
-import type { EventId, MessageId, SettingId } from '../../../sim/state/types.ts';
+import type { SettingId } from '../../../sim/settings/settings.ts';
+import type { EventId, MessageId } from '../../../sim/state/types.ts';
 import type { ModelCheckRequest, ModelCheckStart } from '../../../workers/model-checker/protocol.ts';
 
 export interface ViewState {

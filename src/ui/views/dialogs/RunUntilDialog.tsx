@@ -43,7 +43,7 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
               aria-expanded={condition.params.length > 0 ? open === condition.id : undefined}
               onClick={() => (condition.params.length > 0 ? setOpen(condition.id) : run(condition, {}))}
             >
-              {condition.words.label}
+              {condition.label}
               {condition.params.length > 0 && '…'}
             </button>
             {open === condition.id && (

@@ -18,7 +18,7 @@ const nothing = () => undefined;
 test('every condition of the registry can be run until', () => {
   showScene();
   const html = renderToStaticMarkup(<RunUntilDialog onClose={nothing} />);
-  for (const { words } of OFFERED_CONDITIONS) expect(html).toContain(words.label);
+  for (const { label } of OFFERED_CONDITIONS) expect(html).toContain(label);
 });
 
 test('every kind of key event can be chosen, and the chosen ones are checked', () => {

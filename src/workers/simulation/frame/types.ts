@@ -28,14 +28,14 @@ import type {
 } from '../../../history/index.ts';
 import type { CommandRejection } from '../../../sim/commands/rejections.ts';
 import type { ClientStatus, MemberStatus, ReadModeId } from '../../../sim/index.ts';
+import type { OptionValues } from '../../../sim/settings/options.ts';
+import type { Settings } from '../../../sim/settings/settings.ts';
 import type { MembershipState } from './membership-state.ts';
 import type { ResultRemark } from '../../../sim/state/state-machine.ts';
 import type { ReadsAndSessionsState } from './reads-and-sessions.ts';
 import type { ScenarioMetadata } from '../../../formats/scenario/metadata.ts';
 import type { ScenarioResult, TextProblem } from '../../../formats/scenario/index.ts';
 import type {
-  Settings,
-  OptionValues,
   EventId,
   MessageId,
   MessageKind,

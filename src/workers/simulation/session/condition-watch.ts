@@ -2,12 +2,12 @@
  * Waits for a condition without a word in the simulator's loop: on the way to each frame the events that have come are
  * lived once more, and asked. Loaded when the first condition is watched.
  */
-import { findCondition } from '../../../sim/conditions/index.ts';
 import { parseCondition } from '../../../sim/conditions/parse.ts';
 import { forkHistory } from '../../../history/record/fork.ts';
 import type { History } from '../../../history/record/history.ts';
 import { firstDivergentEvent } from '../../../history/record/divergence.ts';
 import { worldAt } from '../../../history/record/replay.ts';
+import { predicateFor } from '../../../sim/conditions/predicates/index.ts';
 import { takeEventDueBy } from '../../../sim/event-loop.ts';
 import { type MoveResult, currentHistory, problem, type SimulationSession, type ConditionWatch } from './session.ts';
 
@@ -17,7 +17,7 @@ export function setConditionWatch(showing: SimulationSession, raw: unknown): Mov
   const parsed = parseCondition(raw);
   if (!parsed.ok) return problem('badRequest', parsed.problem);
   const { name, args } = parsed.condition;
-  const { holds } = findCondition(name)!;
+  const holds = predicateFor(name);
   showing.watch = createWatch(currentHistory(showing), (world, event) => holds(world, event, args));
   return { news: 'key' };
 }

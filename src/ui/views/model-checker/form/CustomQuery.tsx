@@ -11,7 +11,7 @@ import styles from './Form.module.css';
 
 const EXAMPLE = { leader: 'S2' };
 const CONDITIONS = OFFERED_CONDITIONS.map((one) => ({
-  label: one.words.label,
+  label: one.label,
   sought: { kind: 'condition', condition: buildCondition(one) } as const,
 })).filter(({ sought }) => whyUnsupported(sought) === null);
 const GROUPS: Readonly<Record<string, readonly { readonly label: string; readonly sought: QueryGoal }[]>> = {

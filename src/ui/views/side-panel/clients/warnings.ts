@@ -1,6 +1,6 @@
 /** What the settings of clients mean together, where that may surprise. */
 import type { MutantId } from '../../../../raft/mutants/index.ts';
-import type { SettingId } from '../../../../sim/state/types.ts';
+import type { SettingId } from '../../../../sim/settings/settings.ts';
 import type { NetworkState } from '../../../store/index.ts';
 import { sidePanelText } from '../shared/text.ts';
 

@@ -1,9 +1,9 @@
 import { memo, useEffect, useRef, useState } from 'react';
+import type { SettingId, Settings } from '../../../../sim/settings/settings.ts';
 import { NumberField, Slider } from '../../../kit/controls/index.ts';
 import { valueAfterSliderMove, sliderPositionOf, SLIDER_STEPS } from '../../../geometry/slider-scale.ts';
 import { formatPerMille, formatSpan } from '../../../../narration/index.ts';
 import type { SettingDefinition } from '../../../../sim/index.ts';
-import type { SettingId, Settings } from '../../../../sim/state/types.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { RejectionMessage, PanelNote } from './parts.tsx';
 import styles from '../network/NetworkTab.module.css';

@@ -8,8 +8,9 @@ import {
   messagesInFlight,
   type SimEvent,
   takeEvent,
-} from '../index.ts';
-import { findCondition, type ConditionName } from './index.ts';
+} from '../../index.ts';
+import type { ConditionName } from '../index.ts';
+import { predicateFor } from './index.ts';
 
 /** Plays steps such as "timeout 1" and "deliver 1 2", and returns the steps in which the condition is true. */
 function stepsThatSatisfy(name: ConditionName, servers: number, script: string): readonly string[] {
@@ -26,7 +27,7 @@ function stepsThatSatisfy(name: ConditionName, servers: number, script: string):
   return script.split(', ').filter((step) => {
     const event = play(step);
     expect(event.refusal).toBeNull();
-    return findCondition(name)!.holds(world, event, {});
+    return predicateFor(name)(world, event, {});
   });
 }
 
@@ -68,7 +69,7 @@ test('in random runs without crashes, a term with a split vote never gets a lead
     const won = new Set<number>();
     while (world.now < 1_000_000) {
       const event = takeEvent(world)!;
-      if (findCondition('voteSplits')!.holds(world, event, {})) split.add(event.after!.persistent.currentTerm);
+      if (predicateFor('voteSplits')(world, event, {})) split.add(event.after!.persistent.currentTerm);
       if (event.after?.volatile.role.name === 'leader') won.add(event.after.persistent.currentTerm);
     }
     expect([...split].filter((term) => won.has(term))).toEqual([]);

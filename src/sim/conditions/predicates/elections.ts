@@ -1,0 +1,58 @@
+/** Evaluates the conditions about elections and leaders. */
+import { isVoteRejection } from '../../../raft/elections/voter.ts';
+import type { Server } from '../../../raft/index.ts';
+import { EventMark } from '../../state/types.ts';
+import { becomesLeader, isAt, isLeader, reaches } from './event-tests.ts';
+import { isSplitVote } from './split-vote.ts';
+import type { ConditionPredicates } from './types.ts';
+
+export const ELECTION_PREDICATES = {
+  leaderElected: (_, event, { server }) => isAt(event, server) && becomesLeader(event),
+  /** It increments its term and votes for itself (EL-1), after a timeout, a PreVote round or TimeoutNow. */
+  startsElection: (_, event, { server }) => {
+    const { before, after } = event;
+    if (before === null || after === null || before.persistent === after.persistent || !isAt(event, server))
+      return false;
+    const { currentTerm, votedFor } = after.persistent;
+    return currentTerm > before.persistent.currentTerm && votedFor === after.id;
+  },
+  /** A new or repeated PreVote round (PV-1). */
+  asksFirst: (_, event, { server }) => {
+    const { timer, before, after } = event;
+    return (
+      timer === 'election' && isAt(event, server) && before !== after && after?.volatile.role.name === 'preCandidate'
+    );
+  },
+  /** For an older term (RV-1), another candidate (RV-2) or a log that ends too early (RV-3). */
+  voteRefused: (_, event, { server }) => isAt(event, server) && event.fired.some(isVoteRejection),
+  /** True for the vote that leaves every candidate short of a majority (§5.2). */
+  voteSplits: (world, { marks, before, after }) => {
+    if ((marks & EventMark.vote) === 0 || before === null || after === null) return false;
+    const servers = world.nodes.map(({ status, server, durable }) =>
+      status === 'down' ? { ...server, persistent: durable } : server,
+    );
+    const isSplitWith = (voter: Server): boolean =>
+      isSplitVote(world, servers.with(voter.id - 1, voter), after.persistent.currentTerm);
+    return isSplitWith(after) && !isSplitWith(before);
+  },
+  /** EL-4. This is not always a split vote: it may be the only candidate, or another server may have won the term. */
+  candidateTimesOut: (_, { timer, before, after }) =>
+    timer === 'election' && before?.volatile.role.name === 'candidate' && before !== after,
+  /** A leader is elected while the old one still leads, or a paused leader resumes after that election. */
+  twoLeaders: ({ nodes }, event) => {
+    const wakes = event.command?.name === 'resume' && event.refusal === null && isLeader(event.after);
+    if (!wakes && !becomesLeader(event)) return false;
+    return nodes.some(({ id, status, server }) => id !== event.server && status === 'up' && isLeader(server));
+  },
+  /** CheckQuorum. Stepping down because of a higher term doesn't count. */
+  leaderResigns: (_, event, { server }) => {
+    const { timer, before, after } = event;
+    return timer === 'election' && isAt(event, server) && isLeader(before) && !isLeader(after);
+  },
+  /** The target of a leadership transfer (LT-3). */
+  successorStarts: (_, event, { server }) => {
+    const { envelope, before, after } = event;
+    return envelope?.body.type === 'TimeoutNowRequest' && isAt(event, server) && before !== after;
+  },
+  termReaches: (_, event, { term }) => reaches(event, term, ({ persistent }) => persistent.currentTerm),
+} satisfies Partial<ConditionPredicates>;

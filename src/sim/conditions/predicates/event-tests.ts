@@ -1,0 +1,35 @@
+/** Tests on an event that several predicates share. */
+import { configurationAt } from '../../../raft/core/configuration.ts';
+import type { Configuration, Server, ServerId } from '../../../raft/core/types.ts';
+import type { CommandName } from '../../commands/index.ts';
+import type { SimEvent } from '../../state/types.ts';
+
+/** `wanted` is a server, or 0 for any server. */
+export const isAt = ({ server }: SimEvent, wanted: ServerId): boolean => wanted === 0 || wanted === server;
+
+/** Whether the event executes one of these commands. */
+export const executes = ({ command, refusal }: SimEvent, ...names: readonly CommandName[]): boolean =>
+  command !== null && refusal === null && names.includes(command.name);
+
+export const isLeader = (server: Server | null): boolean => server?.volatile.role.name === 'leader';
+
+export const becomesLeader = ({ before, after }: SimEvent): boolean =>
+  before !== after && !isLeader(before) && isLeader(after);
+
+/** The configuration at a leader's commitIndex before and after the event; null if commitIndex did not advance. */
+export function committedConfigurationChange({
+  before,
+  uncompacted,
+  after,
+  options,
+}: SimEvent): { readonly before: Configuration; readonly now: Configuration } | null {
+  if (!isLeader(before) || after === null || after.volatile.commitIndex <= before!.volatile.commitIndex) return null;
+  const { log } = (uncompacted ?? after).persistent;
+  const membersAt = ({ volatile }: Server) => configurationAt(log, volatile.commitIndex, options);
+  return { before: membersAt(before!), now: membersAt(after) };
+}
+
+/** Whether a variable of the server reaches `value` in this event. */
+export function reaches({ before, after }: SimEvent, value: number, of: (server: Server) => number): boolean {
+  return before !== null && after !== null && of(before) < value && of(after) >= value;
+}

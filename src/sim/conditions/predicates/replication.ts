@@ -1,0 +1,53 @@
+/** Evaluates the conditions about logs, commitment and membership changes. */
+import { lastIndex, lastTerm, sameConfiguration } from '../../../raft/core/log.ts';
+import type { Configuration, Server, ServerId } from '../../../raft/core/types.ts';
+import { lacksOwnTermEntry } from '../../../raft/replication/commitment.ts';
+import { EventMark } from '../../state/types.ts';
+import { committedConfigurationChange, isAt, reaches } from './event-tests.ts';
+import type { ConditionPredicates } from './types.ts';
+
+export const REPLICATION_PREDICATES = {
+  commits: (_, event, { server, index }) =>
+    isAt(event, server) && reaches(event, index, ({ volatile }) => volatile.commitIndex),
+  applies: (_, event, { server, index }) =>
+    isAt(event, server) && reaches(event, index, ({ volatile }) => volatile.lastApplied),
+  logsAgree: ({ nodes }, { marks }) =>
+    (marks & EventMark.apply) !== 0 &&
+    haveAppliedSameLog(nodes.filter(({ status }) => status === 'up').map(({ server }) => server)),
+  /** The entry conflicts with the leader's log (AE-3). */
+  entryRemoved: (_, event, { server }) => (event.marks & EventMark.truncate) !== 0 && isAt(event, server),
+  /** The last chunk of InstallSnapshot has arrived (SN-8). A snapshot that the server takes by itself doesn't count. */
+  snapshotInstalled: (_, event, { server }) => {
+    const { envelope, before, after } = event;
+    if (envelope?.body.type !== 'InstallSnapshotRequest' || !isAt(event, server)) return false;
+    return before?.persistent.log.base !== after?.persistent.log.base;
+  },
+  /** Figure 8: the entry is of an older term, so the leader waits for one of its own (CM-1). */
+  waitsForOwnTerm: (_, { fired }) => fired.some(lacksOwnTermEntry),
+  /** Seen at the leader, which may have removed itself (MC-9). Committing C_old,new doesn't count. */
+  membersChange: (_, event) => {
+    const decided = committedConfigurationChange(event);
+    return decided !== null && decided.now.outgoing.length === 0 && !sameConfiguration(decided.before, decided.now);
+  },
+  /** The leader has advanced commitIndex over the change (MC-3). */
+  becomesVoter: (_, event, { server }) => {
+    const decided = committedConfigurationChange(event);
+    if (decided === null) return false;
+    const before = settledVoters(decided.before);
+    return settledVoters(decided.now).some((id) => !before.includes(id) && (server === 0 || server === id));
+  },
+} satisfies Partial<ConditionPredicates>;
+
+/** Compares only the last entries: by Log Matching (§5.3), all earlier entries are then equal too. */
+export function haveAppliedSameLog(servers: readonly Server[]): boolean {
+  const { log } = servers[0]!.persistent;
+  const last = lastIndex(log);
+  return servers.every(
+    ({ persistent, volatile }) =>
+      lastIndex(persistent.log) === last && lastTerm(persistent.log) === lastTerm(log) && volatile.lastApplied === last,
+  );
+}
+
+/** During joint consensus, the voters of C_old (JC-2). */
+const settledVoters = ({ voters, outgoing }: Configuration): readonly ServerId[] =>
+  outgoing.length === 0 ? voters : outgoing;
