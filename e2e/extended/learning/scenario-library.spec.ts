@@ -252,7 +252,7 @@ test('on a phone the opened scenario is a page of its own; all is accessible, an
 });
 
 const folder = join(import.meta.dirname, '../../../src/content/scenarios');
-const files = readdirSync(folder)
+const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.json'))
   .map((name) => ({ name, text: readFileSync(join(folder, name), 'utf8') }));
 

@@ -27,7 +27,7 @@ export const SYLLABUS_PARTS: readonly SyllabusPart[] = [
     goal: 'What a server may drop, and how another one catches up without it.',
   },
   {
-    id: 'members',
+    id: 'membership',
     title: 'Changing the members',
     goal: 'How a cluster grows, shrinks and replaces a server while it runs, and which rule was missing for a year.',
   },

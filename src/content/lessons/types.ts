@@ -21,7 +21,7 @@ export type SyllabusPartId =
   | 'loss'
   | 'availability'
   | 'snapshots'
-  | 'members'
+  | 'membership'
   | 'clients';
 
 export interface SyllabusPart {

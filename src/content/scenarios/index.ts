@@ -1,100 +1,100 @@
 /** The library: canonical scenarios, hand-ordered: by pack, and in teaching order within it. */
 import type { LibraryScenario } from './types.ts';
-import addBeforeRemove from './add-before-remove.json?raw';
-import addedBehind from './added-behind.json?raw';
-import backWithPrevote from './back-with-prevote.json?raw';
-import backWithTerm17 from './back-with-term-17.json?raw';
-import bugOf2015Cured from './bug-of-2015-cured.json?raw';
-import bugOf2015FiveServers from './bug-of-2015-five-servers.json?raw';
-import bugOf2015 from './bug-of-2015.json?raw';
-import catchUpFirst from './catch-up-first.json?raw';
-import catchUpRounds from './catch-up-rounds.json?raw';
-import commitIndexFalls from './commit-index-falls.json?raw';
-import commitIndexNeverDecreases from './commit-index-never-decreases.json?raw';
-import deadAddress from './dead-address.json?raw';
-import deafLeaderCheckQuorum from './deaf-leader-check-quorum.json?raw';
-import deafLeaderLoyalVoters from './deaf-leader-loyal-voters.json?raw';
-import deafLeaderPrevote from './deaf-leader-prevote.json?raw';
-import deafLeader from './deaf-leader.json?raw';
-import deposedLeaderCommits from './deposed-leader-commits.json?raw';
-import fewLinksPrevote from './few-links-prevote.json?raw';
-import fewLinks from './few-links.json?raw';
-import figure10 from './figure-10.json?raw';
-import figure11CrashAfter from './figure-11-crash-after.json?raw';
-import figure11CrashBefore from './figure-11-crash-before.json?raw';
-import figure11CrashLate from './figure-11-crash-late.json?raw';
-import figure11 from './figure-11.json?raw';
-import figure7Skipping from './figure-7-skipping.json?raw';
-import figure7 from './figure-7.json?raw';
-import figure8OwnTerm from './figure-8-own-term.json?raw';
-import figure8ThreeServers from './figure-8-three-servers.json?raw';
-import figure8WithRule from './figure-8-with-rule.json?raw';
-import figure8 from './figure-8.json?raw';
-import followerRead from './follower-read.json?raw';
-import forgottenEntry from './forgotten-entry.json?raw';
-import forgottenVote from './forgotten-vote.json?raw';
-import fourServers from './four-servers.json?raw';
-import installSnapshot from './install-snapshot.json?raw';
-import isolatedLeaderStepsDown from './isolated-leader-steps-down.json?raw';
-import lateSnapshot from './late-snapshot.json?raw';
-import leaderCrashBeforeAppend from './leader-crash-before-append.json?raw';
-import leaderCrashEntryLost from './leader-crash-entry-lost.json?raw';
-import leaderCrashEntrySurvives from './leader-crash-entry-survives.json?raw';
-import leaderIsolated from './leader-isolated.json?raw';
-import leadershipTransfer from './leadership-transfer.json?raw';
-import learnerVotes from './learner-votes.json?raw';
-import learner from './learner.json?raw';
-import leaseFastVoters from './lease-fast-voters.json?raw';
-import leasePaused from './lease-paused.json?raw';
-import leaseRead from './lease-read.json?raw';
-import leaseRestartedVoter from './lease-restarted-voter.json?raw';
-import leaseSlowClock from './lease-slow-clock.json?raw';
-import leaseStalled from './lease-stalled.json?raw';
-import leaseWithoutLoyalty from './lease-without-loyalty.json?raw';
-import logReplication from './log-replication.json?raw';
-import minorityPartition from './minority-partition.json?raw';
-import monotonicReads from './monotonic-reads.json?raw';
-import newLeaderReadsEarly from './new-leader-reads-early.json?raw';
-import newLeaderWaits from './new-leader-waits.json?raw';
-import normalElection from './normal-election.json?raw';
-import oldNameEmptyDisk from './old-name-empty-disk.json?raw';
-import oneByOne from './one-by-one.json?raw';
-import otherMembers from './other-members.json?raw';
-import ownSnapshots from './own-snapshots.json?raw';
-import prevoteAlone from './prevote-alone.json?raw';
-import prevoteCheckQuorum from './prevote-check-quorum.json?raw';
-import randomTimeouts from './random-timeouts.json?raw';
-import readIndex from './read-index.json?raw';
-import readsGoBack from './reads-go-back.json?raw';
-import readThroughLog from './read-through-log.json?raw';
-import readUnconfirmed from './read-unconfirmed.json?raw';
-import removeBeforeAdd from './remove-before-add.json?raw';
-import removeLeaderOfTwo from './remove-leader-of-two.json?raw';
-import removeLeaderTooEarly from './remove-leader-too-early.json?raw';
-import removeLeader from './remove-leader.json?raw';
-import removedLeaderCounts from './removed-leader-counts.json?raw';
-import removedServerIgnored from './removed-server-ignored.json?raw';
-import removedServerPrevote from './removed-server-prevote.json?raw';
-import removedServer from './removed-server.json?raw';
-import replaceServer from './replace-server.json?raw';
-import retryAfterSnapshot from './retry-after-snapshot.json?raw';
-import retryTwice from './retry-twice.json?raw';
-import retryWithSession from './retry-with-session.json?raw';
-import secondChangeTooEarly from './second-change-too-early.json?raw';
-import sessionExpired from './session-expired.json?raw';
-import sessionsIgnored from './sessions-ignored.json?raw';
-import slowFollower from './slow-follower.json?raw';
-import snapshotKeepsSuffix from './snapshot-keeps-suffix.json?raw';
-import snapshotReplacesLog from './snapshot-replaces-log.json?raw';
-import splitVote from './split-vote.json?raw';
-import staleRead from './stale-read.json?raw';
-import threeInARow from './three-in-a-row.json?raw';
-import threeServers from './three-servers.json?raw';
-import transferIgnored from './transfer-ignored.json?raw';
-import transferTargetCrashes from './transfer-target-crashes.json?raw';
-import twoCopies from './two-copies.json?raw';
-import twoServers from './two-servers.json?raw';
-import wholeClusterRestart from './whole-cluster-restart.json?raw';
+import backWithPrevote from './availability/back-with-prevote.json?raw';
+import backWithTerm17 from './availability/back-with-term-17.json?raw';
+import deafLeaderCheckQuorum from './availability/deaf-leader-check-quorum.json?raw';
+import deafLeaderLoyalVoters from './availability/deaf-leader-loyal-voters.json?raw';
+import deafLeaderPrevote from './availability/deaf-leader-prevote.json?raw';
+import deafLeader from './availability/deaf-leader.json?raw';
+import fewLinksPrevote from './availability/few-links-prevote.json?raw';
+import fewLinks from './availability/few-links.json?raw';
+import isolatedLeaderStepsDown from './availability/isolated-leader-steps-down.json?raw';
+import leadershipTransfer from './availability/leadership-transfer.json?raw';
+import prevoteAlone from './availability/prevote-alone.json?raw';
+import prevoteCheckQuorum from './availability/prevote-check-quorum.json?raw';
+import transferIgnored from './availability/transfer-ignored.json?raw';
+import transferTargetCrashes from './availability/transfer-target-crashes.json?raw';
+import logReplication from './basics/log-replication.json?raw';
+import normalElection from './basics/normal-election.json?raw';
+import slowFollower from './basics/slow-follower.json?raw';
+import commitIndexFalls from './commit/commit-index-falls.json?raw';
+import commitIndexNeverDecreases from './commit/commit-index-never-decreases.json?raw';
+import deposedLeaderCommits from './commit/deposed-leader-commits.json?raw';
+import figure8OwnTerm from './commit/figure-8-own-term.json?raw';
+import figure8ThreeServers from './commit/figure-8-three-servers.json?raw';
+import figure8WithRule from './commit/figure-8-with-rule.json?raw';
+import figure8 from './commit/figure-8.json?raw';
+import wholeClusterRestart from './commit/whole-cluster-restart.json?raw';
+import fourServers from './elections/four-servers.json?raw';
+import randomTimeouts from './elections/random-timeouts.json?raw';
+import splitVote from './elections/split-vote.json?raw';
+import threeServers from './elections/three-servers.json?raw';
+import twoServers from './elections/two-servers.json?raw';
+import forgottenEntry from './faults/forgotten-entry.json?raw';
+import forgottenVote from './faults/forgotten-vote.json?raw';
+import minorityPartition from './faults/minority-partition.json?raw';
+import leaseFastVoters from './leases/lease-fast-voters.json?raw';
+import leasePaused from './leases/lease-paused.json?raw';
+import leaseRead from './leases/lease-read.json?raw';
+import leaseRestartedVoter from './leases/lease-restarted-voter.json?raw';
+import leaseSlowClock from './leases/lease-slow-clock.json?raw';
+import leaseStalled from './leases/lease-stalled.json?raw';
+import leaseWithoutLoyalty from './leases/lease-without-loyalty.json?raw';
+import figure7Skipping from './logs/figure-7-skipping.json?raw';
+import figure7 from './logs/figure-7.json?raw';
+import leaderCrashBeforeAppend from './logs/leader-crash-before-append.json?raw';
+import leaderCrashEntryLost from './logs/leader-crash-entry-lost.json?raw';
+import leaderCrashEntrySurvives from './logs/leader-crash-entry-survives.json?raw';
+import leaderIsolated from './logs/leader-isolated.json?raw';
+import addBeforeRemove from './membership/add-before-remove.json?raw';
+import addedBehind from './membership/added-behind.json?raw';
+import bugOf2015Cured from './membership/bug-of-2015-cured.json?raw';
+import bugOf2015FiveServers from './membership/bug-of-2015-five-servers.json?raw';
+import bugOf2015 from './membership/bug-of-2015.json?raw';
+import catchUpFirst from './membership/catch-up-first.json?raw';
+import catchUpRounds from './membership/catch-up-rounds.json?raw';
+import deadAddress from './membership/dead-address.json?raw';
+import figure10 from './membership/figure-10.json?raw';
+import figure11CrashAfter from './membership/figure-11-crash-after.json?raw';
+import figure11CrashBefore from './membership/figure-11-crash-before.json?raw';
+import figure11CrashLate from './membership/figure-11-crash-late.json?raw';
+import figure11 from './membership/figure-11.json?raw';
+import learnerVotes from './membership/learner-votes.json?raw';
+import learner from './membership/learner.json?raw';
+import oldNameEmptyDisk from './membership/old-name-empty-disk.json?raw';
+import oneByOne from './membership/one-by-one.json?raw';
+import otherMembers from './membership/other-members.json?raw';
+import removeBeforeAdd from './membership/remove-before-add.json?raw';
+import removeLeaderOfTwo from './membership/remove-leader-of-two.json?raw';
+import removeLeaderTooEarly from './membership/remove-leader-too-early.json?raw';
+import removeLeader from './membership/remove-leader.json?raw';
+import removedLeaderCounts from './membership/removed-leader-counts.json?raw';
+import removedServerIgnored from './membership/removed-server-ignored.json?raw';
+import removedServerPrevote from './membership/removed-server-prevote.json?raw';
+import removedServer from './membership/removed-server.json?raw';
+import replaceServer from './membership/replace-server.json?raw';
+import secondChangeTooEarly from './membership/second-change-too-early.json?raw';
+import threeInARow from './membership/three-in-a-row.json?raw';
+import followerRead from './reads/follower-read.json?raw';
+import monotonicReads from './reads/monotonic-reads.json?raw';
+import newLeaderReadsEarly from './reads/new-leader-reads-early.json?raw';
+import newLeaderWaits from './reads/new-leader-waits.json?raw';
+import readIndex from './reads/read-index.json?raw';
+import readThroughLog from './reads/read-through-log.json?raw';
+import readUnconfirmed from './reads/read-unconfirmed.json?raw';
+import readsGoBack from './reads/reads-go-back.json?raw';
+import staleRead from './reads/stale-read.json?raw';
+import retryAfterSnapshot from './retries/retry-after-snapshot.json?raw';
+import retryTwice from './retries/retry-twice.json?raw';
+import retryWithSession from './retries/retry-with-session.json?raw';
+import sessionExpired from './retries/session-expired.json?raw';
+import sessionsIgnored from './retries/sessions-ignored.json?raw';
+import twoCopies from './retries/two-copies.json?raw';
+import installSnapshot from './snapshots/install-snapshot.json?raw';
+import lateSnapshot from './snapshots/late-snapshot.json?raw';
+import ownSnapshots from './snapshots/own-snapshots.json?raw';
+import snapshotKeepsSuffix from './snapshots/snapshot-keeps-suffix.json?raw';
+import snapshotReplacesLog from './snapshots/snapshot-replaces-log.json?raw';
 
 export { type LibraryScenario, type ScenarioGroupId, SCENARIO_GROUPS } from './types.ts';
 
@@ -296,35 +296,35 @@ export const SCENARIO_LIBRARY: readonly LibraryScenario[] = [
   { name: 'snapshot-replaces-log', number: 25, group: 'snapshots', text: snapshotReplacesLog },
   { name: 'snapshot-keeps-suffix', number: 25, group: 'snapshots', text: snapshotKeepsSuffix },
   { name: 'late-snapshot', number: 25, group: 'snapshots', text: lateSnapshot },
-  { name: 'one-by-one', number: 24, group: 'members', text: oneByOne },
-  { name: 'catch-up-first', number: 24, group: 'members', text: catchUpFirst },
-  { name: 'added-behind', number: 24, group: 'members', text: addedBehind },
-  { name: 'three-in-a-row', number: 24, group: 'members', text: threeInARow },
-  { name: 'catch-up-rounds', number: 24, group: 'members', text: catchUpRounds },
-  { name: 'dead-address', number: 24, group: 'members', text: deadAddress },
-  { name: 'learner', number: 24, group: 'members', text: learner },
-  { name: 'learner-votes', number: 24, group: 'members', text: learnerVotes },
-  { name: 'figure-10', number: 22, group: 'members', text: figure10 },
-  { name: 'second-change-too-early', number: 22, group: 'members', text: secondChangeTooEarly },
-  { name: 'figure-11', number: 23, group: 'members', text: figure11 },
-  { name: 'figure-11-crash-before', number: 23, group: 'members', text: figure11CrashBefore },
-  { name: 'figure-11-crash-after', number: 23, group: 'members', text: figure11CrashAfter },
-  { name: 'figure-11-crash-late', number: 23, group: 'members', text: figure11CrashLate },
-  { name: 'other-members', number: 23, group: 'members', text: otherMembers },
-  { name: 'bug-of-2015', number: 20, group: 'members', text: bugOf2015 },
-  { name: 'bug-of-2015-five-servers', number: 20, group: 'members', text: bugOf2015FiveServers },
-  { name: 'bug-of-2015-cured', number: 21, group: 'members', text: bugOf2015Cured },
-  { name: 'replace-server', number: 24, group: 'members', text: replaceServer },
-  { name: 'remove-before-add', number: 24, group: 'members', text: removeBeforeAdd },
-  { name: 'add-before-remove', number: 24, group: 'members', text: addBeforeRemove },
-  { name: 'old-name-empty-disk', number: 27, group: 'members', text: oldNameEmptyDisk },
-  { name: 'remove-leader', number: 31, group: 'members', text: removeLeader },
-  { name: 'remove-leader-too-early', number: 31, group: 'members', text: removeLeaderTooEarly },
-  { name: 'remove-leader-of-two', number: 31, group: 'members', text: removeLeaderOfTwo },
-  { name: 'removed-leader-counts', number: 31, group: 'members', text: removedLeaderCounts },
-  { name: 'removed-server', number: 16, group: 'members', text: removedServer },
-  { name: 'removed-server-ignored', number: 16, group: 'members', text: removedServerIgnored },
-  { name: 'removed-server-prevote', number: 16, group: 'members', text: removedServerPrevote },
+  { name: 'one-by-one', number: 24, group: 'membership', text: oneByOne },
+  { name: 'catch-up-first', number: 24, group: 'membership', text: catchUpFirst },
+  { name: 'added-behind', number: 24, group: 'membership', text: addedBehind },
+  { name: 'three-in-a-row', number: 24, group: 'membership', text: threeInARow },
+  { name: 'catch-up-rounds', number: 24, group: 'membership', text: catchUpRounds },
+  { name: 'dead-address', number: 24, group: 'membership', text: deadAddress },
+  { name: 'learner', number: 24, group: 'membership', text: learner },
+  { name: 'learner-votes', number: 24, group: 'membership', text: learnerVotes },
+  { name: 'figure-10', number: 22, group: 'membership', text: figure10 },
+  { name: 'second-change-too-early', number: 22, group: 'membership', text: secondChangeTooEarly },
+  { name: 'figure-11', number: 23, group: 'membership', text: figure11 },
+  { name: 'figure-11-crash-before', number: 23, group: 'membership', text: figure11CrashBefore },
+  { name: 'figure-11-crash-after', number: 23, group: 'membership', text: figure11CrashAfter },
+  { name: 'figure-11-crash-late', number: 23, group: 'membership', text: figure11CrashLate },
+  { name: 'other-members', number: 23, group: 'membership', text: otherMembers },
+  { name: 'bug-of-2015', number: 20, group: 'membership', text: bugOf2015 },
+  { name: 'bug-of-2015-five-servers', number: 20, group: 'membership', text: bugOf2015FiveServers },
+  { name: 'bug-of-2015-cured', number: 21, group: 'membership', text: bugOf2015Cured },
+  { name: 'replace-server', number: 24, group: 'membership', text: replaceServer },
+  { name: 'remove-before-add', number: 24, group: 'membership', text: removeBeforeAdd },
+  { name: 'add-before-remove', number: 24, group: 'membership', text: addBeforeRemove },
+  { name: 'old-name-empty-disk', number: 27, group: 'membership', text: oldNameEmptyDisk },
+  { name: 'remove-leader', number: 31, group: 'membership', text: removeLeader },
+  { name: 'remove-leader-too-early', number: 31, group: 'membership', text: removeLeaderTooEarly },
+  { name: 'remove-leader-of-two', number: 31, group: 'membership', text: removeLeaderOfTwo },
+  { name: 'removed-leader-counts', number: 31, group: 'membership', text: removedLeaderCounts },
+  { name: 'removed-server', number: 16, group: 'membership', text: removedServer },
+  { name: 'removed-server-ignored', number: 16, group: 'membership', text: removedServerIgnored },
+  { name: 'removed-server-prevote', number: 16, group: 'membership', text: removedServerPrevote },
   { name: 'stale-read', number: 12, group: 'reads', text: staleRead, claims: ['two-leaders-at-once'] },
   { name: 'read-through-log', number: 13, group: 'reads', text: readThroughLog },
   { name: 'read-index', number: 13, group: 'reads', text: readIndex },

@@ -14,7 +14,7 @@ const MOST_WORDS = 16;
 const sentencesOf = (text: string): string[] => text.split(/(?<=[.?:;])\s+/).filter((sentence) => sentence !== '');
 const wordsOf = (sentence: string): number => sentence.split(/\s+/).length;
 
-describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, text, claims }) => {
+describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, group, text, claims }) => {
   const scenario = scenarioOf(text);
   const { result, history } = runScenarioWithHistory(scenario);
 
@@ -32,7 +32,7 @@ describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, text, claims }) => {
 
   test('golden transcript', async () => {
     const lines = [`${number}. ${scenario.title}`, '', transcript({ result, history }), ''];
-    await expect(lines.join('\n')).toMatchFileSnapshot(`golden/${name}.txt`);
+    await expect(lines.join('\n')).toMatchFileSnapshot(`${group}/golden/${name}.txt`);
   });
 
   test('it says all that a card and a teacher need', () => {

@@ -22,7 +22,7 @@ export const SCENARIO_GROUPS = [
   { id: 'faults', title: 'Faults' },
   { id: 'availability', title: 'Staying available' },
   { id: 'snapshots', title: 'Snapshots' },
-  { id: 'members', title: 'Changing the members' },
+  { id: 'membership', title: 'Changing the members' },
   { id: 'reads', title: 'Reads' },
   { id: 'retries', title: 'Retries and sessions' },
   { id: 'leases', title: 'Leases and clocks' },

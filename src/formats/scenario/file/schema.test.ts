@@ -34,8 +34,8 @@ test('no command and verb share a name', () => {
 });
 
 const library = new URL('../../../content/scenarios/', import.meta.url);
-const files = readdirSync(library).filter((name) => name.endsWith('.json'));
-describe.skipIf(files.length === 0)('the library', () => {
+const files = readdirSync(library, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.json'));
+describe('the library', () => {
   test.each(files)('%s is a valid file', (name) => {
     const read = readScenario(readFileSync(new URL(name, library), 'utf8'));
     expect(read.ok ? [] : read.problems).toEqual([]);

@@ -2,7 +2,7 @@ import type { Lesson } from '../../types.ts';
 
 export const aNewServer: Lesson = {
   id: 'a-new-server',
-  part: 'members',
+  part: 'membership',
   title: 'A new server',
   goal: 'Say from when on a new server counts, and what a learner is for.',
   misconception: 'a cluster is safer as soon as it has one server more.',

@@ -2,7 +2,7 @@ import type { Lesson } from '../../types.ts';
 
 export const bothMustAgree: Lesson = {
   id: 'both-must-agree',
-  part: 'members',
+  part: 'membership',
   title: 'Joint consensus',
   goal: 'Say at each moment of a change who must agree, also when the leader crashes.',
   misconception: 'while the members change, a majority of all servers decides.',

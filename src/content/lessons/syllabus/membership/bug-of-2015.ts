@@ -2,7 +2,7 @@ import type { Lesson } from '../../types.ts';
 
 export const bugOf2015: Lesson = {
   id: 'bug-of-2015',
-  part: 'members',
+  part: 'membership',
   title: 'The bug of 2015',
   goal: 'Say how removing one server at a time could lose a write, and which rule cures that.',
   misconception: 'changing one server at a time is safe, because old and new majorities meet.',

@@ -2,7 +2,7 @@ import type { Lesson } from '../../types.ts';
 
 export const inTwoMinutes: Lesson = {
   id: 'members-in-two-minutes',
-  part: 'members',
+  part: 'membership',
   title: 'New members in two minutes',
   goal: 'See a cluster grow, change at once, lose its leader by order, and fall apart without a rule.',
   misconception: 'a cluster has to stop before its members can change.',

@@ -2,7 +2,7 @@ import type { Lesson } from '../../types.ts';
 
 export const removingTheLeader: Lesson = {
   id: 'removing-the-leader',
-  part: 'members',
+  part: 'membership',
   title: 'Removing the leader',
   goal: 'Say until when a removed leader leads, and what a removed server does to the others.',
   misconception: 'a server stops as soon as it is removed.',

@@ -2,7 +2,7 @@ import type { Lesson } from '../../types.ts';
 
 export const replacingAServer: Lesson = {
   id: 'replacing-a-server',
-  part: 'members',
+  part: 'membership',
   title: 'Replacing a server',
   goal: 'Explain when the order of a replacement matters, and why the new server gets a new name.',
   misconception: 'a server with an empty disk can come back and copy what it lacks.',

@@ -2,7 +2,7 @@ import type { Lesson } from '../../types.ts';
 
 export const twoMajorities: Lesson = {
   id: 'two-majorities',
-  part: 'members',
+  part: 'membership',
   title: 'Two majorities that do not meet',
   goal: 'Say why three servers must not become five in a single step.',
   misconception: 'a majority of the members is safe, whoever the members are.',

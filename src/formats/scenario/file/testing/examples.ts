@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
 const libraryFolder = new URL('../../../../content/scenarios/', import.meta.url);
-const library = readdirSync(libraryFolder)
+const library = readdirSync(libraryFolder, { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.json'))
   .map((name) => readFileSync(new URL(name, libraryFolder), 'utf8'));
 
