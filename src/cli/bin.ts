@@ -6,14 +6,14 @@ import { readListenOptions } from './server/listen-options.mjs';
 import { serveFolder } from './server/static-server.ts';
 
 const args = process.argv.slice(2);
-if (args.every((arg, i) => isOfPlace(arg) || isOfPlace(args[i - 1]))) await open();
+if (args.every((arg, i) => isListenOption(arg) || isListenOption(args[i - 1]))) await servePage();
 else {
   // A script of another package runs in that package's folder, and names files from there.
   process.env['INIT_CWD'] = process.cwd();
   await import('./main.ts');
 }
 
-function isOfPlace(arg = ''): boolean {
+function isListenOption(arg = ''): boolean {
   return /^--(host|port)(=|$)/.test(arg);
 }
 
@@ -26,7 +26,7 @@ function readArguments(): ReturnType<typeof readListenOptions> {
   }
 }
 
-async function open(): Promise<void> {
+async function servePage(): Promise<void> {
   const place = readArguments();
   try {
     const { addresses } = await serveFolder(fileURLToPath(new URL('./page', import.meta.url)), place);

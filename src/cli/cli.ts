@@ -29,12 +29,12 @@ Installed it is called npx raftarium, and serves the page where no command follo
 Each takes --help. Exit code: 0; 1 if an expectation or a property failed; 2 for bad input;
 3 if it is undecided.`;
 
-const HELP_WORDS: readonly string[] = ['--help', '-h'];
+const HELP_FLAGS: readonly string[] = ['--help', '-h'];
 
 /** The exit code. */
 export async function runCli(args: readonly string[], output: Terminal): Promise<number> {
   const terminal = escapingTerminal(output);
-  const asks = args.find((arg) => HELP_WORDS.includes(arg)) !== undefined || args[0] === 'help';
+  const asks = args.find((arg) => HELP_FLAGS.includes(arg)) !== undefined || args[0] === 'help';
   const [name, ...rest] = args[0] === 'help' ? args.slice(1) : args;
   const command = isCommand(name) ? COMMANDS[name] : undefined;
   if (asks || name === undefined) {

@@ -8,7 +8,7 @@ import type { World } from '../sim/index.ts';
 import { clientCommandText } from '../sim/state/state-machine.ts';
 import { timeText } from './summary.ts';
 
-const MOST_SHOWN = 10;
+const MAX_SHOWN = 10;
 
 export const VERDICT_LABELS: Readonly<Record<LinearizabilityVerdict['kind'], string>> = {
   linearizable: 'linearizable',
@@ -38,12 +38,8 @@ export function clientLines(world: World): string[] {
   const head = `Clients: ${VERDICT_LABELS[verdict.kind]} (${size})`;
   if (verdict.kind !== 'notLinearizable') return [head];
   const conflict = verdict.conflict.operations.flatMap((i) => operations[i] ?? []);
-  const which = conflict.length > MOST_SHOWN ? `${conflict.length} operations, which end with` : 'this';
-  return [
-    head,
-    `  No order explains ${which}:`,
-    ...conflict.slice(-MOST_SHOWN).map((one) => `  ${operationText(one)}`),
-  ];
+  const which = conflict.length > MAX_SHOWN ? `${conflict.length} operations, which end with` : 'this';
+  return [head, `  No order explains ${which}:`, ...conflict.slice(-MAX_SHOWN).map((one) => `  ${operationText(one)}`)];
 }
 
 function operationText(operation: SimOperation): string {

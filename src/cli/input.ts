@@ -2,7 +2,7 @@
 import { readFileSync, type Stats, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
-import { readLink as readAddress, type SharedRun } from '../formats/link/index.ts';
+import { readLink, type SharedRun } from '../formats/link/index.ts';
 import { decodeText, type DecodedText } from '../formats/scenario/file/encoding.ts';
 import { unknownNameMessage } from '../formats/scenario/values/suggestions.ts';
 import { readScenario, type Scenario, type TextProblem } from '../formats/scenario/index.ts';
@@ -18,9 +18,9 @@ export type CliInput =
   | { readonly kind: 'run'; readonly title: string; readonly run: Run; readonly end: Moment | null };
 
 /** A run that a test has printed, or a trace, may be long. */
-const MOST_BYTES = 500_000_000;
+const MAX_BYTES = 500_000_000;
 
-/** `name`: a file that is there goes before a scenario of that name. Throws `BadInput`. */
+/** `name`: a file that is there goes before a scenario of that name. Throws `UsageError`. */
 export async function readSource(name: string): Promise<CliInput> {
   const path = resolveUserPath(name);
   const found = name === '' ? undefined : statUserPath(path);
@@ -29,7 +29,7 @@ export async function readSource(name: string): Promise<CliInput> {
   if (entry !== undefined) return readScenarioText(name, entry.text);
   if (found !== undefined) throw new UsageError(`${name} is a folder; name the files in it.`);
   if (/[\\/.]|^$/.test(name) && !/[#?]/.test(name)) throw new UsageError(`There is no file “${name}”.`);
-  return readLink(name);
+  return readLinkInput(name);
 }
 
 /** Where the user stands: npm runs scripts in the folder of the package, whoever calls it from where. */
@@ -44,7 +44,7 @@ export function statUserPath(path: string): Stats | undefined {
   }
 }
 
-/** The text of a file, or of standard input for `-`. Throws `BadInput`. */
+/** The text of a file, or of standard input for `-`. Throws `UsageError`. */
 export async function readTextFile(name: string): Promise<string> {
   if (name === '-') {
     const bytes = await buffer(process.stdin);
@@ -58,7 +58,7 @@ export async function readTextFile(name: string): Promise<string> {
 }
 
 function textOf(name: string, size: number, read: () => Uint8Array): string {
-  if (size > MOST_BYTES) throw new UsageError(`${name} is too large to be read.`);
+  if (size > MAX_BYTES) throw new UsageError(`${name} is too large to be read.`);
   let decoded: DecodedText;
   try {
     decoded = decodeText(read());
@@ -108,11 +108,11 @@ function located(name: string, { line, column, path, problem }: TextProblem): st
   return `${name}${line > 0 ? `:${line}:${column}` : ''}: ${path === '' ? '' : `${path}: `}${problem}`;
 }
 
-async function readLink(link: string): Promise<CliInput> {
-  const address = await readAddress(link);
+async function readLinkInput(link: string): Promise<CliInput> {
+  const address = await readLink(link);
   switch (address.kind) {
     case 'run':
-      return ofShared(address.shared);
+      return inputFromSharedRun(address.shared);
     case 'scenario': {
       const entry = findLibraryScenario(address.name);
       const names = SCENARIO_LIBRARY.map(({ name }) => name);
@@ -136,6 +136,6 @@ async function readLink(link: string): Promise<CliInput> {
   }
 }
 
-function ofShared({ run, end, title }: SharedRun): CliInput {
+function inputFromSharedRun({ run, end, title }: SharedRun): CliInput {
   return { kind: 'run', title, run, end };
 }

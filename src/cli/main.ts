@@ -1,4 +1,4 @@
-/** What `raftarium.mjs` bundles and runs. */
+/** The command line without the server. `bin.ts` imports it, and `npm run raftarium` bundles and runs it. */
 import { runCli } from './cli.ts';
 import { processTerminal } from './terminal.ts';
 

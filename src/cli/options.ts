@@ -48,7 +48,7 @@ export function readOptions(
     strict: false,
     tokens: true,
   });
-  for (const token of tokens) if (token.kind === 'option') demandKnown(token, known, knownFlags);
+  for (const token of tokens) if (token.kind === 'option') requireKnown(token, known, knownFlags);
   const merged = Object.entries(values)
     .filter(([name]) => known.includes(name))
     .map(([name, all]) => [name, mergeValues(name, all as string[], terminal)]);
@@ -83,7 +83,7 @@ interface Option {
   readonly value?: string | undefined;
 }
 
-function demandKnown({ name, rawName, value }: Option, known: readonly string[], flags: readonly string[]): void {
+function requireKnown({ name, rawName, value }: Option, known: readonly string[], flags: readonly string[]): void {
   const names = [...known, ...flags].map((word) => `--${word}`);
   if (!names.includes(rawName)) throw new UsageError(unknownNameMessage('There is no option', rawName, names));
   if (flags.includes(name)) {

@@ -50,7 +50,7 @@ export function playInput(source: CliInput, { seed, on, until, task, onProgress 
     source.kind === 'scenario'
       ? playScenario({ ...source.scenario, start: run })
       : playRun(source, run, until, onProgress);
-  if (until !== undefined) goOn(played.history, { events: Infinity, now: until }, onProgress);
+  if (until !== undefined) playUntil(played.history, { events: Infinity, now: until }, onProgress);
   const { failures, history } = played;
   const asked = task ?? (source.kind === 'scenario' ? source.scenario : undefined);
   const expected = asked === undefined ? [] : expectedBreaks(asked);
@@ -74,12 +74,12 @@ function playRun(
 ): Omit<PlayedInput, 'notice'> {
   const history = createHistory(run);
   const now = until ?? (run.commands.at(-1)?.at ?? 0) + AFTERMATH;
-  goOn(history, source.end ?? { events: Infinity, now }, tell);
+  playUntil(history, source.end ?? { events: Infinity, now }, tell);
   return { history, failures: [] };
 }
 
 /** Nothing where it has come further already. */
-function goOn(history: History, end: Moment, tell: PlayOverrides['onProgress']): void {
+function playUntil(history: History, end: Moment, tell: PlayOverrides['onProgress']): void {
   if (end.now < history.end.now) return;
   catchUp(history, end, () => {
     tell?.(history.end);

@@ -23,7 +23,7 @@ const AMBIGUITY_NOTES = {
 export const logsError = (problems: readonly string[]): UsageError =>
   new UsageError(problems.map((problem) => `--logs: ${problem}`));
 
-/** Prints a note for everything that could have been read in another way. Throws `BadInput`. */
+/** Prints a note for everything that could have been read in another way. Throws `UsageError`. */
 export function readLogs(text: string, terminal: Terminal): readonly (readonly Term[])[] {
   const parsed = parseLogTable(text);
   if (!parsed.ok) throw logsError([parsed.problem]);

@@ -19,8 +19,8 @@ import {
 import { SECOND } from '../sim/util/time.ts';
 
 /** More leaders are counted, not named. */
-const MOST_LEADERS = 12;
-const MOST_VIOLATIONS = 5;
+const MAX_LEADERS = 12;
+const MAX_VIOLATIONS = 5;
 
 export function summaryLines(history: History): string[] {
   const { run, events, now } = history.end;
@@ -31,7 +31,7 @@ export function summaryLines(history: History): string[] {
     ...(unsafe.length === 0 ? [] : [`Rules off from the start: ${unsafe.join(', ')}`]),
     `Leaders: ${leadersOf(history)}`,
     `Commits: ${commitsOf(history)}`,
-    ...membersOf(history),
+    ...configurationLines(history),
     ...snapshotsOf(history),
     ...violationsOf(history),
   ];
@@ -53,7 +53,7 @@ function optionsOf(run: Run): string[] {
 }
 
 /** Nothing where nobody has come or gone. */
-function membersOf({ end }: History): string[] {
+function configurationLines({ end }: History): string[] {
   const { voters, learners, outgoing } = currentConfiguration(end);
   const isAsBegun = voters.length === end.nodes.length && learners.length + outgoing.length === 0;
   const hasGrown = end.nodes.length > end.run.options.servers;
@@ -86,8 +86,8 @@ function leadersOf(history: History): string {
     leaders.push(`S${after.id} in term ${after.persistent.currentTerm} (${timeText(at)})`);
   }
   if (leaders.length === 0) return 'nobody was elected';
-  const more = leaders.length - MOST_LEADERS;
-  return [...leaders.slice(0, MOST_LEADERS), ...(more > 0 ? [`and ${more} more`] : [])].join(', ');
+  const more = leaders.length - MAX_LEADERS;
+  return [...leaders.slice(0, MAX_LEADERS), ...(more > 0 ? [`and ${more} more`] : [])].join(', ');
 }
 
 function commitsOf({ end }: History): string {
@@ -103,6 +103,6 @@ function commitsOf({ end }: History): string {
 function violationsOf(history: History): string[] {
   const violations = toArray(history.end.violations);
   if (violations.length === 0) return ['Violations: none'];
-  const told = violations.slice(0, MOST_VIOLATIONS).map((violation) => `  ${violationText(history, violation)}`);
+  const told = violations.slice(0, MAX_VIOLATIONS).map((violation) => `  ${violationText(history, violation)}`);
   return [`Violations: ${violations.length}`, ...told];
 }

@@ -1,4 +1,7 @@
-/** The door of the room. `bounds.ts`, `judged.ts` and `words.ts` are doors of their own, which do not load the search. */
+/**
+ * The model checker's entry point. `bounds.ts`, `supported-checks.ts` and `text.ts` can be imported by themselves, which
+ * doesn't load the engine.
+ */
 export type * from './types.ts';
 export { worldAfter } from './replay/manual-world.ts';
 export { problemForLogs } from './log-planner/problem.ts';

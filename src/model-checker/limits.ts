@@ -5,20 +5,20 @@ import { messagesInFlight, type World } from '../sim/index.ts';
 export const MAX_SEARCH_BYTES = 800_000_000;
 
 export const MAX_SEARCH_SERVERS = 9;
-const MOST_ENTRIES = 2000;
-const MOST_MESSAGES = 500;
+const MAX_ENTRIES = 2000;
+const MAX_MESSAGES = 500;
 
 /** Null where the world can be searched. */
 export function sizeProblem(world: World): string | null {
   const { nodes } = world;
   if (nodes.length > MAX_SEARCH_SERVERS)
     return `The search takes up to ${MAX_SEARCH_SERVERS} servers, and this run has ${nodes.length}.`;
-  const long = nodes.find(({ server }) => server.persistent.log.length > MOST_ENTRIES);
+  const long = nodes.find(({ server }) => server.persistent.log.length > MAX_ENTRIES);
   if (long !== undefined) {
-    return `The search takes logs of up to ${MOST_ENTRIES} entries, and that of S${long.id} has more. Take snapshots, or ask at an earlier moment.`;
+    return `The search takes logs of up to ${MAX_ENTRIES} entries, and that of S${long.id} has more. Take snapshots, or ask at an earlier moment.`;
   }
   const { length } = messagesInFlight(world);
-  return length > MOST_MESSAGES
-    ? `The search starts with up to ${MOST_MESSAGES} messages in flight, and here are ${length}.`
+  return length > MAX_MESSAGES
+    ? `The search starts with up to ${MAX_MESSAGES} messages in flight, and here are ${length}.`
     : null;
 }

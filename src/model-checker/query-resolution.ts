@@ -10,7 +10,7 @@ import { entryText } from './text.ts';
 
 export type ResolvedQuery = Pick<ModelCheck, 'query' | 'notes'>;
 
-/** Throws `Unaskable`. */
+/** Throws `UnsupportedQueryError`. */
 export function resolveQuery(world: World, query: ModelCheckQuery): ResolvedQuery {
   switch (query.kind) {
     case 'entryLost':

@@ -8,11 +8,11 @@ import { ELECTIONS_ONLY } from './bounds.ts';
 import { runFrom } from './problems.ts';
 import type { ModelCheckBounds, RuleNecessity, ModelCheckQuery } from './types.ts';
 
-type Falls = CheckId | 'linearizability';
-type Within = Partial<ModelCheckBounds> & Pick<ModelCheckBounds, 'term'>;
+type ViolatedProperty = CheckId | 'linearizability';
+type RuleBounds = Partial<ModelCheckBounds> & Pick<ModelCheckBounds, 'term'>;
 
 /** Three new servers unless said. `after` must go the same way with all rules on. */
-interface From extends Partial<InitialCluster> {
+interface RuleStart extends Partial<InitialCluster> {
   readonly description?: string;
   readonly after?: readonly ScriptedStep[];
 }
@@ -22,10 +22,10 @@ type Row = (rule: MutantId) => RuleNecessity;
 
 /** `steps`: of the shortest run; a test searches for each. */
 function breaks(
-  falls: Falls,
+  falls: ViolatedProperty,
   steps: number,
-  within: Within,
-  { description = 'three new servers', after, ...start }: From = {},
+  within: RuleBounds,
+  { description = 'three new servers', after, ...start }: RuleStart = {},
 ): Row {
   return (rule) => {
     const isRead = falls === 'linearizability';
@@ -43,12 +43,12 @@ function breaks(
 }
 
 /** `shown`: a scenario of the library, or the file in `src` with the run that shows it. */
-function unsearched(kind: 'progress' | 'beyond', why: string, shown: string): Row {
+function notSearchable(kind: 'progress' | 'beyond', why: string, shown: string): Row {
   return () => (shown.endsWith('.ts') ? { kind, why, scenario: null, file: shown } : { kind, why, scenario: shown });
 }
 
-const IN_ONE_PART: From = { description: 'three new servers; a snapshot travels in one part', snapshotParts: 1 };
-const STALLING = 'raft/testing/stalling.ts';
+const IN_ONE_PART: RuleStart = { description: 'three new servers; a snapshot travels in one part', snapshotParts: 1 };
+const AVAILABILITY_COUNTEREXAMPLES = 'raft/testing/availability-counterexamples.ts';
 const TRAPS = 'raft/paper/traps.test.ts';
 const NO_TIME = 'A read by lease can be stale. Leases rest on clocks, and the search has no time.';
 
@@ -120,47 +120,59 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     { description: 'three new servers; a new leader appends a no-op', noop: true },
   ),
 
-  countsUnwrittenCopy: unsearched(
+  countsUnwrittenCopy: notSearchable(
     'beyond',
     'A committed entry can be lost. That takes a slow disk, and the disks of the search write at once.',
-    'raft/testing/exposing.ts',
+    'raft/testing/safety-counterexamples.ts',
   ),
-  executesRepeats: unsearched(
+  executesRepeats: notSearchable(
     'beyond',
     'A write that is sent again is executed twice. The clients of the search send each write once.',
     'sessions-ignored',
   ),
-  leasesWithoutLoyalty: unsearched('beyond', NO_TIME, 'lease-without-loyalty'),
-  votesAfterRestart: unsearched('beyond', NO_TIME, 'lease-restarted-voter'),
+  leasesWithoutLoyalty: notSearchable('beyond', NO_TIME, 'lease-without-loyalty'),
+  votesAfterRestart: notSearchable('beyond', NO_TIME, 'lease-restarted-voter'),
 
-  ignoresTermOfReplies: unsearched(
+  ignoresTermOfReplies: notSearchable(
     'progress',
     'A leader whose term is over leads on in vain.',
     'raft/paper/mutants.test.ts',
   ),
-  wantsLongerLog: unsearched('progress', 'Where all logs are equal, nobody is elected.', TRAPS),
-  timerHearsRefusals: unsearched('progress', 'A server that cannot win keeps the others from trying.', TRAPS),
-  fixedTimeouts: unsearched('progress', 'Servers can tie again and again.', 'questions/needs.test.ts'),
-  lowersCommitIndex: unsearched(
+  wantsLongerLog: notSearchable('progress', 'Where all logs are equal, nobody is elected.', TRAPS),
+  timerHearsRefusals: notSearchable('progress', 'A server that cannot win keeps the others from trying.', TRAPS),
+  fixedTimeouts: notSearchable('progress', 'Servers can tie again and again.', 'model-checker/rule-necessity.test.ts'),
+  lowersCommitIndex: notSearchable(
     'progress',
     'A follower forgets that an entry is committed, though it has applied it.',
     'commit-index-falls',
   ),
-  refusesBelowSnapshot: unsearched(
+  refusesBelowSnapshot: notSearchable(
     'progress',
     'A follower refuses entries that fit, and its leader steps back in vain.',
-    STALLING,
+    AVAILABILITY_COUNTEREXAMPLES,
   ),
-  preVoteNamesOwnTerm: unsearched('progress', 'A yes to a pre-vote is not counted, so no election begins.', STALLING),
-  timerHearsPreVotes: unsearched('progress', 'A server that cannot win keeps the others from asking.', STALLING),
-  leadsUnheard: unsearched('progress', 'A leader that hears nobody keeps the others from electing one.', STALLING),
-  ignoresSuccessor: unsearched('progress', 'A transfer costs as much as a crash.', 'transfer-ignored'),
-  resignsEarly: unsearched(
+  preVoteNamesOwnTerm: notSearchable(
+    'progress',
+    'A yes to a pre-vote is not counted, so no election begins.',
+    AVAILABILITY_COUNTEREXAMPLES,
+  ),
+  timerHearsPreVotes: notSearchable(
+    'progress',
+    'A server that cannot win keeps the others from asking.',
+    AVAILABILITY_COUNTEREXAMPLES,
+  ),
+  leadsUnheard: notSearchable(
+    'progress',
+    'A leader that hears nobody keeps the others from electing one.',
+    AVAILABILITY_COUNTEREXAMPLES,
+  ),
+  ignoresSuccessor: notSearchable('progress', 'A transfer costs as much as a crash.', 'transfer-ignored'),
+  resignsEarly: notSearchable(
     'progress',
     'A removed leader is elected again and again, and steps down each time.',
     'remove-leader-too-early',
   ),
-  addsBehind: unsearched('progress', 'A new voter holds up every commit until it has the log.', 'added-behind'),
+  addsBehind: notSearchable('progress', 'A new voter holds up every commit until it has the log.', 'added-behind'),
 };
 
 export const getRuleNecessity = (rule: MutantId): RuleNecessity => ROWS[rule](rule);

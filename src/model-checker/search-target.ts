@@ -1,13 +1,13 @@
-/** A question in the terms of the explorer. */
+/** A query translated for the engine: the goal, and what the model must track to recognize it. */
 import { NO_GHOST } from './engine/commit-ghost.ts';
 import type { ModelBounds, SearchGoal, RaftModel } from './engine/types.ts';
 import type { ServerId } from '../raft/index.ts';
 import type { World } from '../sim/index.ts';
 
-type Needs = 'observer' | 'named' | 'seesCrashes' | 'seesMessages' | 'seesClients' | 'readMode' | 'avoids';
+type ModelFields = 'observer' | 'named' | 'seesCrashes' | 'seesMessages' | 'seesClients' | 'readMode' | 'avoids';
 
 /** What to look for, and what the model must keep for that. */
-export interface SearchTarget<Ghost = unknown> extends Pick<RaftModel<Ghost>, Needs> {
+export interface SearchTarget<Ghost = unknown> extends Pick<RaftModel<Ghost>, ModelFields> {
   readonly goal: SearchGoal<Ghost>;
   /** Bounds that are a part of the question. */
   readonly extraBounds?: Pick<ModelBounds, 'entries' | 'among'>;

@@ -1,4 +1,4 @@
-/** A question put to a world of the simulator: searched, or walked through by hand. */
+/** Runs a query from a world of the simulator: as a search, or one chosen step at a time. */
 import { BreadthFirstSearch } from './engine/breadth-first-search.ts';
 import { followScript, type ScriptResult, reachesGoal, successors } from './engine/scripted-steps.ts';
 import { StateSpace } from './engine/state-space.ts';
@@ -49,8 +49,8 @@ export function startModelCheck(
   };
 
   function resultAfter(states: number): ModelCheckResult | null {
-    for (let left = states; left > 0; left -= BETWEEN_LOOKS) {
-      const outcome = search.advance(Math.min(left, BETWEEN_LOOKS));
+    for (let left = states; left > 0; left -= STATES_PER_LIMIT_CHECK) {
+      const outcome = search.advance(Math.min(left, STATES_PER_LIMIT_CHECK));
       if (outcome !== null) return outcome.kind === 'found' ? found(outcome.run, true) : outcome;
       if (built !== null && search.states >= Math.min(STATES_FOR_SHORTER, maxStates)) return found(built, false);
       if (search.states >= maxStates || search.bytes >= MAX_SEARCH_BYTES) return { kind: 'unfinished' };
@@ -68,7 +68,7 @@ export function startModelCheck(
 }
 
 /** After so many states the limits are looked at. */
-const BETWEEN_LOOKS = 100;
+const STATES_PER_LIMIT_CHECK = 100;
 
 /** `bounds.steps` is left to the caller. */
 export function walkSteps(

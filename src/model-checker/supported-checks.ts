@@ -6,10 +6,10 @@ import { formatList } from '../sim/util/english.ts';
 import type { ModelCheckQuery } from './types.ts';
 
 /** `server`: the one that an event changes. `cluster`: all running servers, when one changes its role, votes or applies an entry. */
-type Sight = 'server' | 'cluster' | 'messages' | 'crashes' | 'clients' | 'checks';
+type ConditionScope = 'server' | 'cluster' | 'messages' | 'crashes' | 'clients' | 'checks';
 
 /** A condition that is not listed is refused. */
-export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, Sight>>> = {
+export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, ConditionScope>>> = {
   leaderElected: 'server',
   startsElection: 'server',
   asksFirst: 'server',
@@ -47,13 +47,13 @@ export function whyUnsupported(query: ModelCheckQuery): string | null {
   const { without } = query;
   if (without?.name === 'violation')
     return 'To leave out runs that break a property, ask for an expectation with “holds”.';
-  return (without && whyNotCondition(without)) ?? whyNotSought(query);
+  return (without && whyConditionUnsupported(without)) ?? whyGoalUnsupported(query);
 }
 
-function whyNotSought(query: ModelCheckQuery): string | null {
+function whyGoalUnsupported(query: ModelCheckQuery): string | null {
   switch (query.kind) {
     case 'condition':
-      return whyNotCondition(query.condition);
+      return whyConditionUnsupported(query.condition);
     case 'expect': {
       const names = Object.keys(query.expect);
       const other = names.find((name) => !SUPPORTED_EXPECTATIONS.includes(name));
@@ -72,7 +72,7 @@ function whyNotSought(query: ModelCheckQuery): string | null {
   }
 }
 
-function whyNotCondition({ name, args }: NamedCondition): string | null {
+function whyConditionUnsupported({ name, args }: NamedCondition): string | null {
   if (name === 'networkParts' || name === 'networkHeals') {
     return 'The search cuts no links. It may lose any message, which covers every partition.';
   }

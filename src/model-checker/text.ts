@@ -15,7 +15,7 @@ export function queryText(query: ModelCheckQuery): string {
   const before = query.without ? ` before ${conditionText(query.without)}` : '';
   const { down = [] } = query;
   const during = down.length === 0 ? '' : ` while ${serverNames(down)} ${plural(down.length, 'is', 'are')} down`;
-  if (query.kind !== 'claim') return `Can ${soughtText(query)}${during}${before}?`;
+  if (query.kind !== 'claim') return `Can ${goalText(query)}${during}${before}?`;
   const { statement, kind } = getClaim(query.claim);
   return `Does any run ${kind === 'can' ? 'show' : 'refute'} this${before}? “${statement}”`;
 }
@@ -27,7 +27,7 @@ export const entryText = (index: Index, term?: Term): string =>
 
 const inTerm = (term: Term | undefined): string => (term === undefined ? '' : ` in term ${term}`);
 
-function soughtText(sought: Exclude<QueryGoal, { kind: 'claim' }>): string {
+function goalText(sought: Exclude<QueryGoal, { kind: 'claim' }>): string {
   switch (sought.kind) {
     case 'entryLost':
       return `${entryText(sought.index, sought.term)} still be lost`;

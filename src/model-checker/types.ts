@@ -1,4 +1,4 @@
-/** Questions about all runs, and their answers. All but `Search` is plain data that can be posted to and from a worker. */
+/** The model checker's queries and results. Everything but `ModelCheck` is plain data that a worker can send. */
 import type { ModelChoice } from './engine/choice.ts';
 import type { ClaimId } from './claims/index.ts';
 import type { Index, RuleId, ServerId, Term } from '../raft/index.ts';
@@ -16,7 +16,7 @@ export type ModelCheckQuery = QueryGoal & {
   readonly down?: readonly ServerId[];
 };
 
-/** A question about one specific entry. Another entry at the same index does not answer it. */
+/** A query about one specific entry. Another entry at the same index does not answer it. */
 export interface EntryQuery {
   readonly kind: 'entryLost' | 'entryOverwritten' | 'entryCommitted' | 'entryApplied';
   readonly index: Index;
@@ -81,7 +81,7 @@ export interface ModelCheckBounds {
   readonly reads: number;
 }
 
-/** A question with a start of its own: the moment after the last command of `run`. */
+/** A query with its own start: the moment after the last command of `run`. */
 export interface ModelCheckProblem {
   readonly run: Run;
   readonly query: ModelCheckQuery;
@@ -89,7 +89,7 @@ export interface ModelCheckProblem {
 }
 
 export interface ModelCheck {
-  /** The question with its open details filled in from the start, such as the term of an entry. */
+  /** The query with its open details filled in from the start, such as the term of an entry. */
   readonly query: ModelCheckQuery;
   /** Facts about the start that the reader needs to interpret any answer, a sentence or two each. */
   readonly notes: readonly string[];

@@ -37,14 +37,14 @@ FILE can also be a JSON array, a Jepsen or Knossos history in EDN, or a Jepsen t
 Exit code: 0 linearizable; 1 not linearizable; 2 bad input; 3 undecided.`;
 
 const MILLION = 1_000_000;
-const MOST_BUDGET = MAX_STEPS / MILLION;
-const MOST_SHOWN = 20;
+const MAX_BUDGET = MAX_STEPS / MILLION;
+const MAX_SHOWN = 20;
 
 export async function historyCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const { names, values, flags } = readOptions(args, ['initial', 'budget'], terminal, ['order']);
   const [name] = names;
   if (name === undefined || names.length > 1) throw new UsageError('history wants one file, or - for standard input.');
-  const millions = values['budget'] === undefined ? null : readNumber('--budget', values['budget'], 1, MOST_BUDGET);
+  const millions = values['budget'] === undefined ? null : readNumber('--budget', values['budget'], 1, MAX_BUDGET);
   const initial = values['initial'] ?? null;
   const file = readHistory(await readTextFile(name), initial);
   if (!file.ok) {
@@ -61,8 +61,8 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
     `${name}:${positionOf(file, index)}: ${quoteSource(file.text, file.spans[index]!)}`;
   const quote = (heading: string, indexes: readonly number[]): void => {
     if (indexes.length > 0) terminal.out(heading);
-    if (indexes.length > MOST_SHOWN) terminal.out(`  (the last ${MOST_SHOWN})`);
-    for (const index of indexes.slice(-MOST_SHOWN)) terminal.out(`  ${cite(index)}`);
+    if (indexes.length > MAX_SHOWN) terminal.out(`  (the last ${MAX_SHOWN})`);
+    for (const index of indexes.slice(-MAX_SHOWN)) terminal.out(`  ${cite(index)}`);
   };
 
   switch (verdict.kind) {
@@ -99,7 +99,7 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
         `The budget ended on key ${JSON.stringify(verdict.key)}, with ${pluralize(verdict.open, 'operation', 'operations')} open here:`,
         [verdict.at],
       );
-      if (budget < MAX_STEPS) terminal.out(`--budget ${MOST_BUDGET} searches longer.`);
+      if (budget < MAX_STEPS) terminal.out(`--budget ${MAX_BUDGET} searches longer.`);
       return 3;
   }
 }

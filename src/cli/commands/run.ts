@@ -70,7 +70,7 @@ function saveHistory({ end }: History, name: string, terminal: Terminal): void {
 }
 
 /** Events between two words about how far it is. */
-const PER_WORD = 1000;
+const EVENTS_PER_PROGRESS_REPORT = 1000;
 
 async function writeTrace(history: History, name: string, terminal: Terminal): Promise<void> {
   const file = createWriteStream(resolveUserPath(name));
@@ -80,7 +80,8 @@ async function writeTrace(history: History, name: string, terminal: Terminal): P
     for (const line of traceLines(history)) {
       // Whoever writes faster than the disk takes it waits; a file that cannot be written ends it.
       if (!file.write(`${line}\n`)) await Promise.race([new Promise<void>((done) => file.once('drain', done)), ended]);
-      if (++written % PER_WORD === 0) terminal.progress(`Trace: ${written} of ${history.end.events + 2} lines`);
+      if (++written % EVENTS_PER_PROGRESS_REPORT === 0)
+        terminal.progress(`Trace: ${written} of ${history.end.events + 2} lines`);
     }
     file.end();
     await ended;

@@ -22,11 +22,7 @@ import {
   type Run,
   takeEvent,
 } from '../../sim/index.ts';
-import {
-  simulateFaultRun as live,
-  type RandomRunResult,
-  type RandomRunOptions,
-} from '../../sim/random-runs/fault-runs.ts';
+import { simulateFaultRun, type RandomRunResult, type RandomRunOptions } from '../../sim/random-runs/fault-runs.ts';
 import { optionsFlagHelp } from '../option-help.ts';
 import {
   UsageError,
@@ -65,7 +61,7 @@ ${optionsFlagHelp(92, 'with these on and the others off', '; without it each run
 Exit code: 0; 1 if something failed, five times at most; 2 for bad input.`;
 
 const LAST_SEED = 0xffff_ffff;
-const MOST_FAILURES = 5;
+const MAX_FAILURES = 5;
 const MILLISECONDS_PER_MINUTE = 60_000;
 const KINDS = ['basic', 'combined'] as const;
 /** A combined run takes many times longer than a basic one, so by default only some seeds get one. */
@@ -95,17 +91,17 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
   const page = values['page'] ?? DEFAULT_PAGE_URL;
   const start = performance.now();
   let [runs, events, failures] = [0, 0, 0];
-  for (let seed = from; seed <= to && failures < MOST_FAILURES; seed++) {
+  for (let seed = from; seed <= to && failures < MAX_FAILURES; seed++) {
     if (performance.now() - start > minutes * MILLISECONDS_PER_MINUTE) break;
     const kinds = only === undefined && seed % SEEDS_PER_COMBINED_RUN === 0 ? KINDS : [only ?? 'basic'];
     for (const kind of kinds) {
-      const simulate = kind === 'combined' ? simulateCombinedRun : hasClients ? simulateClientRun : live;
-      const life: Life = simulate(seed, { ...options, ...clients });
+      const simulate = kind === 'combined' ? simulateCombinedRun : hasClients ? simulateClientRun : simulateFaultRun;
+      const life: RandomRun = simulate(seed, { ...options, ...clients });
       runs++;
       events += life.events;
-      if (isBad(life) && failures < MOST_FAILURES) {
+      if (hasFailed(life) && failures < MAX_FAILURES) {
         failures++;
-        for (const line of await told(seed, life, page)) terminal.err(line);
+        for (const line of await describeFinding(seed, life, page)) terminal.err(line);
       }
     }
     if (seed % 10 === 0) terminal.progress(progressText(seed - from + 1, to - from + 1, minutes, start));
@@ -117,9 +113,9 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
   return failures === 0 ? 0 : 1;
 }
 
-type Life = RandomRunResult | ClientRunResult | CombinedRunResult;
+type RandomRun = RandomRunResult | ClientRunResult | CombinedRunResult;
 
-const isBad = (life: Life): boolean => life.missing !== '' || findingIn(life) !== null;
+const hasFailed = (life: RandomRun): boolean => life.missing !== '' || findingIn(life) !== null;
 
 function clientOptions({ reads, retries, clocks }: Readonly<Record<string, string | undefined>>): ClientRunOptions {
   const ways = reads?.split(',').map((way) => oneOf('--reads', way, [...READ_MODE_IDS, 'safe'] as const));
@@ -141,7 +137,7 @@ interface Finding {
   readonly sentence: string;
 }
 
-function findingIn(life: Life): Finding | null {
+function findingIn(life: RandomRun): Finding | null {
   const [violation] = life.violations;
   if (violation !== undefined) return { event: violation.event, sentence: namedViolationSentence(violation) };
   const paused = 'pausedActivity' in life ? life.pausedActivity : null;
@@ -150,7 +146,7 @@ function findingIn(life: Life): Finding | null {
 }
 
 /** A history that could not be decided has not passed either. */
-function badAnswer(life: Life): Finding | null {
+function badAnswer(life: RandomRun): Finding | null {
   if (!('verdict' in life) || life.verdict.kind === 'linearizable') return null;
   const { verdict, operations } = life;
   if (verdict.kind === 'undecided') {
@@ -181,7 +177,7 @@ const MISSING: Readonly<Record<RandomRunResult['missing'], string>> = {
   read: 'a read was not answered',
 };
 
-async function told(seed: number, life: Life, page: string): Promise<string[]> {
+async function describeFinding(seed: number, life: RandomRun, page: string): Promise<string[]> {
   const found = findingIn(life);
   const what =
     found === null

@@ -1,4 +1,4 @@
-/** What is said of all runs of Raft names its claims, which `explorer/claims` holds; of this run alone, it says so by naming none. */
+/** What is said of all runs of Raft names its claims, which `model-checker/claims` holds; of this run alone, it says so by naming none. */
 import { expect, test } from 'vitest';
 import { generalSentences } from '../testing/general-statements.ts';
 import { LESSONS, tour } from './index.ts';

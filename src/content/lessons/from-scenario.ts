@@ -10,7 +10,7 @@ import { correctExplanation, type MultipleChoiceQuestion } from '../../formats/m
 /** What a step's moment is called in such a lesson; `step` counts from 0. No label of a scenario has a space. */
 export const stepMarker = (step: number): RunMarker => `step ${step + 1}`;
 
-type Played = Pick<ScenarioResult, 'story' | 'markers'>;
+type PlayedStory = Pick<ScenarioResult, 'story' | 'markers'>;
 
 /** What is asked by a link: nothing of the run lies beyond the question, which comes last. */
 export interface LinkedQuestion {
@@ -31,16 +31,16 @@ export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesso
     sections: [],
     teacher: '',
     runs: { asked: { title, run, markers } },
-    steps: story.map((step, i) => openOf(stepOf(step, i, stepMarker(i), defaultViewFor(run)))),
+    steps: story.map((step, i) => withoutGrading(toLessonStep(step, i, stepMarker(i), defaultViewFor(run)))),
     quiz: [],
   };
 }
 
-const openOf = (step: LessonStep): LessonStep =>
+const withoutGrading = (step: LessonStep): LessonStep =>
   step.question === undefined ? step : { ...step, question: { ...step.question, ungraded: true } };
 
 /** Null where it neither says nor asks anything. */
-export function lessonFromScenario(about: ScenarioMetadata, text: string, played: Played): Lesson | null {
+export function lessonFromScenario(about: ScenarioMetadata, text: string, played: PlayedStory): Lesson | null {
   const { story } = played;
   if (story.length === 0) return null;
   const { title, goal, misconception, minutes, sections, teacher, shows } = about;
@@ -54,27 +54,29 @@ export function lessonFromScenario(about: ScenarioMetadata, text: string, played
     sections,
     teacher,
     runs: { scenario: { text } },
-    steps: story.flatMap((step, i) => (isPassed(i, played) ? [] : stepOf(step, i, decisive(i, played), shows))),
+    steps: story.flatMap((step, i) =>
+      isSkipped(i, played) ? [] : toLessonStep(step, i, decidingMarker(i, played), shows),
+    ),
     quiz: [],
   };
 }
 
 /** Where the question of a step is decided. */
-function decisive(i: number, { story, markers }: Played): RunMarker {
+function decidingMarker(i: number, { story, markers }: PlayedStory): RunMarker {
   const until = story[i]?.question?.until ?? '';
   if (until === 'end' || until in markers) return until;
   return i === story.length - 1 ? 'end' : stepMarker(i + 1);
 }
 
 /** The class watches past it, from a question to what decides it. */
-function isPassed(i: number, { story, markers }: Played): boolean {
+function isSkipped(i: number, { story, markers }: PlayedStory): boolean {
   const { moment, question } = story[i]!;
   const asks = story.slice(0, i).findLast((step) => step.question !== null);
   const until = markers[asks?.question?.until ?? ''];
   return question === null && until !== undefined && isBefore(moment, until);
 }
 
-function stepOf(
+function toLessonStep(
   { note, question }: Pick<StoryStep, 'note' | 'question'>,
   i: number,
   until: RunMarker,

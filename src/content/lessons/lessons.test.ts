@@ -13,7 +13,7 @@ import { copiesKnown, entriesAt, isInFlight, logAt, type LessonRun, playLessonRu
 const ALL = [...LESSONS, tour];
 const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 const LONGEST_TEXT = 320;
-const MOST_WORDS = 22;
+const MAX_WORDS = 22;
 
 const sentencesOf = (text: string) => text.split(/(?<=[.!?:;])\s+/).filter((sentence) => sentence !== '');
 
@@ -82,7 +82,7 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
       expect(step.id, name).toMatch(ID);
       expect(step.text.length, name).toBeLessThanOrEqual(LONGEST_TEXT);
       for (const sentence of textsOf(step).flatMap(sentencesOf)) {
-        expect(sentence.split(/\s+/).length, `${name}: ${sentence}`).toBeLessThanOrEqual(MOST_WORDS);
+        expect(sentence.split(/\s+/).length, `${name}: ${sentence}`).toBeLessThanOrEqual(MAX_WORDS);
       }
     }
   });

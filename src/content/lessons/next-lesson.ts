@@ -11,13 +11,13 @@ export interface NextLesson {
 /** The lesson that stands before all others. */
 export const TOUR_ID = 'tour';
 
-interface Course {
+interface LessonsAndPlaylists {
   readonly lessons: readonly Lesson[];
   readonly playlists: readonly Playlist[];
 }
 
 /** `plan`: the id of the plan that was started; '' for none. */
-export function findNextLesson({ lessons, playlists }: Course, id: string, plan: string): NextLesson {
+export function findNextLesson({ lessons, playlists }: LessonsAndPlaylists, id: string, plan: string): NextLesson {
   const followed = playlists.find((one) => one.id === plan && one.lessons.includes(id));
   const order = followed?.lessons ?? lessons.map((lesson) => lesson.id);
   const here = order.indexOf(id);

@@ -1,6 +1,6 @@
 /**
- * Where a reader stands in a lesson, as a pure function of what happened: the page, the tests and a second window go
- * through lessons by these alone. Where the run has to stand follows from it (`standOf`).
+ * The reader's position in a lesson, as a pure function of what happened. The page, the tests and the notes window all use
+ * it. The moment that the run must show follows from the position (`playbackTargetFor`).
  */
 import type { LessonAnswer, Lesson, LessonStep, RunMarker } from './types.ts';
 import { gradeAnswer } from './grading.ts';
@@ -33,7 +33,7 @@ export interface LessonPosition {
 }
 
 export type LessonEvent =
-  /** The run stands where `standOf` wants it. */
+  /** The run stands where `playbackTargetFor` wants it. */
   | { readonly kind: 'arrived' }
   | { readonly kind: 'continue' }
   | { readonly kind: 'lock'; readonly answer: LessonAnswer }
@@ -57,10 +57,10 @@ export interface PlaybackTarget {
 
 /** Somewhere that is no step is the nearest that is one. */
 export function startLesson(lesson: Lesson, step = 0): LessonPosition {
-  return enter(Math.max(0, Math.min(Math.floor(step), lesson.steps.length - 1)), true);
+  return enterStep(Math.max(0, Math.min(Math.floor(step), lesson.steps.length - 1)), true);
 }
 
-const enter = (step: number, jumped: boolean): LessonPosition => ({
+const enterStep = (step: number, jumped: boolean): LessonPosition => ({
   step,
   phase: 'going',
   jumped,
@@ -75,7 +75,7 @@ export function reduceLesson(lesson: Lesson, standing: LessonPosition, happening
     case 'arrived':
       return { ...standing, phase: afterArriving(step, standing) };
     case 'continue':
-      return goesOn(lesson, standing);
+      return continueLesson(lesson, standing);
     case 'lock':
       if (standing.phase !== 'asking') return standing;
       return { ...standing, phase: step.question?.ungraded ? 'ended' : 'watching', answer: happening.answer };
@@ -103,10 +103,10 @@ function afterArriving(step: LessonStep, { phase, answer }: LessonPosition): Les
   }
 }
 
-function goesOn({ steps }: Lesson, standing: LessonPosition): LessonPosition {
+function continueLesson({ steps }: Lesson, standing: LessonPosition): LessonPosition {
   if (standing.phase !== 'reading' && standing.phase !== 'explaining') return standing;
   if (standing.step === steps.length - 1) return { ...standing, phase: 'ended' };
-  return enter(standing.step + 1, false);
+  return enterStep(standing.step + 1, false);
 }
 
 /** A wrong look brings a replay, and a second one the explanation: nobody is kept from it for ever. */
@@ -140,7 +140,7 @@ export function playbackTargetFor(lesson: Lesson, standing: LessonPosition): Pla
       const enters = step === 0 || runNameOfStep(lesson, step - 1) !== run;
       const stays = at === undefined && !jumped && !enters;
       const how = jumped || jump || at === undefined ? 'jump' : 'play';
-      return { run, to: stays ? null : here, mode: how, from: null, limit: holdFrom(lesson, step) };
+      return { run, to: stays ? null : here, mode: how, from: null, limit: playbackLimit(lesson, step) };
     }
     case 'watching':
     case 'replaying':
@@ -156,15 +156,15 @@ export function playbackTargetFor(lesson: Lesson, standing: LessonPosition): Pla
     case 'reading':
     case 'doing':
     case 'asking':
-      return { run, to: null, mode: 'jump', from: null, limit: holdFrom(lesson, step) };
+      return { run, to: null, mode: 'jump', from: null, limit: playbackLimit(lesson, step) };
     case 'explaining':
     case 'ended':
-      return { run, to: null, mode: 'jump', from: null, limit: holdFrom(lesson, step + 1, run) };
+      return { run, to: null, mode: 'jump', from: null, limit: playbackLimit(lesson, step + 1, run) };
   }
 }
 
 /** Where the next question of this run is asked, from a step on: what lies beyond would give its answer away. */
-function holdFrom(lesson: Lesson, from: number, run = runNameOfStep(lesson, from)): RunMarker | null {
+function playbackLimit(lesson: Lesson, from: number, run = runNameOfStep(lesson, from)): RunMarker | null {
   const asking = lesson.steps.findIndex(
     ({ question }, i) => i >= from && question !== undefined && runNameOfStep(lesson, i) === run,
   );

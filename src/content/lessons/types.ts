@@ -116,7 +116,7 @@ export interface LessonQuestion {
    * slow replay. Null only where the question is a scenario's own.
    */
   readonly observation: MultipleChoiceQuestion | null;
-  /** Whoever asks keeps the answer: what is right is told nowhere, and the question ends when it is answered. */
+  /** The author withheld the solution, so the question ends as soon as it is answered. */
   readonly ungraded?: true;
   /** Why the right answer is right. */
   readonly because: string;
@@ -129,7 +129,7 @@ export type AnswerPrompt =
   /** Two to four options. Each wrong one names its misconception; the question explains the right one. */
   | ({ readonly kind: 'choice' } & Pick<MultipleChoiceQuestion, 'answers'>)
   /** Click the servers: all of `right`, and no other. */
-  | ({ readonly kind: 'server'; readonly right: readonly ServerId[] } & Missed<ServerId | readonly ServerId[]>)
+  | ({ readonly kind: 'server'; readonly right: readonly ServerId[] } & WrongAnswers<ServerId | readonly ServerId[]>)
   /** Click a message in flight; any of `right` will do. */
   | { readonly kind: 'message'; readonly right: readonly MessageRef[]; readonly otherwise: WrongAnswerFeedback }
   /** Click an entry of a log; any of `right` will do. */
@@ -139,11 +139,11 @@ export type AnswerPrompt =
       readonly otherwise: WrongAnswerFeedback;
     }
   /** Write the terms that a server's log will have, such as 1 1 4. */
-  | ({ readonly kind: 'log'; readonly server: ServerId; readonly right: string } & Missed<string>)
-  | ({ readonly kind: 'number'; readonly right: number; readonly unit: string } & Missed<number>);
+  | ({ readonly kind: 'log'; readonly server: ServerId; readonly right: string } & WrongAnswers<string>)
+  | ({ readonly kind: 'number'; readonly right: number; readonly unit: string } & WrongAnswers<number>);
 
 /** What wrong answers say of whoever gives them; `otherwise` for those that are not foreseen. */
-interface Missed<Answer> {
+interface WrongAnswers<Answer> {
   readonly wrong?: readonly ({ readonly answer: Answer } & WrongAnswerFeedback)[];
   readonly otherwise: WrongAnswerFeedback;
 }
@@ -157,7 +157,7 @@ export interface LessonTask {
   readonly hint: string;
   /** Told once it is done: why that happened. */
   readonly because?: string;
-  /** Dials of the network that it is done with: they stand below it. */
+  /** The network settings that the task needs, shown below it. */
   readonly settings?: readonly SettingId[];
 }
 

@@ -18,10 +18,10 @@ export interface DueQuizItem {
 /** "q07/2": the item and its form, from 1. */
 export const quizVariantKey = (item: string, form: number): string => `${item}/${form + 1}`;
 
-interface Known {
+interface AnswerHistory {
   /** Ids of lessons that were gone through to their end. */
   readonly done: readonly string[];
-  /** In the order in which they were given; `question` is "lesson/step" or as `askedAs` has it. */
+  /** In the order in which they were given; `question` is "lesson/step" or as `quizVariantKey` has it. */
   readonly answers: readonly { readonly question: string; readonly right: boolean }[];
 }
 
@@ -31,13 +31,13 @@ const LESSONS_AFTER_WRONG = 1;
 export function dueQuizItems(
   items: readonly QuizItem[],
   lessons: readonly Lesson[],
-  known: Known,
+  known: AnswerHistory,
 ): readonly DueQuizItem[] {
   const met = new Set(lessons.filter(({ id }) => known.done.includes(id)).flatMap(({ quiz }) => quiz));
-  return items.flatMap((item) => (met.has(item.id) ? due(item, known) : []));
+  return items.flatMap((item) => (met.has(item.id) ? dueVariant(item, known) : []));
 }
 
-function due(item: QuizItem, { done, answers }: Known): readonly DueQuizItem[] {
+function dueVariant(item: QuizItem, { done, answers }: AnswerHistory): readonly DueQuizItem[] {
   const mine = answers.filter(({ question }) => subject(question) === item.id);
   if (mine.filter(({ right }) => right).length >= (item.hard ? 3 : 2)) return [];
   const form = mine.length % item.variants.length;

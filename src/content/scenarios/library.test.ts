@@ -9,7 +9,7 @@ import { transcript } from '../../formats/scenario/testing/transcript.ts';
 import { findLibraryScenario, SCENARIO_LIBRARY, SCENARIO_GROUPS } from './index.ts';
 
 /** Present tense, active, at most so many words a sentence. */
-const MOST_WORDS = 16;
+const MAX_WORDS = 16;
 
 const sentencesOf = (text: string): string[] => text.split(/(?<=[.?:;])\s+/).filter((sentence) => sentence !== '');
 const wordsOf = (sentence: string): number => sentence.split(/\s+/).length;
@@ -67,7 +67,7 @@ describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, group, text, claims })
 
   test('its notes are short sentences', () => {
     const sentences = scenario.steps.flatMap(({ note }) => sentencesOf(note));
-    expect(sentences.filter((sentence) => wordsOf(sentence) > MOST_WORDS)).toEqual([]);
+    expect(sentences.filter((sentence) => wordsOf(sentence) > MAX_WORDS)).toEqual([]);
     for (const sentence of sentences) expect(sentence).toMatch(/[.:]$/);
   });
 });

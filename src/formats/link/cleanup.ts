@@ -1,7 +1,7 @@
 /** Undoes what programs between sender and reader do to a link. */
 
 /** Escaped twice is common; more often than this nobody does it by accident. */
-const MOST_ESCAPES = 4;
+const MAX_ESCAPES = 4;
 
 /** Ends a sentence, a quotation or markup, and no link that people read. */
 const BEHIND = '.,;:!?\'"’”»›…*~`)]}>|\\-_/&';
@@ -9,7 +9,7 @@ const BEHIND = '.,;:!?\'"’”»›…*~`)]}>|\\-_/&';
 /** What stands behind `#`, of a whole link too, as it was before it was escaped, broken into lines or put into a sentence. */
 export function cleanUpHash(text: string): string {
   let clean = text;
-  for (let i = 0; i < MOST_ESCAPES; i++) {
+  for (let i = 0; i < MAX_ESCAPES; i++) {
     clean = clean.replaceAll(/&(amp|#38|#x26);/gi, '&').replaceAll(/(%[0-9a-f]{2})+/gi, unescaped);
   }
   // What is not seen: spaces without a width, hyphens that are shown at the end of a line alone.
@@ -17,12 +17,12 @@ export function cleanUpHash(text: string): string {
   // Hyphens that do not break, and the sign of subtraction.
   clean = clean.replaceAll(/[\u2010\u2011\u2212]/g, '-');
   clean = clean.replaceAll(/\s+/g, (gap) => (/[\r\n\u2028\u2029]/.test(gap) ? '' : ' '));
-  const link = behindHash(clean).trim();
-  // A run knows its own length; see `seal.ts`.
+  const link = afterHash(clean).trim();
+  // A run knows its own length; see `payload/envelope.ts`.
   return /^\d/.test(link) ? link.replaceAll(' ', '') : withoutSentence(link);
 }
 
-function behindHash(text: string): string {
+function afterHash(text: string): string {
   const at = text.indexOf('#');
   // A whole link, or just the `#`.
   return at === 0 || /[/:.]/.test(text.slice(0, Math.max(at, 0))) ? text.slice(at + 1) : text;

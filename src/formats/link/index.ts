@@ -1,6 +1,6 @@
 /**
- * The door of the room: links are read and written here. It is loaded when there is a link to read or to write; `bare.ts`
- * is what a page can ask before.
+ * Reads and writes links. The page loads this module only when it has a link to read or write; `empty-hash.ts` tells it
+ * whether there is one.
  */
 export type * from './types.ts';
 export { readLink } from './reader.ts';

@@ -1,4 +1,4 @@
-/** All sentences of this room: what is wrong with a link, and what to do. */
+/** The error messages for links: what is wrong, and what to do about it. */
 const AGAIN = 'Ask for the link again, or for the run as a file.';
 const CANNOT = 'This address cannot be opened:';
 

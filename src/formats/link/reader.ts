@@ -12,11 +12,11 @@ const LONGEST = 8_000_000;
 
 /** `hash`: with or without the `#`; a whole link will do as well. */
 export async function readLink(hash: string): Promise<ParsedLink> {
-  const read = await understood(hash);
+  const read = await parseHash(hash);
   return 'kind' in read ? read : { kind: 'unreadable', problem: read.problem, text: hash };
 }
 
-async function understood(hash: string): Promise<ParsedLink | { problem: string }> {
+async function parseHash(hash: string): Promise<ParsedLink | { problem: string }> {
   if (hash.length > LONGEST) return { problem: linkMessages.tooLong };
   const text = cleanUpHash(hash);
   if (text === '') return { kind: 'none' };

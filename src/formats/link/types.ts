@@ -1,4 +1,4 @@
-/** What an address says: which run to open, at which moment, and what to look at. */
+/** What a link says: which run to open, at which moment, and what to look at. */
 import type { ScenarioQuestion } from '../scenario/types.ts';
 import type { StoredBranches, Moment } from '../../history/index.ts';
 import type { Micros, PresetId, Run } from '../../sim/index.ts';
@@ -68,7 +68,7 @@ export interface SharedStep {
 export interface LinkViewState {
   readonly view?: 'space-time' | 'logs';
   readonly tab?: string;
-  /** "S3", "m7", "S1-S2", "S1:4", "e120"; see `selection.ts`. */
+  /** "S3", "m7", "S1-S2", "S1:4", "e120". */
   readonly selection?: string;
   /** Through whose eyes. */
   readonly as?: number;

@@ -4,7 +4,7 @@ import { MAX_SERVER_ID } from '../../sim/commands/params.ts';
 import { VIEW_STATE_FIELDS } from './view-state.ts';
 import type { LinkViewState } from './types.ts';
 
-interface Part {
+interface FieldReader {
   /** What it may be, for a sentence. */
   readonly allowed: string;
   /** What says the same as leaving it out. */
@@ -14,17 +14,17 @@ interface Part {
 }
 
 const matching = (pattern: RegExp) => (text: string) => (pattern.test(text) ? text : undefined);
-const inSmallLetters = (pattern: RegExp) => (text: string) => matching(pattern)(text.toLowerCase());
+const matchingLowercase = (pattern: RegExp) => (text: string) => matching(pattern)(text.toLowerCase());
 
-export const VIEW_STATE_READERS: Readonly<Record<keyof LinkViewState, Part>> = {
+export const VIEW_STATE_READERS: Readonly<Record<keyof LinkViewState, FieldReader>> = {
   view: {
     allowed: 'stage, space-time or logs',
     usual: 'stage',
-    read: inSmallLetters(/^(space-time|logs)$/),
+    read: matchingLowercase(/^(space-time|logs)$/),
   },
   tab: {
     allowed: 'the name of a panel, such as rules',
-    read: inSmallLetters(/^[a-z][a-z-]{1,19}$/),
+    read: matchingLowercase(/^[a-z][a-z-]{1,19}$/),
   },
   selection: {
     allowed: 'a server, a message, a link, an entry, an event or a client: S3, m7, S1-S2, S1:4, e120, C1',

@@ -1,4 +1,4 @@
-/** The door of the room: scenarios as files, played, and the library. The library itself is a door of its own. */
+/** Reads, writes, records and runs scenario files. The scenarios that ship with the page are in `content/scenarios`. */
 export type * from './types.ts';
 export type { TextProblem } from './file/problem.ts';
 export { readScenario, type ReadScenarioResult } from './file/reader.ts';

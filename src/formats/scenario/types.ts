@@ -1,5 +1,5 @@
 /**
- * What a scenario is once its file has been read (`format/` says how a file looks): a cluster as it begins, steps that
+ * What a scenario is once its file has been read (`file/` says how a file looks): a cluster as it begins, steps that
  * are taken when their moment comes, and what must be true. Times are integer microseconds of simulated time.
  */
 import type { AnswerOption, MultipleChoiceQuestion } from '../multiple-choice.ts';

@@ -1,4 +1,4 @@
-/** The door of the room: histories as lines of JSON, and back. */
+/** Writes a history as lines of JSON, and reads it back. */
 export type * from './types.ts';
 export { traceLines, traceSlice, type TraceSlice } from './writer.ts';
 export { looksLikeTrace, playTrace, readTraceHeader } from './reader.ts';

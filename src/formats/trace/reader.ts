@@ -3,7 +3,7 @@ import { catchUp, createHistory, type History, type Moment, parseMoment } from '
 import { type ParseResult, parseRun, type Run } from '../../sim/index.ts';
 import type { TraceHeader } from './types.ts';
 
-/** Whether a text is meant to be a trace: what is wrong with it is for `readTraceHead` to say. */
+/** Whether a text is meant to be a trace: what is wrong with it is for `readTraceHeader` to say. */
 export const looksLikeTrace = (text: string): boolean => /^\s*\{\s*"raftarium"\s*:\s*"trace"/.test(text);
 
 /** `line`: the first one. */

@@ -67,11 +67,11 @@ function snapshotIn(log: Log): Pick<TraceServer, 'snapshot'> {
 }
 
 /** `lastConfig` was a list before members could change, and stays one. */
-export const toTraceConfiguration = ({ lastConfig }: Pick<Snapshot, 'lastConfig'>): MembersAsOf => ({
+export const toTraceConfiguration = ({ lastConfig }: Pick<Snapshot, 'lastConfig'>): TraceConfiguration => ({
   lastConfig: lastConfig.voters,
   members: lastConfig,
 });
-type MembersAsOf = Pick<TraceSnapshot, 'lastConfig' | 'members'>;
+type TraceConfiguration = Pick<TraceSnapshot, 'lastConfig' | 'members'>;
 
 /** Only a client's entry has a command, only a change of the members says who they are; a no-op says nothing. */
 export const toTraceEntries = (entries: Log['entries']): TraceServer['log'] =>

@@ -8,7 +8,7 @@ import type { TraceHeader, TraceLine } from './types.ts';
 
 /** Lines from number `from` on, each a JSON text without its end of line: 0 is the run, 1 the start, then one an event. */
 export function* traceLines(history: History, from = 0): Generator<string> {
-  if (from <= 0) yield JSON.stringify(headOf(history));
+  if (from <= 0) yield JSON.stringify(headerOf(history));
   const next = Math.max(from, 2);
   // The history's present is left alone: this world is our own.
   const world = worldAt(history, momentAfter(history, next - 3));
@@ -40,7 +40,7 @@ export function traceSlice(history: History, from: number, limit: number): Trace
   return { lines, next: next < history.end.events + 2 ? next : null };
 }
 
-function headOf(history: History): TraceHeader {
+function headerOf(history: History): TraceHeader {
   return { raftarium: 'trace', version: 1, run: history.end.run, end: endMoment(history) };
 }
 

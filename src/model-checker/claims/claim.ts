@@ -6,7 +6,7 @@ import type { StandaloneQuery } from '../engine/standalone-search.ts';
 export interface Claim extends StandaloneQuery {
   /** The claim in one sentence. */
   readonly statement: string;
-  /** `never`: a run that shows `is` refutes it. `can`: such a run proves it. */
+  /** `never`: a run that reaches the goal refutes it. `can`: such a run proves it. */
   readonly kind: 'never' | 'can';
 }
 

@@ -20,7 +20,7 @@ export const commitObserver = (first: CommitGhost): GhostObserver<CommitGhost> =
   after: ({ leaders, committed }, { after: { server } }) => {
     const { commitIndex } = server.volatile;
     const known = commitIndex > committed.length ? truncate(server.persistent.log, commitIndex) : committed;
-    return { leaders: led(leaders, server), committed: known };
+    return { leaders: recordLeader(leaders, server), committed: known };
   },
   describe: (shape, { leaders, committed }) => {
     addShapes(shape, logShape(committed));
@@ -37,7 +37,7 @@ export const NO_GHOST: GhostObserver<null> = {
 };
 
 /** The first to lead a term stays in the list: Election Safety is about all who ever led it. */
-function led(leaders: readonly ServerId[], { id, persistent, volatile }: Server): readonly ServerId[] {
+function recordLeader(leaders: readonly ServerId[], { id, persistent, volatile }: Server): readonly ServerId[] {
   const { currentTerm } = persistent;
   if (volatile.role.name !== 'leader' || leaders[currentTerm]) return leaders;
   const longer = leaders.slice();

@@ -33,7 +33,7 @@ export function followScript<Ghost>(
   const run: ModelStep<Ghost>[] = [];
   let state = from;
   for (const cue of cues) {
-    const next = successors(space, state).find(({ step }) => fits(cue, step.choice));
+    const next = successors(space, state).find(({ step }) => matchesPartially(cue, step.choice));
     if (next === undefined) break;
     run.push(next.step);
     state = next.state;
@@ -57,8 +57,8 @@ export const reachesGoal = <Ghost>(
   Boolean(matchesState?.(taken.after) || matchesStep?.(taken) || (matchesEvent && taken.events.some(matchesEvent)));
 
 /** Whether all that `said` says is so in `whole`. */
-function fits(said: unknown, whole: unknown): boolean {
+function matchesPartially(said: unknown, whole: unknown): boolean {
   if (typeof said !== 'object' || typeof whole !== 'object' || said === null || whole === null) return said === whole;
   if (Array.isArray(said) && said.length !== (whole as readonly unknown[]).length) return false;
-  return Object.entries(said).every(([key, value]) => fits(value, (whole as Record<string, unknown>)[key]));
+  return Object.entries(said).every(([key, value]) => matchesPartially(value, (whole as Record<string, unknown>)[key]));
 }

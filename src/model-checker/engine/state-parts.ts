@@ -34,7 +34,7 @@ export interface MessagePart {
 export interface GhostPart<Ghost> {
   readonly id: number;
   readonly ghost: Ghost;
-  /** By the gist of an event, that of the next ghost. */
+  /** By event key, the id of the next ghost. */
   readonly next: Map<number, number>;
 }
 export interface BudgetPart {
@@ -49,7 +49,7 @@ export interface NodeTransition extends ModelEvent {
   /** Of its node in a state. */
   readonly slot: number;
   readonly response: MessagePart | null;
-  /** The number of the first event with the same gist for the observer; -1 where it has none. */
+  /** The number of the first event with the same key for the observer; -1 where it has none. */
   readonly eventKey: number;
   readonly isWithinBounds: boolean;
 }

@@ -1,4 +1,4 @@
-/** The words of a search: a cluster without time, how far to go, and what to look for. */
+/** The engine's types: a cluster without time, how far to search, and what to look for. */
 import type { Index, Input, Log, Options, Persistent, ReadMode, Server, ServerId, Term } from '../../raft/index.ts';
 import type { ModelChoice, ModelMessage } from './choice.ts';
 import type { HashShape } from './shape.ts';
@@ -44,9 +44,9 @@ export interface ModelStep<Ghost = unknown> {
 /** Keeps the ghost: what a question must remember of a run, and no server does. The less that is, the fewer states. */
 export interface GhostObserver<Ghost> {
   readonly initial: Ghost;
-  /** Events with the same gist do the same to every ghost; null for one that changes none. Its `id` is always a safe gist. */
+  /** Events with the same key do the same to every ghost; null for one that changes none. Its `id` is always a safe key. */
   eventKey(event: ModelEvent): string | number | null;
-  /** Pure: it is asked once for each ghost and gist. */
+  /** Pure: it is asked once for each ghost and event key. */
   after(ghost: Ghost, event: ModelEvent): Ghost;
   /** Ghosts of one shape count as one. */
   describe(shape: HashShape, ghost: Ghost): void;
@@ -102,10 +102,10 @@ export interface RaftModel<Ghost> {
   avoids?(taken: ModelStep<Ghost>): boolean;
 }
 
-/** What is looked for. `reached` is asked once of each state; `is` of each step, which is some ten times as often. */
+/** What is looked for. `matchesState` runs once per state, and `matchesStep` once per step, about ten times as often. */
 export interface SearchGoal<Ghost> {
   matchesState?(cluster: ModelCluster<Ghost>): boolean;
-  /** Of each event of a step: cheaper than `is`, where one server is enough to tell. */
+  /** Of each event of a step: cheaper than `matchesStep`, where one server is enough to tell. */
   matchesEvent?(event: ModelEvent): boolean;
   matchesStep?(taken: ModelStep<Ghost>): boolean;
 }

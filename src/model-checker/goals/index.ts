@@ -26,11 +26,11 @@ import { logsTarget } from './logs.ts';
 import { staleReadTarget } from './stale-read.ts';
 import { type SafetyGhost, safetyObserver } from './safety-observer.ts';
 
-/** Takes a question from `resolveQuestion`. Throws `Unaskable`. */
+/** Takes a query from `resolveQuery`. Throws `UnsupportedQueryError`. */
 export function targetForQuery(world: World, query: ModelCheckQuery, bounds: ModelCheckBounds): SearchTarget {
   const reason = whyUnsupported(query);
   if (reason !== null) throw new UnsupportedQueryError(reason);
-  const target = aimAt(world, query, bounds);
+  const target = targetForGoal(world, query, bounds);
   const limited = query.down === undefined ? target : keepingDown(target, world, query.down, bounds);
   return query.without === undefined ? limited : avoidCondition(limited, world, valid(world, query.without, bounds));
 }
@@ -47,7 +47,7 @@ function keepingDown(
   return { ...target, extraBounds: { ...target.extraBounds, among } };
 }
 
-function aimAt(world: World, sought: QueryGoal, bounds: ModelCheckBounds): SearchTarget {
+function targetForGoal(world: World, sought: QueryGoal, bounds: ModelCheckBounds): SearchTarget {
   if ('server' in sought) requireServer(world, sought.server, newServersWithin(bounds));
   switch (sought.kind) {
     case 'entryLost':
@@ -68,7 +68,7 @@ function aimAt(world: World, sought: QueryGoal, bounds: ModelCheckBounds): Searc
       requireServer(world, sought.candidate, newServersWithin(bounds));
       return votesTarget(sought);
     case 'breaks':
-      return breaks(world, sought.property);
+      return violationTarget(world, sought.property);
     case 'staleRead':
       if (bounds.reads === 0)
         throw new UnsupportedQueryError('It takes a read to see an old value, and the bounds allow none.');
@@ -76,7 +76,7 @@ function aimAt(world: World, sought: QueryGoal, bounds: ModelCheckBounds): Searc
     case 'condition': {
       const condition = valid(world, sought.condition, bounds);
       return condition.name === 'violation'
-        ? breaks(world, condition.args['property'] as CheckId)
+        ? violationTarget(world, condition.args['property'] as CheckId)
         : conditionTarget(world, condition);
     }
     case 'expect':
@@ -84,11 +84,11 @@ function aimAt(world: World, sought: QueryGoal, bounds: ModelCheckBounds): Searc
     case 'logs':
       return logsTarget(world, sought.logs, bounds);
     case 'claim':
-      return claimed(world, getClaim(sought.claim));
+      return claimTarget(world, getClaim(sought.claim));
   }
 }
 
-function claimed({ options: { voters } }: World, claim: Claim): SearchTarget {
+function claimTarget({ options: { voters } }: World, claim: Claim): SearchTarget {
   const { entries = Infinity, among = voters } = claim.bounds;
   const assumptions = [];
   if (entries > 0 && entries < Infinity)
@@ -105,7 +105,7 @@ function claimed({ options: { voters } }: World, claim: Claim): SearchTarget {
   };
 }
 
-function breaks(world: World, property: CheckId | 'any'): SearchTarget<SafetyGhost> {
+function violationTarget(world: World, property: CheckId | 'any'): SearchTarget<SafetyGhost> {
   // The commit rule fails no later than State Machine Safety does, and it needs no record of the applied entries.
   const properties =
     property === 'any' ? CHECKS.map(({ id }) => id).filter((id) => id !== 'stateMachineSafety') : [property];

@@ -25,10 +25,10 @@ export function createProxyWorld(prepared: World): ProxyWorld {
 
 /** The stand-in with these servers. It holds until the next use. */
 export function withServers(world: World, nodes: readonly ModelNode[]): World {
-  return { ...world, nodes: nodes.map((node) => pose(world, node)) };
+  return { ...world, nodes: nodes.map((node) => toWorldNode(world, node)) };
 }
 
-function pose(world: World, { server, down, disk }: ModelNode): World['nodes'][number] {
+function toWorldNode(world: World, { server, down, disk }: ModelNode): World['nodes'][number] {
   const node = nodeOf(world, server.id);
   node.server = server;
   node.durable = disk ?? server.persistent;
@@ -40,7 +40,7 @@ function pose(world: World, { server, down, disk }: ModelNode): World['nodes'][n
 export function replayEvent(world: ProxyWorld, ghost: Ghost, event: ModelEvent, keepsApplied = false): SimEvent {
   const { input, before } = event;
   const { id, volatile } = before.server;
-  const node = pose(world, before);
+  const node = toWorldNode(world, before);
   node.durableWrite = 0;
   node.machine = { ...EMPTY_STATE_MACHINE, applied: input.type === 'restart' ? 0 : volatile.lastApplied };
   node.requests = waitingAt(event).map(({ request }) => ({

@@ -29,7 +29,7 @@ export function executePlan(
     while (!isDone()) {
       const followed = followScript(space, [cue], state);
       const [taken] = followed.run;
-      if (taken === undefined || taken.after === taken.before || run.length >= Math.min(bounds.steps, MOST_STEPS))
+      if (taken === undefined || taken.after === taken.before || run.length >= Math.min(bounds.steps, MAX_STEPS))
         return;
       run.push(taken);
       state = followed.state;
@@ -50,4 +50,4 @@ export function executePlan(
   return wanted.every((log, i) => isSameLog(log, termsAt(i + 1))) ? run : null;
 }
 
-const MOST_STEPS = 500;
+const MAX_STEPS = 500;

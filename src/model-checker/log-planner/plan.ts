@@ -15,7 +15,7 @@ export interface PlannedTerm {
   readonly logs: readonly PlannedLog[];
 }
 
-const MOST_TRIES = 50_000;
+const MAX_TRIES = 50_000;
 
 /** How many different entries the logs hold. */
 export const countDistinctEntries = (logs: readonly PlannedLog[]): number =>
@@ -52,7 +52,7 @@ export function planLogs(
     const without = made === undefined ? from(term + 1, logs) : null;
     if (without !== null) return without;
     for (const planned of waysThrough(term, logs, made)) {
-      if (++tries > MOST_TRIES) break;
+      if (++tries > MAX_TRIES) break;
       const rest = from(term + 1, planned.logs);
       if (rest !== null) return [planned, ...rest];
     }
@@ -80,7 +80,7 @@ export function planLogs(
     }
   }
 
-  return lastTerm > MOST_TERMS
+  return lastTerm > MAX_TERMS
     ? null
     : from(
         1,
@@ -89,7 +89,7 @@ export function planLogs(
 }
 
 /** Each term takes a timeout or more, and nobody watches a run of thousands of steps. */
-const MOST_TERMS = 100;
+const MAX_TERMS = 100;
 
 const upTo = (log: PlannedLog, term: Term): PlannedLog => log.filter((own) => own <= term);
 

@@ -11,7 +11,7 @@ const DOWN_CLAUSE = new RegExp(`^${DOWN} | ${DOWN}(?=$| before | without )`);
 /** `matchMain` reads what is left without the clauses. Returns null unless every word is accounted for. */
 export function matchQuery(
   normalized: string,
-  matchMain: (main: string) => QueryGoal | null = matchSought,
+  matchMain: (main: string) => QueryGoal | null = matchGoal,
 ): ModelCheckQuery | null {
   const [clause, leading, trailing] = DOWN_CLAUSE.exec(normalized) ?? [];
   const rest = clause === undefined ? normalized : normalized.replace(clause, '');
@@ -22,11 +22,11 @@ export function matchQuery(
   const [, main, excluded] = /^(.+) (?:before|without) (.+)$/.exec(rest) ?? [];
   if (main === undefined || excluded === undefined) return null;
   const sought = matchMain(main);
-  const without = sought && conditionOf(matchSought(excluded));
+  const without = sought && conditionOf(matchGoal(excluded));
   return sought && without && { ...sought, without, ...down };
 }
 
-function matchSought(normalized: string): QueryGoal | null {
+function matchGoal(normalized: string): QueryGoal | null {
   const sought = matchGrammar(normalized);
   if (sought !== null) return sought;
   const condition = matchCondition(normalized);

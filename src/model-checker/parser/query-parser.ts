@@ -6,7 +6,7 @@ import { matchQuery } from './clauses.ts';
 import { normalize } from './normalization.ts';
 import { suggestionsFor } from './suggestions.ts';
 
-type Read =
+type ParsedQuery =
   | { readonly ok: true; readonly query: ModelCheckQuery }
   | { readonly ok: false; readonly problem: string; readonly suggestions?: readonly string[] };
 
@@ -36,7 +36,7 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:and|or|both|then)\b/, 'Ask one question at a time.'],
 ];
 
-export function parseQuery(typed: string): Read {
+export function parseQuery(typed: string): ParsedQuery {
   if (typed.length > MAX_LENGTH) return { ok: false, problem: `A question has ${MAX_LENGTH} characters at most.` };
   if (typed.includes('{')) return readExpectation(typed);
   const normalized = normalize(typed);
@@ -54,7 +54,7 @@ function rejection(typed: string): string {
 }
 
 /** An `expect` object of a scenario file, which takes the same clauses as any other question. */
-function readExpectation(typed: string): Read {
+function readExpectation(typed: string): ParsedQuery {
   const start = typed.indexOf('{');
   const end = typed.lastIndexOf('}') + 1 || typed.length;
   const json = parseJson(typed.slice(start, end));

@@ -38,7 +38,7 @@ const NEAR_MISSES: readonly (readonly [RegExp, string])[] = [
 export function suggestionsFor(normalized: string): readonly string[] {
   const words = normalized.split(' ').slice(0, MAX_WORDS);
   const reworded = NEAR_MISSES.reduce((text, [pattern, to]) => text.replace(pattern, to), words.join(' '));
-  const close = closeQuestions(reworded.split(' '));
+  const close = similarQuestions(reworded.split(' '));
   const questions = close.length > 0 ? close : examplesLike(words);
   return [...new Set(questions.map(queryText))].slice(0, MAX_SUGGESTIONS);
 }
@@ -47,7 +47,7 @@ const isSupported = (query: ModelCheckQuery | null): query is ModelCheckQuery =>
   query !== null && whyUnsupported(query) === null;
 
 /** The questions that remain when the spelling is corrected and as few adjacent words as possible are left out. */
-function closeQuestions(words: readonly string[]): readonly ModelCheckQuery[] {
+function similarQuestions(words: readonly string[]): readonly ModelCheckQuery[] {
   const corrected = normalize(words.map(correctSpelling).join(' ')).split(' ');
   const versions = corrected.join(' ') === words.join(' ') ? [words] : [words, corrected];
   for (let omitted = 0; omitted < words.length - 1; omitted++) {

@@ -9,7 +9,7 @@ import { statUserPath, resolveUserPath, readSource, type CliInput } from '../../
 /** Something to check. */
 export interface Submission {
   readonly name: string;
-  /** Throws `BadInput`. */
+  /** Throws `UsageError`. */
   read(): Promise<CliInput>;
 }
 
@@ -17,12 +17,12 @@ export interface Submission {
 export function findSubmissions(name: string): readonly Submission[] {
   const found = name === '' ? undefined : statUserPath(resolveUserPath(name));
   if (found === undefined) return [{ name, read: () => readAsOpened(name) }];
-  if (!found.isDirectory()) return worksInFile(name);
+  if (!found.isDirectory()) return submissionsInFile(name);
   const files = readdirSync(resolveUserPath(name), { recursive: true, encoding: 'utf8' })
     .filter((path) => !/(^|[\\/])\./.test(path) && statUserPath(join(resolveUserPath(name), path))?.isFile() === true)
     .sort();
   if (files.length === 0) throw new UsageError(`There is no file in ${name}.`);
-  return files.flatMap((path) => worksInFile(join(name, path)));
+  return files.flatMap((path) => submissionsInFile(join(name, path)));
 }
 
 /** Whatever surrounds it: a list, a table, a page of a course system. */
@@ -30,7 +30,7 @@ const linksIn = (line: string): readonly string[] =>
   (line.match(/[^\s"'<>]+/g) ?? []).filter((word) => /(#|%23)1.{9}/.test(word));
 
 /** Each link once, by its line. */
-function worksInFile(name: string): readonly Submission[] {
+function submissionsInFile(name: string): readonly Submission[] {
   const text = textOf(name);
   if (/^\s*(\{|\/[/*])/.test(text)) return [{ name, read: () => readSource(name) }];
   const seen = new Set<string>();

@@ -32,7 +32,7 @@ export function forbiddenChanges(history: History, task: HomeworkTask): TaskFail
     if (!task.definesStart) note(ruleChange(rule, 'off', task, given), 'At the start');
   }
   for (const { command, refusal, at } of eventsFrom(history, given.events)) {
-    if (command !== null && refusal === null) note(changeBy(command, task, given), `At ${timeText(at)}`);
+    if (command !== null && refusal === null) note(describeChange(command, task, given), `At ${timeText(at)}`);
   }
   return [...firstTimes].map(([change, when]) => ({
     path: [],
@@ -41,7 +41,7 @@ export function forbiddenChanges(history: History, task: HomeworkTask): TaskFail
 }
 
 /** Continues "The submission ..."; null for an action that is allowed. `given` is the world that the task hands out. */
-function changeBy({ name, args }: RunCommand, task: HomeworkTask, given: World): string | null {
+function describeChange({ name, args }: RunCommand, task: HomeworkTask, given: World): string | null {
   switch (name) {
     case 'setRule':
       return ruleChange(args['rule'] as MutantId, String(args['state']), task, given);
@@ -61,7 +61,7 @@ function changeBy({ name, args }: RunCommand, task: HomeworkTask, given: World):
       return args['way'] === 'usual' ? null : readChange(args['way'] as ReadModeId, task, given);
     case 'setDial':
     case 'setClientDial':
-      return dialChange(String(args['dial']), Number(args['value']), task, given);
+      return settingChange(String(args['dial']), Number(args['value']), task, given);
     default:
       return null;
   }
@@ -98,7 +98,7 @@ function optionChange(
   return changed === undefined ? null : `turns ${changed.label} ${switches[changed.id] === true ? 'on' : 'off'}`;
 }
 
-function dialChange(id: string, value: number, { stated }: HomeworkTask, { run, dials }: World): string | null {
+function settingChange(id: string, value: number, { stated }: HomeworkTask, { run, dials }: World): string | null {
   const dial = findSetting(id)!;
   // Any request can bring in a new client, so their number is never fixed.
   const isFixed = id !== 'clients' && (stated.has(id) || run.commands.some(({ args }) => args['dial'] === id));

@@ -21,7 +21,7 @@ export type HomeworkTask = Extract<CliInput, { kind: 'scenario' }> & {
 /** One way in which a submission falls short. `path` is a place in the task's file, or empty. */
 export type TaskFailure = Pick<ScenarioFailure, 'path' | 'problem'>;
 
-/** Throws `BadInput`. */
+/** Throws `UsageError`. */
 export async function readTask(name: string): Promise<HomeworkTask> {
   const source = await readSource(name);
   if (source.kind !== 'scenario') throw new UsageError(`--expect wants a scenario file, and “${name}” is a run.`);

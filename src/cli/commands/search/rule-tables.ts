@@ -1,4 +1,4 @@
-/** `search --rule all`: what each rule is needed for, as the tables of `questions/RULES.md`. */
+/** `search --rule all`: what each rule is needed for, as the tables of `model-checker/RULES.md`. */
 import { boundsText } from '../../../model-checker/bounds.ts';
 import { type RuleNecessity, getRuleNecessity, worldAfter } from '../../../model-checker/index.ts';
 import { MUTANT_IDS, MUTANT_RULES } from '../../../raft/mutants/index.ts';

@@ -94,17 +94,17 @@ export async function searchCommand(args: readonly string[], terminal: Terminal)
   const given = readOptions(args, OPTIONS, terminal);
   const { can, cannot, rule, logs } = given.values;
   if (can !== undefined && cannot !== undefined) throw new UsageError('search wants --can or --cannot, not both.');
-  if (rule !== undefined) return isNeeded(rule, given, terminal);
+  if (rule !== undefined) return checkRuleNecessity(rule, given, terminal);
   const text = can ?? cannot;
-  if (text === undefined && logs !== undefined) return comeAbout(logs, given, terminal);
+  if (text === undefined && logs !== undefined) return searchForLogs(logs, given, terminal);
   if (text === undefined)
     throw new UsageError('search wants a question, such as --can "entry 2 be lost". --help lists more.');
   const world = await readSearchStart(given, terminal);
-  const query = questionIn(text);
-  return ask(world, query, defaultBoundsFor(world, query), given, terminal);
+  const query = readQuery(text);
+  return runModelCheck(world, query, defaultBoundsFor(world, query), given, terminal);
 }
 
-function questionIn(text: string): ModelCheckQuery {
+function readQuery(text: string): ModelCheckQuery {
   const read = parseQuery(text);
   if (read.ok) return read.query;
   const { problem, suggestions = [] } = read;
@@ -113,8 +113,8 @@ function questionIn(text: string): ModelCheckQuery {
   throw new UsageError([problem, heading, ...suggestions.map((suggestion) => `  ${suggestion}`)]);
 }
 
-function isNeeded(name: string, given: ParsedArguments, terminal: Terminal): number | Promise<number> {
-  demandAlone(
+function checkRuleNecessity(name: string, given: ParsedArguments, terminal: Terminal): number | Promise<number> {
+  rejectOtherOptions(
     '--rule',
     given,
     name === 'all' ? OPTIONS.filter((option) => option !== 'rule') : ['can', 'cannot', 'logs'],
@@ -133,11 +133,11 @@ function isNeeded(name: string, given: ParsedArguments, terminal: Terminal): num
   }
   terminal.out(`The start: ${need.from}.`);
   const { run, query, bounds } = need.problem;
-  return ask(worldAfter(run), query, bounds, given, terminal);
+  return runModelCheck(worldAfter(run), query, bounds, given, terminal);
 }
 
-function comeAbout(text: string, given: ParsedArguments, terminal: Terminal): number | Promise<number> {
-  demandAlone('--logs without a question', given, []);
+function searchForLogs(text: string, given: ParsedArguments, terminal: Terminal): number | Promise<number> {
+  rejectOtherOptions('--logs without a question', given, []);
   const logs = readLogs(text, terminal);
   printTargetLogs(logs, terminal);
   const reasons = impossibleReasons(logs);
@@ -146,23 +146,23 @@ function comeAbout(text: string, given: ParsedArguments, terminal: Terminal): nu
     return 1;
   }
   const { run, query, bounds } = problemForLogs(logs);
-  return ask(worldAfter(run), query, bounds, given, terminal);
+  return runModelCheck(worldAfter(run), query, bounds, given, terminal);
 }
 
-function demandAlone(what: string, { names, values }: ParsedArguments, others: readonly string[]): void {
+function rejectOtherOptions(what: string, { names, values }: ParsedArguments, others: readonly string[]): void {
   const options = ['at', 'servers', 'unsafe', ...others].filter((option) => option in values);
   const [extra] = [...names.map((name) => `“${name}”`), ...options.map((option) => `--${option}`)];
   if (extra !== undefined) throw new UsageError(`${what} brings its own start and question, and takes no ${extra}.`);
 }
 
-async function ask(
+async function runModelCheck(
   world: World,
   asked: ModelCheckQuery,
   usual: ModelCheckBounds,
   { values }: ParsedArguments,
   terminal: Terminal,
 ): Promise<number> {
-  const bounds = { ...usual, ...boundsIn(values) };
+  const bounds = { ...usual, ...readBounds(values) };
   const maxStates = values['states'] === undefined ? Infinity : readNumber('--states', values['states'], 1, 1e9);
   const { query, notes, progress, assumptions, seconds } = searchToEnd(world, asked, bounds, terminal, maxStates);
   const { result, states } = progress;
@@ -170,7 +170,7 @@ async function ask(
   terminal.out(queryText(query));
   for (const note of [definitionFor(query), ...notes]) if (note !== '') terminal.out(`  ${note}`);
   terminal.out(resultText(progress, bounds));
-  if (result?.kind === 'found') await tell(result.witness, query, values['page'] ?? DEFAULT_PAGE_URL, terminal);
+  if (result?.kind === 'found') await printResult(result.witness, query, values['page'] ?? DEFAULT_PAGE_URL, terminal);
   else {
     for (const sentence of assumptions) terminal.out(sentence);
     if (bounds.flights === 0) terminal.out('Some runs need messages that overlap: --flights 1 tries those, too.');
@@ -180,7 +180,7 @@ async function ask(
   return (result?.kind === 'found') === (values['cannot'] === undefined) ? 0 : 1;
 }
 
-function boundsIn(values: ParsedArguments['values']): Partial<ModelCheckBounds> {
+function readBounds(values: ParsedArguments['values']): Partial<ModelCheckBounds> {
   const said = BOUNDS.flatMap(({ id, min, max, allowsInfinity }) => {
     const text = values[id]?.trim().toLowerCase();
     return text === undefined
@@ -191,7 +191,7 @@ function boundsIn(values: ParsedArguments['values']): Partial<ModelCheckBounds> 
 }
 
 /** The link opens at the end of the run, so that `check` and another search go on from there. */
-async function tell(
+async function printResult(
   { run, start, steps }: WitnessRun,
   query: ModelCheckQuery,
   page: string,

@@ -30,7 +30,7 @@ export async function readSearchStart(
   const [name] = names;
   if (name === undefined && at !== undefined)
     throw new UsageError('--at names a moment of a file, a link or a scenario.');
-  const world = name === undefined ? given(logs, servers, terminal) : await momentIn(name, at, terminal);
+  const world = name === undefined ? worldFromLogs(logs, servers, terminal) : await worldAtMoment(name, at, terminal);
   for (const rule of unsafe === undefined ? [] : readRules('--unsafe', unsafe)) {
     const refusal = world.unsafe.includes(rule)
       ? null
@@ -40,7 +40,7 @@ export async function readSearchStart(
   return world;
 }
 
-async function momentIn(name: string, at: string | undefined, terminal: Terminal): Promise<World> {
+async function worldAtMoment(name: string, at: string | undefined, terminal: Terminal): Promise<World> {
   const until = at === undefined ? undefined : readDuration('--at', at);
   const source = await readAsOpened(name);
   if (source.kind === 'run' && source.end === null && until === undefined) {
@@ -56,7 +56,7 @@ async function momentIn(name: string, at: string | undefined, terminal: Terminal
   return forkWorld(history.world);
 }
 
-function given(text: string | undefined, servers: string | undefined, terminal: Terminal): World {
+function worldFromLogs(text: string | undefined, servers: string | undefined, terminal: Terminal): World {
   if (text === undefined)
     return worldAfter(runFrom({ servers: readNumber('--servers', servers ?? '', 1, MAX_SEARCH_SERVERS) }));
   const logs = readLogs(text, terminal);

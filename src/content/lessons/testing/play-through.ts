@@ -35,7 +35,7 @@ export function playThrough(lesson: Lesson, reader: ScriptedReader): readonly Le
     }
     if (present > held)
       throw new Error(`${where(lesson, standing)}: it stands beyond “${stand.limit}”, which is held.`);
-    const next = onwards(lesson, standing, reader, stage.servers);
+    const next = nextPosition(lesson, standing, reader, stage.servers);
     if (next.phase === standing.phase && next.step === standing.step) {
       throw new Error(`${where(lesson, standing)}: it does not go on.`);
     }
@@ -46,7 +46,12 @@ export function playThrough(lesson: Lesson, reader: ScriptedReader): readonly Le
 
 const where = ({ id, steps }: Lesson, { step, phase }: LessonPosition) => `${id}/${steps[step]!.id}, ${phase}`;
 
-function onwards(lesson: Lesson, standing: LessonPosition, reader: ScriptedReader, servers: number): LessonPosition {
+function nextPosition(
+  lesson: Lesson,
+  standing: LessonPosition,
+  reader: ScriptedReader,
+  servers: number,
+): LessonPosition {
   const { question } = lesson.steps[standing.step]!;
   const { observed } = standing;
   switch (standing.phase) {

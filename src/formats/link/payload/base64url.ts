@@ -16,7 +16,7 @@ export function toBase64url(bytes: Uint8Array): string {
   return text;
 }
 
-/** The text holds digits alone; see `digitsAtStart`. */
+/** The text holds digits alone; see `takeBase64urlPrefix`. */
 export function fromBase64url(text: string): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array((text.length * 3) >>> 2);
   let held = 0;

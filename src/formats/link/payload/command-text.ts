@@ -9,7 +9,7 @@ export const encodeSmallNumber = (number: number): string => DIGITS[number] ?? `
 
 export interface CommandTextReader {
   atEnd(): boolean;
-  /** The next character; throws `NotARun` at the end, like all below where something else stands there. */
+  /** The next character; throws `InvalidLinkError` at the end, like all below where something else stands there. */
   character(): string;
   /** Goes past this character, if it is the next one. */
   skip(character: string): boolean;
@@ -17,7 +17,7 @@ export interface CommandTextReader {
   digits(): number;
   /** Digits, perhaps behind a minus, up to a comma. */
   number(): number;
-  /** What `small` has written. */
+  /** Reads what `encodeSmallNumber` wrote. */
   small(): number;
   text(length: number): string;
 }

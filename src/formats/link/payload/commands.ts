@@ -18,7 +18,7 @@ import { createCommandTextReader, type CommandTextReader, encodeSmallNumber } fr
 import { linkMessages } from '../messages.ts';
 
 /** As many as a run may have. */
-const MOST_COMMANDS = 100_000;
+const MAX_COMMANDS = 100_000;
 
 /** `from`: the time before which none of them lies. */
 export function encodeCommands(commands: readonly RunCommand[], from: number, shapes = COMMAND_LAYOUTS): string {
@@ -26,7 +26,7 @@ export function encodeCommands(commands: readonly RunCommand[], from: number, sh
   const texts = commands.map((command) => {
     const time = command.at - at;
     const place = time === 0 ? command.after - after - 1 : command.after;
-    const shape = shapeOf(command, shapes);
+    const shape = layoutOf(command, shapes);
     const args = paramsOf(shape).map(({ name, type }) => {
       const value = command.args[name]!;
       if (type !== 'message') return argument(type, value);
@@ -36,7 +36,7 @@ export function encodeCommands(commands: readonly RunCommand[], from: number, sh
       return argument('integer', step);
     });
     ({ at, after } = command);
-    return `${time || ''}${placeText(place)}${codeOf(shape, shapes)}${args.join('')}`;
+    return `${time || ''}${formatCommandPosition(place)}${codeOf(shape, shapes)}${args.join('')}`;
   });
   return texts.join('');
 }
@@ -49,31 +49,32 @@ export function decodeCommands(raw: unknown, from: number, shapes = COMMAND_LAYO
   let [at, after, message] = [from, -1, 0];
   while (!reader.atEnd()) {
     const time = reader.digits();
-    const place = readPlace(reader);
+    const place = readCommandPosition(reader);
     after = time === 0 ? after + place + 1 : place;
     at += time;
-    const shape = readShape(reader, shapes);
+    const shape = readLayout(reader, shapes);
     const args: Record<string, unknown> = { ...OMITTED_ARGS[shape[0]] };
     for (const { name, type } of paramsOf(shape)) {
       if (type === 'message') message += reader.number();
       args[name] = type === 'message' ? message : readArgument(type, reader);
     }
     commands.push({ at, after, name: shape[0], args: args as RunCommand['args'] });
-    if (commands.length > MOST_COMMANDS) throw new InvalidLinkError(linkMessages.tooManyCommands(MOST_COMMANDS));
+    if (commands.length > MAX_COMMANDS) throw new InvalidLinkError(linkMessages.tooManyCommands(MAX_COMMANDS));
   }
   return commands;
 }
 
 /** None, one, or so many. */
-const placeText = (place: number): string => (place === 0 ? '' : place === 1 ? '.' : `:${encodeSmallNumber(place)}`);
+const formatCommandPosition = (place: number): string =>
+  place === 0 ? '' : place === 1 ? '.' : `:${encodeSmallNumber(place)}`;
 
-function readPlace(reader: CommandTextReader): number {
+function readCommandPosition(reader: CommandTextReader): number {
   if (reader.skip('.')) return 1;
   return reader.skip(':') ? reader.small() : 0;
 }
 
 /** The shortest that says all arguments. */
-function shapeOf({ name, args }: RunCommand, shapes: typeof COMMAND_LAYOUTS): CommandLayout {
+function layoutOf({ name, args }: RunCommand, shapes: typeof COMMAND_LAYOUTS): CommandLayout {
   const leftOut = OMITTED_ARGS[name] ?? {};
   const fitting = shapes.filter(
     ([of, ...params]) =>
@@ -82,12 +83,12 @@ function shapeOf({ name, args }: RunCommand, shapes: typeof COMMAND_LAYOUTS): Co
         (arg) => params.includes(arg) || (arg in leftOut && String(leftOut[arg]) === String(args[arg])),
       ),
   );
-  const [first = wholeShape(name), ...others] = fitting;
+  const [first = fullLayout(name), ...others] = fitting;
   return others.reduce((best, shape) => (shape.length < best.length ? shape : best), first);
 }
 
 /** Of a command that no letter stands for: it travels by its name, with all that it has. */
-const wholeShape = (name: CommandName): CommandLayout => [
+const fullLayout = (name: CommandName): CommandLayout => [
   name,
   ...commandDefinition(name).params.map((param) => param.name),
 ];
@@ -98,16 +99,16 @@ function codeOf(shape: CommandLayout, shapes: typeof COMMAND_LAYOUTS): string {
   return letter ?? `${BY_NAME}${textOf(shape[0])}`;
 }
 
-function readShape(reader: CommandTextReader, shapes: typeof COMMAND_LAYOUTS): CommandLayout {
+function readLayout(reader: CommandTextReader, shapes: typeof COMMAND_LAYOUTS): CommandLayout {
   const code = reader.character();
-  const shape = code === BY_NAME ? shapeNamed(reader.text(reader.small())) : shapes[COMMAND_LETTERS.indexOf(code)];
+  const shape = code === BY_NAME ? layoutNamed(reader.text(reader.small())) : shapes[COMMAND_LETTERS.indexOf(code)];
   if (shape === undefined) throw new NewerLinkError(linkMessages.unknownCommand);
   return shape;
 }
 
-function shapeNamed(name: string): CommandLayout | undefined {
+function layoutNamed(name: string): CommandLayout | undefined {
   const definition = findCommand(name);
-  return definition && wholeShape(definition.id);
+  return definition && fullLayout(definition.id);
 }
 
 function paramsOf([command, ...names]: CommandLayout): readonly {
@@ -156,7 +157,7 @@ function readArgument(type: CommandParam['type'], reader: CommandTextReader): un
     case 'integer':
       return reader.number();
     case 'choice':
-      return reader.skip("'") ? reader.text(reader.small()) : wordOf(reader.small());
+      return reader.skip("'") ? reader.text(reader.small()) : keywordOf(reader.small());
     case 'text':
       return reader.text(reader.small());
     case 'servers':
@@ -166,7 +167,7 @@ function readArgument(type: CommandParam['type'], reader: CommandTextReader): un
   }
 }
 
-function wordOf(code: number): string {
+function keywordOf(code: number): string {
   const word = KEYWORDS[code];
   if (word === undefined) throw new NewerLinkError(linkMessages.unknownWord);
   return word;

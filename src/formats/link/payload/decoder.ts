@@ -15,7 +15,7 @@ import { linkMessages } from '../messages.ts';
 
 const POSITIONS = 13;
 
-/** Throws `NotARun` or `Newer`. */
+/** Throws `InvalidLinkError` or `NewerLinkError`. */
 export function decodePayload(text: string): SharedRun {
   const raw = json(text);
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.listExpected);

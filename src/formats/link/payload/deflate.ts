@@ -8,7 +8,7 @@ export async function deflate(text: string): Promise<Uint8Array> {
   return joined(chunks!);
 }
 
-/** `tooLarge` once more than `MOST_BYTES` have come, `damaged` where the bytes are not what `deflate` makes. */
+/** `tooLarge` once more than `MAX_INFLATED_BYTES` have come, `damaged` where the bytes are not what `deflate` makes. */
 export async function inflate(bytes: Uint8Array<ArrayBuffer>): Promise<{ text: string } | 'tooLarge' | 'damaged'> {
   try {
     const chunks = await through(new DecompressionStream('deflate-raw'), bytes, MAX_INFLATED_BYTES);

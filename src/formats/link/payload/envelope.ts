@@ -14,7 +14,7 @@ const PREFIX = 2;
 /** Four digits of length reach no further, nor does any address bar. */
 const LONGEST = 0xffffff;
 /** A length that says more was changed on its way: browsers open no address of more than two million characters. */
-const MOST_OPENED = 2_097_152;
+const MAX_OPENED = 2_097_152;
 
 /** The whole hash; the text must not make it longer than 16 million characters. */
 export async function wrapPayload(text: string): Promise<string> {
@@ -56,7 +56,7 @@ function readings(text: string): readonly string[] {
 function bodyOf(arrived: string): { body: string } | { problem: string } {
   const length = arrived.slice(0, 4);
   const whole = decodeUint24(length) - PREFIX;
-  if (arrived.length < whole && whole > MOST_OPENED) return { problem: linkMessages.wrongLength(whole + PREFIX) };
+  if (arrived.length < whole && whole > MAX_OPENED) return { problem: linkMessages.wrongLength(whole + PREFIX) };
   if (arrived.length < HEAD || arrived.length < whole)
     return { problem: linkMessages.cutShort(arrived.length + PREFIX, arrived.length < HEAD ? null : whole + PREFIX) };
   const body = arrived.slice(HEAD, whole);

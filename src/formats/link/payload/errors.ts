@@ -1,4 +1,4 @@
-/** Thrown and caught within this room: they carry a sentence out of nested lists. */
+/** Errors that carry a message out of the nested payload decoders. `readLink` catches them. */
 
 /** What stands there is no run. */
 export class InvalidLinkError extends Error {}

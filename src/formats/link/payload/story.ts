@@ -24,7 +24,7 @@ export function encodeStory(story: Story): unknown {
 const toAnswer = ({ text, right, because }: ScenarioAnswer) =>
   right || because !== '' ? [text, right ? 1 : 0, because] : text;
 
-/** Throws `NotARun`. */
+/** Throws `InvalidLinkError`. */
 export function decodeStory(raw: unknown): Story {
   if (typeof raw === 'string') return raw;
   if (!isList(raw)) throw new InvalidLinkError(linkMessages.listExpected);

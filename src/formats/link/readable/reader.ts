@@ -13,14 +13,14 @@ import { CLUSTER_PATH, EXPERIMENT_PATH, GAME_PATH, LESSONS_PATH } from './writer
 const LESSON = /^lesson\/([a-z0-9-]{1,64})(?:\/([a-z0-9-]{1,64}))?$/;
 const BOUNDS = { seed: [0, 0xffff_ffff], servers: [1, 51] } as const;
 
-const OF_CLUSTERS = [...Object.keys(BOUNDS), 'options'];
-const OF_SCENARIOS = ['at', ...VIEW_STATE_FIELDS.map((part) => part.name)];
+const CLUSTER_PARAMETERS = [...Object.keys(BOUNDS), 'options'];
+const SCENARIO_PARAMETERS = ['at', ...VIEW_STATE_FIELDS.map((part) => part.name)];
 /** Words of scenario files. Left alone like a stranger's, they would open another cluster than the one that was meant. */
 const OF_FILES = ['preset', ...OPTION_IDS.map((id) => id.toLowerCase())];
 /** What means something in one link or another; that of a lesson has its step behind a `/`. */
-const MEANT = [...OF_CLUSTERS, ...OF_SCENARIOS, ...OF_FILES, 'step'];
+const MEANT = [...CLUSTER_PARAMETERS, ...SCENARIO_PARAMETERS, ...OF_FILES, 'step'];
 
-/** `text` is tidy: see there. */
+/** `text` has been through `cleanUpHash`. */
 export function parseReadableLink(text: string): ParsedLink | { readonly problem: string } {
   // Others add their parts behind a second `?`, or behind an `&` where there is no `?` yet.
   const [path = '', ...query] = text.split(/[?&]/);
@@ -33,7 +33,7 @@ export function parseReadableLink(text: string): ParsedLink | { readonly problem
   if (lesson !== undefined && parts.length === 0) return { kind: 'lesson', lesson, step };
   if (/^lesson([^\w-]|$)/.test(name)) return { problem: linkMessages.badLesson(shorten(text)) };
   if (!/^[a-z][a-z0-9-]{0,63}$/.test(name)) return { problem: linkMessages.unknownForm(shorten(text)) };
-  const allowed = name === CLUSTER_PATH ? OF_CLUSTERS : OF_SCENARIOS;
+  const allowed = name === CLUSTER_PATH ? CLUSTER_PARAMETERS : SCENARIO_PARAMETERS;
   const given = new Map<string, string>();
   for (const part of parts) {
     const [key, value] = split(part);

@@ -2,18 +2,18 @@
 import * as v from 'valibot';
 import type { SimOperation, OperationOutcome } from '../../../sim/state/operation.ts';
 import { toArray, type World } from '../../../sim/index.ts';
-import { clientSchema, clientId, clientName, clientListSchema as someClients } from '../values/clients.ts';
+import { clientSchema, clientId, clientName, clientListSchema } from '../values/clients.ts';
 import { listSchema, recordSchema, textSchema, keywordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch } from './helpers.ts';
 
 const OUTCOMES = ['pending', 'done', 'unknown', 'gaveUp'] as const;
-const MOST = 1000;
+const MAX_COUNT = 1000;
 
 export const clients = defineExpectation({
   id: 'clients',
   schema: v.pipe(
-    listSchema('“clients”', keywordSchema('An outcome', OUTCOMES), MOST),
+    listSchema('“clients”', keywordSchema('An outcome', OUTCOMES), MAX_COUNT),
     v.description('What clients know of their writes and reads, in the order in which they were made.'),
   ),
   check: ({ world }, wanted) =>
@@ -43,7 +43,7 @@ export const answer = defineExpectation({
 
 export const waiting = defineExpectation({
   id: 'waiting',
-  schema: v.pipe(someClients('“waiting”'), v.description('These clients, and no others, wait for an answer.')),
+  schema: v.pipe(clientListSchema('“waiting”'), v.description('These clients, and no others, wait for an answer.')),
   check: ({ world }, wanted) =>
     describeMismatch(
       'Who waits',

@@ -1,14 +1,14 @@
 /** Who belongs to the cluster: as the leader has it, and while nobody leads, as the newest entry says. */
 import * as v from 'valibot';
 import { currentConfiguration } from '../../../sim/index.ts';
-import { configurationSchema as membersSchema, serverListSchema } from '../values/servers.ts';
+import { configurationSchema, serverListSchema } from '../values/servers.ts';
 import { defineExpectation } from './define.ts';
 import { describeMismatch, configurationText, serverListText } from './helpers.ts';
 
 export const members = defineExpectation({
   id: 'members',
   schema: v.pipe(
-    membersSchema('“members”'),
+    configurationSchema('“members”'),
     v.description('The voters of the cluster; "S1 S2 S3 -> S3 S4 S5" while old and new ones must both agree.'),
   ),
   check: ({ world }, wanted) =>

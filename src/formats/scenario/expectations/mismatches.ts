@@ -4,14 +4,14 @@ import { integerSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 import { perServerSchema, describeMismatch, checkEachServer } from './helpers.ts';
 
-const MOST = 1_000_000;
+const MAX_COUNT = 1_000_000;
 
 export const mismatches = defineExpectation({
   id: 'mismatches',
   schema: perServerSchema(
     'mismatches',
     'How often each server has refused entries that its log did not fit.',
-    integerSchema('A number', 0, MOST),
+    integerSchema('A number', 0, MAX_COUNT),
   ),
   check(history, wanted) {
     const refusals = new Map<number, number>();

@@ -33,7 +33,9 @@ export type FileArgs = Readonly<Record<string, unknown>>;
 export function argEntries({ id, params }: Parameterized): v.ObjectEntries {
   return Object.fromEntries(
     params.map((param) => {
-      const schema = isDialValue(id, param) ? dialValue : v.pipe(paramSchema(param), v.description(hintOf(param)));
+      const schema = isSettingValue(id, param)
+        ? settingValue
+        : v.pipe(paramSchema(param), v.description(hintOf(param)));
       return [param.name, defaultOf(param) === undefined ? schema : v.exactOptional(schema)];
     }),
   );
@@ -43,29 +45,29 @@ export function argEntries({ id, params }: Parameterized): v.ObjectEntries {
 export function readArgs({ id, params }: Parameterized, args: FileArgs): StepActionArgs {
   const given = params.filter(({ type, name }) => type !== 'client' || args[name] !== undefined);
   const read = Object.fromEntries(given.map((param) => [param.name, readValue(param, args[param.name])]));
-  if (!turnsDial(id) || !countsMillis(read['dial'])) return read;
+  if (!changesSetting(id) || !countsMillis(read['dial'])) return read;
   return { ...read, value: toMicros(read['value'] as number) };
 }
 
 /** What stands for nothing is left out: no server in particular, no servers, no index, "" and "none". */
 export function writeArgs({ id, params }: Parameterized, args: StepActionArgs): FileArgs {
-  const told = params.filter((param) => defaultOf(param) === undefined || !isNothing(args[param.name]));
+  const told = params.filter((param) => defaultOf(param) === undefined || !isEmptyValue(args[param.name]));
   const file = Object.fromEntries(told.map((param) => [param.name, writeValue(param, args[param.name]!)]));
-  if (!turnsDial(id) || !countsMillis(args['dial'])) return file;
+  if (!changesSetting(id) || !countsMillis(args['dial'])) return file;
   return { ...file, value: toMilliseconds(args['value'] as Micros) };
 }
-const isNothing = (value: StepActionValue | undefined): boolean =>
+const isEmptyValue = (value: StepActionValue | undefined): boolean =>
   value === undefined ||
   value === 0 ||
   value === 'none' ||
   (typeof value === 'object' && 'length' in value && value.length === 0) ||
   value === '';
 
-const turnsDial = (id: string): boolean => id === 'setDial' || id === 'setClientDial';
+const changesSetting = (id: string): boolean => id === 'setDial' || id === 'setClientDial';
 /** A dial is turned in its own unit: milliseconds, or parts per thousand. */
-const isDialValue = (id: string, param: VerbParam): boolean => turnsDial(id) && param.name === 'value';
+const isSettingValue = (id: string, param: VerbParam): boolean => changesSetting(id) && param.name === 'value';
 const countsMillis = (dial: unknown): boolean => findSetting(String(dial))?.unit === 'ms';
-const dialValue = v.pipe(
+const settingValue = v.pipe(
   millisecondsSchema('Value', 0, toMilliseconds(Math.max(...SETTINGS.map(({ max }) => max)))),
   v.description(
     'Milliseconds, except for those that count something else: parts per thousand, times a second, entries, clients, retries, sessions.',

@@ -39,7 +39,7 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
     options: { ...fresh.options, ...optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE), ...options },
   };
   const ruled = unsafe === undefined || unsafe.length === 0 ? bare : withOptions(bare, { unsafe });
-  const dialled = withOptions(ruled, { dials: toRunSettings(readDials(dials ?? {})) });
+  const dialled = withOptions(ruled, { dials: toRunSettings(readSettings(dials ?? {})) });
   const begun = Object.entries(initial).map(([name, server]) => ({ name, server: readServer(name, server) }));
   const whole = begun.length === 0 ? dialled : { ...dialled, initial: begun.map(({ server }) => server) };
 
@@ -79,7 +79,7 @@ export function writeCluster({ simulatorVersion, seed, clock, options, initial }
     ...(unsafe === undefined || unsafe.length === 0 ? {} : { unsafe }),
     ...(turned.length === 0
       ? {}
-      : { dials: Object.fromEntries(turned.map(({ id }) => [id, writeDial(id, dials[id]!)])) }),
+      : { dials: Object.fromEntries(turned.map(({ id }) => [id, writeSetting(id, dials[id]!)])) }),
     ...(initial === undefined ? {} : { initial: Object.fromEntries(initial.map(writeServer)) }),
   };
 }
@@ -90,8 +90,8 @@ const withOptions = <R extends { readonly options: object }>(run: R, options: ob
 });
 
 const countsMillis = (id: string): boolean => findSetting(id)?.unit === 'ms';
-const writeDial = (id: keyof Settings, value: number): number => (countsMillis(id) ? toMilliseconds(value) : value);
-function readDials(dials: Readonly<Record<string, number>>): Record<string, number> {
+const writeSetting = (id: keyof Settings, value: number): number => (countsMillis(id) ? toMilliseconds(value) : value);
+function readSettings(dials: Readonly<Record<string, number>>): Record<string, number> {
   return Object.fromEntries(
     Object.entries(dials).map(([id, value]) => [id, countsMillis(id) ? toMicros(value) : value]),
   );

@@ -5,7 +5,7 @@ export type DecodedText =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly problem: TextProblem };
 
-/** Browsers and Node share it; of what else a page has this room knows nothing. */
+/** Available in browsers and in Node. This module has no DOM types. */
 declare const TextDecoder: new (
   encoding: string,
   options?: { readonly fatal: boolean },

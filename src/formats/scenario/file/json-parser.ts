@@ -12,11 +12,11 @@ import { toPlainText } from '../values/plain-text.ts';
 import type { TextProblem } from './problem.ts';
 
 /** What a file may have in characters; the longest script of the library has some ten thousand. */
-const MOST_TEXT = 1_000_000;
+const MAX_TEXT = 1_000_000;
 /** Of what is no JSON at all the first are enough. */
-const MOST_ERRORS = 100;
+const MAX_ERRORS = 100;
 /** A scenario nests seven deep. */
-const MOST_DEPTH = 32;
+const MAX_DEPTH = 32;
 
 export type JsonPath = readonly (string | number)[];
 export interface TextPosition {
@@ -29,8 +29,8 @@ export type ParsedJson =
   | { readonly ok: false; readonly problems: readonly TextProblem[] };
 
 export function parseJson(raw: string): ParsedJson {
-  if (raw.length > MOST_TEXT) {
-    return whole(`The file may have at most ${MOST_TEXT} characters, and this has ${raw.length}.`);
+  if (raw.length > MAX_TEXT) {
+    return whole(`The file may have at most ${MAX_TEXT} characters, and this has ${raw.length}.`);
   }
   const text = toPlainText(raw);
   if (text.trim() === '') return whole('The file is empty. A scenario begins with “{ "raftarium": 1, ... }”.');
@@ -38,7 +38,7 @@ export function parseJson(raw: string): ParsedJson {
   if (tooDeep !== null) return { ok: false, problems: [tooDeep] };
   const errors: ParseError[] = [];
   const tree = parseTree(text, errors, { allowTrailingComma: true });
-  const problems = errors.slice(0, MOST_ERRORS).map((error) => syntaxProblem(text, error));
+  const problems = errors.slice(0, MAX_ERRORS).map((error) => syntaxProblem(text, error));
   if (tree !== undefined && problems.length === 0) problems.push(...twice(text, tree));
   if (tree === undefined || problems.length > 0) return { ok: false, problems: firstOfEachLine(problems) };
   return { ok: true, value: valueOf(tree), place: (path, of) => placeIn(text, tree, path, of) };
@@ -59,8 +59,8 @@ function depthProblem(text: string): TextProblem | null {
     const offset = scanner.getTokenOffset();
     const first = text[offset]!;
     if ('}]'.includes(first)) depth--;
-    if ('{['.includes(first) && ++depth > MOST_DEPTH) {
-      const problem = `Lists and objects lie in each other deeper than ${MOST_DEPTH} levels here; a scenario never does.`;
+    if ('{['.includes(first) && ++depth > MAX_DEPTH) {
+      const problem = `Lists and objects lie in each other deeper than ${MAX_DEPTH} levels here; a scenario never does.`;
       return { ...placeAt(text, offset), path: '', problem };
     }
   }
@@ -116,7 +116,7 @@ function twice(text: string, tree: Node): TextProblem[] {
   const look = (node: Node, path: JsonPath): void => {
     const seen = new Set<unknown>();
     for (const [i, child] of (node.children ?? []).entries()) {
-      if (found.length === MOST_ERRORS) return;
+      if (found.length === MAX_ERRORS) return;
       const [key, value] = node.type === 'object' ? child.children! : [undefined, child];
       const here = [...path, key === undefined ? i : String(key.value)];
       if (key !== undefined && seen.has(key.value)) {

@@ -6,13 +6,13 @@
 const WIDTH = 120;
 
 export function printJson(value: unknown): string {
-  return `${broken(value, '')}\n`;
+  return `${printMultiline(value, '')}\n`;
 }
 
 /** `used`: characters of the line before and behind it. */
 function print(value: unknown, indent: string, used: number): string {
-  const line = flat(value);
-  return indent.length + used + line.length <= WIDTH && !listsObjects(value) ? line : broken(value, indent);
+  const line = printInline(value);
+  return indent.length + used + line.length <= WIDTH && !listsObjects(value) ? line : printMultiline(value, indent);
 }
 
 function listsObjects(value: unknown): boolean {
@@ -21,8 +21,8 @@ function listsObjects(value: unknown): boolean {
   return Array.isArray(value) ? value.some(isObject) : Object.values(value).some(listsObjects);
 }
 
-function broken(value: unknown, indent: string): string {
-  if (typeof value !== 'object' || value === null) return flat(value);
+function printMultiline(value: unknown, indent: string): string {
+  if (typeof value !== 'object' || value === null) return printInline(value);
   const inner = `${indent}  `;
   if (Array.isArray(value)) {
     if (value.length === 0) return '[]';
@@ -35,9 +35,9 @@ function broken(value: unknown, indent: string): string {
   return pairs.length === 0 ? '{}' : `{\n${pairs.join(',\n')}\n${indent}}`;
 }
 
-function flat(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(flat).join(', ')}]`;
+function printInline(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(printInline).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const pairs = Object.entries(value).map(([key, item]) => `${JSON.stringify(key)}: ${flat(item)}`);
+  const pairs = Object.entries(value).map(([key, item]) => `${JSON.stringify(key)}: ${printInline(item)}`);
   return pairs.length === 0 ? '{}' : `{ ${pairs.join(', ')} }`;
 }

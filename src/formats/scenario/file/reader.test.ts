@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readScenario } from './reader.ts';
 
-// What is wrong with a file: where, and what is allowed there. `hostile.test.ts` tries that nothing is thrown.
+// What is wrong with a file: where, and what is allowed there. `malformed.test.ts` tries that nothing is thrown.
 
 const problemsOf = (text: string): string[] => {
   const read = readScenario(text);

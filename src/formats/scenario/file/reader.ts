@@ -12,7 +12,7 @@ import { readExpect, readSteps } from './steps.ts';
 import { type JsonPath, formatJsonPath, parseJson } from './json-parser.ts';
 
 /** More are not read by anybody at once. */
-const MOST_PROBLEMS = 20;
+const MAX_PROBLEMS = 20;
 
 export type ReadScenarioResult =
   | { readonly ok: true; readonly scenario: Scenario }
@@ -21,14 +21,14 @@ export type ReadScenarioResult =
 /** Never throws. Problems stand in the order of the text; at most 20 are told. */
 export function readScenario(text: string): ReadScenarioResult {
   const read = parseJson(text);
-  if (!read.ok) return { ok: false, problems: read.problems.slice(0, MOST_PROBLEMS) };
+  if (!read.ok) return { ok: false, problems: read.problems.slice(0, MAX_PROBLEMS) };
   const found: { path: JsonPath; problem: string; of: 'key' | 'value' }[] = [];
   const report: ProblemReporter = (path, problem, of = 'value') => {
     found.push({ path, problem, of });
   };
   const scenario = readValue(read.value, report);
   if (scenario !== null && found.length === 0) return { ok: true, scenario };
-  const told = found.slice(0, MOST_PROBLEMS).map(({ path, problem, of }) => ({
+  const told = found.slice(0, MAX_PROBLEMS).map(({ path, problem, of }) => ({
     ...read.place(path, of),
     path: formatJsonPath(path),
     problem,

@@ -171,7 +171,7 @@ const IN_UNITS = {
   entries: '',
 } as const satisfies Record<SettingDefinition['unit'], string>;
 
-const dialsSchema = objectSchema(
+const settingsSchema = objectSchema(
   '“dials”',
   Object.fromEntries(
     SETTINGS.map(({ id, label, unit, min, max, words }) => {
@@ -245,7 +245,7 @@ export const clusterSchema = objectSchema('“cluster”', {
   unsafe: optional(
     described('Rules that are switched off.', listSchema('“unsafe”', keywordSchema('A rule', MUTANT_IDS), 50)),
   ),
-  dials: optional(dialsSchema),
+  dials: optional(settingsSchema),
   initial: optional(described('Servers that begin with a term, a vote, a log.', initialSchema)),
 });
 

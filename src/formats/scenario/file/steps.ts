@@ -72,7 +72,7 @@ function readStep(step: FileStep, servers: number, path: JsonPath, report: Probl
   }
   return {
     wait: readWait(step, servers, path, report),
-    action: readAct(step, servers, path, report),
+    action: readAction(step, servers, path, report),
     note: step.note ?? '',
     question: step.ask === undefined ? null : readQuestion(step.ask, [...path, 'ask'], report),
     label: step.label ?? '',
@@ -106,7 +106,7 @@ function readWait(
   return parsed.ok ? { kind: 'until', condition, args: parsed.condition.args, within: toMicros(within) } : null;
 }
 
-function readAct(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): StepAction | null {
+function readAction(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): StepAction | null {
   const verb = step.do;
   if (verb === undefined) return null;
   const adds = namesNewServers(verb);

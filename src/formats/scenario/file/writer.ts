@@ -13,11 +13,11 @@ export function writeScenario(scenario: Scenario): string {
     $schema: './scenario.schema.json',
     raftarium: 1,
     title,
-    ...said({ goal, misconception, correction }),
+    ...nonEmptyFields({ goal, misconception, correction }),
     ...(minutes === 0 ? {} : { minutes }),
     ...(sections.length === 0 ? {} : { sections }),
     ...(tasks.length === 0 ? {} : { tasks }),
-    ...said({ teacher }),
+    ...nonEmptyFields({ teacher }),
     ...(shows === 'logs' && { shows }),
     cluster: writeCluster(scenario.start),
     steps: scenario.steps.map(writeStep),
@@ -29,9 +29,9 @@ function writeStep({ wait, action, note, question, label, expect }: ScenarioStep
   return {
     ...writeWait(wait),
     ...(action === null ? {} : { do: action.verb, ...writeArgs(STEP_KIND_BY_NAME.get(action.verb)!, action.args) }),
-    ...said({ note }),
+    ...nonEmptyFields({ note }),
     ...(question === null ? {} : { ask: writeQuestion(question) }),
-    ...said({ label }),
+    ...nonEmptyFields({ label }),
     ...writeExpect(expect),
   };
 }
@@ -56,9 +56,9 @@ function writeQuestion({ text, answers, until }: ScenarioQuestion): FileQuestion
     answers: answers.map((answer) => ({
       text: answer.text,
       ...(answer.right ? { right: true } : {}),
-      ...said({ because: answer.because }),
+      ...nonEmptyFields({ because: answer.because }),
     })),
-    ...said({ until }),
+    ...nonEmptyFields({ until }),
   };
 }
 
@@ -68,6 +68,6 @@ function writeExpect(expect: readonly ScenarioExpectation[]): { readonly expect?
 }
 
 /** Texts that are not empty. */
-function said(texts: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
+function nonEmptyFields(texts: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(texts).filter(([, text]) => text !== ''));
 }

@@ -17,10 +17,10 @@ import { awaitTurn, type ScenarioRunState } from './run-state.ts';
 /** '' or why it was refused. */
 export function runAction(play: ScenarioRunState, { verb: name, args }: StepAction): string {
   const verb = findVerb(name);
-  return verb === undefined ? command(play, name, args) : verb.perform(stageOf(play), args);
+  return verb === undefined ? command(play, name, args) : verb.perform(createVerbContext(play), args);
 }
 
-function stageOf(play: ScenarioRunState): VerbContext {
+function createVerbContext(play: ScenarioRunState): VerbContext {
   return {
     get world() {
       return play.history.world;
@@ -49,7 +49,7 @@ function resolved(world: World, args: StepActionArgs): Record<string, ArgValue> 
       found[name] = value as ArgValue;
       continue;
     }
-    const message = messagesInFlight(world).find((envelope) => isMeant(value, envelope));
+    const message = messagesInFlight(world).find((envelope) => matchesRef(value, envelope));
     if (message === undefined)
       return `No ${value.type} from ${end(value.from, value)} to ${end(value.to, value)} is on its way.`;
     found[name] = message.id;
@@ -61,7 +61,7 @@ const isRef = (value: StepActionValue): value is MessageRef =>
   typeof value === 'object' && !Array.isArray(value) && 'type' in value;
 
 /** Requests between servers carry the kind of message in full. */
-function isMeant(ref: MessageRef, { from, to, body }: Envelope): boolean {
+function matchesRef(ref: MessageRef, { from, to, body }: Envelope): boolean {
   if (ref.client !== undefined && ref.client !== clientOfEnvelope({ body })) return false;
   return from === ref.from && to === ref.to && (body.type === ref.type || body.type === `${ref.type}Request`);
 }

@@ -45,7 +45,7 @@ export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunO
   };
   let done: EventId = 0;
   for (const [i, step] of scenario.steps.entries()) {
-    done = take(play, step, done, (problem) => {
+    done = runStep(play, step, done, (problem) => {
       fail(i, problem);
     });
     if (play.stopReason !== '') {
@@ -66,7 +66,7 @@ export function runScenarioWithHistory(scenario: Scenario, options: ScenarioRunO
 }
 
 /** Waits and acts. The answer is the first event that it has done itself. */
-function take(
+function runStep(
   play: ScenarioRunState,
   { wait, action }: ScenarioStep,
   done: EventId,

@@ -17,7 +17,7 @@ export function waitForStep(play: ScenarioRunState, wait: StepWait | null, done:
     case undefined:
       return '';
     case 'at':
-      return awaitPlace(play, wait.at, wait.after);
+      return awaitPosition(play, wait.at, wait.after);
     case 'later':
       advanceTo(play, play.history.world.now + wait.by);
       play.exact = wait.by > 0;
@@ -28,7 +28,7 @@ export function waitForStep(play: ScenarioRunState, wait: StepWait | null, done:
 }
 
 /** All events before `at`, then `after` of that very instant. */
-function awaitPlace(play: ScenarioRunState, at: Micros, after: number): string {
+function awaitPosition(play: ScenarioRunState, at: Micros, after: number): string {
   const { world } = play.history;
   play.exact = true;
   if (at < world.now) return `It should come at ${at / MS} ms, and it is ${world.now / MS} ms already.`;

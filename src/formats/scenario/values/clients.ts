@@ -4,7 +4,7 @@ import { MAX_CLIENTS } from '../../../sim/settings/settings.ts';
 import { showValue } from '../../../sim/util/validation.ts';
 import { plainIntegerSchema, isScalar, listSchema, lenientSchema } from './schemas.ts';
 
-/** Of what `client` has let pass. */
+/** For a name that `clientSchema` accepted. */
 export const clientId = (name: string): number => Number(name.slice(1));
 export const clientName = (id: number): string => `C${id}`;
 

@@ -73,7 +73,7 @@ export function keywordSchema<const Words extends readonly string[]>(label: stri
 /** Control characters and halves of pairs. Signs without a shape of their own join emoji and letters. */
 const CONTROL = /(?!\n)[\p{Cc}\p{Cs}]/u;
 
-/** Lines of prose; in `line` no line may end. */
+/** Lines of prose; `lineSchema` allows only one. */
 export function proseSchema(label: string, most: number) {
   const schema = v.pipe(
     v.string(({ input }) => `${label} must be text in double quotes, not “${showValue(input)}”.`),
@@ -196,6 +196,6 @@ export const isScalar = (value: unknown): value is string | number =>
 export const plainIntegerSchema = (min: number, max: number) =>
   v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 
-/** Of what `server` has let pass. */
+/** For a name that `serverSchema` accepted. */
 export const serverId = (name: string): number => Number(name.slice(1));
 export const serverName = (id: number): string => `S${id}`;

@@ -5,7 +5,7 @@ import { type MessageId, messagesInFlight, nodeOf, type World } from '../../../s
 import { protectsLeader } from '../../../sim/settings/options.ts';
 import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, VerbParam } from './define.ts';
-import { deliverMessage, finishWrites, firstProblem, onTheWay, whyUnavailable } from './messages.ts';
+import { deliverMessage, finishWrites, firstProblem, messagesBetween, whyUnavailable } from './messages.ts';
 
 /** Who campaigns, and whose votes it asks for. */
 export const CANDIDACY_PARAMS: readonly VerbParam[] = [
@@ -36,14 +36,14 @@ export function requestVotes(stage: VerbContext, server: ServerId, via: readonly
   return (
     stage.command('timeout', { server }) ||
     finishWrites(stage, server) ||
-    (roleOf(stage.world, server) === 'preCandidate' ? askAll(stage, 'PreVote', server, via, since) : '') ||
-    (roleOf(stage.world, server) === 'candidate' ? askAll(stage, 'RequestVote', server, via, since) : '') ||
+    (roleOf(stage.world, server) === 'preCandidate' ? requestAll(stage, 'PreVote', server, via, since) : '') ||
+    (roleOf(stage.world, server) === 'candidate' ? requestAll(stage, 'RequestVote', server, via, since) : '') ||
     holdRest(stage, server, since)
   );
 }
 
 /** All requests, then all answers: a candidate asks in parallel (EL-1). */
-function askAll(
+function requestAll(
   stage: VerbContext,
   what: 'PreVote' | 'RequestVote',
   server: ServerId,
@@ -51,11 +51,11 @@ function askAll(
   since: MessageId,
 ): string {
   const request = (voter: ServerId) => {
-    const [sent] = onTheWay(stage.world, `${what}Request`, server, voter, since);
+    const [sent] = messagesBetween(stage.world, `${what}Request`, server, voter, since);
     return sent === undefined ? `No vote request from S${server} reaches S${voter}.` : deliverMessage(stage, sent);
   };
   const answer = (voter: ServerId) => {
-    const [sent] = onTheWay(stage.world, `${what}Response`, voter, server, since);
+    const [sent] = messagesBetween(stage.world, `${what}Response`, voter, server, since);
     if (sent !== undefined) return deliverMessage(stage, sent);
     return hearsFromLeader(stage.world, voter) ? '' : `No answer from S${voter} reaches S${server}.`;
   };

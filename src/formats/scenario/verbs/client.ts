@@ -2,7 +2,7 @@ import type { ServerId } from '../../../raft/core/types.ts';
 import { CLIENT, commandDefinition, type CommandParam, type World } from '../../../sim/index.ts';
 import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
-import { deliverMessage, finishWrites, onTheWay, whyUnavailable } from './messages.ts';
+import { deliverMessage, finishWrites, messagesBetween, whyUnavailable } from './messages.ts';
 
 export const client: ScenarioVerb = {
   id: 'client',
@@ -29,7 +29,7 @@ function request(stage: VerbContext, command: 'write' | 'read', args: StepAction
   const since = stage.world.nextMessage;
   const problem = whyUnavailable(stage.world, target) || stage.command(command, { ...args, target });
   if (problem !== '') return problem;
-  const sent = onTheWay(stage.world, 'ClientRequest', CLIENT, target, since).at(-1);
+  const sent = messagesBetween(stage.world, 'ClientRequest', CLIENT, target, since).at(-1);
   if (sent === undefined) return `The request does not reach S${target}.`;
   return deliverMessage(stage, sent) || finishWrites(stage, target);
 }

@@ -5,7 +5,7 @@ import type { VerbContext, ScenarioVerb } from './define.ts';
 import { listServerNames } from './messages.ts';
 
 /** From the answers to its first try a candidate knows the highest term of its voters, and its second goes beyond. */
-const MOST_TRIES = 3;
+const MAX_TRIES = 3;
 
 export const elect: ScenarioVerb = {
   id: 'elect',
@@ -24,16 +24,16 @@ function campaign(stage: VerbContext, server: ServerId, via: readonly ServerId[]
     const term = termOf(stage.world, server) + 1;
     const problem = requestVotes(stage, server, via);
     if (problem !== '' || roleOf(stage.world, server) === 'leader') return problem;
-    if (term > reached || tries === MOST_TRIES) {
+    if (term > reached || tries === MAX_TRIES) {
       const votes =
         via.length === 0 ? 'its own vote alone: its voters stand under “via”' : `the votes of ${listServerNames(via)}`;
-      return `S${server} does not win term ${term} with ${votes}.${loyalty(stage.world, via)}`;
+      return `S${server} does not win term ${term} with ${votes}.${stickinessHint(stage.world, via)}`;
     }
   }
 }
 
 /** What keeps voters from another leader, and how that ends. */
-function loyalty(world: World, via: readonly ServerId[]): string {
+function stickinessHint(world: World, via: readonly ServerId[]): string {
   const loyal = via.filter((voter) => hearsFromLeader(world, voter));
   if (loyal.length === 0) return '';
   return ` Who hears a leader votes for no other: let ${listServerNames(loyal)} miss it first, with “silence”.`;

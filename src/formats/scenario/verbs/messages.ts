@@ -11,7 +11,7 @@ type Type = Body['type'];
 export type InFlightMessage<T extends Type> = Envelope & { readonly body: Extract<Body, { type: T }> };
 
 /** What is on its way from one to the other, in the order of sending; `since`: the number of the first that counts. */
-export function onTheWay<T extends Type>(
+export function messagesBetween<T extends Type>(
   world: World,
   type: T,
   from: ServerId,

@@ -3,13 +3,13 @@ import type { Index, Leader, ServerId, Term } from '../../../raft/core/types.ts'
 import { nodeOf, type World } from '../../../sim/index.ts';
 import { termOf } from './candidacy.ts';
 import type { VerbContext, ScenarioVerb } from './define.ts';
-import { deliverMessage, type InFlightMessage, finishWrites, onTheWay, whyUnavailable } from './messages.ts';
+import { deliverMessage, type InFlightMessage, finishWrites, messagesBetween, whyUnavailable } from './messages.ts';
 
 /** Entries, or what the leader's snapshot has in place of them (SN-3). */
 type Request = InFlightMessage<'AppendEntriesRequest' | 'InstallSnapshotRequest'>;
 
 /** More refusals than a log may have entries: no script comes near. */
-const MOST_EXCHANGES = 2000;
+const MAX_EXCHANGES = 2000;
 
 export const replicate: ScenarioVerb = {
   id: 'replicate',
@@ -21,16 +21,16 @@ export const replicate: ScenarioVerb = {
   help: 'The leader sends AppendEntries and hears the answer, again after each refusal, until the follower has its log.',
   perform(stage, args) {
     const [from, to, upto] = [args['from'], args['to'], args['upto']] as [ServerId, ServerId, Index];
-    return whyUnavailable(stage.world, from) || whyUnavailable(stage.world, to) || bringLevel(stage, from, to, upto);
+    return whyUnavailable(stage.world, from) || whyUnavailable(stage.world, to) || bringUpToDate(stage, from, to, upto);
   },
 };
 
 /** What is on its way already goes first; it is not enough where it does not tell the commitIndex of now. */
-function bringLevel(stage: VerbContext, from: ServerId, to: ServerId, upto: Index): string {
+function bringUpToDate(stage: VerbContext, from: ServerId, to: ServerId, upto: Index): string {
   const commitIndex = nodeOf(stage.world, from).server.volatile.commitIndex;
   const term = termOf(stage.world, from);
   let told = false;
-  for (let exchanges = 0; exchanges < MOST_EXCHANGES; exchanges++) {
+  for (let exchanges = 0; exchanges < MAX_EXCHANGES; exchanges++) {
     const leader = leadership(stage.world, from);
     const goesOn = termOf(stage.world, from) === term;
     // MC-9: a leader that has been removed steps down as soon as that is committed.
@@ -44,7 +44,7 @@ function bringLevel(stage: VerbContext, from: ServerId, to: ServerId, upto: Inde
     if (problem !== '') return problem;
     told ||= next !== undefined && tells(next, commitIndex);
   }
-  return `S${to} still refuses after ${MOST_EXCHANGES} messages.`;
+  return `S${to} still refuses after ${MAX_EXCHANGES} messages.`;
 }
 
 /** The core sends to all at once, when its heartbeat timer runs out. */
@@ -67,14 +67,17 @@ function exchange(stage: VerbContext, request: Request): string {
   const problem = deliverMessage(stage, request);
   if (problem !== '') return problem;
   const answer =
-    onTheWay(stage.world, 'AppendEntriesResponse', to, from, since)[0] ??
-    onTheWay(stage.world, 'InstallSnapshotResponse', to, from, since)[0];
+    messagesBetween(stage.world, 'AppendEntriesResponse', to, from, since)[0] ??
+    messagesBetween(stage.world, 'InstallSnapshotResponse', to, from, since)[0];
   return answer === undefined ? `No answer from S${to} reaches S${from}.` : deliverMessage(stage, answer);
 }
 
 /** In the order of sending. */
 const requests = (world: World, from: ServerId, to: ServerId, term: Term): Request[] =>
-  [...onTheWay(world, 'AppendEntriesRequest', from, to), ...onTheWay(world, 'InstallSnapshotRequest', from, to)]
+  [
+    ...messagesBetween(world, 'AppendEntriesRequest', from, to),
+    ...messagesBetween(world, 'InstallSnapshotRequest', from, to),
+  ]
     .filter(({ body }) => body.term === term)
     .sort((a, b) => a.id - b.id);
 
