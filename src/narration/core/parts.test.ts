@@ -22,7 +22,7 @@ test.each([
 
 // Screen readers and the CSV export both use the spoken form.
 test('server and client names are capitalized in the spoken events of the membership scenarios', () => {
-  const sentences = SCENARIO_LIBRARY.filter(({ group }) => group === 'members').flatMap(({ text }) => {
+  const sentences = SCENARIO_LIBRARY.filter(({ group }) => group === 'membership').flatMap(({ text }) => {
     const { history } = runScenarioWithHistory(scenarioOf(text));
     return [...eventsFrom(history, 0)].flatMap((event) => sentencesOf(describeRecordedEvent(history, event)));
   });

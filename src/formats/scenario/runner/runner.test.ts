@@ -123,7 +123,7 @@ describe('acts', () => {
   test('whatever a scenario says, what cannot even be asked for is a sentence', () => {
     const scenario = scenarioWith(MANUAL_CLUSTER, [CRASH]);
     const [step] = scenario.steps;
-    const odd = ['fly', 'crash'].map((verb) => ({ ...step!, act: { verb, args: { planet: 3 } } }));
+    const odd = ['fly', 'crash'].map((verb) => ({ ...step!, action: { verb, args: { planet: 3 } } }));
     const { failures } = runScenario({ ...scenario, steps: odd });
     expect(failures.map(({ step }) => step)).toEqual([0, 1]);
     expect(failures[0]!.problem).toContain('There is no command “fly”');
