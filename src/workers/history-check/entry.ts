@@ -1,5 +1,5 @@
 /** The Web Worker that checks a history file. The page cancels a check by terminating it. */
-import { createHistoryCheckHandler, type HistoryCheckRequest } from './handler.ts';
+import { createHistoryCheckHandler, type HistoryCheckRequest } from './service.ts';
 
 const scope = self as DedicatedWorkerGlobalScope;
 const handle = createHistoryCheckHandler();

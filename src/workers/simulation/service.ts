@@ -169,7 +169,7 @@ async function inquire(
   within: StartDeadline,
 ): Promise<SimulationResponse> {
   try {
-    const { answerInquiry } = await import('./lazy-methods.ts');
+    const { answerInquiry } = await import('./methods/on-demand.ts');
     return answerInquiry(at, request, within);
   } catch (error) {
     const { problem } = crash(error);
@@ -184,8 +184,8 @@ async function rehearse(
   options: HistoryOptions,
 ): Promise<SimulationResponse> {
   try {
-    const { answerRehearsal } = await import('./scenarios/scenario-methods.ts');
-    return answerRehearsal(request, { ...options, isOutOfTime: within(LONGEST_REPLAY) });
+    const { answerRehearsal } = await import('./methods/scenarios.ts');
+    return answerRehearsal(request, { ...options, exhausted: within(LONGEST_REPLAY) });
   } catch (error) {
     return failed(request.n, { ...crash(error).problem, kind: 'badRequest' });
   }

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { createHistoryCheckHandler, type HistoryCheckRequest } from '../../../workers/history-check/handler.ts';
+import { createHistoryCheckHandler, type HistoryCheckRequest } from '../../../workers/history-check/service.ts';
 import type { WorkerLike } from '../run/connection.ts';
 import { createHistoryCheckStore } from './history-check.ts';
 

@@ -5,7 +5,7 @@ import type {
   HistoryCheckRequest,
   HistoryCheckResponse,
   HistoryCheckSummary,
-} from '../../../workers/history-check/handler.ts';
+} from '../../../workers/history-check/service.ts';
 import type { HistoryProblem } from '../../../formats/history-file/types.ts';
 import type { WorkerLike } from '../run/connection.ts';
 

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { defaultRun } from '../../sim/index.ts';
-import { SECOND } from '../../sim/util/time.ts';
-import { createSimulationService } from './service.ts';
-import type { SimulationResponse } from './frame/types.ts';
-import { type TestClient, openTestClient, type TestRequest, TEST_VIEWPORT } from './testing/test-client.ts';
+import { defaultRun } from '../../../sim/index.ts';
+import { SECOND } from '../../../sim/util/time.ts';
+import { createSimulationService } from '../service.ts';
+import type { SimulationResponse } from '../frame/types.ts';
+import { type TestClient, openTestClient, type TestRequest, TEST_VIEWPORT } from '../testing/test-client.ts';
 
 // What is asked about the present and the past of a run. The answers' contents are the simulator's own tests' business.
 

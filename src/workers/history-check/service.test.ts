@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { HistoryOperation } from '../../linearizability/types.ts';
 import { serializeHistory } from '../../linearizability/serialization.ts';
 import type { HistoryExcerpt } from '../../formats/history-file/excerpt.ts';
-import { createHistoryCheckHandler, type HistoryCheckResponse } from './handler.ts';
+import { createHistoryCheckHandler, type HistoryCheckResponse } from './service.ts';
 
 function check(operations: readonly HistoryOperation[]) {
   const handle = createHistoryCheckHandler();

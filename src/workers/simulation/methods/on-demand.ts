@@ -3,32 +3,32 @@
  * it is loaded when the first of them is asked. Imports from where things are: what comes through the simulator's door
  * is loaded with it.
  */
-import { isMutantId } from '../../raft/mutants/index.ts';
-import { renameBranch } from '../../history/branches/management.ts';
-import { compareBranches } from '../../history/branches/comparison.ts';
-import { openCounterexample } from '../../history/branches/counterexample.ts';
-import { replayWith } from '../../history/branches/what-if.ts';
-import { listChoices } from '../../history/choices/choice-previews.ts';
-import { randomChoice } from '../../sim/choices/random-choice.ts';
-import { predicateFor } from '../../sim/conditions/predicates/index.ts';
-import { isReadModeId } from '../../sim/settings/read-modes.ts';
-import { parseCondition } from '../../sim/conditions/parse.ts';
-import { explain, serverKnowledge } from '../../history/explain/index.ts';
-import { stateHash } from '../../sim/analysis/state-hash.ts';
-import { listRuleFirings, countRuleFirings } from '../../history/queries/rule-firings.ts';
-import type { History } from '../../history/record/history.ts';
-import { eventsFrom } from '../../history/record/replay.ts';
-import { describeRecordedEvent } from '../../history/record/event-rows.ts';
-import type { EventId, SimEvent } from '../../sim/state/types.ts';
-import type { EventRow } from '../../history/describe/types.ts';
-import { isOptionId } from '../../sim/settings/options.ts';
-import { traceSlice } from '../../formats/trace/writer.ts';
-import { runCommand, TOO_MANY_BRANCHES } from './session/commands.ts';
-import { eventDetail } from './queries/event-detail.ts';
-import { runUntilEvent, runSearchSlice } from './session/event-search.ts';
-import { setHold } from './session/hold.ts';
-import { setConditionWatch } from './session/condition-watch.ts';
-import type { LazyRequest, SimulationResponse } from './frame/types.ts';
+import { isMutantId } from '../../../raft/mutants/index.ts';
+import { renameBranch } from '../../../history/branches/management.ts';
+import { compareBranches } from '../../../history/branches/comparison.ts';
+import { openCounterexample } from '../../../history/branches/counterexample.ts';
+import { replayWith } from '../../../history/branches/what-if.ts';
+import { listChoices } from '../../../history/choices/choice-previews.ts';
+import { randomChoice } from '../../../sim/choices/random-choice.ts';
+import { isReadModeId } from '../../../sim/settings/read-modes.ts';
+import { predicateFor } from '../../../sim/conditions/predicates/index.ts';
+import { parseCondition } from '../../../sim/conditions/parse.ts';
+import { explain, serverKnowledge } from '../../../history/explain/index.ts';
+import { stateHash } from '../../../sim/analysis/state-hash.ts';
+import { listRuleFirings, countRuleFirings } from '../../../history/queries/rule-firings.ts';
+import type { History } from '../../../history/record/history.ts';
+import { eventsFrom } from '../../../history/record/replay.ts';
+import { describeRecordedEvent } from '../../../history/record/event-rows.ts';
+import type { EventId, SimEvent } from '../../../sim/state/types.ts';
+import type { EventRow } from '../../../history/describe/types.ts';
+import { isOptionId } from '../../../sim/settings/options.ts';
+import { traceSlice } from '../../../formats/trace/writer.ts';
+import { runCommand, TOO_MANY_BRANCHES } from '../session/commands.ts';
+import { eventDetail } from '../queries/event-detail.ts';
+import { runUntilEvent, runSearchSlice } from '../session/event-search.ts';
+import { setHold } from '../session/hold.ts';
+import { setConditionWatch } from '../session/condition-watch.ts';
+import type { LazyRequest, SimulationResponse } from '../frame/types.ts';
 import {
   type MoveResult,
   failed,
@@ -39,7 +39,7 @@ import {
   type SimulationSession,
   startNewEpoch,
   type StartDeadline,
-} from './session/session.ts';
+} from '../session/session.ts';
 
 /** However many are asked for, an answer stays about as small as a frame. */
 const MOST_ROWS = 24;
@@ -109,7 +109,7 @@ export async function answerInquiry(
     case 'digest':
       return { type: 'digest', n, digest: stateHash(history.world) };
     case 'record': {
-      const { exportScenario: answerRecord } = await import('./queries/scenario-export.ts');
+      const { exportScenario: answerRecord } = await import('../queries/scenario-export.ts');
       return answerRecord(history, request);
     }
     case 'rows':
@@ -117,7 +117,7 @@ export async function answerInquiry(
     case 'trace':
       return { type: 'trace', n, ...traceSlice(history, request.from, request.limit) };
     default: {
-      const { answerAboutClients } = await import('./queries/client-history.ts');
+      const { answerAboutClients } = await import('./client-history.ts');
       return answerAboutClients(showing, request, within(LONGEST_REPLAY));
     }
   }

@@ -11,7 +11,7 @@ import { createBranches, type History, type TimelineData } from '../../../histor
 import type { Micros } from '../../../sim/index.ts';
 import type { ScenarioPreview, ScenarioRequest, SimulationResponse, FrameViewport } from '../frame/types.ts';
 import { buildSessionFrame } from '../session/session.ts';
-import { createSurpriseRun } from './surprise.ts';
+import { createSurpriseRun } from '../scenarios/surprise.ts';
 import { queryTimeline } from '../queries/timeline.ts';
 import { createSentState } from '../frame/sent-state.ts';
 
