@@ -1,7 +1,8 @@
 import { type CommandName, defaultRun, type Run } from '../../src/sim/index.ts';
 import { SECOND } from '../../src/sim/util/time.ts';
+import type { SimulationRequest } from '../../src/workers/simulation/protocol.ts';
 import { createSimulationService } from '../../src/workers/simulation/service.ts';
-import type { SimulationRequest, FrameViewport } from '../../src/workers/simulation/frame/types.ts';
+import type { FrameViewport } from '../../src/workers/simulation/frame/types.ts';
 import { expect, test } from '../support/test.ts';
 
 const view: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 1, maxMessages: 100 };
@@ -34,15 +35,15 @@ function troubled(): Run {
 
 function requests(): readonly SimulationRequest[] {
   const frames = Array.from({ length: 30 }, (_, i): SimulationRequest => {
-    return { type: 'frame', n: i + 2, to: (i + 1) * 333_333, budgetMs: 1e9, stopOnKey: false, view };
+    return { type: 'advance', to: (i + 1) * 333_333, budgetMs: 1e9, stopOnKey: false, view };
   });
   return [
-    { type: 'open', n: 1, run: troubled(), at: 0 },
+    { type: 'openRun', run: troubled(), at: 0 },
     ...frames,
-    { type: 'frame', n: 100, to: 60 * SECOND, budgetMs: 1e9, stopOnKey: false, view },
-    { type: 'events', n: 101, query: { filter: 'all', server: 0, before: Infinity, limit: 24 } },
-    { type: 'timeline', n: 102, query: { from: 0, to: 10 * SECOND, maxMessages: 200, maxEvents: 200 } },
-    { type: 'undo', n: 103, view },
+    { type: 'advance', to: 60 * SECOND, budgetMs: 1e9, stopOnKey: false, view },
+    { type: 'getEvents', query: { filter: 'all', server: 0, before: Infinity, limit: 24 } },
+    { type: 'getTimeline', query: { from: 0, to: 10 * SECOND, maxMessages: 200, maxEvents: 200 } },
+    { type: 'undo', view },
   ];
 }
 
@@ -59,8 +60,8 @@ test('the same run has the same history in the browser and in Node, to the bit',
     const answers: string[] = [];
     for (const request of asked) {
       const answer = await new Promise((resolve) => {
-        worker.addEventListener('message', ({ data }) => resolve(data), { once: true });
-        worker.postMessage(request);
+        worker.addEventListener('message', ({ data }) => resolve(data.reply), { once: true });
+        worker.postMessage({ id: 0, request });
       });
       answers.push(JSON.stringify(answer, (_, value) => (ArrayBuffer.isView(value) ? Object.values(value) : value)));
     }
@@ -69,9 +70,11 @@ test('the same run has the same history in the browser and in Node, to the bit',
   }, requests());
 
   const handle = createSimulationService(() => 0);
-  const here = requests().map((request) =>
-    JSON.stringify(handle(request), (_, value) => (ArrayBuffer.isView(value) ? Object.values(value) : value)),
-  );
+  const here: string[] = [];
+  for (const request of requests())
+    here.push(
+      JSON.stringify(await handle(request), (_, value) => (ArrayBuffer.isView(value) ? Object.values(value) : value)),
+    );
   expect(here.join('').length).toBeGreaterThan(20_000);
   expect(there).toEqual(here);
 });

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright/test';
+import type { SimulationCall } from '../../../src/workers/simulation/protocol.ts';
 import { createSimulationService } from '../../../src/workers/simulation/service.ts';
-import type { SimulationRequest, SimulationResponse } from '../../../src/workers/simulation/frame/types.ts';
 import { Cluster } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
@@ -256,18 +256,16 @@ const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.json'))
   .map((name) => ({ name, text: readFileSync(join(folder, name), 'utf8') }));
 
-type Ask = (request: SimulationRequest) => Promise<SimulationResponse>;
-
 /** Plays every scenario, then the run that it is, up to its end: what failed, and the hash of the state. */
-async function playAll(ask: Ask) {
+async function playAll(request: SimulationCall) {
   const ends: { name: string; failures: unknown; digest: unknown }[] = [];
   for (const { name, text } of files) {
-    const played = await ask({ type: 'perform', n: 1, text });
-    if (played.type !== 'performed') throw new Error(`${name} is not played: ${JSON.stringify(played)}`);
-    const { run, end, failures } = played.performance;
-    await ask({ type: 'open', n: 2, run, at: end.now, events: end.events });
-    const hashed = await ask({ type: 'digest', n: 3 });
-    ends.push({ name, failures, digest: hashed.type === 'digest' ? hashed.digest : hashed });
+    const played = await request({ type: 'playScenario', text });
+    if (!played.ok || 'problems' in played.value) throw new Error(`${name} is not played: ${JSON.stringify(played)}`);
+    const { run, end, failures } = played.value.performance;
+    await request({ type: 'openRun', run, at: end.now, events: end.events });
+    const hashed = await request({ type: 'getStateHash' });
+    ends.push({ name, failures, digest: hashed.value ?? hashed.error });
   }
   return ends;
 }
@@ -285,15 +283,15 @@ test('every scenario passes its expectations here, and ends in the same state as
   const there = await playAll((request) =>
     worker.evaluate(
       (worker, request) =>
-        new Promise<SimulationResponse>((resolve) => {
-          worker.addEventListener('message', ({ data }) => resolve(data), { once: true });
-          worker.postMessage(request);
+        new Promise<never>((resolve) => {
+          worker.addEventListener('message', ({ data }) => resolve(data.reply as never), { once: true });
+          worker.postMessage({ id: 0, request });
         }),
-      request,
+      request as unknown,
     ),
   );
   const handle = createSimulationService(() => 0);
-  const here = await playAll(async (request) => handle(request));
+  const here = await playAll(handle);
   expect(here.flatMap(({ failures }) => failures)).toEqual([]);
   expect(new Set(here.map(({ digest }) => digest)).size).toBeGreaterThan(files.length / 2);
   expect(there).toEqual(here);

@@ -8,10 +8,13 @@ test('the simulation runs in a Worker and streams at most one frame a picture', 
     window.Worker = class extends Worker {
       constructor(...args: ConstructorParameters<typeof Worker>) {
         super(...args);
-        this.addEventListener('message', ({ data }) => (counts.answered += Number(data.type === 'frame')));
+        this.addEventListener(
+          'message',
+          ({ data }) => (counts.answered += Number(data.reply.value?.keyframe !== undefined)),
+        );
       }
-      override postMessage(message: { type: string }): void {
-        if (['frame', 'open', 'step', 'command', 'undo', 'redo'].includes(message.type)) counts.asked++;
+      override postMessage(message: { request: { type: string } }): void {
+        if (['advance', 'openRun', 'step', 'runCommand', 'undo', 'redo'].includes(message.request.type)) counts.asked++;
         counts.most = Math.max(counts.most, counts.asked - counts.answered);
         super.postMessage(message);
       }

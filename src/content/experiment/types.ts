@@ -29,17 +29,6 @@ export interface Trial {
   readonly took: Micros | null;
 }
 
-/** Asked of the worker: some trials of a setting, by consecutive seeds; or one, to be opened. */
-export type ExperimentRequest = { readonly n: number; readonly experiment: ExperimentId; readonly setting: string } & (
-  | { readonly type: 'trials'; readonly firstSeed: number; readonly count: number }
-  | { readonly type: 'open'; readonly seed: number }
-);
-
-export type ExperimentResponse =
-  /** As many as fitted into a slice of time, at least one. */
-  | { readonly type: 'trials'; readonly n: number; readonly trials: readonly Trial[] }
-  | { readonly type: 'opened'; readonly n: number; readonly trial: TrialScenario };
-
 /** A trial as the text of a scenario. */
 export interface TrialScenario {
   readonly text: string;

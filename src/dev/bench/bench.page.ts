@@ -1,8 +1,9 @@
 /** Starts the benchmarks' workers when asked and hands their answers to whoever drives the page. */
-import { askWorker } from './history/requests.ts';
+import { connectWorker } from '../../workers/rpc/client.ts';
+import type { SimulationApi, SimulationErrorKind } from '../../workers/simulation/protocol.ts';
 import { type NavigationTimes, measureNavigation } from './history/navigation.ts';
 import { CHANNEL_WORKLOADS, MEMORY_RUN_HOURS } from './harness/workloads.ts';
-import { simulateHours, type LongSession as Lived } from './history/memory.ts';
+import { simulateHours, type LongSession } from './history/memory.ts';
 
 declare global {
   interface Window {
@@ -13,7 +14,7 @@ declare global {
     runChannelBenchmark(): Promise<readonly NavigationTimes[]>;
     /** Lives here, where the heap can be weighed. */
     liveForHours(): void;
-    lived?: Lived;
+    lived?: LongSession;
   }
 }
 
@@ -35,8 +36,9 @@ window.runChannelBenchmark = async () => {
   const done: NavigationTimes[] = [];
   for (const { servers, events, times } of CHANNEL_WORKLOADS) {
     const worker = new Worker(new URL('../../workers/simulation/entry.ts', import.meta.url), { type: 'module' });
-    done.push(await measureNavigation(askWorker(worker), servers, events, times));
-    worker.terminate();
+    const client = connectWorker<SimulationApi, SimulationErrorKind>(worker);
+    done.push(await measureNavigation(client.request, servers, events, times));
+    client.close();
   }
   return done;
 };

@@ -1,5 +1,5 @@
 /** All that the store takes from the browser, in one place, so that tests bring their own. */
-import type { WorkerLike } from './run/connection.ts';
+import type { WorkerLike } from '../../workers/rpc/port.ts';
 
 export interface StorageLike {
   getItem(key: string): string | null;

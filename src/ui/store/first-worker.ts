@@ -1,5 +1,5 @@
 /** The simulation's first worker may be started before the page itself is run, so that both get ready side by side. */
-import type { WorkerLike } from './run/connection.ts';
+import type { WorkerLike } from '../../workers/rpc/port.ts';
 import { startSimulationWorker } from './workers.ts';
 
 let ready: WorkerLike | null = null;

@@ -51,16 +51,13 @@ export {
 export type { StoryStep, TextProblem } from '../../formats/scenario/index.ts';
 export type {
   ClientOperationState,
-  EventDetail,
-  FiringsQuery,
   LogCell,
   LogWindow,
-  MessageField,
   MessageInFlight,
   NetworkState,
-  ScenarioPreview,
   ServerState,
 } from '../../workers/simulation/frame/types.ts';
+export type { EventDetail, FiringsQuery, MessageField, ScenarioPreview } from '../../workers/simulation/protocol.ts';
 export type {
   BranchId,
   BranchInfo,

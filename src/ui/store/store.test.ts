@@ -84,7 +84,7 @@ describe('pace', () => {
       // The worker reaches a tenth of what it is asked for.
       const { clock } = state();
       return answer(
-        request.type === 'frame' ? { ...request, to: Math.floor(clock + (request.to - clock) / 10) } : request,
+        request.type === 'advance' ? { ...request, to: Math.floor(clock + (request.to - clock) / 10) } : request,
       );
     };
     await environment.pass(3000);

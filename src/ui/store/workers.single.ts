@@ -3,7 +3,7 @@ import Experiments from '../../workers/experiment/entry.ts?worker&inline';
 import HistoryWorker from '../../workers/history-check/entry.ts?worker&inline';
 import Searches from '../../workers/model-checker/entry.ts?worker&inline';
 import Simulation from '../../workers/simulation/entry.ts?worker&inline';
-import type { WorkerLike } from './run/connection.ts';
+import type { WorkerLike } from '../../workers/rpc/port.ts';
 
 export const startSimulationWorker = (): WorkerLike => new Simulation();
 export const startExperimentWorker = (): WorkerLike => new Experiments();

@@ -1,5 +1,5 @@
 /** The workers of the page, each out of a file of its own beside it. */
-import type { WorkerLike } from './run/connection.ts';
+import type { WorkerLike } from '../../workers/rpc/port.ts';
 
 export const startSimulationWorker = (): WorkerLike =>
   new Worker(new URL('../../workers/simulation/entry.ts', import.meta.url), { type: 'module' });

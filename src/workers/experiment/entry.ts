@@ -1,9 +1,8 @@
-/** What the browser starts as a Worker of its own: it is stopped by ending it. */
-import { handleExperiment } from './service.ts';
-import type { ExperimentRequest } from '../../content/experiment/types.ts';
+/** The entry point of the experiment worker. The page stops an experiment by terminating it. */
+import { serveRpc } from '../rpc/server.ts';
+import { createExperimentService } from './service.ts';
 
-const scope = self as DedicatedWorkerGlobalScope;
-
-scope.addEventListener('message', ({ data }) => {
-  scope.postMessage(handleExperiment(data as ExperimentRequest, () => performance.now()));
-});
+serveRpc(
+  self,
+  createExperimentService(() => performance.now()),
+);

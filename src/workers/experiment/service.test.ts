@@ -1,31 +1,36 @@
 import { expect, test } from 'vitest';
-import { handleExperiment } from './service.ts';
+import { createExperimentService } from './service.ts';
 import { EXPERIMENTS } from '../../content/experiment/index.ts';
 import { measureTrial } from '../../content/experiment/random-timeouts/trial.ts';
 import { TIMEOUT_RANGES } from '../../content/experiment/random-timeouts/settings.ts';
 
-const asked = { n: 4, experiment: 'random-timeouts', setting: '150-300' } as const;
+const asked = { experiment: 'random-timeouts', setting: '150-300' } as const;
 const still = () => 0;
 
-test('tries consecutive seeds, each as it would be tried alone', () => {
-  const answer = handleExperiment({ ...asked, type: 'trials', firstSeed: 11, count: 3 }, still);
+test('tries consecutive seeds, each as it would be tried alone', async () => {
+  const answer = await createExperimentService(still)({ ...asked, type: 'runTrials', firstSeed: 11, count: 3 });
   const trials = [11, 12, 13].map((seed) => ({
     setting: '150-300',
     seed,
     took: measureTrial(TIMEOUT_RANGES[5]!, seed),
   }));
-  expect(answer).toEqual({ type: 'trials', n: 4, trials });
+  expect(answer).toEqual({ ok: true, value: trials });
 });
 
-test('answers with as many as a slice of time holds, and with one at least', () => {
+test('answers with as many as a slice of time holds, and with one at least', async () => {
   let wall = 0;
-  const answer = handleExperiment({ ...asked, type: 'trials', firstSeed: 1, count: 100 }, () => (wall += 1000));
-  expect(answer).toMatchObject({ trials: [{ seed: 1 }] });
+  const answer = await createExperimentService(() => (wall += 1000))({
+    ...asked,
+    type: 'runTrials',
+    firstSeed: 1,
+    count: 100,
+  });
+  expect(answer).toMatchObject({ value: [{ seed: 1 }] });
 });
 
-test('opens a trial', () => {
-  const answer = handleExperiment({ ...asked, type: 'open', seed: 5 }, still);
-  expect(answer).toMatchObject({ type: 'opened', n: 4, trial: { from: { events: expect.any(Number) } } });
+test('opens a trial', async () => {
+  const answer = await createExperimentService(still)({ ...asked, type: 'getTrialScenario', seed: 5 });
+  expect(answer).toMatchObject({ value: { from: { events: expect.any(Number) } } });
 });
 
 test.each(EXPERIMENTS)('$id: settings have names of their own and curves that only rise', ({ settings }) => {

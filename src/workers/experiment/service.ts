@@ -1,20 +1,25 @@
-/** Request in, answer out. The wall clock bounds how many trials one answer holds, and nothing else. */
+/** The experiment worker's methods. */
 import { TRIAL_RUNNERS } from '../../content/experiment/trial-runners.ts';
-import type { ExperimentRequest, ExperimentResponse, Trial } from '../../content/experiment/types.ts';
+import type { Trial } from '../../content/experiment/types.ts';
+import { createRpcHandler } from '../rpc/server.ts';
+import type { RpcCall } from '../rpc/types.ts';
+import type { ExperimentApi } from './protocol.ts';
 
-/** Wall milliseconds: so often the page hears how far it has come. */
-const SLICE = 60;
+/** How often the page gets new results. */
+const SLICE_MS = 60;
 
-export function handleExperiment(request: ExperimentRequest, wall: () => number): ExperimentResponse {
-  const { n, experiment, setting } = request;
-  const laboratory = TRIAL_RUNNERS[experiment];
-  if (request.type === 'open') return { type: 'opened', n, trial: laboratory.open(setting, request.seed) };
-  const { firstSeed, count } = request;
-  const until = wall() + SLICE;
-  const trials: Trial[] = [];
-  do {
-    const seed = firstSeed + trials.length;
-    trials.push({ setting, seed, took: laboratory.measure(setting, seed) });
-  } while (trials.length < count && wall() < until);
-  return { type: 'trials', n, trials };
+/** `wall` returns wall time in milliseconds. It only limits how many trials one reply holds. */
+export function createExperimentService(wall: () => number): RpcCall<ExperimentApi> {
+  return createRpcHandler<ExperimentApi>({
+    runTrials({ experiment, setting, firstSeed, count }) {
+      const until = wall() + SLICE_MS;
+      const trials: Trial[] = [];
+      do {
+        const seed = firstSeed + trials.length;
+        trials.push({ setting, seed, took: TRIAL_RUNNERS[experiment].measure(setting, seed) });
+      } while (trials.length < count && wall() < until);
+      return trials;
+    },
+    getTrialScenario: ({ experiment, setting, seed }) => TRIAL_RUNNERS[experiment].open(setting, seed),
+  });
 }

@@ -1,19 +1,19 @@
 import { expect, test } from 'vitest';
 import type { HistoryOperation } from '../../linearizability/types.ts';
 import { serializeHistory } from '../../linearizability/serialization.ts';
-import type { HistoryExcerpt } from '../../formats/history-file/excerpt.ts';
-import { createHistoryCheckHandler, type HistoryCheckResponse } from './service.ts';
+import type { ExcerptQuery } from '../../formats/history-file/excerpt.ts';
+import { createHistoryCheckService } from './service.ts';
 
-function check(operations: readonly HistoryOperation[]) {
-  const handle = createHistoryCheckHandler();
-  const response = handle({ type: 'check', bytes: Buffer.from(serializeHistory(operations)), initial: null });
-  if (response.type !== 'checked') throw new Error('The history was rejected.');
-  return { ...response, handle };
-}
-
-function excerptOf(response: HistoryCheckResponse): HistoryExcerpt {
-  if (response.type !== 'excerpt') throw new Error('The response is not an excerpt.');
-  return response.excerpt;
+async function check(operations: readonly HistoryOperation[]) {
+  const handle = createHistoryCheckService();
+  const { value } = await handle({
+    type: 'checkHistory',
+    bytes: Buffer.from(serializeHistory(operations)),
+    initial: null,
+  });
+  if (value?.type !== 'checked') throw new Error('The history was rejected.');
+  const getExcerpt = async (query: ExcerptQuery) => (await handle({ type: 'getExcerpt', query })).value!;
+  return { ...value, getExcerpt };
 }
 
 const put = (key: string, value: string, call: number): HistoryOperation => ({
@@ -25,12 +25,12 @@ const put = (key: string, value: string, call: number): HistoryOperation => ({
   return: call + 1,
 });
 
-test('pages through a linearizable history in linearization order', () => {
+test('pages through a linearizable history in linearization order', async () => {
   const operations = Array.from({ length: 250 }, (_, i) => put(`k${i % 2}`, String(i), 1000 - 2 * i));
-  const { excerpt: first, handle } = check(operations);
+  const { excerpt: first, getExcerpt } = await check(operations);
   const parts = [first];
   for (let start = first.next; start !== null; start = parts.at(-1)!.next) {
-    parts.push(excerptOf(handle({ type: 'excerpt', query: { scope: 'all', key: null, start } })));
+    parts.push(await getExcerpt({ scope: 'all', key: null, start }));
   }
   expect(parts.map(({ previous, start, end }) => [previous, start, end])).toEqual([
     [null, 0, 100],
@@ -42,7 +42,7 @@ test('pages through a linearizable history in linearization order', () => {
   );
 });
 
-test('opens with only the conflict, and finds it among all operations', () => {
+test('opens with only the conflict, and finds it among all operations', async () => {
   const waiting = Array.from({ length: 300 }, (_, i): HistoryOperation => ({
     client: 1,
     op: 'get',
@@ -50,7 +50,7 @@ test('opens with only the conflict, and finds it among all operations', () => {
     call: 10 + i,
   }));
   const stale: HistoryOperation = { client: 2, op: 'get', key: 'x', result: 'old', call: 250.5, return: 251 };
-  const { summary, excerpt, handle } = check([
+  const { summary, excerpt, getExcerpt } = await check([
     put('x', 'old', 0),
     put('x', 'new', 2),
     put('y', '1', 240),
@@ -63,13 +63,15 @@ test('opens with only the conflict, and finds it among all operations', () => {
     { label: 'put x = new', conflictNumber: 1 },
     { label: 'get x: old', conflictNumber: 2, position: '304' },
   ]);
-  const all = excerptOf(handle({ type: 'excerpt', query: { scope: 'all', key: 'x', start: null } }));
+  const all = await getExcerpt({ scope: 'all', key: 'x', start: null });
   expect(all).toMatchObject({ total: 303, operations: { length: 100 } });
   expect(all.operations).toContainEqual(excerpt.operations[2]);
 });
 
-test('reports the line of bytes that are not text', () =>
-  expect(createHistoryCheckHandler()({ type: 'check', bytes: Uint8Array.of(10, 0xc3), initial: null })).toMatchObject({
+test('reports the line of bytes that are not text', async () =>
+  expect(
+    (await createHistoryCheckService()({ type: 'checkHistory', bytes: Uint8Array.of(10, 0xc3), initial: null })).value,
+  ).toMatchObject({
     type: 'rejected',
     problem: { line: 2, problem: expect.stringContaining('UTF-8') },
   }));

@@ -1,8 +1,8 @@
-/** What the browser starts for each search. Ending the worker gives its memory back. */
-import { createModelCheckerHandler } from './service.ts';
-import type { ModelCheckerMessage } from './protocol.ts';
+/** The entry point of the model checker worker. Each check has its own, so terminating it frees the check's memory. */
+import { serveRpc } from '../rpc/server.ts';
+import { createModelCheckerService } from './service.ts';
 
-const scope = self as DedicatedWorkerGlobalScope;
-const handle = createModelCheckerHandler(() => performance.now());
-
-scope.addEventListener('message', ({ data }) => scope.postMessage(handle(data as ModelCheckerMessage)));
+serveRpc(
+  self,
+  createModelCheckerService(() => performance.now()),
+);

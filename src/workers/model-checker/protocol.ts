@@ -1,4 +1,4 @@
-/** What the page asks of a worker that searches, and what it is answered: one reply to each request, in their order. */
+/** The model checker worker's API. A worker runs at most one check, and the page cancels it by terminating the worker. */
 import type { ClaimId } from '../../model-checker/claims/index.ts';
 import type { Index, MutantId, RoleName, ServerId, Term } from '../../raft/index.ts';
 import type { EventRow, Moment } from '../../history/index.ts';
@@ -33,28 +33,23 @@ export interface ModelCheckRequest {
   readonly after?: readonly ModelChoice[];
 }
 
-export interface ModelCheckerService {
-  /** Without a question, for the one that the start comes with. */
-  propose(start: ModelCheckStart, question: ModelCheckQuery | null): ModelCheckProposal;
-  need(rule: MutantId): RuleNecessity;
-  /** Begins the one search of this worker, and answers with what it takes for granted. */
-  open(query: ModelCheckRequest): readonly string[];
-  /** Goes on with it for so many wall milliseconds. */
-  advance(budget: number): ModelCheckUpdate;
-  prospects(start: ModelCheckStart): readonly NextOutcome[];
-  play(start: ModelCheckStart, choices: readonly ModelChoice[]): RunDiagram;
-  levels(): readonly GameLevel[];
-  /** Takes the steps `after` by hand. */
-  walk(query: ModelCheckRequest): GamePosition;
+export interface ModelCheckerApi {
+  /** Suggests bounds for a query. If `question` is null, it uses the query that comes with the start. */
+  proposeCheck(params: {
+    readonly start: ModelCheckStart;
+    readonly question: ModelCheckQuery | null;
+  }): ModelCheckProposal;
+  getRuleNecessity(params: { readonly rule: MutantId }): RuleNecessity;
+  /** Starts this worker's check and returns its assumptions. */
+  startCheck(params: ModelCheckRequest): readonly string[];
+  /** Continues the check for about `budgetMs` of wall time and returns its progress. */
+  continueCheck(params: { readonly budgetMs: number }): ModelCheckUpdate;
+  getNextOutcomes(params: { readonly start: ModelCheckStart }): readonly NextOutcome[];
+  playChoices(params: { readonly start: ModelCheckStart; readonly choices: readonly ModelChoice[] }): RunDiagram;
+  getGameLevels(): readonly GameLevel[];
+  /** The position after the player has taken the steps in `after`. */
+  getGamePosition(params: ModelCheckRequest): GamePosition;
 }
-
-export interface ModelCheckerMessage<Name extends keyof ModelCheckerService = keyof ModelCheckerService> {
-  readonly name: Name;
-  readonly args: Parameters<ModelCheckerService[Name]>;
-}
-export type ModelCheckerReply<Value = unknown> =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly problem: string };
 
 export interface ModelCheckProposal {
   readonly cluster: RunDiagramCluster;

@@ -1,4 +1,8 @@
-/** What the browser starts as a Worker. */
-import { serve } from './serve.ts';
+/** The entry point of the simulation worker. */
+import { serveRpc } from '../rpc/server.ts';
+import { createSimulationService } from './service.ts';
 
-serve(self as DedicatedWorkerGlobalScope, () => performance.now());
+serveRpc(
+  self,
+  createSimulationService(() => performance.now()),
+);

@@ -1,157 +1,206 @@
-/** What the page asks of the simulation; see `protocol.ts` for the answers. */
+/**
+ * The simulation worker's API. Replies are plain data and bounded in size, except where a comment says otherwise.
+ * `service.ts` says which module implements each request.
+ */
+import type { ScenarioResult, TextProblem } from '../../formats/scenario/index.ts';
+import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
+import type { ScenarioQuestion } from '../../formats/scenario/types.ts';
+import type {
+  CheckedTimeRange,
+  LinearizabilityResult,
+  LinearizationTail,
+  OperationBar,
+  ReadModeComparison,
+} from '../../history/client-verdict.ts';
+import type {
+  BranchComparison,
+  BranchId,
+  EventPage,
+  Explanation,
+  ExplanationQuery,
+  Moment,
+  NextEventChoice,
+  RuleCount,
+  ServerKnowledge,
+  StoredBranches,
+  TimelineData,
+  TimelineQuery,
+  WhatIfSwitch,
+  EventRow,
+} from '../../history/index.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
-import type { Index, ServerId } from '../../raft/core/types.ts';
-import type { ScenarioQuestion as Asked } from '../../formats/scenario/types.ts';
-import type { CheckedTimeRange } from '../../history/client-verdict.ts';
-import type { BranchId, Moment, ExplanationQuery, WhatIfSwitch, TimelineQuery } from '../../history/index.ts';
-import type { CommandArgs } from '../../sim/commands/params.ts';
-import type { RunCommand } from '../../sim/index.ts';
+import type { Index, ServerId, Term } from '../../raft/core/types.ts';
+import type { RunCommand, CommandArgs } from '../../sim/index.ts';
 import type { EventId, MessageId, Micros } from '../../sim/state/types.ts';
+import type { RpcCall, RpcParams, RpcReply, RpcRequest } from '../rpc/types.ts';
+import type { Frame, FrameViewport, LogWindow, ServerState } from './frame/types.ts';
 
-type RequestNumber = number;
+export interface SimulationApi extends OpenRunApi, MoveApi, QueryApi, ClientHistoryApi, ScenarioApi {}
 
-export type SimulationRequest =
-  | ClientHistoryRequest
-  | (OpenRunOptions & { readonly type: 'open'; readonly n: RequestNumber })
-  /** A run with all its branches, as `keep` told of them; `run` is the one that is shown, had they all been lost. */
-  | (OpenRunOptions & { readonly type: 'restore'; readonly n: RequestNumber; readonly branches: unknown })
-  /** Advance to `to` (at most `budgetMs` of wall time), then one frame. `follow` stops early at a key sending. */
-  | {
-      readonly type: 'frame';
-      readonly n: RequestNumber;
+/** The failures that the page expects. It has its own text for the kinds that come without a message. */
+export type SimulationErrorKind =
+  | 'badRun'
+  | 'badRequest'
+  | 'nothingToUndo'
+  | 'nothingToRedo'
+  | 'nothingHappensNext'
+  | 'nothingBefore'
+  | 'tooManyBranches';
+
+export type SimulationRequest<Type extends keyof SimulationApi = keyof SimulationApi> = RpcRequest<SimulationApi, Type>;
+export type SimulationParams<Type extends keyof SimulationApi> = RpcParams<SimulationApi, Type>;
+export type SimulationReply<Value> = RpcReply<Value, SimulationErrorKind>;
+export type SimulationCall<NoReply = never> = RpcCall<SimulationApi, SimulationErrorKind, NoReply>;
+
+/** A request of `MoveApi` without its viewport, for callers that leave it to the sender. */
+export type MoveRequest = {
+  [Type in keyof MoveApi]: { readonly type: Type } & Omit<SimulationParams<Type>, 'view'>;
+}[keyof MoveApi];
+
+/** Replaces the open run. The frame repeats the run, so it is as large as the run. */
+export interface OpenRunApi {
+  openRun(params: OpenRunOptions): Frame;
+  /** Opens a run with the branches from `exportBranches`. If they are unusable, it opens `run` by itself. */
+  restoreRun(params: OpenRunOptions & { readonly branches: unknown }): Frame;
+}
+
+/** Moves through the open run or changes it, and replies with a frame of the new state. */
+export interface MoveApi {
+  /** Plays up to the time `to`, for at most `budgetMs` of wall time. The page sends one of these at a time. */
+  advance(
+    params: WithViewport & {
       readonly to: Micros;
       readonly budgetMs: number;
+      /** Stop after the first event that sends a message other than a heartbeat or its reply. */
       readonly stopOnKey: boolean;
-      /** Stop after one event, whatever it is. */
+      /** Stop after one event. */
       readonly one?: boolean;
       /** Stop after the first event with one of these marks. */
       readonly stopOnMarks?: number;
-      /** Not beyond this moment of the line. */
+      /** Stop at this moment at the latest. */
       readonly stop?: Moment;
-      readonly view: FrameViewport;
-    }
-  /** Take exactly one event. */
-  | { readonly type: 'step'; readonly n: RequestNumber; readonly view: FrameViewport }
-  | {
-      readonly type: 'command';
-      readonly n: RequestNumber;
-      readonly name: string;
-      readonly args: CommandArgs;
-      readonly view: FrameViewport;
-    }
-  /** Go to a moment of the branch, into what is known of it. */
-  | { readonly type: 'seek'; readonly n: RequestNumber; readonly to: SeekTarget; readonly view: FrameViewport }
-  /** Take back the look at one event. */
-  | { readonly type: 'stepBack'; readonly n: RequestNumber; readonly view: FrameViewport }
+    },
+  ): Frame;
+  /** Takes exactly one event. */
+  step(params: WithViewport): Frame;
+  /** Steps back one event. */
+  stepBack(params: WithViewport): Frame;
+  /** Goes to a moment in the part of the branch that has been simulated. */
+  seek(params: WithViewport & { readonly to: SeekTarget }): Frame;
+  /** Searches forward or backward for the next event that meets the goal. */
+  findEvent(params: EventSearchSlice & { readonly goal: EventSearchGoal; readonly direction: 1 | -1 }): Frame;
+  /** Searches forward for the next event that makes the named condition true. */
+  runUntil(params: EventSearchSlice & NameAndArgs): Frame;
+  runCommand(params: WithViewport & NameAndArgs): Frame;
+  /** Under the manual clock, takes one of the possible next events, drawn from the run's seed. */
+  takeRandomChoice(params: WithViewport): Frame;
+  undo(params: WithViewport): Frame;
+  redo(params: WithViewport): Frame;
+  changeBranch(params: WithViewport & { readonly change: BranchChange }): Frame;
+  /** Adds a branch that replays the shown one from the start with this rule, option or read mode turned on. */
+  replayWith(params: WithViewport & { readonly on: WhatIfSwitch }): Frame;
+  /** Adds a named branch that has these commands after the current moment. */
+  addBranch(
+    params: WithViewport & { readonly name: string; readonly commands: readonly RunCommand[]; readonly end: Moment },
+  ): Frame;
   /**
-   * Go on, or back, to the next event that meets the goal, for at most `budgetMs` of wall time and to the simulated
-   * time `until` beyond what is known: the frame's `search` says whether it is over. Nothing is lost when the page asks
-   * no further. A search in vain leads back to where it began, and the line is known no further than then.
+   * Hides everything after this moment from all replies, until the hold is moved or removed (null), or another run is
+   * opened. The hold covers every branch that shares the events right after it. A command at or before the hold starts a
+   * branch that is not held. A hold before the current moment also seeks there.
    */
-  | {
-      readonly type: 'find';
-      readonly n: RequestNumber;
-      readonly goal: EventSearchGoal;
-      readonly direction: 1 | -1;
-      /** The first slice of a search; likewise below. */
-      readonly begins: boolean;
-      readonly until: Micros;
-      readonly budgetMs: number;
-      readonly view: FrameViewport;
-    }
-  /** Like `find`, forwards, to the next event in which a condition of the registry comes true. */
-  | {
-      readonly type: 'runUntil';
-      readonly n: RequestNumber;
-      readonly name: string;
-      readonly args: CommandArgs;
-      readonly begins: boolean;
-      readonly until: Micros;
-      readonly budgetMs: number;
-      readonly view: FrameViewport;
-    }
-  /** The manual clock's dice: one of the choices, drawn from the run's seed, recorded like any other act. */
-  | { readonly type: 'randomChoice'; readonly n: RequestNumber; readonly view: FrameViewport }
-  /** A branch with this on throughout and all else as in the one that is shown; see `sim/branches/replay-with`. */
-  | { readonly type: 'replayWith'; readonly n: RequestNumber; readonly on: WhatIfSwitch; readonly view: FrameViewport }
-  /** A branch of this name that has these commands ahead of the present; see `sim/branches/follow`. */
-  | {
-      readonly type: 'follow';
-      readonly n: RequestNumber;
-      readonly name: string;
-      readonly commands: readonly RunCommand[];
-      readonly end: Moment;
-      readonly view: FrameViewport;
-    }
-  | { readonly type: 'branch'; readonly n: RequestNumber; readonly change: BranchChange; readonly view: FrameViewport }
-  /**
-   * Nothing beyond this moment of the shown line is told or gone to, however far it is known: frames end there, timelines,
-   * rows, searches and seeks too, until it is held elsewhere, freed (null), or another run is opened. So is every line
-   * that is the same up to there and beyond. What is done before it, or there, begins a line that nothing holds. Held
-   * before the present it moves the present there.
-   */
-  | { readonly type: 'hold'; readonly n: RequestNumber; readonly at: Moment | null; readonly view: FrameViewport }
-  /** From now on frames say whether this condition has come true since, on the way to the present; null: none is watched. */
-  | {
-      readonly type: 'watch';
-      readonly n: RequestNumber;
-      readonly condition: { readonly name: string; readonly args: CommandArgs } | null;
-      readonly view: FrameViewport;
-    }
-  | { readonly type: 'undo'; readonly n: RequestNumber; readonly view: FrameViewport }
-  | { readonly type: 'redo'; readonly n: RequestNumber; readonly view: FrameViewport }
-  | { readonly type: 'events'; readonly n: RequestNumber; readonly query: EventsQuery }
-  | { readonly type: 'timeline'; readonly n: RequestNumber; readonly query: TimelineQuery }
-  | { readonly type: 'message'; readonly n: RequestNumber; readonly message: MessageId }
-  /** One event of the line, ahead of the present too; null when it is not known. */
-  | { readonly type: 'row'; readonly n: RequestNumber; readonly event: EventId }
-  /** The same, with the server it happened at before and after it. */
-  | { readonly type: 'event'; readonly n: RequestNumber; readonly event: EventId }
-  | { readonly type: 'explain'; readonly n: RequestNumber; readonly question: ExplanationQuery }
-  | { readonly type: 'rules'; readonly n: RequestNumber }
-  | { readonly type: 'firings'; readonly n: RequestNumber; readonly query: FiringsQuery }
-  | { readonly type: 'choices'; readonly n: RequestNumber }
-  | { readonly type: 'knowledge'; readonly n: RequestNumber; readonly server: ServerId }
-  | { readonly type: 'compare'; readonly n: RequestNumber; readonly with: BranchId }
-  /** All branches as they can be stored. The answer is as long as what was done in them. */
-  | { readonly type: 'keep'; readonly n: RequestNumber }
-  /** What is wrong with the text of a scenario file. */
-  | { readonly type: 'check'; readonly n: RequestNumber; readonly text: string }
-  /** Plays the scenario that a text describes, without a look at it: what run it is, and whether all goes as it says. */
-  | { readonly type: 'perform'; readonly n: RequestNumber; readonly text: string }
-  /** What its end looks like. */
-  | { readonly type: 'preview'; readonly n: RequestNumber; readonly text: string }
-  /** A run drawn from a seed, in which something goes wrong; the answer is as to `perform`. */
-  | { readonly type: 'surprise'; readonly n: RequestNumber; readonly seed: number }
-  /** The branch as the text of a scenario file, up to the end of what is known; notes and questions at moments of it. */
-  | {
-      readonly type: 'record';
-      readonly n: RequestNumber;
-      readonly title: string;
-      readonly notes: readonly { readonly moment: Moment; readonly note: string; readonly question: Asked | null }[];
-    }
-  /** Lines of the trace of the branch, from line `from` (0: the run itself), about as many as `limit` characters hold. */
-  | { readonly type: 'trace'; readonly n: RequestNumber; readonly from: number; readonly limit: number }
-  /** The hash of the state at the present. */
-  | { readonly type: 'digest'; readonly n: RequestNumber }
-  /** Events of the line from this one on, ahead of the present too, oldest first; the answer is some of them. */
-  | { readonly type: 'rows'; readonly n: RequestNumber; readonly from: EventId };
+  setHold(params: WithViewport & { readonly at: Moment | null }): Frame;
+  /** From now on, frames report whether this condition has become true. Null stops watching. */
+  watchCondition(params: WithViewport & { readonly condition: NameAndArgs | null }): Frame;
+}
 
-/** About the clients' history up to the present. */
-export type ClientHistoryRequest =
-  /** Loads the checker: from here on frames carry its verdict. */
-  | { readonly type: 'verdict'; readonly n: RequestNumber }
-  | {
-      readonly type: 'bars';
-      readonly n: RequestNumber;
-      readonly stretch: CheckedTimeRange;
-      readonly clients: readonly number[];
-    }
-  | { readonly type: 'order'; readonly n: RequestNumber }
-  | { readonly type: 'finding'; readonly n: RequestNumber; readonly stretch: CheckedTimeRange }
-  | { readonly type: 'sixWays'; readonly n: RequestNumber }
-  /** As `raftarium history` reads it. The answer is as long as the history. */
-  | { readonly type: 'historyFile'; readonly n: RequestNumber };
+/** Reads the open run without changing it. */
+export interface QueryApi {
+  getEvents(params: { readonly query: EventsQuery }): EventPage;
+  /** Also finds events after the current moment. Null if there is no such event. */
+  getEventRow(params: { readonly event: EventId }): EventRow | null;
+  getEventDetail(params: { readonly event: EventId }): EventDetail | null;
+  getTimeline(params: { readonly query: TimelineQuery }): TimelineData;
+  /** Null if the message is no longer in flight. */
+  getMessageFields(params: { readonly message: MessageId }): readonly MessageField[] | null;
+  explain(params: { readonly question: ExplanationQuery }): Explanation;
+  getRuleCounts(): readonly RuleCount[];
+  getRuleFirings(params: { readonly query: FiringsQuery }): readonly EventRow[];
+  getNextEventChoices(): readonly NextEventChoice[];
+  getServerKnowledge(params: { readonly server: ServerId }): ServerKnowledge;
+  /** Compares the shown branch with another. Null if there is no such branch. */
+  compareBranches(params: { readonly with: BranchId }): BranchComparison | null;
+  getStateHash(): number;
+  /** All branches in their stored form, regardless of a hold. The reply grows with the number of commands. */
+  exportBranches(): StoredBranches;
+  /** The shown branch as a scenario file, with notes and questions. The reply grows with the number of commands. */
+  exportScenario(params: {
+    readonly title: string;
+    readonly notes: readonly {
+      readonly moment: Moment;
+      readonly note: string;
+      readonly question: ScenarioQuestion | null;
+    }[];
+  }): string;
+  /** About `limit` characters of the trace, from line `from` (line 0 is the run). `next` is null after the last part. */
+  exportTrace(params: { readonly from: number; readonly limit: number }): {
+    readonly lines: string;
+    readonly next: number | null;
+  };
+  /** One part of the list of all events, oldest first. `next` is null after the last part. */
+  exportEventRows(params: { readonly from: EventId }): {
+    readonly rows: readonly EventRow[];
+    readonly next: EventId | null;
+  };
+}
+
+/** Reads the clients' history up to the current moment. */
+export interface ClientHistoryApi {
+  /** Loads the linearizability checker and returns its verdict. From then on, frames carry the verdict. */
+  startLinearizabilityCheck(): Frame['verdict'];
+  /** `bars` is null if there are too many operations to draw. */
+  getOperationBars(params: { readonly stretch: CheckedTimeRange; readonly clients: readonly number[] }): {
+    readonly bars: readonly OperationBar[] | null;
+  };
+  getLinearizationTail(): LinearizationTail;
+  getLinearizabilityResult(params: { readonly stretch: CheckedTimeRange }): LinearizabilityResult;
+  /** Replays the run with each read mode. `compared` is null if that would take too long. */
+  compareReadModes(): { readonly compared: ReadModeComparison | null };
+  /** The text that `raftarium history` reads. The reply grows with the history. */
+  exportClientHistory(): string;
+}
+
+/** Works on scenario files. These requests need no open run and don't affect one. */
+export interface ScenarioApi {
+  /** The problems in the order of the text. Empty if the scenario is valid. */
+  validateScenario(params: { readonly text: string }): readonly TextProblem[];
+  /** Plays a scenario and checks its expectations. The reply grows with the number of commands. */
+  playScenario(params: { readonly text: string }): PlayedScenario | InvalidScenario;
+  previewScenario(params: { readonly text: string }): ScenarioPreview | InvalidScenario;
+  /** A run with random faults, drawn from the seed. */
+  createSurpriseRun(params: { readonly seed: number }): ScenarioResult;
+}
+
+export interface WithViewport {
+  readonly view: FrameViewport;
+}
+
+/** A command or condition. The worker validates it. */
+export interface NameAndArgs {
+  readonly name: string;
+  readonly args: CommandArgs;
+}
+
+/**
+ * One slice of a search. The frame's `search` says whether the search is over. The page cancels a search by sending no
+ * more slices. A search that finds nothing returns to where it began and discards what it simulated.
+ */
+export interface EventSearchSlice extends WithViewport {
+  /** True for the first slice. */
+  readonly begins: boolean;
+  /** The simulated time at which the search gives up. */
+  readonly until: Micros;
+  readonly budgetMs: number;
+}
 
 export interface OpenRunOptions {
   readonly run: unknown;
@@ -163,42 +212,6 @@ export interface OpenRunOptions {
   /** How far to replay the run, when that is further than `at`. */
   readonly known?: Moment;
 }
-
-/** What the first picture does not need: it is answered as soon as what it takes has been loaded. */
-export type LazyRequest = Extract<SimulationRequest, { type: (typeof INQUIRIES)[number] }>;
-const INQUIRIES = [
-  'explain',
-  'event',
-  'rules',
-  'firings',
-  'choices',
-  'knowledge',
-  'compare',
-  'randomChoice',
-  'replayWith',
-  'follow',
-  'runUntil',
-  'hold',
-  'watch',
-  'rows',
-  'record',
-  'trace',
-  'digest',
-  'verdict',
-  'bars',
-  'order',
-  'finding',
-  'sixWays',
-  'historyFile',
-] as const satisfies readonly SimulationRequest['type'][];
-/** What asks about runs that are not shown; none need be open. */
-export type ScenarioRequest = Extract<SimulationRequest, { type: (typeof REHEARSALS)[number] }>;
-const REHEARSALS = ['check', 'perform', 'preview', 'surprise'] as const satisfies readonly SimulationRequest['type'][];
-
-export const isLazyRequest = (request: SimulationRequest): request is LazyRequest =>
-  (INQUIRIES as readonly string[]).includes(request.type);
-export const isScenarioRequest = (request: SimulationRequest): request is ScenarioRequest =>
-  (REHEARSALS as readonly string[]).includes(request.type);
 
 /** Where to seek to. What lies beyond what is known is clamped to the end. */
 export type SeekTarget =
@@ -231,20 +244,6 @@ export interface FiringsQuery {
   readonly limit: number;
 }
 
-/** What of the state the page shows: bounds the size of a frame. */
-export interface FrameViewport {
-  /** Last log index wanted in the window; 0 = follow the longest log. */
-  readonly logEnd: Index;
-  /** Number of log columns wanted. */
-  readonly logColumns: number;
-  /** In big clusters messages are sent for the selection only; 0 = all. */
-  readonly selected: ServerId;
-  /** The server that is inspected, whose key-value store is wanted whole; 0 = none. */
-  readonly inspected: ServerId;
-  /** At most so many messages in flight. */
-  readonly maxMessages: number;
-}
-
 export interface EventsQuery {
   readonly filter: 'key' | 'all' | 'faults' | 'refused';
   /** Only this server; 0 = all. */
@@ -253,3 +252,39 @@ export interface EventsQuery {
   readonly before: EventId;
   readonly limit: number;
 }
+
+export interface PlayedScenario extends ScenarioMetadata {
+  readonly performance: ScenarioResult;
+  /** The failed expectations, with their positions in the text. */
+  readonly unmet: readonly TextProblem[];
+}
+
+export interface InvalidScenario {
+  readonly problems: readonly TextProblem[];
+}
+
+/** The end of a scenario, as a picture needs it; `end` is the time up to which its timeline reaches. */
+export interface ScenarioPreview {
+  readonly size: number;
+  readonly end: Micros;
+  readonly timeline: TimelineData;
+  readonly logs: LogWindow;
+  readonly servers: readonly ServerState[];
+}
+
+/** One event, and the server it happened at before and after it. */
+export interface EventDetail {
+  readonly row: EventRow;
+  readonly before: ServerState | null;
+  readonly after: ServerState | null;
+  /** Election timer before and after: what was left of it, Infinity when none runs. */
+  readonly timerBefore: Micros;
+  readonly timerAfter: Micros;
+  /** The logs before and after, as the terms of their last entries, from index `logFirst` on. */
+  readonly logFirst: Index;
+  readonly logBefore: readonly Term[];
+  readonly logAfter: readonly Term[];
+}
+
+/** What a message says, under its name in Figure 2; the entries of AppendEntries as their short texts. */
+export type MessageField = readonly [name: string, value: string | number | boolean | readonly string[]];

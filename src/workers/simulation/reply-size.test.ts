@@ -1,8 +1,8 @@
 import { serialize } from 'node:v8';
 import { describe, expect, test } from 'vitest';
 import { type CommandArgs, defaultRun } from '../../sim/index.ts';
+import type { SimulationReply } from './protocol.ts';
 import { createSimulationService } from './service.ts';
-import type { SimulationResponse } from './frame/types.ts';
 import { TEST_VIEWPORT } from './testing/test-client.ts';
 
 // What a frame may weigh at most, through structured cloning, while everything happens at once.
@@ -28,54 +28,51 @@ describe.each(cases)(
       [1, 1],
       [100, 1],
       [3, 20],
-    ])('at %dx with %d clients, under writes and faults', (speed, clients) => {
-      let n = 0;
+    ])('at %dx with %d clients, under writes and faults', async (speed, clients) => {
       const handle = createSimulationService(() => 0);
       let largest = { bytes: 0, what: '' };
-      const weigh = (what: string, response: SimulationResponse) => {
-        const size = weightOf(response);
+      const weigh = (what: string, reply: SimulationReply<object>) => {
+        const size = weightOf(reply);
         if (size > largest.bytes) {
-          const parts = 'frame' in response ? response.frame : 'timeline' in response ? response.timeline : response;
-          const weights = Object.entries(parts).map(([name, part]) => `${name} ${weightOf(part)}`);
+          const weights = Object.entries(reply.value ?? reply.error).map(([name, part]) => `${name} ${weightOf(part)}`);
           largest = { bytes: size, what: `${what}: ${weights.join(', ')}` };
         }
       };
-      handle({ type: 'open', n: n++, run: defaultRun(7, servers), at: 0 });
-      const command = (name: string, args: CommandArgs) =>
-        weigh(name, handle({ type: 'command', n: n++, name, args, view: TEST_VIEWPORT }));
+      await handle({ type: 'openRun', run: defaultRun(7, servers), at: 0 });
+      const command = async (name: string, args: CommandArgs) =>
+        weigh(name, await handle({ type: 'runCommand', name, args, view: TEST_VIEWPORT }));
       if (clients > 1) {
         for (const [dial, value] of Object.entries({ clients, readRate: 10, writeRate: 5, retries: 2 }))
-          command('setDial', { dial, value });
-        command('setOption', { option: 'sessions', state: 'on' });
-        command('setReads', { way: 'follower' });
+          await command('setDial', { dial, value });
+        await command('setOption', { option: 'sessions', state: 'on' });
+        await command('setReads', { way: 'follower' });
       }
       let now = 0;
       const view = { ...TEST_VIEWPORT, inspected: 1 };
       for (let i = 0; i < (clients > 1 ? 30 : frames); i++) {
         now += Math.floor((speed * 1_000_000) / 60);
-        const frame = handle({ type: 'frame', n: n++, to: now, budgetMs: 1, stopOnKey: false, view });
+        const frame = await handle({ type: 'advance', to: now, budgetMs: 1, stopOnKey: false, view });
         weigh('frame', frame);
         for (const write of [1, 2])
-          command('write', { op: 'set', key: `k${(i * write) % 40}`, value: 'v'.repeat(16), target: 0 });
-        if (i % 10 === 3) command('crash', { server: 1 + (i % servers) });
-        if (i % 10 === 7) command('restart', { server: 1 + ((i - 4) % servers) });
-        if (i % 30 === 5 && servers > 2) command('partition', { sides: [[1, 2], [3]] });
-        if (i % 30 === 19) command('healAll', {});
-        if (i % 10 === 1) command('addServer', {});
-        if (i % 10 === 4) command('removeServer', { server: 1 + (i % servers) });
-        if (i % 10 === 6) command('demote', { server: 1 + ((i + 1) % servers) });
-        if (i % 20 === 8) command('changeMembers', { voters: evenOf(servers), learners: [] });
-        if (i === 8) command('setDial', { dial: 'compactAfter', value: 4 });
-        if (i === 12) for (const id of ['loss', 'duplication']) command('setDial', { dial: id, value: 200 });
-        if (i === 22) command('setDial', { dial: 'latency', value: 50_000 });
+          await command('write', { op: 'set', key: `k${(i * write) % 40}`, value: 'v'.repeat(16), target: 0 });
+        if (i % 10 === 3) await command('crash', { server: 1 + (i % servers) });
+        if (i % 10 === 7) await command('restart', { server: 1 + ((i - 4) % servers) });
+        if (i % 30 === 5 && servers > 2) await command('partition', { sides: [[1, 2], [3]] });
+        if (i % 30 === 19) await command('healAll', {});
+        if (i % 10 === 1) await command('addServer', {});
+        if (i % 10 === 4) await command('removeServer', { server: 1 + (i % servers) });
+        if (i % 10 === 6) await command('demote', { server: 1 + ((i + 1) % servers) });
+        if (i % 20 === 8) await command('changeMembers', { voters: evenOf(servers), learners: [] });
+        if (i === 8) await command('setDial', { dial: 'compactAfter', value: 4 });
+        if (i === 12) for (const id of ['loss', 'duplication']) await command('setDial', { dial: id, value: 200 });
+        if (i === 22) await command('setDial', { dial: 'latency', value: 50_000 });
         if (i % 10 === 0) {
           const query = { filter: 'all', server: 0, before: Infinity, limit: 1000 } as const;
-          weigh('events', handle({ type: 'events', n: n++, query }));
+          weigh('events', await handle({ type: 'getEvents', query }));
           weigh(
             'timeline',
-            handle({
-              type: 'timeline',
-              n: n++,
+            await handle({
+              type: 'getTimeline',
               query: { from: now - 1_000_000, to: now, maxMessages: 200, maxEvents: 0 },
             }),
           );
@@ -87,23 +84,22 @@ describe.each(cases)(
   },
 );
 
-test('a stretch of the space-time diagram is at most 220 kB, however much is asked for', () => {
-  let n = 0;
+test('a stretch of the space-time diagram is at most 220 kB, however much is asked for', async () => {
   const handle = createSimulationService(() => 0);
   const run = defaultRun(7, 9);
   const dials = { ...run.options.dials, latency: 100_000, heartbeatInterval: 20_000 };
   // Hours into the run the numbers of messages and events have grown.
-  handle({ type: 'open', n: n++, run: { ...run, options: { ...run.options, dials } }, at: 120_000_000 });
+  await handle({ type: 'openRun', run: { ...run, options: { ...run.options, dials } }, at: 120_000_000 });
   let largest = 0;
   const most = { strokes: 0, dots: 0 };
   for (const span of [500_000, 800_000, 1_100_000, 1_300_000, 1_500_000, 2_500_000]) {
     const query = { from: 120_000_000 - span, to: 120_000_000, maxMessages: 1e6, maxEvents: 1e6 };
-    const answer = handle({ type: 'timeline', n: n++, query });
-    if (answer.type !== 'timeline') throw new Error(answer.type);
-    const { messages, events } = answer.timeline;
+    const reply = await handle({ type: 'getTimeline', query });
+    if (!reply.ok) throw new Error(reply.error.message);
+    const { messages, events } = reply.value;
     most.strokes = Math.max(most.strokes, messages.length);
     most.dots = Math.max(most.dots, events.length);
-    largest = Math.max(largest, weightOf(answer));
+    largest = Math.max(largest, weightOf(reply));
   }
   expect(largest).toBeLessThanOrEqual(220_000);
   expect(most.strokes).toBeGreaterThan(900);

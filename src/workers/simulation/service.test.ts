@@ -2,42 +2,36 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { defaultRun } from '../../sim/index.ts';
 import { EventMark } from '../../sim/state/types.ts';
 import { SECOND } from '../../sim/util/time.ts';
-import type { Frame, SimulationRequest } from './frame/types.ts';
+import type { Frame } from './frame/types.ts';
+import type { SimulationRequest } from './protocol.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from './testing/test-client.ts';
 import { createSimulationService } from './service.ts';
 
-let line: TestClient;
-beforeEach(() => (line = openTestClient()));
-afterEach(() => line.close());
+let client: TestClient;
+beforeEach(() => (client = openTestClient()));
+afterEach(() => client.close());
 
-const open = (servers = 5, at = 0) => line.frame({ type: 'open', run: defaultRun(1, servers), at });
+const open = (servers = 5, at = 0) => client.frame({ type: 'openRun', run: defaultRun(1, servers), at });
 const until = (to: number, changes = {}) =>
-  line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT, ...changes });
-const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT, ...changes });
+const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
 const leaderIn = (frame: Frame) => frame.servers.find(({ role }) => role === 'leader')?.id ?? 0;
 
 describe('over a real channel', () => {
-  test('every request gets exactly one answer, in order', async () => {
-    const asked = [
-      open(),
-      until(SECOND),
-      line.ask({ type: 'events', query: { filter: 'all', server: 0, before: Infinity, limit: 5 } }),
-      line.ask({ type: 'timeline', query: { from: 0, to: SECOND, maxMessages: 100, maxEvents: 100 } }),
-      line.ask({ type: 'message', message: 1 }),
-      line.ask({ type: 'undo', view: TEST_VIEWPORT }),
-      line.ask({ type: 'step', view: TEST_VIEWPORT }),
+  test('replies to the methods of the main chunk in order', async () => {
+    const requests: SimulationRequest[] = [
+      { type: 'openRun', run: defaultRun(1), at: SECOND },
+      { type: 'getEvents', query: { filter: 'all', server: 0, before: Infinity, limit: 5 } },
+      { type: 'getTimeline', query: { from: 0, to: SECOND, maxMessages: 100, maxEvents: 100 } },
+      { type: 'getMessageFields', message: 1 },
+      { type: 'undo', view: TEST_VIEWPORT },
+      { type: 'step', view: TEST_VIEWPORT },
     ];
-    await Promise.all(asked);
-    expect(line.answers.map(({ n }) => n)).toEqual([1, 2, 3, 4, 5, 6, 7]);
-    expect(line.answers.map(({ type }) => type)).toEqual([
-      'frame',
-      'frame',
-      'events',
-      'timeline',
-      'message',
-      'failed',
-      'frame',
-    ]);
+    const replied: string[] = [];
+    await Promise.all(
+      requests.map(async (request) => replied.push((await client.request(request)).error?.kind ?? request.type)),
+    );
+    expect(replied).toEqual(['openRun', 'getEvents', 'getTimeline', 'getMessageFields', 'nothingToUndo', 'step']);
   });
 
   test('a frame tells what changed and nothing else', async () => {
@@ -121,12 +115,12 @@ describe('over a real channel', () => {
     expect(await open()).toMatchObject({ epoch: 1, keyframe: true });
     expect(await until(SECOND)).toMatchObject({ epoch: 1, keyframe: false });
     await command('crash', { server: 1 });
-    expect(await line.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({
+    expect(await client.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({
       epoch: 2,
       keyframe: true,
       now: SECOND,
     });
-    expect(await line.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({
+    expect(await client.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({
       epoch: 3,
       keyframe: true,
       now: SECOND,
@@ -145,11 +139,11 @@ describe('undo and redo', () => {
     const act = crashOf(leader);
     expect(crashed.canUndo).toMatchObject(act);
     await until(2 * SECOND);
-    const undone = await line.frame({ type: 'undo', view: TEST_VIEWPORT });
+    const undone = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(undone).toMatchObject({ now: SECOND, canUndo: null, canRedo: act });
     expect(undone.commands).toMatchObject({ keep: 0, added: [] });
     expect(leaderIn(undone)).toBe(leader);
-    const redone = await line.frame({ type: 'redo', view: TEST_VIEWPORT });
+    const redone = await client.frame({ type: 'redo', view: TEST_VIEWPORT });
     expect(redone).toMatchObject({ now: SECOND, canUndo: act, canRedo: null });
     expect(redone.servers[leader - 1]).toMatchObject({ status: 'down' });
     expect(redone.events).toBe(crashed.events);
@@ -160,9 +154,9 @@ describe('undo and redo', () => {
     await until(SECOND);
     await command('pause', { server: 1 });
     const before = await until(3 * SECOND);
-    await line.frame({ type: 'undo', view: TEST_VIEWPORT });
+    await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     await until(2 * SECOND);
-    await line.frame({ type: 'redo', view: TEST_VIEWPORT });
+    await client.frame({ type: 'redo', view: TEST_VIEWPORT });
     const after = await until(3 * SECOND);
     expect(after).toMatchObject({ events: before.events, now: before.now });
     expect(after.messages).toEqual(before.messages);
@@ -171,9 +165,11 @@ describe('undo and redo', () => {
   test('a new act gives up what was undone', async () => {
     await open();
     await command('crash', { server: 1 });
-    await line.frame({ type: 'undo', view: TEST_VIEWPORT });
+    await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(await command('crash', { server: 2 })).toMatchObject({ canRedo: null });
-    expect(await line.ask({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({ problem: { kind: 'nothingToRedo' } });
+    expect(await client.request({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({
+      error: { kind: 'nothingToRedo' },
+    });
   });
 
   test('several acts are undone one after the other', async () => {
@@ -181,11 +177,16 @@ describe('undo and redo', () => {
     await command('crash', { server: 1 });
     await until(SECOND);
     await command('crash', { server: 2 });
-    expect(await line.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({ now: SECOND, canUndo: crashOf(1) });
-    expect(await line.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({ now: 0, canRedo: crashOf(1) });
-    expect(await line.ask({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({ problem: { kind: 'nothingToUndo' } });
-    expect(await line.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({ canRedo: crashOf(2) });
-    expect(await line.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({ now: SECOND, canRedo: null });
+    expect(await client.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({
+      now: SECOND,
+      canUndo: crashOf(1),
+    });
+    expect(await client.frame({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({ now: 0, canRedo: crashOf(1) });
+    expect(await client.request({ type: 'undo', view: TEST_VIEWPORT })).toMatchObject({
+      error: { kind: 'nothingToUndo' },
+    });
+    expect(await client.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({ canRedo: crashOf(2) });
+    expect(await client.frame({ type: 'redo', view: TEST_VIEWPORT })).toMatchObject({ now: SECOND, canRedo: null });
   });
 });
 
@@ -200,24 +201,23 @@ describe('bad input', () => {
       { ...defaultRun(1), seed: -1 },
       { ...defaultRun(1), commands: [{ name: 'fly' }] },
     ]) {
-      const answer = await line.ask({ type: 'open', run, at: 0 });
-      expect(answer).toMatchObject({ type: 'failed', problem: { kind: 'badRun' } });
-      expect(answer.type === 'failed' && answer.problem.message).toMatch(/\.$/);
+      const answer = await client.request({ type: 'openRun', run, at: 0 });
+      expect(answer).toMatchObject({ error: { kind: 'badRun' } });
+      expect(answer.error?.message).toMatch(/\.$/);
     }
     expect(await until(SECOND)).toMatchObject({ now: before.now, epoch: before.epoch, events: before.events });
   });
 
-  test('a time that is none is refused, and one that is too far away is approached', () => {
+  test('a time that is none is refused, and one that is too far away is approached', async () => {
     let looks = 0;
     const handle = createSimulationService(() => 1000 * looks++);
     const run = defaultRun(1);
     for (const at of [Number.NaN, Infinity, -1, 0.5]) {
-      expect(handle({ type: 'open', n: 1, run, at })).toMatchObject({ problem: { kind: 'badRun' } });
+      expect(await handle({ type: 'openRun', run, at })).toMatchObject({ error: { kind: 'badRun' } });
     }
-    const answer = handle({ type: 'open', n: 2, run, at: Number.MAX_SAFE_INTEGER });
-    if (answer.type !== 'frame') throw new Error('The run was not opened.');
-    expect(answer.frame.now).toBeGreaterThan(SECOND);
-    expect(answer.frame.now).toBeLessThan(1000 * SECOND);
+    const { value: frame } = await handle({ type: 'openRun', run, at: Number.MAX_SAFE_INTEGER });
+    expect(frame?.now).toBeGreaterThan(SECOND);
+    expect(frame?.now).toBeLessThan(1000 * SECOND);
   });
 
   test('what cannot be done now is a refusal, what cannot be done at all a problem; neither becomes part of the run', async () => {
@@ -225,29 +225,32 @@ describe('bad input', () => {
     const refused = await command('restart', { server: 1 });
     expect(refused.refusal).toMatchObject({ reason: 'serverIsNotDown' });
     expect(refused.commands).toBeNull();
-    const wrong = await line.ask({ type: 'command', name: 'crash', args: { server: 'one' }, view: TEST_VIEWPORT });
-    expect(wrong).toMatchObject({ type: 'failed', problem: { kind: 'badRequest' } });
+    const wrong = await client.request({
+      type: 'runCommand',
+      name: 'crash',
+      args: { server: 'one' },
+      view: TEST_VIEWPORT,
+    });
+    expect(wrong).toMatchObject({ error: { kind: 'badRequest' } });
     expect((await until(0)).canUndo).toBeNull();
   });
 
-  test('before any run is open, and on an exception inside, it answers all the same', () => {
+  test('before any run is open, and on an exception inside, it answers all the same', async () => {
     const handle = createSimulationService(() => 0);
-    expect(handle({ type: 'step', n: 1, view: TEST_VIEWPORT })).toMatchObject({
-      type: 'failed',
-      problem: { kind: 'badRequest' },
+    expect(await handle({ type: 'step', view: TEST_VIEWPORT })).toMatchObject({
+      error: { kind: 'badRequest' },
     });
-    handle({ type: 'open', n: 2, run: defaultRun(1), at: 0 });
-    const broken = { type: 'timeline', n: 3, query: null } as unknown as SimulationRequest;
-    expect(handle(broken)).toMatchObject({ type: 'failed', n: 3, problem: { kind: 'crashed' } });
+    await handle({ type: 'openRun', run: defaultRun(1), at: 0 });
+    const broken = { type: 'getTimeline', query: null } as unknown as SimulationRequest;
+    expect(await handle(broken)).toMatchObject({ error: { kind: 'crashed' } });
   });
 
   test('with every server down, a step says that nothing happens', async () => {
     await open(1);
     await until(SECOND);
     await command('crash', { server: 1 });
-    let answer = await line.ask({ type: 'step', view: TEST_VIEWPORT });
-    for (let i = 0; i < 20 && answer.type === 'frame'; i++)
-      answer = await line.ask({ type: 'step', view: TEST_VIEWPORT });
-    expect(answer).toMatchObject({ problem: { kind: 'nothingHappensNext' } });
+    let answer = await client.request({ type: 'step', view: TEST_VIEWPORT });
+    for (let i = 0; i < 20 && answer.ok; i++) answer = await client.request({ type: 'step', view: TEST_VIEWPORT });
+    expect(answer).toMatchObject({ error: { kind: 'nothingHappensNext' } });
   });
 });

@@ -4,6 +4,6 @@ import { checkConsistency } from './consistency.ts';
 
 console.log(
   JSON.stringify(
-    checkConsistency(CONSISTENCY_WORKLOAD.servers, CONSISTENCY_WORKLOAD.events, CONSISTENCY_WORKLOAD.comparisons),
+    await checkConsistency(CONSISTENCY_WORKLOAD.servers, CONSISTENCY_WORKLOAD.events, CONSISTENCY_WORKLOAD.comparisons),
   ),
 );

@@ -8,10 +8,10 @@ import { advanceSession, seekSession } from '../../../workers/simulation/session
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 import {
   type MoveResult,
-  buildSessionFrame as look,
+  buildSessionFrame,
   type SimulationSession,
+  createSession,
 } from '../../../workers/simulation/session/session.ts';
-import { createSentState } from '../../../workers/simulation/frame/sent-state.ts';
 import { BENCH_VIEWPORT } from './requests.ts';
 import { createBenchRandom, createFaultyRun } from './faulty-run.ts';
 import { CommandTracker, hashKeyframe } from './frame-hash.ts';
@@ -34,16 +34,7 @@ const NEVER = () => false;
 export function simulateHours(servers: number, hours: number): LongSession {
   const until = hours * HOUR;
   const history = createHistory(createFaultyRun(servers, until, FAULTS));
-  const branches = createBranches(history);
-  const showing: SimulationSession = {
-    branches,
-    hold: null,
-    watch: null,
-    check: null,
-    told: createSentState(),
-    epoch: 1,
-    search: null,
-  };
+  const showing = createSession(createBranches(history));
   const line = new CommandTracker();
   const seen = new Map<string, number>();
   const pictureEvery = until / PICTURES;
@@ -103,5 +94,5 @@ export function loadRecentEvents({ showing }: LongSession): number {
 
 function shown(showing: SimulationSession, done: MoveResult): Frame {
   if ('problem' in done) throw new Error(done.problem.message);
-  return look(showing, BENCH_VIEWPORT, done);
+  return buildSessionFrame(showing, BENCH_VIEWPORT, done);
 }

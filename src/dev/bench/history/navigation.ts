@@ -4,7 +4,8 @@
  */
 import { EventMark } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
-import { type SendRequest, frameOf, BENCH_VIEWPORT } from './requests.ts';
+import type { SimulationCall, SimulationRequest, MoveApi } from '../../../workers/simulation/protocol.ts';
+import { frameOf, BENCH_VIEWPORT } from './requests.ts';
 import { createBenchRandom, createFaultyRun } from './faulty-run.ts';
 
 export interface LatencyPercentiles {
@@ -31,33 +32,31 @@ const LONG = 9500 * SECOND;
 const SLICE = 40;
 
 export async function measureNavigation(
-  ask: SendRequest,
+  request: SimulationCall<null>,
   servers: number,
   events: number,
   times: number,
 ): Promise<NavigationTimes> {
-  let n = 1;
-  frameOf(await ask({ type: 'open', n: n++, run: createFaultyRun(servers, LONG), at: 0 }));
-  const go = { type: 'frame', to: LONG, budgetMs: SLICE, stopOnKey: false, view: BENCH_VIEWPORT } as const;
-  let now = frameOf(await ask({ ...go, n: n++ }));
-  while (now.end.events < events) now = frameOf(await ask({ ...go, n: n++ }));
+  frameOf(await request({ type: 'openRun', run: createFaultyRun(servers, LONG), at: 0 }));
+  const go = { type: 'advance', to: LONG, budgetMs: SLICE, stopOnKey: false, view: BENCH_VIEWPORT } as const;
+  let now = frameOf(await request(go));
+  while (now.end.events < events) now = frameOf(await request(go));
   const { end } = now;
   const die = createBenchRandom();
 
-  const look = async (request: Parameters<SendRequest>[0]) => {
-    now = frameOf(await ask(request));
+  const look = async (move: SimulationRequest<keyof MoveApi>) => {
+    now = frameOf(await request(move));
   };
   const anywhere = () =>
-    look({ type: 'seek', n: n++, to: { kind: 'after', event: die(end.events - 1) }, view: BENCH_VIEWPORT });
+    look({ type: 'seek', to: { kind: 'after', event: die(end.events - 1) }, view: BENCH_VIEWPORT });
   const drag = () => {
     const near = now.now + die(4 * SECOND) - 2 * SECOND;
     const at = near < 0 || near > end.now ? die(end.now) : near;
-    return look({ type: 'seek', n: n++, to: { kind: 'time', at }, view: BENCH_VIEWPORT });
+    return look({ type: 'seek', to: { kind: 'time', at }, view: BENCH_VIEWPORT });
   };
   const find = () =>
     look({
-      type: 'find',
-      n: n++,
+      type: 'findEvent',
       goal: { kind: 'marks', marks: EventMark.role },
       direction: -1,
       begins: true,
@@ -66,13 +65,13 @@ export async function measureNavigation(
       view: BENCH_VIEWPORT,
     });
   const timeline = () =>
-    ask({ type: 'timeline', n: n++, query: { from: 0, to: end.now, maxMessages: 200, maxEvents: 0 } });
+    request({ type: 'getTimeline', query: { from: 0, to: end.now, maxMessages: 200, maxEvents: 0 } });
   return {
     servers,
     events: end.events,
     seek: await timed(times, anywhere),
     drag: await timed(times, drag),
-    stepBack: await timed(times, () => look({ type: 'stepBack', n: n++, view: BENCH_VIEWPORT }), anywhere),
+    stepBack: await timed(times, () => look({ type: 'stepBack', view: BENCH_VIEWPORT }), anywhere),
     find: await timed(times / 10, find, anywhere),
     timeline: await timed(100, timeline),
   };

@@ -1,31 +1,15 @@
-/** How the benchmarks speak with the worker, be it the handler itself or a Worker at the end of a channel. */
-import type {
-  Frame,
-  SimulationRequest,
-  SimulationResponse,
-  FrameViewport,
-} from '../../../workers/simulation/frame/types.ts';
+/** What the history benchmarks share for sending requests to the simulation worker. */
+import type { Frame, FrameViewport } from '../../../workers/simulation/frame/types.ts';
+import type { SimulationReply } from '../../../workers/simulation/protocol.ts';
 
-export type SendRequest = (request: SimulationRequest) => SimulationResponse | Promise<SimulationResponse>;
-
-/** What the page at 1440x900 looks at. */
+/** The viewport of the page at 1440x900. */
 export const BENCH_VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 1, maxMessages: 100 };
 
-/** Bounds a request's work, where wall time shall not: it is far more than any takes. */
+/** Far more time than any request takes. */
 export const UNLIMITED_BUDGET_MS = 1e9;
 
-/** The frame of an answer; anything else is a fault of the benchmark. */
-export function frameOf(response: SimulationResponse): Frame {
-  if (response.type !== 'frame') throw new Error(JSON.stringify(response));
-  return response.frame;
-}
-
-/** The real Worker, answering one question at a time. */
-export function askWorker(worker: Worker): SendRequest {
-  return (request) =>
-    new Promise((resolve, reject) => {
-      worker.onmessage = (event: MessageEvent<SimulationResponse>) => resolve(event.data);
-      worker.onerror = (event) => reject(new Error(event.message));
-      worker.postMessage(request);
-    });
+/** Throws if the request failed or the worker crashed. */
+export function frameOf(reply: SimulationReply<Frame> | null): Frame {
+  if (!reply?.ok) throw new Error(reply === null ? 'The worker crashed.' : JSON.stringify(reply.error));
+  return reply.value;
 }

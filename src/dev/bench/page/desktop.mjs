@@ -178,7 +178,7 @@ function countMessages() {
       super(url, options);
       this.addEventListener('message', (event) => {
         if (!weighing) return;
-        if (event.data.type === 'frame') count++;
+        if (event.data.reply.value?.keyframe !== undefined) count++;
         largest = Math.max(largest, weigh(event.data));
       });
     }

@@ -212,7 +212,7 @@ test('when the worker dies, every branch is kept, with its bookmarks and the pla
   actions.addBookmark('kept');
   const { end, clock, events, branches } = state();
   const { epoch } = state();
-  environment.worker.die('out of memory');
+  environment.worker.crash();
   await vi.waitFor(() => expect(state().epoch).not.toBe(epoch));
   expect(state()).toMatchObject({ phase: 'ready', clock, events, end, branch: 2 });
   expect(state().servers[2]!.status).toBe('down');

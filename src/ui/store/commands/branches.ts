@@ -1,10 +1,10 @@
 /** Moves between the futures of the run, undo and redo among them. */
 import type { BranchId, WhatIfSwitch } from '../../../history/index.ts';
 import { branchesRemovedText } from '../../../narration/index.ts';
-import type { BranchChange } from '../../../workers/simulation/frame/types.ts';
+import type { BranchChange, MoveRequest } from '../../../workers/simulation/protocol.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
-import type { MoveRequest, Player } from '../playback/player.ts';
+import type { Player } from '../playback/player.ts';
 import type { SearchActions } from '../playback/search.ts';
 import type { LessonPolicy } from '../run/lesson-policy.ts';
 import type { RunState } from '../run/state.ts';
@@ -43,14 +43,14 @@ export function createBranches({ store, notices, player, search, runs, policy }:
     if (branch === comparing || branches.every(({ id }) => id !== comparing)) setState({ comparing: 0 });
   });
 
-  async function move(question: MoveRequest): Promise<boolean> {
+  async function move(request: MoveRequest): Promise<boolean> {
     search.cancelSearch();
-    const answer = await player.move(question);
-    if (answer?.type !== 'failed') return true;
-    if (answer.problem.message !== '') notices.say('problem', answer.problem.message, 'transport');
+    const reply = await player.move(request);
+    if (!reply?.error) return true;
+    if (reply.error.message !== '') notices.say('problem', reply.error.message, 'transport');
     return false;
   }
-  const change = (change: BranchChange) => move({ type: 'branch', change });
+  const change = (change: BranchChange) => move({ type: 'changeBranch', change });
 
   /** Those that come from it go with it, so what went is said. */
   async function remove(branch: BranchId): Promise<void> {
@@ -92,6 +92,6 @@ export function createBranches({ store, notices, player, search, runs, policy }:
       if (isRefused(policy.whyNoCommand())) return;
       if ((await move({ type: 'replayWith', on })) && compare) compareWith(branch);
     },
-    randomChoice: () => void (isRefused(policy.whyNoCommand()) || move({ type: 'randomChoice' })),
+    randomChoice: () => void (isRefused(policy.whyNoCommand()) || move({ type: 'takeRandomChoice' })),
   };
 }

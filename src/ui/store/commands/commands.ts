@@ -29,7 +29,7 @@ interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LifecycleState>;
   readonly notices: Notices;
   readonly view: ViewSlice;
-  readonly session: Pick<WorkerSession, 'ask'>;
+  readonly session: Pick<WorkerSession, 'request'>;
   readonly search: Pick<SearchActions, 'cancelSearch'>;
   readonly eventList: Pick<EventList, 'refresh'>;
   readonly hint: HintActions;
@@ -53,11 +53,10 @@ export function createCommands({
     if (refused !== '') return refused;
     const { selection, events, size } = getState();
     const movesAlong = selection.kind === 'event' && selection.event === events - 1;
-    const answer = await session.ask({ type: 'command', name, args, view: view.getViewport(size) });
-    if (answer?.type === 'failed') return answer.problem.message;
-    if (answer?.type !== 'frame') return storeText.workerGone;
-    if (answer.frame.refusal !== null) return commandRejectionText(answer.frame.refusal);
-    if (name === 'write' || name === 'read') reportRedirect(store, notices, answer.frame.clients ?? []);
+    const reply = await session.request({ type: 'runCommand', name, args, view: view.getViewport(size) });
+    if (!reply?.ok) return reply?.error.message ?? storeText.workerGone;
+    if (reply.value.refusal !== null) return commandRejectionText(reply.value.refusal);
+    if (name === 'write' || name === 'read') reportRedirect(store, notices, reply.value.clients ?? []);
     search.cancelSearch();
     hint.dismissHint();
     eventList.refresh();

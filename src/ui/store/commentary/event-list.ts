@@ -2,8 +2,9 @@
  * The list of events, newest first. The worker keeps the events; this asks for the rows that are shown. While playing
  * it grows by at most four rows a second, and it never moves under a pointer or a focus: what is newer waits on top.
  */
+import type { EventPage } from '../../../history/queries/event-list.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
-import type { EventsQuery, SimulationResponse } from '../../../workers/simulation/frame/types.ts';
+import type { EventsQuery } from '../../../workers/simulation/protocol.ts';
 import type { Player } from '../playback/player.ts';
 import type { FramePublisher } from '../run/frames.ts';
 import type { LiveState } from '../run/live.ts';
@@ -26,8 +27,6 @@ export interface EventList {
   refresh(): void;
 }
 
-type Answer = Extract<SimulationResponse, { type: 'events' }>;
-
 /** Rows of one query: an answer stays below the size of a frame. */
 const PAGE = 24;
 const MOST_ROWS = 480;
@@ -39,7 +38,7 @@ type State = ViewState & RunState & CommentaryState;
 interface Dependencies {
   readonly store: SliceStore<State>;
   readonly live: LiveState;
-  readonly session: Pick<WorkerSession, 'ask'>;
+  readonly session: Pick<WorkerSession, 'request'>;
   readonly frames: Pick<FramePublisher, 'onAfterFrame'>;
   readonly player: Pick<Player, 'onTick'>;
 }
@@ -61,10 +60,10 @@ export function createEventList({ store, live, session, frames, player }: Depend
   async function query(before: EventsQuery['before']) {
     const { feed, epoch: askedIn } = getState();
     const { filter, server } = feed;
-    const answer = await session.ask({ type: 'events', query: { filter, server, before, limit: PAGE } });
+    const reply = await session.request({ type: 'getEvents', query: { filter, server, before, limit: PAGE } });
     const { feed: now, epoch: current } = getState();
-    if (answer?.type !== 'events' || askedIn !== current) return null;
-    return now.filter === filter && now.server === server ? answer : null;
+    if (!reply?.ok || askedIn !== current) return null;
+    return now.filter === filter && now.server === server ? reply.value : null;
   }
 
   /** `most`: how many rows may be added on top; the others wait. */
@@ -76,7 +75,7 @@ export function createEventList({ store, live, session, frames, player }: Depend
     if (answer !== null) showNewest(answer, most);
   }
 
-  function showNewest({ rows: newest, matching, total }: Answer, most: number): void {
+  function showNewest({ rows: newest, matching, total }: EventPage, most: number): void {
     const { feed, epoch: current } = getState();
     const { rows: before } = feed;
     const top = before[0]?.id ?? -1;

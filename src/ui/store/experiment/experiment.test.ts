@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { handleExperiment } from '../../../workers/experiment/service.ts';
-import { type ExperimentRequest, type ExperimentResponse, randomTimeouts } from '../../../content/experiment/index.ts';
-import type { WorkerLike } from '../run/connection.ts';
+import type { ExperimentApi } from '../../../workers/experiment/protocol.ts';
+import { createExperimentService } from '../../../workers/experiment/service.ts';
+import { randomTimeouts } from '../../../content/experiment/index.ts';
+import { FakeWorker } from '../../../workers/rpc/testing/fake-worker.ts';
+import { flushPromises } from '../testing/environment.ts';
 import { createExperimentStore } from './experiment.ts';
 import {
   findFastestSetting,
@@ -14,32 +16,13 @@ import {
   withTrials,
 } from './results.ts';
 
-/** The real handler, whose answers wait until the test lets them come. */
-class Bench implements WorkerLike {
-  readonly asked: ExperimentRequest[] = [];
-  ended = false;
-  private readonly listeners = new Map<string, (event: never) => void>();
-  addEventListener(type: string, listener: (event: never) => void): void {
-    this.listeners.set(type, listener);
-  }
-  postMessage(message: unknown): void {
-    this.asked.push(message as ExperimentRequest);
-  }
-  terminate(): void {
-    this.ended = true;
-  }
-  /** Answers the latest question with at most so many trials. */
-  async answer(trials: number): Promise<ExperimentResponse> {
-    const request = this.asked.at(-1)!;
+/** Runs the real service, but only when the test says so. */
+class Bench extends FakeWorker<ExperimentApi> {
+  /** Replies to the latest request with at most this many trials. */
+  async answer(trials: number): Promise<void> {
     let left = trials;
-    const data = handleExperiment(request, () => (left-- > 0 ? 0 : Infinity));
-    this.emit('message', { data });
-    await Promise.resolve();
-    await Promise.resolve();
-    return data;
-  }
-  emit(type: string, event: object): void {
-    this.listeners.get(type)?.(event as never);
+    this.reply(await createExperimentService(() => (left-- > 0 ? 0 : Infinity))(this.requests.at(-1)!));
+    await flushPromises();
   }
 }
 
@@ -77,7 +60,7 @@ describe('an experiment', () => {
     lockIn();
     await benches[0]!.answer(2);
     expect(counts()).toEqual([0, 2]);
-    expect(benches[0]!.asked.at(-1)).toMatchObject({ setting: '150-300', firstSeed: 3, count: 3 });
+    expect(benches[0]!.requests.at(-1)).toMatchObject({ setting: '150-300', firstSeed: 3, count: 3 });
     await benches[0]!.answer(9);
     expect(counts()).toEqual([0, 5]);
     await benches[0]!.answer(9);
@@ -92,9 +75,9 @@ describe('an experiment', () => {
     await benches[0]!.answer(3);
     stop();
     await benches[0]!.answer(3);
-    expect([state().phase, counts(), benches[0]!.ended]).toEqual(['stopped', [0, 3], true]);
+    expect([state().phase, counts(), benches[0]!.terminated]).toEqual(['stopped', [0, 3], true]);
     start();
-    expect(benches[1]!.asked).toMatchObject([{ firstSeed: 4, count: 2 }]);
+    expect(benches[1]!.requests).toMatchObject([{ firstSeed: 4, count: 2 }]);
     expect(state().phase).toBe('running');
   });
 
@@ -114,12 +97,20 @@ describe('an experiment', () => {
     const { lockIn, start, state, benches, counts } = begin();
     lockIn();
     await benches[0]!.answer(2);
-    benches[0]!.emit('error', { message: 'lost' });
+    benches[0]!.crash();
     expect([state().phase, counts()]).toEqual(['failed', [0, 2]]);
     start();
     // The old worker has nothing to say any more.
-    benches[0]!.emit('error', { message: 'lost' });
+    benches[0]!.crash();
     expect([state().phase, benches.length]).toEqual(['running', 2]);
+  });
+
+  test('fails when a trial throws', async () => {
+    const { lockIn, state, benches } = begin();
+    lockIn();
+    benches[0]!.reply({ ok: false, error: { kind: 'crashed', message: 'invariant' } });
+    await flushPromises();
+    expect([state().phase, benches[0]!.terminated]).toEqual(['failed', true]);
   });
 
   test('can be asked anew from nothing', async () => {
@@ -128,7 +119,7 @@ describe('an experiment', () => {
     await benches[0]!.answer(4);
     askAnew();
     expect(state()).toMatchObject({ phase: 'asking', expected: { fastest: '', longestTail: '' } });
-    expect([counts(), benches[0]!.ended]).toEqual([[0, 0], true]);
+    expect([counts(), benches[0]!.terminated]).toEqual([[0, 0], true]);
   });
 
   test('fetches a trial as a scenario', async () => {

@@ -1,12 +1,9 @@
 /** An experiment as the page follows it: predicted, started, stopped, gone on with; trials come in slices. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
-import type {
-  Experiment,
-  ExperimentRequest,
-  ExperimentResponse,
-  TrialScenario,
-} from '../../../content/experiment/index.ts';
-import type { WorkerLike } from '../run/connection.ts';
+import type { Experiment, TrialScenario } from '../../../content/experiment/index.ts';
+import type { ExperimentApi } from '../../../workers/experiment/protocol.ts';
+import { connectWorkerOnDemand } from '../../../workers/rpc/client.ts';
+import type { WorkerLike } from '../../../workers/rpc/port.ts';
 import { type TrialSeries, createTrialSeries, withTrials } from './results.ts';
 
 export interface ExperimentState {
@@ -39,9 +36,6 @@ export interface ExperimentStore {
   readonly experimentActions: ExperimentActions;
 }
 
-/** A request without its number. */
-type Question = ExperimentRequest extends infer R ? (R extends ExperimentRequest ? Omit<R, 'n'> : never) : never;
-
 /** `trials`: how often each setting is tried at first. */
 export function createExperimentStore(
   { id, settings }: Experiment,
@@ -60,41 +54,11 @@ export function createExperimentStore(
     lines: linesFor(trials, []),
   }));
   const { getState, setState } = useExperiment;
-  let worker: WorkerLike | null = null;
-  let asked = 0;
-  const waiting = new Map<number, (response: ExperimentResponse | null) => void>();
+  const client = connectWorkerOnDemand<ExperimentApi>(startWorker, fail);
 
-  function end(): void {
-    worker?.terminate();
-    worker = null;
-    for (const settle of waiting.values()) settle(null);
-    waiting.clear();
-  }
-  function die(): void {
-    end();
+  function fail(): void {
+    client.close();
     if (getState().phase === 'running') setState({ phase: 'failed' });
-  }
-  function connect(): WorkerLike {
-    if (worker !== null) return worker;
-    const fresh = startWorker();
-    const ifPresent = (act: () => void) => () => {
-      if (worker === fresh) act();
-    };
-    fresh.addEventListener('message', ({ data }) => {
-      const response = data as ExperimentResponse;
-      waiting.get(response.n)?.(response);
-      waiting.delete(response.n);
-    });
-    fresh.addEventListener('error', ifPresent(die));
-    fresh.addEventListener('messageerror', ifPresent(die));
-    return (worker = fresh);
-  }
-  function ask(question: Question): Promise<ExperimentResponse | null> {
-    const n = ++asked;
-    return new Promise((resolve) => {
-      waiting.set(n, resolve);
-      connect().postMessage({ ...question, n });
-    });
   }
 
   /** The quick settings come last in the figure, and first here: their lines are there at once. */
@@ -104,14 +68,18 @@ export function createExperimentStore(
       if (line === undefined) return setState({ phase: 'done' });
       const done = line.trials.length;
       const count = line.wanted - done;
-      const answer = await ask({
-        ...{ type: 'trials', experiment: id, setting: line.setting.id },
-        ...{ firstSeed: done + 1, count },
+      const reply = await client.request({
+        type: 'runTrials',
+        experiment: id,
+        setting: line.setting.id,
+        firstSeed: done + 1,
+        count,
       });
-      // Stopped, or started anew since.
-      if (answer?.type !== 'trials') return;
+      // The worker crashed, or the experiment was stopped or reset.
+      if (reply === null) return;
+      if (!reply.ok) return fail();
       setState(({ lines }) => ({
-        lines: lines.map((one) => (one.setting === line.setting ? withTrials(one, answer.trials) : one)),
+        lines: lines.map((one) => (one.setting === line.setting ? withTrials(one, reply.value) : one)),
       }));
     }
   }
@@ -138,19 +106,19 @@ export function createExperimentStore(
       stop() {
         if (getState().phase !== 'running') return;
         setState({ phase: 'stopped' });
-        end();
+        client.close();
       },
       askAnew() {
-        end();
+        client.close();
         setState(({ wanted }) => ({ ...NOTHING, lines: linesFor(wanted, []) }));
       },
       leave() {
         if (getState().phase === 'running') setState({ phase: 'stopped' });
-        end();
+        client.close();
       },
       async fetchTrial(setting, seed) {
-        const answer = await ask({ type: 'open', experiment: id, setting, seed });
-        return answer?.type === 'opened' ? answer.trial : null;
+        const reply = await client.request({ type: 'getTrialScenario', experiment: id, setting, seed });
+        return reply?.value ?? null;
       },
     },
   };

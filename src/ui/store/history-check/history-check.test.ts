@@ -1,19 +1,15 @@
-import { expect, test, vi } from 'vitest';
-import { createHistoryCheckHandler, type HistoryCheckRequest } from '../../../workers/history-check/service.ts';
-import type { WorkerLike } from '../run/connection.ts';
+import { expect, test } from 'vitest';
+import type { HistoryCheckApi } from '../../../workers/history-check/protocol.ts';
+import { createHistoryCheckService } from '../../../workers/history-check/service.ts';
+import { FakeWorker } from '../../../workers/rpc/testing/fake-worker.ts';
+import { flushPromises } from '../testing/environment.ts';
 import { createHistoryCheckStore } from './history-check.ts';
 
 /** A worker that answers only when the test lets it. */
-class ManualWorker extends EventTarget {
-  readonly requests: HistoryCheckRequest[] = [];
-  readonly terminate = vi.fn<() => void>();
-
-  postMessage(request: HistoryCheckRequest): void {
-    this.requests.push(request);
-  }
-
-  answer(): void {
-    this.dispatchEvent(new MessageEvent('message', { data: createHistoryCheckHandler()(this.requests[0]!) }));
+class ManualWorker extends FakeWorker<HistoryCheckApi> {
+  async answer(): Promise<void> {
+    this.reply(await createHistoryCheckService()(this.requests[0]!));
+    await flushPromises();
   }
 }
 
@@ -21,7 +17,7 @@ function setUp() {
   const workers: ManualWorker[] = [];
   const { useHistoryCheck, historyActions } = createHistoryCheckStore(() => {
     workers.push(new ManualWorker());
-    return workers.at(-1) as unknown as WorkerLike;
+    return workers.at(-1)!;
   });
   return { workers, ...historyActions, result: () => useHistoryCheck.getState().result };
 }
@@ -30,19 +26,27 @@ test('a second file cancels the first check and ignores its late answer', async 
   const { workers, check, close, result } = setUp();
   await check(new File([''], 'first'));
   await check(new File(['oops'], 'second'));
-  expect(workers[0]!.terminate).toHaveBeenCalledOnce();
-  workers[0]!.answer();
+  expect(workers[0]!.terminated).toBe(true);
+  await workers[0]!.answer();
   expect(result().type).toBe('checking');
-  workers[1]!.answer();
+  await workers[1]!.answer();
   expect(result()).toMatchObject({ type: 'rejected', problem: { line: 1, source: 'oops' } });
   close();
-  expect(workers[1]!.terminate).toHaveBeenCalledOnce();
+  expect(workers[1]!.terminated).toBe(true);
 });
 
 test('reports a worker that crashes', async () => {
   const { workers, check, result } = setUp();
   await check(new File([''], 'history'));
-  workers[0]!.dispatchEvent(new Event('error'));
+  workers[0]!.crash();
+  expect(result()).toMatchObject({ problem: { problem: expect.stringContaining('stopped unexpectedly') } });
+});
+
+test('reports an exception in the worker', async () => {
+  const { workers, check, result } = setUp();
+  await check(new File([''], 'history'));
+  workers[0]!.reply({ ok: false, error: { kind: 'crashed', message: 'Invalid string length' } });
+  await flushPromises();
   expect(result()).toMatchObject({ problem: { problem: expect.stringContaining('stopped unexpectedly') } });
 });
 

@@ -1,18 +1,11 @@
 /** The state of checking one history file, and the client of the worker that does it. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
-import type { HistoryExcerpt, ExcerptQuery } from '../../../formats/history-file/excerpt.ts';
-import type {
-  HistoryCheckRequest,
-  HistoryCheckResponse,
-  HistoryCheckSummary,
-} from '../../../workers/history-check/service.ts';
-import type { HistoryProblem } from '../../../formats/history-file/types.ts';
-import type { WorkerLike } from '../run/connection.ts';
+import type { ExcerptQuery } from '../../../formats/history-file/excerpt.ts';
+import type { HistoryCheckApi, HistoryCheckOutcome } from '../../../workers/history-check/protocol.ts';
+import { type RpcClient, connectWorker } from '../../../workers/rpc/client.ts';
+import type { WorkerLike } from '../../../workers/rpc/port.ts';
 
-export type HistoryCheckStatus =
-  | { readonly type: 'checking' }
-  | { readonly type: 'rejected'; readonly problem: HistoryProblem }
-  | { readonly type: 'checked'; readonly summary: HistoryCheckSummary; readonly excerpt: HistoryExcerpt };
+export type HistoryCheckStatus = { readonly type: 'checking' } | HistoryCheckOutcome;
 
 export interface HistoryCheckState {
   /** Null while no file is open. */
@@ -44,12 +37,11 @@ const words = {
 export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryCheckStore {
   const useHistoryCheck = create<HistoryCheckState>()(() => CLOSED);
   const { getState, setState } = useHistoryCheck;
-  let worker: WorkerLike | null = null;
-  const send = (request: HistoryCheckRequest): void => worker?.postMessage(request);
+  let client: RpcClient<HistoryCheckApi> | null = null;
 
   function stopWorker(): void {
-    worker?.terminate();
-    worker = null;
+    client?.close();
+    client = null;
   }
 
   function fail(problem: string): void {
@@ -57,23 +49,25 @@ export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryC
     setState({ result: { type: 'rejected', problem: { line: 0, problem, source: '' } } });
   }
 
-  function receive(response: HistoryCheckResponse): void {
-    const { result } = getState();
-    if (response.type !== 'excerpt') setState({ result: response });
-    else if (result.type === 'checked') setState({ result: { ...result, excerpt: response.excerpt } });
-  }
-
   async function check(file: File, initial: string | null = null): Promise<void> {
     stopWorker();
     setState({ file, initial, result: { type: 'checking' } });
     if (file.size > MAX_MEGABYTES * 1_000_000) return fail(words.tooLarge);
-    const started = (worker = startWorker());
-    started.addEventListener('message', ({ data }) => worker === started && receive(data as HistoryCheckResponse));
-    started.addEventListener('error', () => worker === started && fail(words.crashed));
+    const started = (client = connectWorker<HistoryCheckApi>(startWorker(), () => fail(words.crashed)));
     const buffer = await file.arrayBuffer().catch(() => null);
-    if (worker !== started) return;
-    if (buffer === null) fail(words.unreadable);
-    else send({ type: 'check', bytes: new Uint8Array(buffer), initial });
+    if (client !== started) return;
+    if (buffer === null) return fail(words.unreadable);
+    void started.request({ type: 'checkHistory', bytes: new Uint8Array(buffer), initial }).then((reply) => {
+      if (reply?.ok) setState({ result: reply.value });
+      else if (reply) fail(words.crashed);
+    });
+  }
+
+  async function showExcerpt(query: ExcerptQuery): Promise<void> {
+    const reply = await client?.request({ type: 'getExcerpt', query });
+    const { result } = getState();
+    if (reply?.error) fail(words.crashed);
+    else if (reply && result.type === 'checked') setState({ result: { ...result, excerpt: reply.value } });
   }
 
   function close(): void {
@@ -83,6 +77,6 @@ export function createHistoryCheckStore(startWorker: () => WorkerLike): HistoryC
 
   return {
     useHistoryCheck,
-    historyActions: { check, showExcerpt: (query) => send({ type: 'excerpt', query }), close },
+    historyActions: { check, showExcerpt: (query) => void showExcerpt(query), close },
   };
 }

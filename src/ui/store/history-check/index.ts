@@ -6,7 +6,7 @@ import { startHistoryWorker } from '../workers.ts';
 import { createHistoryCheckStore } from './history-check.ts';
 
 export type { HistoryExcerpt, ExcerptOperation, ExcerptQuery } from '../../../formats/history-file/excerpt.ts';
-export type { HistoryCheckSummary } from '../../../workers/history-check/service.ts';
+export type { HistoryCheckSummary } from '../../../workers/history-check/protocol.ts';
 export type { HistoryProblem } from '../../../formats/history-file/types.ts';
 
 export const { useHistoryCheck, historyActions } = createHistoryCheckStore(startHistoryWorker);

@@ -70,7 +70,7 @@ export function createLessonDriver(
   async function returnTo(its: LoadedLessonRun): Promise<string> {
     const { branches, branch } = getState();
     const first = getRootBranch(branches, branch);
-    if (!isOnLine()) await player.move({ type: 'branch', change: { op: 'show', branch: first } });
+    if (!isOnLine()) await player.move({ type: 'changeBranch', change: { op: 'show', branch: first } });
     return containsLessonRun(its, getState()) ? '' : opened(its, again);
   }
 

@@ -2,8 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { type Lesson, LESSONS } from '../../../content/lessons/index.ts';
 import { rightAnswer, rightObservation } from '../../../content/lessons/testing/answers.ts';
-import type { SimulationResponse } from '../../../workers/simulation/frame/types.ts';
+import type { RpcReplyMessage } from '../../../workers/rpc/types.ts';
+import type { SimulationReply } from '../../../workers/simulation/protocol.ts';
 import { DWELL_MARKS } from '../playback/dwell.ts';
+import { isFrame } from '../run/connection.ts';
 import { type TestStore, startTestStore } from '../testing/test-store.ts';
 
 // Nobody sees what lasts a tenth of a second: every lesson is gone through, and what matters in it has its time.
@@ -30,11 +32,15 @@ async function waysOf(lesson: Lesson, reducedMotion: boolean): Promise<readonly 
   await actions.openLesson(lesson.id);
   let seen: Seen[] = [];
   let events = Infinity;
-  environment.worker.addEventListener('message', ({ data }: { readonly data: SimulationResponse }) => {
-    if (data.type !== 'frame') return;
-    if (state().playing && data.frame.events > events) seen.push({ at: environment.now, marks: data.frame.stoppedOn });
-    ({ events } = data.frame);
-  });
+  environment.worker.addEventListener(
+    'message',
+    ({ data }: { readonly data: RpcReplyMessage<SimulationReply<unknown>> }) => {
+      const frame = data.reply.value;
+      if (!isFrame(frame)) return;
+      if (state().playing && frame.events > events) seen.push({ at: environment.now, marks: frame.stoppedOn });
+      ({ events } = frame);
+    },
+  );
   const ways: Way[] = [];
   await comeToWords(scene);
   for (;;) {

@@ -198,7 +198,7 @@ test('a worker that dies is followed by one that holds the run just the same', a
   const scene = await openTestLesson('s3-is-asked-twice');
   const { state, environment } = scene;
   const { events, hold, end } = state();
-  environment.worker.die('for a test');
+  environment.worker.crash();
   await until(() => expect(environment.workers).toHaveLength(2));
   await until(() => expect(state().notices.at(-1)?.text).toContain('started again'));
   await until(() => expect(state()).toMatchObject({ phase: 'ready', events, hold, end }));

@@ -16,22 +16,24 @@ const VIEW = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages
 async function known(clock: 'auto' | 'manual' = 'auto') {
   const scene = await startTestStore();
   await scene.runs.begin(toStoredRun({ ...defaultRun(1), clock }), false);
-  const { ask } = scene.session;
+  const { request } = scene.session;
   const { state, environment } = scene;
-  if (clock === 'auto') await ask({ type: 'frame', to: 2 * SECOND, budgetMs: 1e9, stopOnKey: false, view: VIEW });
-  else for (const server of [1, 2, 3]) await ask({ type: 'command', name: 'timeout', args: { server }, view: VIEW });
+  if (clock === 'auto') await request({ type: 'advance', to: 2 * SECOND, budgetMs: 1e9, stopOnKey: false, view: VIEW });
+  else
+    for (const server of [1, 2, 3])
+      await request({ type: 'runCommand', name: 'timeout', args: { server }, view: VIEW });
   const { end } = state();
   const place = async (event: number): Promise<Moment> => {
-    await ask({ type: 'seek', to: { kind: 'after', event }, view: VIEW });
+    await request({ type: 'seek', to: { kind: 'after', event }, view: VIEW });
     const { events, clock: now } = state();
     return { events, now };
   };
   const half = await place(Math.floor(end.events / 2));
   const later = await place(end.events - 2);
-  await ask({ type: 'seek', to: { kind: 'start' }, view: VIEW });
+  await request({ type: 'seek', to: { kind: 'start' }, view: VIEW });
   return {
     ...scene,
-    ask,
+    request,
     half,
     later,
     end,
@@ -130,11 +132,11 @@ test('who pauses on the way and plays on still stops where it leads; who steps t
 });
 
 test('what is led elsewhere, or shows another line, is given up', async () => {
-  const { holding, half, later, ask, stands, environment, actions } = await known();
+  const { holding, half, later, request, stands, environment, actions } = await known();
   const first = holding.playTo(later, 'play');
   const second = holding.playTo(half, 'play');
   expect([await met(first), await met(second)]).toEqual([false, 'waits']);
-  await ask({ type: 'command', name: 'crash', args: { server: 2 }, view: VIEW });
+  await request({ type: 'runCommand', name: 'crash', args: { server: 2 }, view: VIEW });
   expect(await met(second)).toBe(false);
   actions.setSpeed(1);
   actions.play();
@@ -143,14 +145,14 @@ test('what is led elsewhere, or shows another line, is given up', async () => {
 });
 
 test('what the reader does is waited for', async () => {
-  const { holding, ask, state } = await known();
-  const crash = { type: 'command', name: 'crash', args: { server: 2 }, view: VIEW } as const;
+  const { holding, request, state } = await known();
+  const crash = { type: 'runCommand', name: 'crash', args: { server: 2 }, view: VIEW } as const;
   const done = holding.watch({ name: 'serverCrashes', args: { server: 2 } });
   // Answered after it.
-  await ask({ type: 'digest' });
+  await request({ type: 'getStateHash' });
   expect(await met(done)).toBe('waits');
   await vi.waitFor(async () => {
-    await ask(crash);
+    await request(crash);
     expect(state().came).toBe(true);
   });
   await vi.waitFor(async () => expect(await met(done)).toBe(true));

@@ -59,7 +59,7 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
   return {
     async hold(moment) {
       leaveWay();
-      return (await player.move({ type: 'hold', at: moment }))?.type === 'frame';
+      return (await player.move({ type: 'setHold', at: moment }))?.ok === true;
     },
     async playTo(moment, how) {
       leaveWay();
@@ -78,13 +78,13 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
     },
     async jumpTo(moment) {
       leaveWay();
-      return (await player.move({ type: 'seek', to: { kind: 'moment', moment } }))?.type === 'frame';
+      return (await player.move({ type: 'seek', to: { kind: 'moment', moment } }))?.ok === true;
     },
     async watch(condition) {
       leaveWatch();
       const mine = ++watches;
-      const answer = await player.move({ type: 'watch', condition });
-      if (answer?.type !== 'frame' || condition === null || mine !== watches) return false;
+      const reply = await player.move({ type: 'watchCondition', condition });
+      if (!reply?.ok || condition === null || mine !== watches) return false;
       return waitFor(
         ({ came }) => came,
         () => false,

@@ -3,6 +3,7 @@ import { defaultRun, type Violation } from '../../../sim/index.ts';
 import { toStoredRun } from '../run/stored-run.ts';
 import { FakeStorage, flushPromises } from '../testing/environment.ts';
 import { startTestStore } from '../testing/test-store.ts';
+import type { Frame } from '../../../workers/simulation/frame/types.ts';
 
 // What goes beyond one moment of one run: storage, the worker's death, the list of events, what is said.
 
@@ -140,7 +141,7 @@ describe('a worker that dies', () => {
     await actions.command('crash', { server: 3 });
     await environment.pass(500);
     const { clock } = state();
-    environment.worker.die('out of memory');
+    environment.worker.crash();
     await flushPromises();
     expect(environment.workers).toHaveLength(2);
     expect(state().phase).toBe('ready');
@@ -148,7 +149,7 @@ describe('a worker that dies', () => {
     expect(Math.abs(state().clock - clock)).toBeLessThan(20_000);
     expect(state().servers[3]).toMatchObject({ status: 'down' });
 
-    environment.worker.die('again');
+    environment.worker.crash();
     await flushPromises();
     await environment.pass(500);
     expect(state()).toMatchObject({ phase: 'stopped', playing: false, tooSlow: false });
@@ -170,7 +171,7 @@ describe('a worker that dies', () => {
   test('an exception inside it counts as its death', async () => {
     const { state, environment } = await startTestStore();
     await environment.pass(1000);
-    environment.worker.serve = ({ n }) => ({ type: 'failed', n, problem: { kind: 'crashed', message: 'invariant' } });
+    environment.worker.serve = async () => ({ ok: false, error: { kind: 'crashed', message: 'invariant' } });
     await environment.pass(100);
     expect(environment.workers).toHaveLength(2);
     expect(state().phase).toBe('ready');
@@ -268,10 +269,10 @@ describe('what is said', () => {
       term: 1,
       facts: {},
     };
-    environment.worker.serve = (request) => {
-      const response = answer(request);
-      if (response === null || response instanceof Promise || response.type !== 'frame') return response;
-      return { ...response, frame: { ...response.frame, broke: true, violations: [violation] } };
+    environment.worker.serve = async (request) => {
+      const reply = await answer(request);
+      if (request.type !== 'advance') return reply;
+      return { ok: true, value: { ...(reply.value as Frame), broke: true, violations: [violation] } };
     };
     await environment.picture();
     environment.worker.serve = answer;

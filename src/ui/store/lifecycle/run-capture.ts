@@ -20,7 +20,7 @@ export interface RunCapture {
 
 interface Dependencies {
   readonly store: SliceStore<RunState>;
-  readonly session: Pick<WorkerSession, 'ask'>;
+  readonly session: Pick<WorkerSession, 'request'>;
   readonly policy: Pick<LessonPolicy, 'getPresentedScenario'>;
 }
 
@@ -31,8 +31,8 @@ export function createRunCapture({ store, session, policy }: Dependencies): RunC
   async function refresh(): Promise<void> {
     const { branches } = getState();
     if (branches.length < 2) return void (told = null);
-    const answer = await session.ask({ type: 'keep' });
-    if (answer?.type === 'kept' && getState().branches === branches) told = answer.branches;
+    const reply = await session.request({ type: 'exportBranches' });
+    if (reply?.ok && getState().branches === branches) told = reply.value;
   }
   subscribe((state, before) => {
     if (state.branches !== before.branches) void refresh();

@@ -56,8 +56,8 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
     const refused = whyNoCommand(getState());
     if (refused !== '') return refused;
     await seek(from);
-    const answer = await player.move({ type: 'follow', name: title, commands: run.added, end: endOf(run) });
-    if (answer?.type !== 'frame') return answer?.type === 'failed' ? answer.problem.message : storeText.workerGone;
+    const reply = await player.move({ type: 'addBranch', name: title, commands: run.added, end: endOf(run) });
+    if (!reply?.ok) return reply?.error.message ?? storeText.workerGone;
     await seek(run.start);
     return '';
   }

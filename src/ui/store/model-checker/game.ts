@@ -2,7 +2,7 @@
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import type { ModelChoice } from '../../../model-checker/types.ts';
 import type { GameLevel, GamePosition, ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
-import type { WorkerLike } from '../run/connection.ts';
+import type { WorkerLike } from '../../../workers/rpc/port.ts';
 import type { DeviceStorage } from '../storage/device-storage.ts';
 import { createModelCheckerClient } from './client.ts';
 import { type RunningModelCheck, type ModelCheckState, startModelCheck } from './search.ts';
@@ -74,7 +74,7 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
   }
 
   async function walk(from: Omit<GameRound, keyof GamePosition>, after: readonly ModelChoice[]): Promise<void> {
-    const round = { ...from, ...(await client.ask('walk', { ...toRoundQuery(from), after })) };
+    const round = { ...from, ...(await client.request({ type: 'getGamePosition', ...toRoundQuery(from), after })) };
     if (!round.on) searchFor(null);
     setState({ round, problem: '' });
     if (round.isBroken) keepScore(round);
@@ -95,7 +95,7 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
   }
 
   async function enter(): Promise<void> {
-    const [levels, scores] = [await client.ask('levels'), scoresNow()];
+    const [levels, scores] = [await client.request({ type: 'getGameLevels' }), scoresNow()];
     setState({ levels, scores, problem: '' });
     const { round } = getState();
     if (round === null) await begin(levels.find(({ rule }) => scores[rule] === undefined) ?? levels[0]!);

@@ -113,7 +113,7 @@ test('two searches run at most, and the same one is listed once', async () => {
 test('a worker that dies and a question that is refused are both told', async () => {
   const { asking, newest, workers } = await open();
   await asking.ask(SMALL);
-  workers.alive().at(-1)!.die('');
+  workers.alive().at(-1)!.crash();
   await until(() => newest().phase === 'failed');
   expect(newest().problem).toMatch(/memory/);
   await asking.ask({ question: { kind: 'expect', expect: { leeder: 'S1' } } });

@@ -109,28 +109,28 @@ export function createQueryForm(
     question: ModelCheckQuery | null,
     own: ModelCheckForm['own'] = {},
   ): Promise<ModelCheckForm> {
-    const form = { ...(await client.ask('propose', start, question)), start, own };
+    const form = { ...(await client.request({ type: 'proposeCheck', start, question })), start, own };
     setState({ form });
     return form;
   }
   async function proposeAnew({ start, question }: ModelCheckForm): Promise<void> {
-    const { bounds, unsafe } = await client.ask('propose', start, question);
+    const { bounds, unsafe } = await client.request({ type: 'proposeCheck', start, question });
     changeForm({ bounds, unsafe });
   }
   const search = (form: ModelCheckForm) => show({ kind: 'answer', id: answers.search(toModelCheckQuery(form)) });
   async function lookAhead({ start }: ModelCheckForm): Promise<void> {
     show({ kind: 'waiting' });
-    const prospects = await client.ask('prospects', start);
+    const prospects = await client.request({ type: 'getNextOutcomes', start });
     show({ kind: 'next', start, prospects, chosen: prospects[0] ? await wayTo(prospects[0], start) : null });
   }
   async function wayTo(prospect: NextOutcome, start: ModelCheckStart): Promise<ChosenPath> {
     const choices = prospect.steps.map(({ choice }) => choice);
-    return { prospect, run: await client.ask('play', start, choices) };
+    return { prospect, run: await client.request({ type: 'playChoices', start, choices }) };
   }
 
   async function ask({ start, question }: ModelCheckPreset): Promise<void> {
     if (start?.kind === 'rule') {
-      const need = await client.ask('need', start.rule);
+      const need = await client.request({ type: 'getRuleNecessity', rule: start.rule });
       if (need.kind !== 'search') {
         await fill(await present(), null);
         return show({ kind: 'need', rule: start.rule, need });

@@ -1,8 +1,8 @@
 /** The searches of this visit, the newest first. */
 import { create, type StoreApi, type UseBoundStore } from 'zustand';
 import type { ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
+import type { WorkerLike } from '../../../workers/rpc/port.ts';
 import { deepEqual } from '../deep-equal.ts';
-import type { WorkerLike } from '../run/connection.ts';
 import { type RunningModelCheck, type ModelCheckState, startModelCheck } from './search.ts';
 
 export interface ModelCheckEntry extends ModelCheckState {

@@ -1,6 +1,6 @@
 /** One search in a worker of its own. The page asks for it slice by slice, so to stop is to ask no more. */
 import type { ModelCheckUpdate, ModelCheckRequest } from '../../../workers/model-checker/protocol.ts';
-import type { WorkerLike } from '../run/connection.ts';
+import type { WorkerLike } from '../../../workers/rpc/port.ts';
 import { createModelCheckerClient } from './client.ts';
 
 export interface ModelCheckState extends ModelCheckUpdate {
@@ -49,7 +49,7 @@ export function startModelCheck(
     if (isWorking) return;
     isWorking = true;
     while (state.phase === 'searching') {
-      const advanced = await client.ask('advance', SLICE);
+      const advanced = await client.request({ type: 'continueCheck', budgetMs: SLICE });
       change({ ...advanced, ...(advanced.progress.result && { phase: 'ended' }) });
     }
     isWorking = false;
@@ -59,7 +59,7 @@ export function startModelCheck(
     work().catch(fail);
   }
 
-  client.ask('open', query).then((assumes) => change({ assumes }), fail);
+  client.request({ type: 'startCheck', ...query }).then((assumes) => change({ assumes }), fail);
   goOn();
   return { stop: () => change({ phase: 'stopped' }), goOn, release: () => change({ phase: 'released' }) };
 }

@@ -215,7 +215,7 @@ describe('searching', () => {
     const answer = environment.worker.serve!;
     let slices = 0;
     environment.worker.serve = (request) => {
-      if (request.type !== 'find') return answer(request);
+      if (request.type !== 'findEvent') return answer(request);
       if (++slices === 3) actions.cancelSearch();
       return answer({ ...request, budgetMs: 0 });
     };
@@ -258,7 +258,7 @@ describe('searching', () => {
 
   test.each(['play', 'step', 'goToStart', 'undo'] as const)('%s gives a search up', async (act) => {
     const { state, actions, environment } = await paused();
-    environment.worker.serve = () => null;
+    environment.worker.serve = null;
     actions.runUntil('leaderElected', {});
     await vi.waitFor(() => expect(state().search).not.toBeNull());
     actions[act]();
@@ -305,11 +305,11 @@ describe('the manual clock', () => {
     const scene = await paused();
     const { actions } = scene;
     await actions.command('setClock', { clock: 'manual' });
-    const before = asked(scene, 'choices').length;
+    const before = asked(scene, 'getNextEventChoices').length;
     const [one, other] = await Promise.all([actions.fetchChoices(), actions.fetchChoices()]);
     expect(other).toBe(one);
     expect(await actions.fetchChoices()).toBe(one);
-    expect(asked(scene, 'choices')).toHaveLength(before + 1);
+    expect(asked(scene, 'getNextEventChoices')).toHaveLength(before + 1);
     await actions.command(one![0]!.acts[0]!.name, one![0]!.acts[0]!.args);
     expect(await actions.fetchChoices()).not.toEqual(one);
     actions.stepBack();

@@ -1,9 +1,9 @@
 /** Plays the run: joins the clock, the pace and the worker's frames, and tells the truth about the speed. */
 import type { Moment } from '../../../history/index.ts';
 import { KEY_EVENT_MARKS, type Micros } from '../../../sim/state/types.ts';
-import type { Frame, SimulationResponse, FrameViewport } from '../../../workers/simulation/frame/types.ts';
+import type { Frame } from '../../../workers/simulation/frame/types.ts';
+import type { SimulationReply, MoveRequest } from '../../../workers/simulation/protocol.ts';
 import type { StoreEnvironment } from '../environment.ts';
-import type { SimulationRequestBody } from '../run/connection.ts';
 import type { FramePublisher } from '../run/frames.ts';
 import type { LessonPolicy } from '../run/lesson-policy.ts';
 import type { WritableLiveState } from '../run/live.ts';
@@ -28,7 +28,7 @@ export interface Player {
   setPace(pace: SpeedMode): void;
   wake(): void;
   /** Pauses, and asks for something that moves the present. */
-  move(question: MoveRequest): Promise<SimulationResponse | null>;
+  move(request: MoveRequest): Promise<SimulationReply<Frame> | null>;
   /** It is not led this way any more. */
   release(way: GuidedPlayback): void;
   /** Pauses, and goes on to this time. */
@@ -38,14 +38,6 @@ export interface Player {
   /** Fires on each animation frame while playing. */
   onTick(listener: (wall: number) => void): void;
 }
-
-type RequestWithViewport = Extract<SimulationRequestBody, { view: FrameViewport }>;
-/** A request that moves the present; what the page looks at is added to it. */
-export type MoveRequest = RequestWithViewport extends infer V
-  ? V extends RequestWithViewport
-    ? Omit<V, 'view'>
-    : never
-  : never;
 
 /** How a lesson leads: not beyond this moment, also when the reader pauses and plays on, until `release`. */
 export interface GuidedPlayback {
@@ -73,7 +65,7 @@ interface Dependencies {
   readonly environment: StoreEnvironment;
   readonly live: WritableLiveState;
   readonly view: Pick<ViewSlice, 'getViewport' | 'onViewportChange'>;
-  readonly session: Pick<WorkerSession, 'ask'>;
+  readonly session: Pick<WorkerSession, 'request'>;
   readonly frames: FramePublisher;
   readonly policy: Pick<LessonPolicy, 'whyHeld'>;
 }
@@ -102,11 +94,11 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       const { pace, reducedMotion } = store.getState();
       const stopOnKey = reducedMotion || pace.kind === 'follow';
       const one = live.playing && byHand > 0;
-      const request = { type: 'frame', to, budgetMs: BUDGET, stopOnKey, one, view: getViewport() } as const;
+      const request = { type: 'advance', to, budgetMs: BUDGET, stopOnKey, one, view: getViewport() } as const;
       const led = guided && { stop: guided.stop, stopOnMarks: DWELL_MARKS };
-      void session.ask({ ...request, ...led }).then((answer) => {
-        if (answer?.type !== 'frame') clock.lost();
-        else if (live.playing && isOver(answer.frame) && toLook(environment.wall()) === 0) pause();
+      void session.request({ ...request, ...led }).then((reply) => {
+        if (!reply?.ok) clock.lost();
+        else if (live.playing && isOver(reply.value) && toLook(environment.wall()) === 0) pause();
       });
     },
     speed(elapsed, wall) {
@@ -217,12 +209,12 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       store.setState({ pace, tooSlow: false, speed: live.toldSpeed });
     },
     wake: clock.wake,
-    async move(question) {
+    async move(request) {
       if (live.playing) pause();
       clock.hold();
-      const answer = await session.ask({ ...question, view: getViewport() } as RequestWithViewport);
+      const reply = await session.request({ ...request, view: getViewport() });
       clock.release();
-      return answer;
+      return reply;
     },
     reach(to) {
       if (live.playing) pause();

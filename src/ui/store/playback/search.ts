@@ -3,16 +3,16 @@
  * in slices, so the page sees the search go by and can give it up where it is.
  */
 import { formatClock } from '../../../narration/core/numbers.ts';
-import type { CommandArgs } from '../../../sim/commands/params.ts';
+import type { CommandArgs } from '../../../sim/index.ts';
 import { EventMark, type Micros } from '../../../sim/state/types.ts';
-import type { EventSearchGoal } from '../../../workers/simulation/frame/types.ts';
+import type { EventSearchGoal, MoveRequest } from '../../../workers/simulation/protocol.ts';
 import type { Notices } from '../notices/notices.ts';
 import { endsOnManualClock, isHeld } from '../run/position.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
-import type { MoveRequest, Player } from './player.ts';
+import type { Player } from './player.ts';
 import type { KeyEventKind, PlaybackState, TimeSearch } from './state.ts';
 
 export interface SearchActions {
@@ -61,13 +61,13 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
     let met: boolean | null = null;
     let begins = true;
     while (search === mine && met === null) {
-      const answer = await player.move({ ...aim, begins, until, budgetMs: SLICE });
+      const reply = await player.move({ ...aim, begins, until, budgetMs: SLICE });
       begins = false;
       if (search !== mine) return null;
-      if (answer?.type === 'failed' && answer.problem.message !== '') {
-        notices.say('problem', answer.problem.message, 'transport');
+      if (reply?.error && reply.error.message !== '') {
+        notices.say('problem', reply.error.message, 'transport');
       }
-      const told = answer?.type === 'frame' ? answer.frame.search : null;
+      const told = reply?.value?.search ?? null;
       if (told === null) break;
       if (told.found || told.over) met = told.found;
     }
@@ -89,7 +89,7 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
   }
 
   async function go(goal: EventSearchGoal, direction: 1 | -1, label: string, nothing: string): Promise<void> {
-    const met = await find(label, { type: 'find', goal, direction }, SOON);
+    const met = await find(label, { type: 'findEvent', goal, direction }, SOON);
     if (met === true) selectFound(false);
     if (met === false) notices.say('info', direction === 1 ? ahead(nothing) : nothing, 'transport');
   }
@@ -125,7 +125,7 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
       else
         void find(
           storeText.runningOn(formatClock(at)),
-          { type: 'find', goal: { kind: 'time' }, direction: 1 },
+          { type: 'findEvent', goal: { kind: 'time' }, direction: 1 },
           at - Math.max(clock, end.now),
         ).then((met) => met === false && notices.say('info', ahead(''), 'transport'));
     },

@@ -4,7 +4,7 @@
  */
 import type { Moment } from '../../../history/index.ts';
 import type { EventId, Micros } from '../../../sim/index.ts';
-import type { SeekTarget } from '../../../workers/simulation/frame/types.ts';
+import type { SeekTarget } from '../../../workers/simulation/protocol.ts';
 import type { Notices } from '../notices/notices.ts';
 import { isHeld } from '../run/position.ts';
 import type { RunState } from '../run/state.ts';
@@ -59,10 +59,10 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
 
   async function oneEvent(type: 'step' | 'stepBack'): Promise<void> {
     search.cancelSearch();
-    const answer = await player.move({ type });
-    if (answer?.type !== 'failed') return followSelection(store);
-    if (answer.problem.kind === 'nothingBefore') notices.say('info', storeText.nothingBefore, 'transport');
-    if (answer.problem.kind !== 'nothingHappensNext') return;
+    const reply = await player.move({ type });
+    if (!reply?.error) return followSelection(store);
+    if (reply.error.kind === 'nothingBefore') notices.say('info', storeText.nothingBefore, 'transport');
+    if (reply.error.kind !== 'nothingHappensNext') return;
     notices.say('info', player.whyCannotAdvance() || storeText.nothingHappensNext, 'transport');
   }
 

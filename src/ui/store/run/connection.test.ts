@@ -1,65 +1,50 @@
-import { describe, expect, test } from 'vitest';
-import { connect } from './connection.ts';
-import { frame } from '../testing/frames.ts';
+import { expect, test, vi } from 'vitest';
 import { FakeEnvironment, flushPromises } from '../testing/environment.ts';
+import { connectSimulation } from './connection.ts';
 
-function scene() {
+function setUp() {
   const environment = new FakeEnvironment();
-  const deaths: string[] = [];
-  const connection = connect(environment, (cause) => deaths.push(cause));
-  return { environment, deaths, connection, worker: environment.worker };
+  const onCrash = vi.fn<() => void>();
+  const connection = connectSimulation(environment, onCrash);
+  return { environment, onCrash, connection, worker: environment.worker };
 }
-const question = { type: 'open', run: {}, at: 0 } as const;
 
-describe('the connection', () => {
-  test('gives each answer to its question, in whatever order', async () => {
-    const { connection, worker } = scene();
-    const first = connection.ask(question);
-    const second = connection.ask(question);
-    const [a, b] = worker.requests;
-    expect(a!.n).not.toBe(b!.n);
-    worker.answer({ type: 'frame', n: b!.n, frame: frame({ now: 2 }) });
-    worker.answer({ type: 'frame', n: a!.n, frame: frame({ now: 1 }) });
-    expect(await first).toMatchObject({ frame: { now: 1 } });
-    expect(await second).toMatchObject({ frame: { now: 2 } });
-  });
+test('gives up on a worker that does not reply, and reports it once', async () => {
+  const { connection, worker, onCrash, environment } = setUp();
+  const replies = [connection.request({ type: 'getStateHash' }), connection.request({ type: 'getRuleCounts' })];
+  await environment.picture(10_000);
+  expect(onCrash).not.toHaveBeenCalled();
+  await environment.picture(5000);
+  expect(await Promise.all(replies)).toEqual([null, null]);
+  expect(onCrash).toHaveBeenCalledOnce();
+  expect(worker.terminated).toBe(true);
+});
 
-  test('a death answers everything with null, is told once, and ends the worker', async () => {
-    const { connection, worker, deaths } = scene();
-    const answer = connection.ask(question);
-    worker.die('boom');
-    worker.die('again');
-    expect(await answer).toBeNull();
-    expect(await connection.ask(question)).toBeNull();
-    expect(deaths).toEqual(['boom']);
-    expect(worker.terminated).toBe(true);
-  });
+test('keeps an idle worker, and one that replies after the computer wakes up', async () => {
+  const { connection, worker, onCrash, environment } = setUp();
+  await environment.picture(100_000);
+  const reply = connection.request({ type: 'getStateHash' });
+  await environment.picture(100_000);
+  worker.reply({ ok: true, value: 7 });
+  expect(await reply).toEqual({ ok: true, value: 7 });
+  await environment.picture(100_000);
+  expect(onCrash).not.toHaveBeenCalled();
+});
 
-  test('a worker that owes an answer for long is taken for dead, one that owes nothing is not', async () => {
-    const { connection, worker, deaths, environment } = scene();
-    await environment.picture(100_000);
-    const step = connection.ask({
-      type: 'step',
-      view: { logEnd: 0, logColumns: 1, selected: 0, inspected: 0, maxMessages: 1 },
-    });
-    await environment.picture(10_000);
-    expect(deaths).toEqual([]);
-    worker.answer({ type: 'frame', n: 1, frame: frame() });
-    await step;
-    await environment.picture(100_000);
-    expect(deaths).toEqual([]);
-    void connection.ask(question);
-    await environment.picture(60_000);
-    await environment.picture(60_000);
-    expect(deaths).toEqual(['no answer']);
-  });
+test('waits longer for a request that replays a whole run', async () => {
+  const { connection, onCrash, environment } = setUp();
+  void connection.request({ type: 'openRun', run: {}, at: 0 });
+  for (const milliseconds of [30_000, 30_000]) await environment.picture(milliseconds);
+  expect(onCrash).not.toHaveBeenCalled();
+  await environment.picture(5000);
+  expect(onCrash).toHaveBeenCalledOnce();
+});
 
-  test('closing is no death', async () => {
-    const { connection, deaths } = scene();
-    const answer = connection.ask(question);
-    connection.close();
-    await flushPromises();
-    expect(await answer).toBeNull();
-    expect(deaths).toEqual([]);
-  });
+test('does not time out after it is closed', async () => {
+  const { connection, onCrash, environment } = setUp();
+  void connection.request({ type: 'getStateHash' });
+  connection.close();
+  await flushPromises();
+  for (const milliseconds of [100_000, 100_000]) await environment.picture(milliseconds);
+  expect(onCrash).not.toHaveBeenCalled();
 });

@@ -1,87 +1,46 @@
-/** The page's end of the line to the simulation: every request gets its answer as a promise, or the news of a death. */
-import type { SimulationRequest, SimulationResponse } from '../../../workers/simulation/frame/types.ts';
-import type { MessagePortLike } from '../../../workers/rpc/port.ts';
+/** The connection to one simulation worker. A worker that doesn't reply in time counts as crashed. */
+import { connectWorker, type RpcClient } from '../../../workers/rpc/client.ts';
+import type { SimulationApi, SimulationErrorKind } from '../../../workers/simulation/protocol.ts';
 import type { StoreEnvironment } from '../environment.ts';
+import type { Frame } from '../../../workers/simulation/frame/types.ts';
 
-export interface WorkerLike extends MessagePortLike {
-  addEventListener(type: 'message', listener: (event: { readonly data: unknown }) => void): void;
-  addEventListener(type: 'error' | 'messageerror', listener: (event: { readonly message?: string }) => void): void;
-  terminate(): void;
-}
+export type SimulationConnection = RpcClient<SimulationApi, SimulationErrorKind>;
 
-/** A request without its number, which the connection gives. */
-export type SimulationRequestBody = SimulationRequest extends infer R
-  ? R extends SimulationRequest
-    ? Omit<R, 'n'>
-    : never
-  : never;
-
-export interface SimulationConnection {
-  /** Never rejects: null when the worker died or was closed before it answered. */
-  ask(question: SimulationRequestBody): Promise<SimulationResponse | null>;
-  close(): void;
-}
-
-/** A worker that has said nothing for so long while it owes an answer is taken for dead; wall milliseconds. */
-const PATIENCE = 10_000;
-/** What replays a whole run may take longer. */
-const PATIENCE_OPENING = 60_000;
-const REPLAYING: ReadonlySet<SimulationRequestBody['type']> = new Set([
-  'open',
-  'restore',
-  'perform',
-  'trace',
-  'verdict',
-  'finding',
-  'sixWays',
+const TIMEOUT_MS = 10_000;
+/** For the requests that replay a whole run. */
+const REPLAY_TIMEOUT_MS = 60_000;
+const REPLAY_REQUESTS: ReadonlySet<keyof SimulationApi> = new Set([
+  'openRun',
+  'restoreRun',
+  'playScenario',
+  'exportTrace',
+  'startLinearizabilityCheck',
+  'getLinearizabilityResult',
+  'compareReadModes',
 ]);
+/** A computer that slept through the timeout gets this much time after waking up. */
+const GRACE_PERIOD_MS = 5000;
 
-/** `onDeath` is called at most once, with what is known of the cause, after all that was asked has been answered null. */
-export function connect(environment: StoreEnvironment, onDeath: (cause: string) => void): SimulationConnection {
-  const worker = environment.startWorker();
-  const waiting = new Map<number, (response: SimulationResponse | null) => void>();
-  let asked = 0;
-  let open = true;
-
-  function close(): void {
-    if (!open) return;
-    open = false;
-    worker.terminate();
-    for (const settle of waiting.values()) settle(null);
-    waiting.clear();
-  }
-  function die(cause: string): void {
-    if (!open) return;
-    close();
-    onDeath(cause);
-  }
-
-  worker.addEventListener('message', ({ data }) => {
-    const response = data as SimulationResponse;
-    const settle = waiting.get(response.n);
-    waiting.delete(response.n);
-    settle?.(response);
-  });
-  worker.addEventListener('error', (event) => die(event.message ?? ''));
-  worker.addEventListener('messageerror', () => die('unreadable answer'));
+/** Starts a worker. `onCrash` is called at most once, after the connection has closed. */
+export function connectSimulation(
+  environment: Pick<StoreEnvironment, 'startWorker' | 'after'>,
+  onCrash: () => void,
+): SimulationConnection {
+  const client = connectWorker<SimulationApi, SimulationErrorKind>(environment.startWorker(), onCrash);
 
   return {
-    ask(question) {
-      if (!open) return Promise.resolve(null);
-      const n = ++asked;
-      return new Promise((resolve) => {
-        // The second wait is for a machine that slept through the first: its answer comes before this ends.
-        const patience = REPLAYING.has(question.type) ? PATIENCE_OPENING : PATIENCE;
-        let cancel = environment.after(patience, () => {
-          cancel = environment.after(PATIENCE / 2, () => die('no answer'));
-        });
-        waiting.set(n, (response) => {
-          cancel();
-          resolve(response);
-        });
-        worker.postMessage({ ...question, n });
+    request(request) {
+      let cancel = environment.after(REPLAY_REQUESTS.has(request.type) ? REPLAY_TIMEOUT_MS : TIMEOUT_MS, () => {
+        cancel = environment.after(GRACE_PERIOD_MS, client.crash);
       });
+      const reply = client.request(request);
+      void reply.then(() => cancel());
+      return reply;
     },
-    close,
+    close: client.close,
   };
 }
+
+/** Whether the value of a reply is a frame. */
+export const isFrame = (value: unknown): value is Frame =>
+  typeof value === 'object' && value !== null && 'keyframe' in value;

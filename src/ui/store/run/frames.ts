@@ -42,7 +42,7 @@ interface Dependencies {
   readonly environment: Pick<StoreEnvironment, 'wall'>;
   readonly live: WritableLiveState;
   readonly notices: Notices;
-  readonly session: Pick<WorkerSession, 'ask' | 'onFrame'>;
+  readonly session: Pick<WorkerSession, 'request' | 'onFrame'>;
 }
 
 export function createFramePublisher({ store, environment, live, notices, session }: Dependencies): FramePublisher {
@@ -69,11 +69,11 @@ export function createFramePublisher({ store, environment, live, notices, sessio
 
   /** Has the worker load the checker. Later verdicts come with the frames. */
   async function fetchVerdict(): Promise<void> {
-    const answer = await session.ask({ type: 'verdict' });
-    if (answer?.type === 'failed') notices.say('problem', storeText.noChecker);
-    if (answer?.type !== 'verdict' || answer.verdict === null) return;
-    verdictArrival.emit(answer.verdict);
-    merged = { ...merged, verdict: answer.verdict };
+    const reply = await session.request({ type: 'startLinearizabilityCheck' });
+    if (reply?.error) notices.say('problem', storeText.noChecker);
+    if (!reply?.value) return;
+    verdictArrival.emit(reply.value);
+    merged = { ...merged, verdict: reply.value };
     publish(environment.wall());
   }
 

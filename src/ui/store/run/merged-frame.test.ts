@@ -1,8 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type CommandArgs, COMMANDS, defaultRun } from '../../../sim/index.ts';
-import { createSimulationService, type SimulationHandler } from '../../../workers/simulation/service.ts';
-import type { Frame, SimulationRequest, SimulationResponse } from '../../../workers/simulation/frame/types.ts';
+import type { SimulationCall } from '../../../workers/simulation/protocol.ts';
+import { createSimulationService } from '../../../workers/simulation/service.ts';
+import type { Frame } from '../../../workers/simulation/frame/types.ts';
+import type { FrameRequest } from '../../../workers/simulation/testing/test-client.ts';
 import { emptyMergedFrame, mergeFrame, type MergedFrame } from './merged-frame.ts';
 import { cases } from '../../../dev/testing/cases.ts';
 
@@ -80,23 +82,22 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   }),
 );
 
-function requestOf(what: Act, { now, end }: MergedFrame): SimulationRequest {
+function requestOf(what: Act, { now, end }: MergedFrame): FrameRequest {
   switch (what.do) {
     case 'wait':
-      return { type: 'frame', n: 0, to: now + what.for, budgetMs: 1, stopOnKey: false, view: VIEW };
+      return { type: 'advance', to: now + what.for, budgetMs: 1, stopOnKey: false, view: VIEW };
     case 'command':
-      return { type: 'command', n: 0, name: what.name, args: what.args, view: VIEW };
+      return { type: 'runCommand', name: what.name, args: what.args, view: VIEW };
     case 'seek':
-      return { type: 'seek', n: 0, to: { kind: 'time', at: Math.floor((end.now * what.share) / 1000) }, view: VIEW };
+      return { type: 'seek', to: { kind: 'time', at: Math.floor((end.now * what.share) / 1000) }, view: VIEW };
     default:
-      return { type: what.do, n: 0, view: VIEW };
+      return { type: what.do, view: VIEW };
   }
 }
 
-/** The frame that a request is answered with, as it arrives; null when the answer is another. */
-function frameOf(handle: SimulationHandler, request: SimulationRequest): Frame | null {
-  const response = structuredClone(handle(request) as SimulationResponse);
-  return response.type === 'frame' ? response.frame : null;
+/** The frame in the reply, cloned as if it came from a worker. Null if the request failed. */
+async function frameOf(handle: SimulationCall, request: FrameRequest): Promise<Frame | null> {
+  return structuredClone((await handle(request)).value ?? null);
 }
 
 /** Without what depends on the way here. */
@@ -113,44 +114,49 @@ function told({ servers, network, logs, run, ...rest }: MergedFrame) {
 }
 
 describe('the picture', () => {
-  test('of many frames is the picture of one keyframe', () => {
-    fc.assert(
-      fc.property(fc.array(act, { minLength: 1, maxLength: 25 }), (acts) => {
+  test('of many frames is the picture of one keyframe', async () => {
+    await fc.assert(
+      fc.asyncProperty(fc.array(act, { minLength: 1, maxLength: 25 }), async (acts) => {
         const handle = createSimulationService(() => 0);
-        let picture = mergeFrame(emptyMergedFrame, frameOf(handle, { type: 'open', n: 0, run: defaultRun(3), at: 0 })!);
+        let picture = mergeFrame(
+          emptyMergedFrame,
+          (await frameOf(handle, { type: 'openRun', run: defaultRun(3), at: 0 }))!,
+        );
         for (const one of [...acts, { do: 'wait' as const, for: 1 }]) {
-          const frame = frameOf(handle, requestOf(one, picture));
+          const frame = await frameOf(handle, requestOf(one, picture));
           if (frame) picture = mergeFrame(picture, frame);
         }
         const { run, now, events, end } = picture;
         const again = createSimulationService(() => 0);
-        const whole = frameOf(again, { type: 'open', n: 0, run, at: 0, known: end })!;
+        const whole = (await frameOf(again, { type: 'openRun', run, at: 0, known: end }))!;
         const to = { kind: 'moment', moment: { events, now } } as const;
-        const there = frameOf(again, { type: 'seek', n: 0, to, view: VIEW })!;
+        const there = (await frameOf(again, { type: 'seek', to, view: VIEW }))!;
         expect(told(picture)).toEqual(told(mergeFrame(mergeFrame(emptyMergedFrame, whole), there)));
       }),
       { numRuns: cases(60) },
     );
   });
 
-  test('keeps what is equal as the same object', () => {
+  test('keeps what is equal as the same object', async () => {
     const handle = createSimulationService(() => 0);
-    const wait = (to: number): SimulationRequest => ({
-      type: 'frame',
-      n: 0,
+    const wait = (to: number): FrameRequest => ({
+      type: 'advance',
       to,
       budgetMs: 1,
       stopOnKey: false,
       view: VIEW,
     });
-    let picture = mergeFrame(emptyMergedFrame, frameOf(handle, { type: 'open', n: 0, run: defaultRun(3), at: 0 })!);
-    for (let to = 0; to < 1_000_000; to += 1000) picture = mergeFrame(picture, frameOf(handle, wait(to))!);
-    const again = mergeFrame(picture, frameOf(handle, wait(picture.now))!);
+    let picture = mergeFrame(
+      emptyMergedFrame,
+      (await frameOf(handle, { type: 'openRun', run: defaultRun(3), at: 0 }))!,
+    );
+    for (let to = 0; to < 1_000_000; to += 1000) picture = mergeFrame(picture, (await frameOf(handle, wait(to)))!);
+    const again = mergeFrame(picture, (await frameOf(handle, wait(picture.now)))!);
     for (const key of ['servers', 'messages', 'network', 'logs', 'clients', 'violations', 'run'] as const)
       expect(again[key]).toBe(picture[key]);
     const crashed = mergeFrame(
       again,
-      frameOf(handle, requestOf({ do: 'command', name: 'crash', args: { server: 2 } }, again))!,
+      (await frameOf(handle, requestOf({ do: 'command', name: 'crash', args: { server: 2 } }, again)))!,
     );
     expect(crashed.servers[2]).not.toBe(again.servers[2]);
     for (const id of [1, 3, 4, 5]) expect(crashed.servers[id]).toBe(again.servers[id]);

@@ -19,14 +19,15 @@ import type {
 } from '../../../history/index.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { EventId, MessageId, Micros } from '../../../sim/state/types.ts';
+import type { RpcValue } from '../../../workers/rpc/types.ts';
 import type {
   EventDetail,
   FiringsQuery,
   MessageField,
-  SimulationResponse,
-} from '../../../workers/simulation/frame/types.ts';
+  SimulationApi,
+  SimulationParams,
+} from '../../../workers/simulation/protocol.ts';
 import type { SliceStore } from '../slice.ts';
-import type { SimulationRequestBody as Request } from './connection.ts';
 import type { WorkerSession } from './session.ts';
 import type { RunState } from './state.ts';
 
@@ -60,24 +61,21 @@ export interface QueryActions {
   fetchTimeline(from: Micros, to: Micros, maxMessages: number, maxEvents?: number): Promise<TimelineData>;
 }
 
-type Answer<Type extends SimulationResponse['type']> = Extract<SimulationResponse, { type: Type }>;
-
 interface Dependencies {
   readonly store: SliceStore<RunState>;
-  readonly session: Pick<WorkerSession, 'ask'>;
+  readonly session: Pick<WorkerSession, 'request'>;
 }
 
 export function createQueries({ store, session }: Dependencies): QueryActions {
   const { getState } = store;
 
-  /** Null when the worker is gone, could not say, or another line is shown by now. */
-  async function about<Type extends SimulationResponse['type']>(
-    request: Request & { readonly type: Type },
-  ): Promise<Answer<Type> | null> {
+  /** Null if the worker is gone, the request failed, or another epoch has begun since it was sent. */
+  async function query<Type extends keyof SimulationApi>(
+    request: { readonly type: Type } & SimulationParams<Type>,
+  ): Promise<RpcValue<SimulationApi, Type> | null> {
     const { epoch } = getState();
-    const answer = await session.ask(request);
-    if (answer?.type !== request.type || getState().epoch !== epoch) return null;
-    return answer as Answer<Type>;
+    const reply = await session.request<Type>(request);
+    return reply?.ok && getState().epoch === epoch ? reply.value : null;
   }
 
   /** The same moment has the same choices, whoever asks. */
@@ -85,7 +83,7 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
   function fetchChoices(): Promise<readonly NextEventChoice[] | null> {
     const at = getState();
     if (asked !== null && isSameMoment(asked.at, at)) return asked.choices;
-    const choices = about({ type: 'choices' }).then((answer) => answer?.choices ?? null);
+    const choices = query({ type: 'getNextEventChoices' });
     const mine = { at, choices };
     asked = mine;
     // What was answered when the run had gone on is no answer about the moment that was asked about.
@@ -96,25 +94,25 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
   }
 
   return {
-    fetchEvent: async (event) => (await about({ type: 'row', event }))?.row ?? null,
+    fetchEvent: (event) => query({ type: 'getEventRow', event }),
     async fetchLatestKeyEvent() {
-      const query = { filter: 'key', server: 0, before: Infinity, limit: 1 } as const;
-      return (await about({ type: 'events', query }))?.rows[0] ?? null;
+      const latest = { filter: 'key', server: 0, before: Infinity, limit: 1 } as const;
+      return (await query({ type: 'getEvents', query: latest }))?.rows[0] ?? null;
     },
-    fetchMessage: async (message) => (await about({ type: 'message', message }))?.fields ?? null,
-    fetchExplanation: async (question) => (await about({ type: 'explain', question }))?.explanation ?? null,
-    fetchDetail: async (event) => (await about({ type: 'event', event }))?.detail ?? null,
-    fetchRules: async () => (await about({ type: 'rules' }))?.counts ?? null,
-    fetchFirings: async (query) => (await about({ type: 'firings', query }))?.rows ?? null,
+    fetchMessage: (message) => query({ type: 'getMessageFields', message }),
+    fetchExplanation: (question) => query({ type: 'explain', question }),
+    fetchDetail: (event) => query({ type: 'getEventDetail', event }),
+    fetchRules: () => query({ type: 'getRuleCounts' }),
+    fetchFirings: (firings) => query({ type: 'getRuleFirings', query: firings }),
     fetchChoices,
-    fetchKnowledge: async (server) => (await about({ type: 'knowledge', server }))?.knowledge ?? null,
-    fetchBars: (stretch, clients) => about({ type: 'bars', stretch, clients }),
-    fetchOrder: async () => (await about({ type: 'order' }))?.order ?? null,
-    fetchFinding: async (stretch) => (await about({ type: 'finding', stretch }))?.finding ?? null,
-    fetchSixWays: () => about({ type: 'sixWays' }),
-    fetchHistoryFile: async () => (await about({ type: 'historyFile' }))?.text ?? null,
+    fetchKnowledge: (server) => query({ type: 'getServerKnowledge', server }),
+    fetchBars: (stretch, clients) => query({ type: 'getOperationBars', stretch, clients }),
+    fetchOrder: () => query({ type: 'getLinearizationTail' }),
+    fetchFinding: (stretch) => query({ type: 'getLinearizabilityResult', stretch }),
+    fetchSixWays: () => query({ type: 'compareReadModes' }),
+    fetchHistoryFile: () => query({ type: 'exportClientHistory' }),
     fetchTimeline: createTimelineCache({ store, session }),
-    fetchComparison: async (branch) => (await about({ type: 'compare', with: branch }))?.comparison ?? null,
+    fetchComparison: (branch) => query({ type: 'compareBranches', with: branch }),
   };
 }
 
@@ -141,9 +139,8 @@ function createTimelineCache({ store, session }: Dependencies): QueryActions['fe
   const kept = new Map<string, Promise<TimelineData>>();
 
   async function fetch(from: number, to: number, maxMessages: number, maxEvents: number): Promise<TimelineData> {
-    const answer = await session.ask({ type: 'timeline', query: { from, to, maxMessages, maxEvents } });
-    if (answer?.type !== 'timeline') return { ...NOTHING, from, to };
-    return answer.timeline;
+    const reply = await session.request({ type: 'getTimeline', query: { from, to, maxMessages, maxEvents } });
+    return reply?.value ?? { ...NOTHING, from, to };
   }
 
   return (from, to, maxMessages, maxEvents = 0) => {

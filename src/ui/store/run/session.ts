@@ -1,12 +1,13 @@
 /** The connection to the simulation worker and the run that is open in it. `lifecycle/crash-recovery.ts` handles crashes. */
 import { formatClock } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
-import type { Frame, SimulationResponse } from '../../../workers/simulation/frame/types.ts';
+import type { Frame } from '../../../workers/simulation/frame/types.ts';
+import type { SimulationCall } from '../../../workers/simulation/protocol.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { Notices } from '../notices/notices.ts';
 import { createSliceEvent, type SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
-import { connect, type SimulationConnection, type SimulationRequestBody } from './connection.ts';
+import { connectSimulation, type SimulationConnection, isFrame } from './connection.ts';
 import type { RunState } from './state.ts';
 import { restoreBookmarks, type StoredRun } from './stored-run.ts';
 
@@ -16,8 +17,8 @@ export type FrameListener = (frame: Frame, isClockFrame: boolean) => void;
 export interface WorkerSession {
   /** The answer is '' or a sentence that says why it cannot be opened, and then the old run goes on. */
   open(stored: StoredRun): Promise<string>;
-  /** A frame that answers has been shown before this resolves. Null when the worker is gone. */
-  ask(question: SimulationRequestBody): Promise<SimulationResponse | null>;
+  /** Resolves with null if the worker is gone. A frame in the reply is shown before this resolves. */
+  readonly request: SimulationCall<null>;
   /** The run most recently passed to `open`. */
   getLastOpened(): StoredRun | null;
   /** For questions that need no run. */
@@ -45,28 +46,30 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
     crash.emit();
   }
 
-  async function ask(question: SimulationRequestBody): Promise<SimulationResponse | null> {
-    const line = connection;
-    const response = (await line?.ask(question)) ?? null;
-    if (response === null || line !== connection) return null;
-    if (response.type === 'frame') frameArrival.emit(response.frame, question.type === 'frame');
-    if (response.type === 'failed' && response.problem.kind === 'crashed') died();
-    return response;
-  }
+  const request: SimulationCall<null> = async (sent) => {
+    const used = connection;
+    const reply = (await used?.request(sent)) ?? null;
+    if (reply === null || used !== connection) return null;
+    if (isFrame(reply.value)) frameArrival.emit(reply.value, sent.type === 'advance');
+    if (reply.error?.kind === 'crashed') died();
+    return reply;
+  };
 
   function begin(): void {
-    connection ??= connect(environment, died);
+    connection ??= connectSimulation(environment, died);
   }
   async function open(stored: StoredRun): Promise<string> {
     opened = stored;
     begin();
     const { branches, bookmarks, branch, scenario, ...rest } = stored;
-    const response = await ask(branches === null ? { type: 'open', ...rest } : { type: 'restore', branches, ...rest });
-    if (response?.type === 'frame') {
+    const reply = await (branches === null
+      ? request({ type: 'openRun', ...rest })
+      : request({ type: 'restoreRun', branches, ...rest }));
+    if (reply?.ok) {
       store.setState({ bookmarks: restoreBookmarks(store.getState(), { branch, bookmarks }), scenario });
-      tellLosses(response.frame, stored.at);
+      tellLosses(reply.value, stored.at);
     }
-    return response?.type === 'failed' && response.problem.kind === 'badRun' ? response.problem.message : '';
+    return reply?.error?.kind === 'badRun' ? reply.error.message : '';
   }
   function tellLosses({ now, lost }: Frame, at: Micros): void {
     if (now < at) notices.say('info', storeText.openedEarlier(formatClock(now), formatClock(at)));
@@ -75,7 +78,7 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
 
   return {
     open,
-    ask,
+    request,
     getLastOpened: () => opened,
     connect: () => void (store.getState().phase !== 'stopped' && begin()),
     onFrame: frameArrival.subscribe,

@@ -1,25 +1,27 @@
 /** Has scenarios read and played by the worker. The library's are played once. */
 import type { ScenarioResult, TextProblem } from '../../../formats/scenario/index.ts';
-import type { ScenarioMetadata } from '../../../formats/scenario/metadata.ts';
-import type { ScenarioPreview, SimulationResponse, ServerState } from '../../../workers/simulation/frame/types.ts';
-import type { SimulationRequestBody } from '../run/connection.ts';
+import type { ServerState } from '../../../workers/simulation/frame/types.ts';
+import type {
+  ScenarioPreview,
+  SimulationCall,
+  SimulationReply,
+  PlayedScenario,
+  InvalidScenario,
+} from '../../../workers/simulation/protocol.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { OpenScenario } from '../run/state.ts';
 import { FIRST_BRANCH, type StoredRun } from '../run/stored-run.ts';
 import { scenarioText } from './text.ts';
 
 /** What a text describes when it is played, or what is wrong with it. */
-export type ScenarioOutcome =
-  | (ScenarioMetadata & { readonly performance: ScenarioResult; readonly unmet: Problems })
-  | { readonly problems: Problems };
+export type ScenarioOutcome = PlayedScenario | InvalidScenario;
 type Problems = readonly TextProblem[];
-export type ScenarioSuccess = Extract<ScenarioOutcome, { performance: ScenarioResult }>;
 
 export interface ScenarioRunner {
   check(text: string): Promise<Problems>;
   play(text: string): Promise<ScenarioOutcome>;
   /** The same each time; of ours, which are tested. Null without a worker. */
-  playOurs(text: string): Promise<ScenarioSuccess | null>;
+  playOurs(text: string): Promise<PlayedScenario | null>;
   /** Of a text that has been played already. */
   known(text: string): ScenarioResult | undefined;
   surprise(seed: number): Promise<ScenarioResult | null>;
@@ -27,23 +29,25 @@ export interface ScenarioRunner {
   preview(text: string): Promise<ScenarioPreview | null>;
 }
 
-export function createScenarioRunner(session: Pick<WorkerSession, 'ask' | 'connect'>): ScenarioRunner {
+export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'connect'>): ScenarioRunner {
   /** By their texts. */
-  const played = new Map<string, ScenarioSuccess>();
+  const played = new Map<string, PlayedScenario>();
 
   /** No run need be open. */
-  function inquire(question: SimulationRequestBody): Promise<SimulationResponse | null> {
+  const request: SimulationCall<null> = (sent) => {
     session.connect();
-    return session.ask(question);
-  }
+    return session.request(sent);
+  };
   async function play(text: string): Promise<ScenarioOutcome> {
-    const answer = await inquire({ type: 'perform', text });
-    if (answer?.type === 'performed') return answer;
-    return { problems: problemsOf(answer) };
+    const reply = await request({ type: 'playScenario', text });
+    return reply?.value ?? { problems: failureAsProblems(reply) };
   }
 
   return {
-    check: async (text) => problemsOf(await inquire({ type: 'check', text })),
+    async check(text) {
+      const reply = await request({ type: 'validateScenario', text });
+      return reply?.value ?? failureAsProblems(reply);
+    },
     play,
     async playOurs(text) {
       const known = played.get(text);
@@ -54,23 +58,18 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'ask' | 'conne
       return fresh;
     },
     known: (text) => played.get(text)?.performance,
-    async surprise(seed) {
-      const answer = await inquire({ type: 'surprise', seed });
-      return answer?.type === 'performed' ? answer.performance : null;
-    },
+    surprise: async (seed) => (await request({ type: 'createSurpriseRun', seed }))?.value ?? null,
     async preview(text) {
-      const answer = await inquire({ type: 'preview', text });
-      if (answer?.type !== 'preview') return null;
-      return { ...answer.preview, servers: byId(answer.preview.servers) };
+      const reply = await request({ type: 'previewScenario', text });
+      if (!reply?.ok || 'problems' in reply.value) return null;
+      return { ...reply.value, servers: byId(reply.value.servers) };
     },
   };
 }
 
-function problemsOf(answer: SimulationResponse | null): Problems {
-  if (answer?.type === 'checked') return answer.problems;
-  return [about(answer?.type === 'failed' ? answer.problem.message : scenarioText.noWorker)];
-}
-const about = (problem: string): TextProblem => ({ line: 0, column: 0, path: '', problem });
+const failureAsProblems = (reply: SimulationReply<unknown> | null): Problems => [
+  { line: 0, column: 0, path: '', problem: reply?.error?.message ?? scenarioText.noWorker },
+];
 
 /** Slot 0 unused. */
 function byId(servers: readonly ServerState[]): readonly ServerState[] {

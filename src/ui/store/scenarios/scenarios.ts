@@ -1,6 +1,6 @@
 /** Opens scenarios: of the library, from a text, at random. They are read and played by the worker. */
 import type { ScenarioResult, ScenarioQuestion, TextProblem } from '../../../formats/scenario/index.ts';
-import type { ScenarioPreview } from '../../../workers/simulation/frame/types.ts';
+import type { ScenarioPreview, PlayedScenario } from '../../../workers/simulation/protocol.ts';
 import { isFault } from '../catalog.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { Runs } from '../lifecycle/runs.ts';
@@ -15,7 +15,7 @@ import type { DeviceStorage } from '../storage/device-storage.ts';
 import type { ViewState } from '../view/state.ts';
 import { trackCompletion } from './completion.ts';
 import { loadLibrary, loadScenarioText } from './library.ts';
-import { createScenarioRunner, toScenarioRun, type ScenarioSuccess } from './runner.ts';
+import { createScenarioRunner, toScenarioRun } from './runner.ts';
 import type { ScenarioLibrary, ScenarioState } from './state.ts';
 import { toCompleteQuestion } from './story-editor.ts';
 import { scenarioText } from './text.ts';
@@ -50,7 +50,7 @@ export interface Scenarios {
 }
 
 type Source = { readonly scenario: string } | { readonly text: string };
-interface Sourced extends ScenarioSuccess {
+interface Sourced extends PlayedScenario {
   readonly text: string;
 }
 
@@ -59,7 +59,7 @@ interface Dependencies {
   readonly environment: Pick<StoreEnvironment, 'freshSeed'>;
   readonly notices: Notices;
   readonly storage: DeviceStorage;
-  readonly session: Pick<WorkerSession, 'ask' | 'connect'>;
+  readonly session: Pick<WorkerSession, 'request' | 'connect'>;
   readonly runs: Pick<Runs, 'visit'>;
   readonly policy: Pick<LessonPolicy, 'isLessonOpen'>;
 }
@@ -145,8 +145,8 @@ export function createScenarios({
         })),
         ...marked.map(({ moment, note }) => ({ moment, note, question: null })),
       ];
-      const answer = await session.ask({ type: 'record', title, notes });
-      return answer?.type === 'recorded' ? answer.text : '';
+      const reply = await session.request({ type: 'exportScenario', title, notes });
+      return reply?.value ?? '';
     },
     async rehearse(text) {
       const played = await runner.play(text);

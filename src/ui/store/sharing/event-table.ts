@@ -9,13 +9,14 @@ import type { WorkerSession } from '../run/session.ts';
 const COLUMNS = ['time', 'n', 'kind', 'server', 'message', 'rules', 'sentence'] as const;
 
 /** Null when the worker is gone. Times are seconds; `n` counts from 1. */
-export async function fetchEventTable(session: Pick<WorkerSession, 'ask'>): Promise<string | null> {
+export async function fetchEventTable(session: Pick<WorkerSession, 'request'>): Promise<string | null> {
   const lines = [COLUMNS.join(',')];
+  const fetchPart = (from: number) => session.request({ type: 'exportEventRows', from });
   for (let from: number | null = 0; from !== null;) {
-    const answer = await session.ask({ type: 'rows', from });
-    if (answer?.type !== 'rows') return null;
-    for (const row of answer.rows) lines.push(lineOf(row));
-    from = answer.next;
+    const reply = await fetchPart(from);
+    if (!reply?.ok) return null;
+    for (const row of reply.value.rows) lines.push(lineOf(row));
+    from = reply.value.next;
   }
   return lines.join(CSV_LINE_END) + CSV_LINE_END;
 }

@@ -52,7 +52,7 @@ interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState>;
   readonly environment: Pick<StoreEnvironment, 'address' | 'defaultAddress'>;
   readonly storage: DeviceStorage;
-  readonly session: Pick<WorkerSession, 'ask'>;
+  readonly session: Pick<WorkerSession, 'request'>;
   readonly capture: Pick<RunCapture, 'branches'>;
   readonly writeRunHash: RunHashWriter;
 }
@@ -101,13 +101,13 @@ export function createSharing({
       };
     },
     async fetchTrace(from) {
-      const answer = await session.ask({ type: 'trace', from, limit: TRACE_PART });
-      return answer?.type === 'trace' ? { lines: answer.lines, next: answer.next } : null;
+      const reply = await session.request({ type: 'exportTrace', from, limit: TRACE_PART });
+      return reply?.value ?? null;
     },
     fetchTable: () => import('./event-table.ts').then(({ fetchEventTable }) => fetchEventTable(session)),
     async fetchDigest() {
-      const answer = await session.ask({ type: 'digest' });
-      return answer?.type === 'digest' ? (answer.digest >>> 0).toString(16).padStart(8, '0') : null;
+      const reply = await session.request({ type: 'getStateHash' });
+      return reply?.ok ? (reply.value >>> 0).toString(16).padStart(8, '0') : null;
     },
   };
 }

@@ -1,38 +1,7 @@
 /** Environment made of a hand-driven clock, a storage in memory and a worker at the test's end of the line. */
-import type { SimulationRequest, SimulationResponse } from '../../../workers/simulation/frame/types.ts';
-import type { WorkerLike } from '../run/connection.ts';
+import { FakeWorker } from '../../../workers/rpc/testing/fake-worker.ts';
+import type { SimulationApi } from '../../../workers/simulation/protocol.ts';
 import type { StorageLike, StoreEnvironment } from '../environment.ts';
-
-export class FakeWorker implements WorkerLike {
-  readonly requests: SimulationRequest[] = [];
-  terminated = false;
-  /** Answers by itself when set. */
-  serve: ((request: SimulationRequest) => SimulationResponse | Promise<SimulationResponse> | null) | null = null;
-  private readonly listeners = new Map<string, ((event: never) => void)[]>();
-
-  addEventListener(type: string, listener: (event: never) => void): void {
-    this.listeners.set(type, [...(this.listeners.get(type) ?? []), listener]);
-  }
-  postMessage(message: unknown): void {
-    const request = message as SimulationRequest;
-    this.requests.push(request);
-    const response = this.serve?.(request);
-    if (response instanceof Promise) void response.then((later) => this.answer(later));
-    else if (response) this.answer(response);
-  }
-  terminate(): void {
-    this.terminated = true;
-  }
-  answer(response: SimulationResponse): void {
-    this.emit('message', { data: structuredClone(response) });
-  }
-  die(message: string): void {
-    this.emit('error', { message });
-  }
-  private emit(type: string, event: unknown): void {
-    for (const listener of this.listeners.get(type) ?? []) listener(event as never);
-  }
-}
 
 export class FakeStorage implements StorageLike {
   readonly kept = new Map<string, string>();
@@ -57,17 +26,17 @@ export class FakeEnvironment implements StoreEnvironment {
   copies = true;
   copied = '';
   store: StorageLike | null = new FakeStorage();
-  readonly workers: FakeWorker[] = [];
+  readonly workers: FakeWorker<SimulationApi>[] = [];
   /** Makes what answers for each worker by itself. */
-  serveWith: () => FakeWorker['serve'] = () => null;
+  serveWith: () => FakeWorker<SimulationApi>['serve'] = () => null;
   private pictures: ((wall: number) => void)[] = [];
   private timers: { readonly at: number; readonly callback: () => void }[] = [];
   private visibility: (() => void)[] = [];
   private leaving: (() => void)[] = [];
   private visiting: (() => void)[] = [];
 
-  startWorker = (): FakeWorker => {
-    const worker = new FakeWorker();
+  startWorker = (): FakeWorker<SimulationApi> => {
+    const worker = new FakeWorker<SimulationApi>();
     worker.serve = this.serveWith();
     this.workers.push(worker);
     return worker;
@@ -92,7 +61,7 @@ export class FakeEnvironment implements StoreEnvironment {
   onAddressChange = (callback: () => void): void => void this.visiting.push(callback);
 
   /** The worker that was started last. */
-  get worker(): FakeWorker {
+  get worker(): FakeWorker<SimulationApi> {
     return this.workers.at(-1)!;
   }
   /** Lets one picture of so many wall milliseconds pass, with the timers that end in it and all that was promised. */
@@ -150,5 +119,5 @@ export class FakeEnvironment implements StoreEnvironment {
 
 /** After every promise that is already kept. */
 export async function flushPromises(): Promise<void> {
-  for (let i = 0; i < 12; i++) await Promise.resolve();
+  for (let i = 0; i < 30; i++) await Promise.resolve();
 }

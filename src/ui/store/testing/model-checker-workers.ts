@@ -1,16 +1,16 @@
 /** Workers that search, played by the real handler in the same thread. */
-import { createModelCheckerHandler } from '../../../workers/model-checker/service.ts';
-import { FakeWorker } from './environment.ts';
+import type { ModelCheckerApi } from '../../../workers/model-checker/protocol.ts';
+import { createModelCheckerService } from '../../../workers/model-checker/service.ts';
+import { FakeWorker } from '../../../workers/rpc/testing/fake-worker.ts';
 
 export function createFakeModelCheckerWorkers() {
-  const workers: FakeWorker[] = [];
-  function start(): FakeWorker {
-    const worker = new FakeWorker();
+  const workers: FakeWorker<ModelCheckerApi>[] = [];
+  function start(): FakeWorker<ModelCheckerApi> {
+    const worker = new FakeWorker<ModelCheckerApi>();
     // Every look at the clock takes a quarter of a slice, so slices are the same on any machine.
     let now = 0;
-    const handle = createModelCheckerHandler(() => (now += 125));
-    worker.serve = (request) =>
-      new Promise((resolve) => setImmediate(() => resolve(handle(structuredClone(request) as never) as never)));
+    const handle = createModelCheckerService(() => (now += 125));
+    worker.serve = (request) => new Promise((resolve) => setImmediate(() => resolve(handle(structuredClone(request)))));
     workers.push(worker);
     return worker;
   }

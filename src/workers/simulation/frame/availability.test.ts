@@ -5,17 +5,18 @@ import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-
 
 // What the page is told of a leader that checks its quorum, or hands over.
 
-let line: TestClient;
-beforeEach(() => (line = openTestClient()));
-afterEach(() => line.close());
+let client: TestClient;
+beforeEach(() => (client = openTestClient()));
+afterEach(() => client.close());
 
-const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
-const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
+const until = (to: number) =>
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
 const heardIn = ({ servers }: Awaited<ReturnType<typeof until>>) =>
   servers.find(({ role }) => role === 'leader')?.heard ?? null;
 
 test('who has answered a leader is told as long as it checks that, and for nothing else', async () => {
-  await line.frame({ type: 'open', run: defaultRun(1), at: 0 });
+  await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
   const { servers } = await until(SECOND);
   const { id } = servers.find(({ role }) => role === 'leader')!;
   expect(servers.map(({ heard }) => heard)).toEqual(Array(5).fill(undefined));

@@ -7,26 +7,26 @@ import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-
 // What the page is told of clients, and of the servers that serve them. With this seed S1 leads.
 
 const view = { ...TEST_VIEWPORT, inspected: 1 };
-let line: TestClient;
+let client: TestClient;
 const until = (ms: number) =>
-  line.frame({ type: 'frame', to: Math.round(ms * MS), budgetMs: 1e9, stopOnKey: false, view });
-const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view });
+  client.frame({ type: 'advance', to: Math.round(ms * MS), budgetMs: 1e9, stopOnKey: false, view });
+const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view });
 const leaderIn = ({ servers }: Frame) => servers.find(({ id }) => id === 1)!;
 
 beforeEach(async () => {
-  line = openTestClient();
-  await line.frame({ type: 'open', run: defaultRun(1), at: 0 });
+  client = openTestClient();
+  await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
   await until(500);
   // Every message takes 5 ms.
   await command('setDial', { dial: 'jitter', value: 0 });
 });
-afterEach(() => line.close());
+afterEach(() => client.close());
 
 test('a read is told at each stop: on its way, waiting for its heartbeats, answered', async () => {
   const { messages } = await command('read', { key: 'x', target: 1, client: 2 });
   expect(messages.at(-1)).toMatchObject({ client: 2, asks: 'read' });
-  expect(await line.ask({ type: 'message', message: messages.at(-1)!.id })).toMatchObject({
-    fields: [
+  expect(await client.request({ type: 'getMessageFields', message: messages.at(-1)!.id })).toMatchObject({
+    value: [
       ['command', 'get x'],
       ['way', 'ReadIndex'],
     ],

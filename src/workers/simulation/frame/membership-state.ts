@@ -8,43 +8,12 @@ import {
   latestConfiguration,
 } from '../../../raft/core/configuration.ts';
 import { sameConfiguration } from '../../../raft/core/log.ts';
-import { type CatchUpBlocker, catchUpBlockerOf } from '../../../raft/membership/catch-up.ts';
-import { type ChangeBlocker, changeBlockerOf } from '../../../raft/membership/changes.ts';
+import { catchUpBlockerOf } from '../../../raft/membership/catch-up.ts';
+import { changeBlockerOf } from '../../../raft/membership/changes.ts';
 import { extrasIn } from '../../../raft/core/state.ts';
-import type { Configuration, Index, LeaderExtras, Server, ServerId } from '../../../raft/core/types.ts';
-import { currentConfiguration, memberStatusIn, newestLeader, type World } from '../../../sim/index.ts';
-
-export interface MembershipState {
-  /** Whom the leader of the newest term goes by. */
-  readonly now: Configuration;
-  /** By server id, slot 0 unused: which of `known` the server goes by. That they differ is the whole difficulty. */
-  readonly goesBy: readonly number[];
-  readonly known: readonly KnownConfiguration[];
-  /** What the leader has been asked for and is not through with; null for nothing. */
-  readonly change: MembershipChangeState | null;
-  /** How far the change under way is; null while the members stay as they are. */
-  readonly step: MembershipChangeStep | null;
-}
-export interface MembershipChangeStep {
-  /** Who decides: one group, or old and new members, each with a majority of its own. */
-  readonly now: 'old' | 'both' | 'new';
-  /** JC-1: it leads, or has led, through the time of both. */
-  readonly isJoint: boolean;
-}
-export interface KnownConfiguration {
-  /** The first that says so, of all that servers go by: an entry, or where a snapshot ends; 0 for what the run began with. */
-  readonly index: Index;
-  readonly configuration: Configuration;
-}
-export interface MembershipChangeState {
-  readonly leader: ServerId;
-  /** One after the other. */
-  readonly wanted: readonly Configuration[];
-  /** MC-7: the round that is under way; null when nobody has to catch up. */
-  readonly catchUp: { readonly servers: readonly ServerId[]; readonly round: number; readonly upTo: Index } | null;
-  /** The rule that the first of them waits for; null while nothing keeps it. */
-  readonly waitsFor: ChangeBlocker | CatchUpBlocker | null;
-}
+import type { Configuration, LeaderExtras, Server } from '../../../raft/core/types.ts';
+import { currentConfiguration, newestLeader, memberStatusIn, type World } from '../../../sim/index.ts';
+import type { KnownConfiguration, MembershipChangeState, MembershipChangeStep, MembershipState } from './types.ts';
 
 export function membershipState(world: World): MembershipState {
   const { nodes, options } = world;

@@ -1,42 +1,22 @@
 /**
- * What the page and the simulation say to each other. The page asks, the worker answers each request with exactly
- * one message; a `frame` request is the page's credit, so at most one frame is ever under way. Everything is plain
- * data that structured cloning carries; identity is lost on the way, so servers and lists carry revisions.
+ * A frame: the state of the run at one instant, as the simulation worker sends it to the page. It is plain data.
+ * Structured cloning loses object identity, so servers and lists carry revision numbers.
  */
+import type { CatchUpBlocker } from '../../../raft/membership/catch-up.ts';
+import type { ChangeBlocker } from '../../../raft/membership/changes.ts';
+import type { MemberStatus } from '../../../sim/analysis/configuration.ts';
 import type { LogCell } from '../../../sim/analysis/log-cell.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../../../raft/core/types.ts';
-import type {
-  OperationBar,
-  ClientVerdict,
-  LinearizabilityResult,
-  LinearizationTail,
-  ReadModeComparison,
-} from '../../../history/client-verdict.ts';
-import type {
-  BranchId,
-  BranchInfo,
-  NextEventChoice,
-  BranchComparison,
-  Explanation,
-  StoredBranches,
-  ServerKnowledge,
-  Moment,
-  RuleCount,
-  TimelineData,
-  Undoable,
-} from '../../../history/index.ts';
+import type { ClientVerdict } from '../../../history/client-verdict.ts';
+import type { BranchId, BranchInfo, Moment, Undoable, EventRow } from '../../../history/index.ts';
+import type { ClientStatus } from '../../../sim/clients/knowledge.ts';
 import type { CommandRejection } from '../../../sim/commands/rejections.ts';
-import type { ClientStatus, MemberStatus, ReadModeId } from '../../../sim/index.ts';
 import type { OptionValues } from '../../../sim/settings/options.ts';
 import type { Settings } from '../../../sim/settings/settings.ts';
-import type { MembershipState } from './membership-state.ts';
 import type { ResultRemark } from '../../../sim/state/state-machine.ts';
 import type { ReadsAndSessionsState } from './reads-and-sessions.ts';
-import type { ScenarioMetadata } from '../../../formats/scenario/metadata.ts';
-import type { ScenarioResult, TextProblem } from '../../../formats/scenario/index.ts';
 import type {
-  EventId,
   MessageId,
   MessageKind,
   Micros,
@@ -45,96 +25,20 @@ import type {
   RunCommand,
   Violation,
 } from '../../../sim/state/types.ts';
-import type { EventRow } from '../../../history/describe/types.ts';
+import type { ReadModeId } from '../../../sim/index.ts';
 
-export type { MembershipChangeState, KnownConfiguration, MembershipState } from './membership-state.ts';
-export type * from '../protocol.ts';
-export { isLazyRequest, isScenarioRequest } from '../protocol.ts';
-
-export type SimulationResponse =
-  | { readonly type: 'frame'; readonly n: number; readonly frame: Frame }
-  | {
-      readonly type: 'events';
-      readonly n: number;
-      readonly rows: readonly EventRow[];
-      readonly matching: number;
-      readonly total: number;
-    }
-  | { readonly type: 'timeline'; readonly n: number; readonly timeline: TimelineData }
-  | { readonly type: 'message'; readonly n: number; readonly fields: readonly MessageField[] | null }
-  | { readonly type: 'row'; readonly n: number; readonly row: EventRow | null }
-  | { readonly type: 'event'; readonly n: number; readonly detail: EventDetail | null }
-  | { readonly type: 'explain'; readonly n: number; readonly explanation: Explanation }
-  | { readonly type: 'rules'; readonly n: number; readonly counts: readonly RuleCount[] }
-  | { readonly type: 'firings'; readonly n: number; readonly rows: readonly EventRow[] }
-  | { readonly type: 'choices'; readonly n: number; readonly choices: readonly NextEventChoice[] }
-  | { readonly type: 'knowledge'; readonly n: number; readonly knowledge: ServerKnowledge }
-  | { readonly type: 'compare'; readonly n: number; readonly comparison: BranchComparison | null }
-  | { readonly type: 'kept'; readonly n: number; readonly branches: StoredBranches }
-  /** In the order of the text; none: it is a scenario. What cannot be read is not played either. */
-  | { readonly type: 'checked'; readonly n: number; readonly problems: readonly TextProblem[] }
-  | ({
-      readonly type: 'performed';
-      readonly n: number;
-      readonly performance: ScenarioResult;
-      /** Its failures at their places in the text. */
-      readonly unmet: readonly TextProblem[];
-    } & ScenarioMetadata)
-  | { readonly type: 'recorded'; readonly n: number; readonly text: string }
-  | { readonly type: 'preview'; readonly n: number; readonly preview: ScenarioPreview }
-  /** `next`: the line to go on from; null after the last. */
-  | { readonly type: 'trace'; readonly n: number; readonly lines: string; readonly next: number | null }
-  | { readonly type: 'digest'; readonly n: number; readonly digest: number }
-  /** `next`: the event to go on from; null after the last. */
-  | { readonly type: 'rows'; readonly n: number; readonly rows: readonly EventRow[]; readonly next: EventId | null }
-  | { readonly type: 'verdict'; readonly n: number; readonly verdict: Frame['verdict'] }
-  /** Null: too many to draw. */
-  | { readonly type: 'bars'; readonly n: number; readonly bars: readonly OperationBar[] | null }
-  | { readonly type: 'order'; readonly n: number; readonly order: LinearizationTail }
-  | { readonly type: 'finding'; readonly n: number; readonly finding: LinearizabilityResult }
-  /** Null: it would take too long. */
-  | { readonly type: 'sixWays'; readonly n: number; readonly compared: ReadModeComparison | null }
-  | { readonly type: 'historyFile'; readonly n: number; readonly text: string }
-  | { readonly type: 'failed'; readonly n: number; readonly problem: SimulationProblem };
-
-/** The end of a scenario, as a picture needs it; `end` is the time up to which its timeline reaches. */
-export interface ScenarioPreview {
-  readonly size: number;
-  readonly end: Micros;
-  readonly timeline: TimelineData;
-  readonly logs: LogWindow;
-  readonly servers: readonly ServerState[];
-}
-
-/** One event, and the server it happened at before and after it. */
-export interface EventDetail {
-  readonly row: EventRow;
-  readonly before: ServerState | null;
-  readonly after: ServerState | null;
-  /** Election timer before and after: what was left of it, Infinity when none runs. */
-  readonly timerBefore: Micros;
-  readonly timerAfter: Micros;
-  /** The logs before and after, as the terms of their last entries, from index `logFirst` on. */
-  readonly logFirst: Index;
-  readonly logBefore: readonly Term[];
-  readonly logAfter: readonly Term[];
-}
-
-/** What a message says, under its name in Figure 2; the entries of AppendEntries as their short texts. */
-export type MessageField = readonly [name: string, value: string | number | boolean | readonly string[]];
-
-/** A request that could not be carried out; the words are made on the page. */
-export interface SimulationProblem {
-  readonly kind:
-    | 'badRun'
-    | 'badRequest'
-    | 'crashed'
-    | 'nothingToUndo'
-    | 'nothingToRedo'
-    | 'nothingHappensNext'
-    | 'nothingBefore'
-    | 'tooManyBranches';
-  readonly message: string;
+/** What of the state the page shows: bounds the size of a frame. */
+export interface FrameViewport {
+  /** Last log index wanted in the window; 0 = follow the longest log. */
+  readonly logEnd: Index;
+  /** Number of log columns wanted. */
+  readonly logColumns: number;
+  /** In big clusters messages are sent for the selection only; 0 = all. */
+  readonly selected: ServerId;
+  /** The server that is inspected, whose key-value store is wanted whole; 0 = none. */
+  readonly inspected: ServerId;
+  /** At most so many messages in flight. */
+  readonly maxMessages: number;
 }
 
 /** The state at one instant; what has not changed since the last frame on this channel is left out. */
@@ -165,11 +69,11 @@ export interface Frame {
   readonly branch: BranchId;
   /** All of them when one came, went, or changed in more than its end; the present one's end is `end`. */
   readonly branches: readonly BranchInfo[] | null;
-  /** After `find` and `runUntil`: whether the goal was met; `over` when there is no more to search; else ask on. */
+  /** After `findEvent` and `runUntil`: whether the goal was met; `over` when there is no more to search; else ask on. */
   readonly search: { readonly found: boolean; readonly over: boolean } | null;
-  /** After `open` and `restore` only: the run as it was understood. */
+  /** After `openRun` and `restoreRun` only: the run as it was understood. */
   readonly run: Run | null;
-  /** After `restore`: what could not be had again, in sentences. */
+  /** After `restoreRun`: what could not be had again, in sentences. */
   readonly lost: readonly string[];
   /** How the commands of the run changed since: the first `keep` stand, `added` follow. */
   readonly commands: { readonly keep: number; readonly added: readonly RunCommand[] } | null;
@@ -287,6 +191,38 @@ export interface LogWindow {
   readonly rows: readonly Int16Array[];
 }
 export type { LogCell };
+
+export interface MembershipState {
+  /** Whom the leader of the newest term goes by. */
+  readonly now: Configuration;
+  /** By server id, slot 0 unused: which of `known` the server goes by. That they differ is the whole difficulty. */
+  readonly goesBy: readonly number[];
+  readonly known: readonly KnownConfiguration[];
+  /** What the leader has been asked for and is not through with; null for nothing. */
+  readonly change: MembershipChangeState | null;
+  /** How far the change under way is; null while the members stay as they are. */
+  readonly step: MembershipChangeStep | null;
+}
+export interface MembershipChangeStep {
+  /** Who decides: one group, or old and new members, each with a majority of its own. */
+  readonly now: 'old' | 'both' | 'new';
+  /** JC-1: it leads, or has led, through the time of both. */
+  readonly isJoint: boolean;
+}
+export interface KnownConfiguration {
+  /** The first that says so, of all that servers go by: an entry, or where a snapshot ends; 0 for what the run began with. */
+  readonly index: Index;
+  readonly configuration: Configuration;
+}
+export interface MembershipChangeState {
+  readonly leader: ServerId;
+  /** One after the other. */
+  readonly wanted: readonly Configuration[];
+  /** MC-7: the round that is under way; null when nobody has to catch up. */
+  readonly catchUp: { readonly servers: readonly ServerId[]; readonly round: number; readonly upTo: Index } | null;
+  /** The rule that the first of them waits for; null while nothing keeps it. */
+  readonly waitsFor: ChangeBlocker | CatchUpBlocker | null;
+}
 
 export interface NetworkState {
   readonly revision: number;

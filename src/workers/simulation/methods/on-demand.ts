@@ -1,7 +1,6 @@
 /**
- * Questions about the present and the past, and what is made of their answers. The first picture needs none of it, so
- * it is loaded when the first of them is asked. Imports from where things are: what comes through the simulator's door
- * is loaded with it.
+ * The methods on the open run that the first render doesn't need. This module imports from individual files: anything
+ * imported through an `index.ts` that the main chunk also uses would end up in the main chunk.
  */
 import { isMutantId } from '../../../raft/mutants/index.ts';
 import { renameBranch } from '../../../history/branches/management.ts';
@@ -28,139 +27,99 @@ import { eventDetail } from '../queries/event-detail.ts';
 import { runUntilEvent, runSearchSlice } from '../session/event-search.ts';
 import { setHold } from '../session/hold.ts';
 import { setConditionWatch } from '../session/condition-watch.ts';
-import type { LazyRequest, SimulationResponse } from '../frame/types.ts';
 import {
-  type MoveResult,
-  failed,
-  withoutHold,
   currentHistory,
+  type MoveResult,
   problem,
-  respond,
   type SimulationSession,
   startNewEpoch,
-  type StartDeadline,
+  withoutHold,
 } from '../session/session.ts';
+import type { RpcMethods } from '../../rpc/server.ts';
+import type { SimulationApi, SimulationParams } from '../protocol.ts';
+import { MAX_EVENT_ROWS, MAX_REPLAY_MS, type MethodContext, moveMethod, requireSession } from './context.ts';
 
-/** However many are asked for, an answer stays about as small as a frame. */
-const MOST_ROWS = 24;
+export function createOnDemandMethods(context: MethodContext) {
+  const { startDeadline } = context;
+  const history = () => currentHistory(requireSession(context));
 
-export async function answerInquiry(
-  showing: SimulationSession,
-  request: LazyRequest,
-  within: StartDeadline,
-): Promise<SimulationResponse> {
-  const history = currentHistory(showing);
-  const { n } = request;
-  switch (request.type) {
-    case 'explain':
-      return { type: 'explain', n, explanation: explain(history, request.question) };
-    case 'knowledge':
-      return { type: 'knowledge', n, knowledge: serverKnowledge(history, request.server) };
-    case 'choices':
-      return { type: 'choices', n, choices: listChoices(history.world) };
-    case 'rules':
-      return { type: 'rules', n, counts: countRuleFirings(history) };
-    case 'firings': {
-      const { query } = request;
-      return {
-        type: 'firings',
-        n,
-        rows: listRuleFirings(history, { ...query, limit: Math.min(query.limit, MOST_ROWS) }),
-      };
-    }
-    case 'event':
-      return { type: 'event', n, detail: eventDetail(history, request.event) };
-    case 'compare':
-      return { type: 'compare', n, comparison: compareBranches(showing.branches, request.with) };
-    case 'randomChoice': {
-      const choice = randomChoice(history.world);
-      return respond(
-        showing,
-        request,
-        choice === null ? problem('nothingHappensNext') : withoutHold(showing, () => runCommand(showing, choice)),
-      );
-    }
-    case 'replayWith':
-      return respond(
-        showing,
-        request,
-        withoutHold(showing, () => replay(showing, request.on, within(LONGEST_REPLAY))),
-      );
-    case 'follow':
-      return respond(
-        showing,
-        request,
-        withoutHold(showing, () => followed(showing, request)),
-      );
-    case 'runUntil': {
-      const parsed = parseCondition({ name: request.name, args: request.args });
-      if (!parsed.ok) return failed(n, problem('badRequest', parsed.problem).problem);
-      const { name, args } = parsed.condition;
-      const holds = predicateFor(name);
-      const search = { until: request.until, exhausted: within(request.budgetMs) };
-      const meets = (event: SimEvent) => holds(history.world, event, args);
-      const done = runSearchSlice(showing, request.begins, () => runUntilEvent(history, search, meets));
-      return respond(showing, request, done);
-    }
-    case 'hold':
-      return respond(showing, request, setHold(showing, request.at, within(LONGEST_REPLAY)));
-    case 'watch':
-      return respond(showing, request, setConditionWatch(showing, request.condition));
-    case 'digest':
-      return { type: 'digest', n, digest: stateHash(history.world) };
-    case 'record': {
-      const { exportScenario: answerRecord } = await import('../queries/scenario-export.ts');
-      return answerRecord(history, request);
-    }
-    case 'rows':
-      return { type: 'rows', n, ...answerRows(history, request.from) };
-    case 'trace':
-      return { type: 'trace', n, ...traceSlice(history, request.from, request.limit) };
-    default: {
-      const { answerAboutClients } = await import('./client-history.ts');
-      return answerAboutClients(showing, request, within(LONGEST_REPLAY));
-    }
-  }
+  return {
+    runUntil: moveMethod(context, (session, params) =>
+      runUntilCondition(session, params, startDeadline(params.budgetMs)),
+    ),
+    takeRandomChoice: moveMethod(context, (session) => {
+      const choice = randomChoice(currentHistory(session).world);
+      return choice === null ? problem('nothingHappensNext') : withoutHold(session, () => runCommand(session, choice));
+    }),
+    replayWith: moveMethod(context, (session, { on }) =>
+      withoutHold(session, () => addWhatIfBranch(session, on, startDeadline(MAX_REPLAY_MS))),
+    ),
+    addBranch: moveMethod(context, (session, params) => withoutHold(session, () => addBranch(session, params))),
+    setHold: moveMethod(context, (session, { at }) => setHold(session, at, startDeadline(MAX_REPLAY_MS))),
+    watchCondition: moveMethod(context, (session, { condition }) => setConditionWatch(session, condition)),
+
+    getEventDetail: ({ event }) => eventDetail(history(), event),
+    explain: ({ question }) => explain(history(), question),
+    getRuleCounts: () => countRuleFirings(history()),
+    getRuleFirings: ({ query }) =>
+      listRuleFirings(history(), { ...query, limit: Math.min(query.limit, MAX_EVENT_ROWS) }),
+    getNextEventChoices: () => listChoices(history().world),
+    getServerKnowledge: ({ server }) => serverKnowledge(history(), server),
+    compareBranches: (params) => compareBranches(requireSession(context).branches, params.with),
+    getStateHash: () => stateHash(history().world),
+    async exportScenario(params) {
+      const { exportScenario } = await import('../queries/scenario-export.ts');
+      return exportScenario(history(), params);
+    },
+    exportTrace: ({ from, limit }) => traceSlice(history(), from, limit),
+    exportEventRows: ({ from }) => exportEventRows(history(), from),
+  } satisfies Partial<RpcMethods<SimulationApi>>;
 }
 
-/** Wall milliseconds that living a line again may take; what is not known then is lived when it is looked at. */
-const LONGEST_REPLAY = 4000;
+function runUntilCondition(
+  session: SimulationSession,
+  params: SimulationParams<'runUntil'>,
+  exhausted: () => boolean,
+): MoveResult {
+  const parsed = parseCondition({ name: params.name, args: params.args });
+  if (!parsed.ok) return problem('badRequest', parsed.problem);
+  const { name, args } = parsed.condition;
+  const holds = predicateFor(name);
+  const history = currentHistory(session);
+  const meets = (event: SimEvent) => holds(history.world, event, args);
+  return runSearchSlice(session, params.begins, () =>
+    runUntilEvent(history, { until: params.until, exhausted }, meets),
+  );
+}
 
-function replay(showing: SimulationSession, id: unknown, exhausted: () => boolean): MoveResult {
+function addWhatIfBranch(session: SimulationSession, id: unknown, exhausted: () => boolean): MoveResult {
   if (!isMutantId(id) && !isOptionId(id) && !isReadModeId(id)) {
     return problem('badRequest', `There is no rule or option “${String(id)}” to switch.`);
   }
-  const replayed = replayWith(showing.branches, id, exhausted);
+  const replayed = replayWith(session.branches, id, exhausted);
   if (!replayed.ok) {
     return replayed.problem === 'isOn'
       ? problem('badRequest', 'It is on throughout, so there is nothing to replay.')
       : problem('tooManyBranches', TOO_MANY_BRANCHES);
   }
-  startNewEpoch(showing);
+  startNewEpoch(session);
   return { news: 'key' };
 }
 
-function followed(
-  showing: SimulationSession,
-  { name, commands, end }: Extract<LazyRequest, { type: 'follow' }>,
-): MoveResult {
-  const { branches } = showing;
+function addBranch(session: SimulationSession, { name, commands, end }: SimulationParams<'addBranch'>): MoveResult {
+  const { branches } = session;
   if (!openCounterexample(branches, commands, end)) return problem('tooManyBranches', TOO_MANY_BRANCHES);
   renameBranch(branches, branches.shown, name);
-  startNewEpoch(showing);
+  startNewEpoch(session);
   return { news: 'key' };
 }
 
-/** Rows of one answer to a question for all of them: the list is long, so it comes in some hundred parts. */
-const ROWS_AT_ONCE = 400;
+const ROWS_PER_EXPORT_PART = 400;
 
-function answerRows(
-  history: History,
-  from: EventId,
-): { readonly rows: readonly EventRow[]; readonly next: EventId | null } {
+function exportEventRows(history: History, from: EventId): ReturnType<SimulationApi['exportEventRows']> {
   const rows: EventRow[] = [];
   for (const event of eventsFrom(history, from)) {
-    if (rows.length === ROWS_AT_ONCE) return { rows, next: event.id };
+    if (rows.length === ROWS_PER_EXPORT_PART) return { rows, next: event.id };
     rows.push(describeRecordedEvent(history, event));
   }
   return { rows, next: null };

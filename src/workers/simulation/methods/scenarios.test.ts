@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, assert, beforeEach, describe, expect, test } from 'vitest';
 import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
@@ -6,36 +6,37 @@ import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-
 // What is asked about scenarios, over a real channel: nothing of it touches the run that is shown.
 
 const FIGURE_8 = SCENARIO_LIBRARY.find(({ name }) => name === 'figure-8')!.text;
-let line: TestClient;
+let client: TestClient;
 beforeEach(() => {
-  line = openTestClient();
+  client = openTestClient();
 });
-afterEach(() => line.close());
+afterEach(() => client.close());
 
 describe('scenarios', () => {
   test('are played before any run is open', async () => {
-    const answer = await line.ask({ type: 'perform', text: FIGURE_8 });
-    if (answer.type !== 'performed') throw new Error(JSON.stringify(answer));
+    const answer = await client.value({ type: 'playScenario', text: FIGURE_8 });
+    assert('performance' in answer);
     const { performance, title } = answer;
     expect(title).not.toBe('');
     expect(performance.failures).toEqual([]);
     const { run, end } = performance;
-    const frame = await line.frame({ type: 'open', run, at: end.now, events: end.events, known: end });
+    const frame = await client.frame({ type: 'openRun', run, at: end.now, events: end.events, known: end });
     expect(frame).toMatchObject({ now: end.now, events: end.events, end });
   });
 
   test('that cannot be read are answered with where and why', async () => {
-    for (const type of ['check', 'perform', 'preview'] as const) {
-      const answer = await line.ask({ type, text: '{ "raftarium": 1 }' });
-      if (answer.type !== 'checked') throw new Error(JSON.stringify(answer));
-      expect(answer.problems.length).toBeGreaterThan(0);
+    const problems = await client.value({ type: 'validateScenario', text: '{ "raftarium": 1 }' });
+    expect(problems.length).toBeGreaterThan(0);
+    for (const type of ['playScenario', 'previewScenario'] as const) {
+      const answer = await client.value({ type, text: '{ "raftarium": 1 }' });
+      expect(answer).toEqual({ problems });
     }
-    expect(await line.ask({ type: 'check', text: FIGURE_8 })).toMatchObject({ type: 'checked', problems: [] });
+    expect(await client.value({ type: 'validateScenario', text: FIGURE_8 })).toEqual([]);
   });
 
   test('that fail say where in the text', async () => {
     const text = '{\n"raftarium": 1,\n"title": "T",\n"steps": [\n{ "do": "snapshot", "server": "S1", "upto": 8 }\n]\n}';
-    const answer = await line.ask({ type: 'perform', text });
+    const answer = await client.value({ type: 'playScenario', text });
     expect(answer).toMatchObject({
       unmet: [{ line: 5, column: 1, path: 'steps[0]', problem: expect.stringMatching(/^Step 1: S1 has applied/) }],
     });
@@ -45,9 +46,9 @@ describe('scenarios', () => {
     let now = 0;
     const slow = openTestClient(() => (now += 1000));
     const text = JSON.stringify({ raftarium: 1, title: 'Long', steps: [{ after: 600_000 }, { after: 1 }] });
-    const answer = await slow.ask({ type: 'perform', text });
+    const answer = await slow.value({ type: 'playScenario', text });
     slow.close();
-    if (answer.type !== 'performed') throw new Error(JSON.stringify(answer));
+    assert('performance' in answer);
     const { end, failures } = answer.performance;
     expect(failures.map(({ path, problem }) => [path, problem])).toEqual([
       [['steps', 0], expect.stringMatching(/after \d+ events: to play more of it would take too long/)],
@@ -56,29 +57,28 @@ describe('scenarios', () => {
   });
 
   test('do not touch the run that is shown', async () => {
-    await line.frame({ type: 'open', run: defaultRun(3), at: 400_000 });
-    const before = await line.ask({ type: 'digest' });
-    for (const { text } of SCENARIO_LIBRARY.slice(0, 3)) await line.ask({ type: 'preview', text });
-    await line.ask({ type: 'surprise', seed: 5 });
-    const { n: _, ...after } = await line.ask({ type: 'digest' });
-    expect(before).toMatchObject(after);
+    await client.frame({ type: 'openRun', run: defaultRun(3), at: 400_000 });
+    const before = await client.value({ type: 'getStateHash' });
+    for (const { text } of SCENARIO_LIBRARY.slice(0, 3)) await client.value({ type: 'previewScenario', text });
+    await client.value({ type: 'createSurpriseRun', seed: 5 });
+    expect(await client.value({ type: 'getStateHash' })).toBe(before);
   });
 
   test('whose cluster grows have previews with all servers', async () => {
     const steps = [{ when: { condition: 'leaderElected' } }, { do: 'add S4' }, { after: 500 }];
     const text = JSON.stringify({ raftarium: 1, title: 'Grows', cluster: { servers: 3 }, steps });
-    const answer = await line.ask({ type: 'preview', text });
-    if (answer.type !== 'preview') throw new Error(JSON.stringify(answer));
-    const { size, servers, timeline } = answer.preview;
+    const answer = await client.value({ type: 'previewScenario', text });
+    assert('timeline' in answer);
+    const { size, servers, timeline } = answer;
     expect([size, servers.length, timeline.tracks.length]).toEqual([4, 4, 4]);
     expect(servers[3]!.lastIndex).toBeGreaterThan(0);
   });
 
   test('have previews as light as a frame', async () => {
     for (const { name, text } of SCENARIO_LIBRARY) {
-      const answer = await line.ask({ type: 'preview', text });
-      if (answer.type !== 'preview') throw new Error(name);
-      const { timeline, end } = answer.preview;
+      const answer = await client.value({ type: 'previewScenario', text });
+      assert('timeline' in answer, name);
+      const { timeline, end } = answer;
       expect([timeline.to, timeline.messagesOmitted]).toEqual([end, false]);
       expect(timeline.from).toBeLessThan(end);
     }
@@ -89,38 +89,42 @@ describe('a moment by its time', () => {
   test('stands after so many events of that very instant, and never after more than there were', async () => {
     const run = defaultRun(1);
     const at = 0;
-    expect(await line.frame({ type: 'open', run, at, taken: 2 })).toMatchObject({ now: 0, events: 2, takenNow: 2 });
-    expect(await line.frame({ type: 'open', run, at, taken: 99 })).toMatchObject({ now: 0, events: 5 });
-    const later = await line.frame({ type: 'open', run, at: 900_000, taken: 0 });
+    expect(await client.frame({ type: 'openRun', run, at, taken: 2 })).toMatchObject({
+      now: 0,
+      events: 2,
+      takenNow: 2,
+    });
+    expect(await client.frame({ type: 'openRun', run, at, taken: 99 })).toMatchObject({ now: 0, events: 5 });
+    const later = await client.frame({ type: 'openRun', run, at: 900_000, taken: 0 });
     expect(later).toMatchObject({ now: 900_000, takenNow: 0 });
-    const wrong = await line.ask({ type: 'open', run, at, taken: -1 });
-    expect(wrong).toMatchObject({ type: 'failed', problem: { kind: 'badRun' } });
+    const wrong = await client.request({ type: 'openRun', run, at, taken: -1 });
+    expect(wrong).toMatchObject({ error: { kind: 'badRun' } });
   });
 });
 
 describe('one event at a time', () => {
   test('a frame takes one, whatever it is, and no more', async () => {
-    await line.frame({ type: 'open', run: defaultRun(1), at: 0 });
+    await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
     const ask = {
-      type: 'frame',
+      type: 'advance',
       to: 1_000_000,
       budgetMs: 1e9,
       stopOnKey: false,
       one: true,
       view: TEST_VIEWPORT,
     } as const;
-    for (const events of [6, 7, 8]) expect(await line.frame(ask)).toMatchObject({ events });
+    for (const events of [6, 7, 8]) expect(await client.frame(ask)).toMatchObject({ events });
   });
 });
 
 describe('all events', () => {
   test('come in parts, each once and in order, ahead of the present too', async () => {
-    await line.frame({ type: 'open', run: defaultRun(1), at: 8_000_000 });
-    await line.frame({ type: 'seek', to: { kind: 'start' }, view: TEST_VIEWPORT });
+    await client.frame({ type: 'openRun', run: defaultRun(1), at: 8_000_000 });
+    await client.frame({ type: 'seek', to: { kind: 'start' }, view: TEST_VIEWPORT });
     const ids: number[] = [];
+    const fetchPart = (from: number) => client.value({ type: 'exportEventRows', from });
     for (let from: number | null = 0; from !== null;) {
-      const answer = await line.ask({ type: 'rows', from });
-      if (answer.type !== 'rows') throw new Error(JSON.stringify(answer));
+      const answer = await fetchPart(from);
       ids.push(...answer.rows.map(({ id }) => id));
       from = answer.next;
     }

@@ -18,9 +18,9 @@ import {
   type World,
 } from '../../../sim/index.ts';
 import { displayedConfiguration } from '../frame/membership-state.ts';
-import type { EventDetail } from '../frame/types.ts';
 import { persistentStateOf, serverState } from '../frame/server-state.ts';
 import { createStoreSampler } from '../frame/key-value-stores.ts';
+import type { EventDetail } from '../protocol.ts';
 
 /** Entries of the two logs that are told, the newest. */
 const MOST_ENTRIES = 24;

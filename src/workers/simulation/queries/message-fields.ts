@@ -3,7 +3,7 @@ import type { Entry } from '../../../raft/index.ts';
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { readModeOf } from '../../../sim/settings/read-modes.ts';
 import { clientCommandText, configurationText, entryText, type Envelope } from '../../../sim/index.ts';
-import type { MessageField } from '../frame/types.ts';
+import type { MessageField } from '../protocol.ts';
 
 /** Of a long AppendEntries so many entries are told; the page says how many more there are. */
 const MOST_ENTRIES = 12;

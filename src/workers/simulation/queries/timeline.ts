@@ -4,7 +4,7 @@
  */
 import {
   type History,
-  queryTimeline as timeline,
+  queryTimeline,
   type TimelineData,
   type TimelineMark,
   type TimelineQuery,
@@ -20,8 +20,8 @@ const MOST_PIECES = 900;
 /** The most telling first. */
 const RANKS: readonly TimelineMark['kind'][] = ['violation', 'leader', 'command', 'timeout', 'snapshot', 'client'];
 
-export function queryTimeline(history: History, query: TimelineQuery): TimelineData {
-  const whole = timeline(history, {
+export function queryBoundedTimeline(history: History, query: TimelineQuery): TimelineData {
+  const whole = queryTimeline(history, {
     ...query,
     maxMessages: Math.min(query.maxMessages, MOST_STROKES),
     maxEvents: Math.min(query.maxEvents, MOST_DOTS),

@@ -1,20 +1,23 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { defaultRun, type Run } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
-import type { BranchChange, Frame } from '../frame/types.ts';
+import type { Frame } from '../frame/types.ts';
+import type { BranchChange } from '../protocol.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
 // Several futures of one run, and what the page is told of them.
 
-let line: TestClient;
-beforeEach(() => (line = openTestClient()));
-afterEach(() => line.close());
+let client: TestClient;
+beforeEach(() => (client = openTestClient()));
+afterEach(() => client.close());
 
-const open = (changes: Partial<Run> = {}) => line.frame({ type: 'open', run: { ...defaultRun(1), ...changes }, at: 0 });
-const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
-const seek = (at: number) => line.frame({ type: 'seek', to: { kind: 'time', at }, view: TEST_VIEWPORT });
-const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
-const change = (what: BranchChange) => line.frame({ type: 'branch', change: what, view: TEST_VIEWPORT });
+const open = (changes: Partial<Run> = {}) =>
+  client.frame({ type: 'openRun', run: { ...defaultRun(1), ...changes }, at: 0 });
+const until = (to: number) =>
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+const seek = (at: number) => client.frame({ type: 'seek', to: { kind: 'time', at }, view: TEST_VIEWPORT });
+const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
+const change = (what: BranchChange) => client.frame({ type: 'changeBranch', change: what, view: TEST_VIEWPORT });
 const statusIn = (frame: Frame, server: number) => frame.servers[server - 1]!.status;
 
 /** Two seconds are known; at one second S2 crashes in another future. */
@@ -69,8 +72,8 @@ describe('branches', () => {
     });
     const written = await command('write', { op: 'set', key: 'x', value: '1', target: 1 });
     expect(written.canUndo).not.toHaveProperty('message');
-    await line.frame({ type: 'stepBack', view: TEST_VIEWPORT });
-    await line.frame({ type: 'stepBack', view: TEST_VIEWPORT });
+    await client.frame({ type: 'stepBack', view: TEST_VIEWPORT });
+    await client.frame({ type: 'stepBack', view: TEST_VIEWPORT });
     const dropped = await command('drop', { message: 2 });
     expect(dropped.canUndo).toMatchObject({
       command: { name: 'drop' },
@@ -78,7 +81,7 @@ describe('branches', () => {
     });
     expect(dropped.news[0]!.happenings[0]).toMatchObject({ message: { kind: 'voteRequest', from: 1, to: 3 } });
     expect(dropped.branches![1]!.message).toEqual({ kind: 'voteRequest', from: 1, to: 3 });
-    const undone = await line.frame({ type: 'undo', view: TEST_VIEWPORT });
+    const undone = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(undone).toMatchObject({
       canRedo: { command: { name: 'drop' }, message: { kind: 'voteRequest', from: 1, to: 3 } },
       canUndo: { command: { name: 'timeout' } },
@@ -90,21 +93,21 @@ describe('branches', () => {
     const removed = await change({ op: 'remove', branch: 2 });
     expect(removed).toMatchObject({ branch: 1, canUndo: { kind: 'removal', branch: 2 } });
     expect(removed.branches).toHaveLength(1);
-    const back = await line.frame({ type: 'undo', view: TEST_VIEWPORT });
+    const back = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(back).toMatchObject({ branch: 2, events: fork.events, canRedo: { kind: 'removal', branch: 2 } });
     expect(back.branches).toHaveLength(2);
   });
 
   test('taking back what made a branch returns to the old future, and redo to the new one', async () => {
     const { fork, main } = await forked();
-    const undone = await line.frame({ type: 'undo', view: TEST_VIEWPORT });
+    const undone = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(undone).toMatchObject({
       branch: 1,
       now: SECOND,
       canRedo: { command: { name: 'crash', args: { server: 2 } } },
       end: main.end,
     });
-    const redone = await line.frame({ type: 'redo', view: TEST_VIEWPORT });
+    const redone = await client.frame({ type: 'redo', view: TEST_VIEWPORT });
     expect(redone).toMatchObject({ branch: 2, now: SECOND, events: fork.events, canRedo: null });
     expect(statusIn(redone, 2)).toBe('down');
   });
@@ -113,7 +116,7 @@ describe('branches', () => {
     await open({ clock: 'manual' });
     expect(await command('timeout', { server: 1 })).toMatchObject({ now: 1000, manual: true });
     await command('timeout', { server: 2 });
-    await line.frame({ type: 'seek', to: { kind: 'time', at: 1000 }, view: TEST_VIEWPORT });
+    await client.frame({ type: 'seek', to: { kind: 'time', at: 1000 }, view: TEST_VIEWPORT });
     const other = await command('timeout', { server: 3 });
     expect(other).toMatchObject({ now: 2000, branch: 2 });
     expect(other.commands).toMatchObject({ keep: 1, added: [{ name: 'timeout', args: { server: 3 } }] });
@@ -122,13 +125,17 @@ describe('branches', () => {
   test('a branch that is none is refused, and so is removing the only one', async () => {
     await open();
     for (const op of ['show', 'remove'] as const) {
-      const answer = await line.ask({ type: 'branch', change: { op, branch: 7 }, view: TEST_VIEWPORT });
+      const answer = await client.request({ type: 'changeBranch', change: { op, branch: 7 }, view: TEST_VIEWPORT });
       expect(answer).toMatchObject({
-        problem: { kind: 'badRequest', message: expect.stringMatching(/branch 7.*\.$/) },
+        error: { kind: 'badRequest', message: expect.stringMatching(/branch 7.*\.$/) },
       });
     }
-    const last = await line.ask({ type: 'branch', change: { op: 'remove', branch: 1 }, view: TEST_VIEWPORT });
-    expect(last).toMatchObject({ problem: { message: 'This is the only branch, so it stays.' } });
+    const last = await client.request({
+      type: 'changeBranch',
+      change: { op: 'remove', branch: 1 },
+      view: TEST_VIEWPORT,
+    });
+    expect(last).toMatchObject({ error: { message: 'This is the only branch, so it stays.' } });
   });
 
   test('there are at most 32, then acting in the past says what to do', async () => {
@@ -140,17 +147,22 @@ describe('branches', () => {
       await change({ op: 'show', branch: 1 });
     }
     await seek(SECOND / 2);
-    const answer = await line.ask({ type: 'command', name: 'pause', args: { server: 1 }, view: TEST_VIEWPORT });
+    const answer = await client.request({
+      type: 'runCommand',
+      name: 'pause',
+      args: { server: 1 },
+      view: TEST_VIEWPORT,
+    });
     expect(answer).toMatchObject({
-      problem: { kind: 'tooManyBranches', message: expect.stringMatching(/Remove one/) },
+      error: { kind: 'tooManyBranches', message: expect.stringMatching(/Remove one/) },
     });
     expect((await until(SECOND / 2)).branch).toBe(1);
   });
 });
 
 test('a run opens with the present before the end of what is known', async () => {
-  const frame = await line.frame({
-    type: 'open',
+  const frame = await client.frame({
+    type: 'openRun',
     run: defaultRun(1),
     at: SECOND,
     known: { events: 1e6, now: 2 * SECOND },

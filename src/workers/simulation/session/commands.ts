@@ -11,7 +11,7 @@ import {
   undo,
 } from '../../../history/index.ts';
 import { type CommandArgs, commandRejection, parseCommand } from '../../../sim/index.ts';
-import type { BranchChange } from '../frame/types.ts';
+import type { BranchChange } from '../protocol.ts';
 import { type MoveResult, currentHistory, problem, type SimulationSession, startNewEpoch } from './session.ts';
 
 export const TOO_MANY_BRANCHES = 'There are as many branches as fit. Remove one, then try again.';

@@ -5,18 +5,19 @@ import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-
 
 // A lesson waits for what the reader does: frames say when it has come true since, whatever led to the present.
 
-let line: TestClient;
-beforeEach(() => (line = openTestClient()));
-afterEach(() => line.close());
+let client: TestClient;
+beforeEach(() => (client = openTestClient()));
+afterEach(() => client.close());
 
-const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
-const seek = (at: number) => line.frame({ type: 'seek', to: { kind: 'time', at }, view: TEST_VIEWPORT });
-const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
+const until = (to: number) =>
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+const seek = (at: number) => client.frame({ type: 'seek', to: { kind: 'time', at }, view: TEST_VIEWPORT });
+const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
 const watch = (name: string, args = {}) =>
-  line.frame({ type: 'watch', condition: { name, args }, view: TEST_VIEWPORT });
+  client.frame({ type: 'watchCondition', condition: { name, args }, view: TEST_VIEWPORT });
 
 beforeEach(async () => {
-  await line.frame({ type: 'open', run: defaultRun(1), at: 0 });
+  await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
   await until(SECOND);
 });
 
@@ -31,12 +32,10 @@ test('an act, in the frame that shows it, and from then on', async () => {
 
 test('a condition that needs more than an act, while it plays', async () => {
   await watch('leaderElected');
-  const leader = (await line.ask({
-    type: 'events',
+  const leader = await client.value({
+    type: 'getEvents',
     query: { filter: 'key', server: 0, before: Infinity, limit: 24 },
-  })) as {
-    readonly rows: readonly { readonly server: number; readonly marks: number }[];
-  };
+  });
   const { server } = leader.rows.find(({ marks }) => (marks & 1) !== 0)!;
   expect(await command('crash', { server })).toMatchObject({ came: false });
   expect(await until(3 * SECOND)).toMatchObject({ came: true });
@@ -55,16 +54,20 @@ test('an act in the past counts, what was done there before it does not', async 
 
 test('also under a hold, and in a branch that parts from it', async () => {
   const { events, now } = await seek(SECOND / 2);
-  await line.frame({ type: 'hold', at: { events, now }, view: TEST_VIEWPORT });
+  await client.frame({ type: 'setHold', at: { events, now }, view: TEST_VIEWPORT });
   await watch('clientWrites');
   expect(await command('write', { op: 'set', key: 'x', value: '1', target: 0 })).toMatchObject({ came: true });
 });
 
 test('what is no condition is told, and with none nothing comes', async () => {
   await watch('serverCrashes');
-  const answer = await line.ask({ type: 'watch', condition: { name: 'peace', args: {} }, view: TEST_VIEWPORT });
-  expect(answer).toMatchObject({ type: 'failed', problem: { message: expect.stringMatching(/no condition “peace”/) } });
+  const answer = await client.request({
+    type: 'watchCondition',
+    condition: { name: 'peace', args: {} },
+    view: TEST_VIEWPORT,
+  });
+  expect(answer).toMatchObject({ error: { message: expect.stringMatching(/no condition “peace”/) } });
   expect(await command('crash', { server: 3 })).toMatchObject({ came: false });
-  await line.frame({ type: 'watch', condition: null, view: TEST_VIEWPORT });
+  await client.frame({ type: 'watchCondition', condition: null, view: TEST_VIEWPORT });
   expect(await command('crash', { server: 4 })).toMatchObject({ came: false });
 });

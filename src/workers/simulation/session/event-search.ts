@@ -16,7 +16,7 @@ import {
   truncateHistory,
 } from '../../../history/index.ts';
 import { endsMessage, type EventId, type Micros, nextEventTime, type SimEvent } from '../../../sim/index.ts';
-import type { EventSearchGoal } from '../frame/types.ts';
+import type { EventSearchGoal } from '../protocol.ts';
 import { type MoveResult, currentHistory, type SimulationSession, requestKeyframe, startNewEpoch } from './session.ts';
 import { currentVerdict } from './linearizability-verdict.ts';
 

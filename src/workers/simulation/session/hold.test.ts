@@ -4,30 +4,31 @@ import { defaultRun, EventMark } from '../../../sim/index.ts';
 import { createRandomSource, type RandomSource } from '../../../sim/random-runs/fault-runs.ts';
 import { busyHistory } from '../../../history/testing/random-histories.ts';
 import { SECOND } from '../../../sim/util/time.ts';
-import type { Frame, SeekTarget } from '../frame/types.ts';
-import { type TestClient, openTestClient, type TestRequest, TEST_VIEWPORT } from '../testing/test-client.ts';
+import type { Frame } from '../frame/types.ts';
+import type { SeekTarget, SimulationRequest } from '../protocol.ts';
+import { type TestClient, openTestClient, type FrameRequest, TEST_VIEWPORT } from '../testing/test-client.ts';
 import { cases } from '../../../dev/testing/cases.ts';
 
 // While a question waits for its answer, nobody is told what comes of it, however it is asked for.
 
-let line: TestClient;
-beforeEach(() => (line = openTestClient()));
-afterEach(() => line.close());
+let client: TestClient;
+beforeEach(() => (client = openTestClient()));
+afterEach(() => client.close());
 
 const until = (to: number, changes = {}) =>
-  line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT, ...changes });
-const seek = (to: SeekTarget) => line.frame({ type: 'seek', to, view: TEST_VIEWPORT });
-const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
-const hold = (at: Moment | null) => line.frame({ type: 'hold', at, view: TEST_VIEWPORT });
-const step = () => line.ask({ type: 'step', view: TEST_VIEWPORT });
-const marks = (direction: 1 | -1): TestRequest => {
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT, ...changes });
+const seek = (to: SeekTarget) => client.frame({ type: 'seek', to, view: TEST_VIEWPORT });
+const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
+const hold = (at: Moment | null) => client.frame({ type: 'setHold', at, view: TEST_VIEWPORT });
+const step = () => client.request({ type: 'step', view: TEST_VIEWPORT });
+const marks = (direction: 1 | -1): FrameRequest => {
   const goal = { kind: 'marks', marks: EventMark.role } as const;
-  return { type: 'find', goal, direction, begins: true, until: 60 * SECOND, budgetMs: 1e9, view: TEST_VIEWPORT };
+  return { type: 'findEvent', goal, direction, begins: true, until: 60 * SECOND, budgetMs: 1e9, view: TEST_VIEWPORT };
 };
 
 /** Three seconds are known, with a crash at one and a half; held after some events, about one second into it. */
 async function held() {
-  await line.frame({ type: 'open', run: defaultRun(1), at: 0 });
+  await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
   await until(1.5 * SECOND);
   await command('crash', { server: 2 });
   const known = await until(3 * SECOND);
@@ -49,8 +50,8 @@ describe('a held run', () => {
       await seek({ kind: 'start' });
       expect(stands(await seek(to))).toEqual(at);
     }
-    expect(await line.ask({ type: 'row', event: at.events })).toMatchObject({ row: null });
-    expect(await line.ask({ type: 'event', event: at.events })).toMatchObject({ detail: null });
+    expect(await client.request({ type: 'getEventRow', event: at.events })).toMatchObject({ value: null });
+    expect(await client.request({ type: 'getEventDetail', event: at.events })).toMatchObject({ value: null });
   });
 
   test.each([{}, { stopOnKey: true }, { one: true }])(
@@ -66,13 +67,13 @@ describe('a held run', () => {
 
   test('has nothing to step to, and what is searched for beyond leads to where one waits', async () => {
     const { at } = await held();
-    const found = await line.frame(marks(1));
+    const found = await client.frame(marks(1));
     expect(found.search).toEqual({ found: false, over: true });
     expect(stands(found)).toEqual(at);
-    expect(await step()).toMatchObject({ type: 'failed', problem: { kind: 'nothingHappensNext' } });
-    const later = await line.frame({ ...marks(1), goal: { kind: 'time' } } as TestRequest);
+    expect(await step()).toMatchObject({ error: { kind: 'nothingHappensNext' } });
+    const later = await client.frame({ ...marks(1), goal: { kind: 'time' } } as FrameRequest);
     expect(later.search).toMatchObject({ found: false });
-    const back = await line.frame(marks(-1));
+    const back = await client.frame(marks(-1));
     expect(back.search).toMatchObject({ found: true });
   });
 
@@ -96,7 +97,7 @@ describe('a held run', () => {
   });
 
   test('is lived on to there where it is not known so far', async () => {
-    await line.frame({ type: 'open', run: defaultRun(1), at: 0 });
+    await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
     const frame = await hold({ events: 300, now: 60 * SECOND });
     expect(frame).toMatchObject({ now: 0, end: { events: 300 } });
     expect((await until(60 * SECOND)).events).toBe(300);
@@ -104,22 +105,21 @@ describe('a held run', () => {
 
   test('another run that is opened is not held; a moment that is none holds nothing', async () => {
     await held();
-    expect(await line.frame({ type: 'open', run: defaultRun(2), at: 0 })).toMatchObject({ hold: null });
+    expect(await client.frame({ type: 'openRun', run: defaultRun(2), at: 0 })).toMatchObject({ hold: null });
     for (const at of [
       { events: -1, now: 0 },
       { events: 1.5, now: 0 },
       { events: 1, now: Infinity },
     ]) {
-      expect(await line.ask({ type: 'hold', at, view: TEST_VIEWPORT })).toMatchObject({
-        type: 'failed',
-        problem: { message: /moment/ },
+      expect(await client.request({ type: 'setHold', at, view: TEST_VIEWPORT })).toMatchObject({
+        error: { message: /moment/ },
       });
     }
   });
 
   test('all of it is kept', async () => {
     const { known } = await held();
-    expect(await line.ask({ type: 'keep' })).toMatchObject({ branches: { list: [{ end: known.end }] } });
+    expect(await client.request({ type: 'exportBranches' })).toMatchObject({ value: { list: [{ end: known.end }] } });
   });
 });
 
@@ -128,7 +128,7 @@ describe('what is done before a held moment, or at it', () => {
     const { at } = await held();
     expect(await command('crash', { server: 3 })).toMatchObject({ branch: 2, hold: null });
     expect((await until(5 * SECOND)).now).toBe(5 * SECOND);
-    const main = await line.frame({ type: 'branch', change: { op: 'show', branch: 1 }, view: TEST_VIEWPORT });
+    const main = await client.frame({ type: 'changeBranch', change: { op: 'show', branch: 1 }, view: TEST_VIEWPORT });
     expect(main).toMatchObject({ ...at, hold: at });
     const { branches } = await hold(null);
     expect(branches).toMatchObject([{ id: 1 }, { id: 2, end: { now: 5 * SECOND } }]);
@@ -140,9 +140,9 @@ describe('what is done before a held moment, or at it', () => {
     const act = await command('crash', { server: 3 });
     expect(act).toMatchObject({ branch: 2, hold: null, events: at.events + 1 });
     await until(5 * SECOND);
-    const other = await line.ask({ type: 'compare', with: 1 });
-    expect(other).toMatchObject({ comparison: { bEndsAt: at.now } });
-    await line.frame({ type: 'undo', view: TEST_VIEWPORT });
+    const other = await client.request({ type: 'compareBranches', with: 1 });
+    expect(other).toMatchObject({ value: { bEndsAt: at.now } });
+    await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(await hold(null)).toMatchObject({ branch: 1, ...at, end: known.end });
   });
 
@@ -155,7 +155,7 @@ describe('what is done before a held moment, or at it', () => {
     const frame = await hold(at);
     expect(frame).toMatchObject({ ...at, branch: 1, hold: at });
     expect(frame.branches).toHaveLength(1);
-    const shown = await line.frame({ type: 'branch', change: { op: 'show', branch: 2 }, view: TEST_VIEWPORT });
+    const shown = await client.frame({ type: 'changeBranch', change: { op: 'show', branch: 2 }, view: TEST_VIEWPORT });
     expect(shown).toMatchObject({ ...at, branch: 1 });
     expect((await hold(null)).branches).toHaveLength(2);
   });
@@ -165,14 +165,14 @@ describe('what is done before a held moment, or at it', () => {
     await hold(null);
     await seek({ kind: 'time', at: 2 * SECOND });
     await command('crash', { server: 3 });
-    await line.frame({ type: 'undo', view: TEST_VIEWPORT });
+    await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     await hold(at);
-    expect(stands(await line.frame({ type: 'redo', view: TEST_VIEWPORT }))).toEqual(at);
+    expect(stands(await client.frame({ type: 'redo', view: TEST_VIEWPORT }))).toEqual(at);
   });
 });
 
 test('a moment at which the next event is due, and not yet taken, is reached in small steps', async () => {
-  await line.frame({ type: 'open', run: defaultRun(1), at: 0 });
+  await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
   await until(SECOND);
   const next = await seek({ kind: 'after', event: 20 });
   await seek({ kind: 'before', event: 20 });
@@ -199,43 +199,43 @@ test('a frame may stop at a moment by itself', async () => {
 
 const KINDS = ['all', 'key', 'faults', 'refused'] as const;
 /** A question about what is known, or the past of it. */
-function oddQuestion(dice: RandomSource, events: number, now: number): TestRequest {
+function oddQuestion(dice: RandomSource, events: number, now: number): SimulationRequest {
   const event = dice(events);
   const server = dice(3);
   switch (dice(9)) {
     case 0:
       return {
-        type: 'events',
+        type: 'getEvents',
         query: { filter: KINDS[dice(3)]!, server, before: dice(1) === 0 ? Infinity : event, limit: 24 },
       };
     case 1:
-      return { type: 'timeline', query: { from: 0, to: dice(now), maxMessages: 400, maxEvents: 400 } };
+      return { type: 'getTimeline', query: { from: 0, to: dice(now), maxMessages: 400, maxEvents: 400 } };
     case 2:
-      return { type: 'row', event };
+      return { type: 'getEventRow', event };
     case 3:
-      return { type: 'event', event };
+      return { type: 'getEventDetail', event };
     case 4:
       return { type: 'explain', question: { about: 'event', event: Math.max(0, event - 1) } as never };
     case 5:
-      return { type: 'rules' };
+      return { type: 'getRuleCounts' };
     case 6:
-      return { type: 'rows', from: event };
+      return { type: 'exportEventRows', from: event };
     case 7:
-      return { type: 'trace', from: dice(events), limit: 2000 };
+      return { type: 'exportTrace', from: dice(events), limit: 2000 };
     case 8:
-      return { type: 'choices' };
+      return { type: 'getNextEventChoices' };
     default:
-      return { type: 'digest' };
+      return { type: 'getStateHash' };
   }
 }
 
-function oddMove(dice: RandomSource, events: number, now: number): TestRequest {
+function oddMove(dice: RandomSource, events: number, now: number): FrameRequest {
   const budgetMs = 1e9;
   const direction = dice(1) === 0 ? 1 : -1;
   switch (dice(6)) {
     case 0:
       return {
-        type: 'frame',
+        type: 'advance',
         to: dice(2 * now),
         budgetMs,
         stopOnKey: dice(1) === 0,
@@ -255,7 +255,7 @@ function oddMove(dice: RandomSource, events: number, now: number): TestRequest {
     case 4: {
       const goal = [{ kind: 'marks', marks: 1 << dice(12) }, { kind: 'message' }, { kind: 'time' }] as const;
       return {
-        type: 'find',
+        type: 'findEvent',
         goal: goal[dice(2)]!,
         direction,
         begins: true,
@@ -286,28 +286,27 @@ test.each(Array.from({ length: cases(6) }, (_, i) => i + 1))(
     const dice = createRandomSource(seed);
     const lived = busyHistory(seed);
     const { run } = lived.end;
-    const { end: known } = await line.frame({ type: 'open', run, at: lived.end.now, known: endMoment(lived) });
+    const { end: known } = await client.frame({ type: 'openRun', run, at: lived.end.now, known: endMoment(lived) });
     const event = 10 + dice(known.events - 20);
     const at = stands(await seek({ kind: 'after', event }));
     await hold(at);
     const other = openTestClient();
-    await other.frame({ type: 'open', run, at: 0, known: at });
+    await other.frame({ type: 'openRun', run, at: 0, known: at });
     for (let i = 0; i < 60; i++) {
-      const answer = await line.ask(oddMove(dice, known.events, known.now));
-      if (answer.type === 'frame') {
-        const { frame } = answer;
+      const answer = await client.request(oddMove(dice, known.events, known.now));
+      if (answer.ok) {
+        const frame = answer.value;
         expect(frame.events).toBeLessThanOrEqual(at.events);
         expect(frame.now).toBeLessThanOrEqual(at.now);
         expect([frame.hold, frame.end]).toEqual([at, at]);
         for (const row of frame.news) expect(row.id).toBeLessThan(at.events);
-      } else expect(answer.type).toBe('failed');
+      } else expect(answer.error.kind).not.toBe('crashed');
       const here = await until(0);
       await other.frame({ type: 'seek', to: { kind: 'moment', moment: stands(here) }, view: TEST_VIEWPORT });
       const question = oddQuestion(dice, known.events, known.now);
-      expect({ question, ...(await line.ask(question)), n: 0 }).toEqual({
+      expect({ question, ...(await client.request(question)) }).toEqual({
         question,
-        ...(await other.ask(question)),
-        n: 0,
+        ...(await other.request(question)),
       });
     }
     expect(await hold(null)).toMatchObject({ end: known });

@@ -13,56 +13,58 @@ const justBefore = momentAfter(stale, wrong.events - 2);
 const LATER = 2_000_000;
 
 async function opened(at: number): Promise<TestClient> {
-  const line = openTestClient();
-  onTestFinished(line.close);
-  expect((await line.frame({ type: 'open', run: stale.end.run, at })).verdict).toEqual({
+  const client = openTestClient();
+  onTestFinished(client.close);
+  expect((await client.frame({ type: 'openRun', run: stale.end.run, at })).verdict).toEqual({
     kind: 'checking',
     clients: 2,
   });
-  await line.ask({ type: 'verdict' });
-  return line;
+  await client.value({ type: 'startLinearizabilityCheck' });
+  return client;
 }
-const play = (line: TestClient): Promise<Frame> =>
-  line.frame({ type: 'frame', to: LATER, budgetMs: 1000, stopOnKey: false, view });
+const play = (client: TestClient): Promise<Frame> =>
+  client.frame({ type: 'advance', to: LATER, budgetMs: 1000, stopOnKey: false, view });
 
 test('playing stops at the first wrong answer, once each time that it is passed', async () => {
-  const line = await opened(0);
-  expect(await play(line)).toMatchObject({ ...wrong, end: wrong, broke: true, verdict: { kind: 'notLinearizable' } });
-  expect(await play(line)).toMatchObject({ now: LATER, broke: false, verdict: null });
-  const back = await line.frame({ type: 'seek', to: { kind: 'moment', moment: justBefore }, view });
+  const client = await opened(0);
+  expect(await play(client)).toMatchObject({ ...wrong, end: wrong, broke: true, verdict: { kind: 'notLinearizable' } });
+  expect(await play(client)).toMatchObject({ now: LATER, broke: false, verdict: null });
+  const back = await client.frame({ type: 'seek', to: { kind: 'moment', moment: justBefore }, view });
   expect(back.verdict?.kind).toBe('linearizable');
-  expect(await play(line)).toMatchObject({ ...wrong, end: { now: LATER }, broke: true });
+  expect(await play(client)).toMatchObject({ ...wrong, end: { now: LATER }, broke: true });
 });
 
 test('a line that is held tells nothing of the wrong answer behind the hold', async () => {
-  const line = await opened(LATER);
-  expect((await line.frame({ type: 'hold', at: justBefore, view })).verdict?.kind).toBe('linearizable');
+  const client = await opened(LATER);
+  expect((await client.frame({ type: 'setHold', at: justBefore, view })).verdict?.kind).toBe('linearizable');
   const waiting = [{ op: 'get', outcome: 'pending', value: null }];
-  expect(await line.ask({ type: 'order' })).toMatchObject({ order: { length: 2, waiting, nextViolation: null } });
+  expect(await client.value({ type: 'getLinearizationTail' })).toMatchObject({
+    length: 2,
+    waiting,
+    nextViolation: null,
+  });
   const stretch = { from: justBefore.now, to: LATER };
-  expect(await line.ask({ type: 'bars', stretch, clients: [1] })).toMatchObject({ bars: waiting });
-  await line.frame({ type: 'hold', at: null, view });
-  expect(await line.ask({ type: 'order' })).toMatchObject({ order: { nextViolation: wrong.events - 1 } });
+  expect(await client.value({ type: 'getOperationBars', stretch, clients: [1] })).toMatchObject({ bars: waiting });
+  await client.frame({ type: 'setHold', at: null, view });
+  expect(await client.value({ type: 'getLinearizationTail' })).toMatchObject({ nextViolation: wrong.events - 1 });
 });
 
 test('a replay with ReadIndex has a verdict of its own, and differs in the answer', async () => {
-  const line = await opened(wrong.now);
-  expect((await line.frame({ type: 'replayWith', on: 'readIndex', view })).verdict?.kind).toBe('linearizable');
-  const compared = await line.ask({ type: 'compare', with: 1 });
-  expect(
-    compared.type === 'compare' && compared.comparison?.differences.find(({ what }) => what === 'answers'),
-  ).toMatchObject({
+  const client = await opened(wrong.now);
+  expect((await client.frame({ type: 'replayWith', on: 'readIndex', view })).verdict?.kind).toBe('linearizable');
+  const compared = await client.value({ type: 'compareBranches', with: 1 });
+  expect(compared?.differences.find(({ what }) => what === 'answers')).toMatchObject({
     a: 'C1 get x: waits',
     b: 'C1 get x: 1',
   });
-  expect((await line.frame({ type: 'undo', view })).verdict?.kind).toBe('notLinearizable');
+  expect((await client.frame({ type: 'undo', view })).verdict?.kind).toBe('notLinearizable');
 });
 
 test('a search in vain keeps the wrong answer that it has passed', async () => {
-  const line = await opened(0);
+  const client = await opened(0);
   const goal = { kind: 'marks', marks: EventMark.truncate } as const;
-  const frame = await line.frame({
-    type: 'find',
+  const frame = await client.frame({
+    type: 'findEvent',
     goal,
     direction: 1,
     begins: true,
@@ -74,7 +76,7 @@ test('a search in vain keeps the wrong answer that it has passed', async () => {
 });
 
 test('a lone writer stays unchecked after the checker has come', async () => {
-  const line = await opened(0);
-  const frame = await line.frame({ type: 'open', run: scriptedHistory([set('1', 1)]).end.run, at: LATER });
+  const client = await opened(0);
+  const frame = await client.frame({ type: 'openRun', run: scriptedHistory([set('1', 1)]).end.run, at: LATER });
   expect(frame.verdict).toEqual({ kind: 'unchecked', clients: 0 });
 });

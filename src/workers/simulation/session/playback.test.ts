@@ -1,26 +1,28 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { type CommandArgs, defaultRun, EventMark } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
-import type { Frame, EventSearchGoal, SeekTarget } from '../frame/types.ts';
+import type { Frame } from '../frame/types.ts';
+import type { EventSearchGoal, SeekTarget } from '../protocol.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
 // Moves of the present: whatever way leads to a moment, the page is told the same of it.
 
-let line: TestClient;
-beforeEach(() => (line = openTestClient()));
-afterEach(() => line.close());
+let client: TestClient;
+beforeEach(() => (client = openTestClient()));
+afterEach(() => client.close());
 
-const open = (servers = 5) => line.frame({ type: 'open', run: defaultRun(1, servers), at: 0 });
-const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
-const seek = (to: SeekTarget) => line.frame({ type: 'seek', to, view: TEST_VIEWPORT });
-const step = () => line.frame({ type: 'step', view: TEST_VIEWPORT });
-const stepBack = () => line.frame({ type: 'stepBack', view: TEST_VIEWPORT });
+const open = (servers = 5) => client.frame({ type: 'openRun', run: defaultRun(1, servers), at: 0 });
+const until = (to: number) =>
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+const seek = (to: SeekTarget) => client.frame({ type: 'seek', to, view: TEST_VIEWPORT });
+const step = () => client.frame({ type: 'step', view: TEST_VIEWPORT });
+const stepBack = () => client.frame({ type: 'stepBack', view: TEST_VIEWPORT });
 const find = (goal: EventSearchGoal, direction: 1 | -1 = 1, until = 60 * SECOND, budgetMs = 1e9, begins = true) =>
-  line.frame({ type: 'find', goal, direction, begins, until, budgetMs, view: TEST_VIEWPORT });
+  client.frame({ type: 'findEvent', goal, direction, begins, until, budgetMs, view: TEST_VIEWPORT });
 const row = async (event: number) => {
-  const answer = await line.ask({ type: 'row', event });
-  if (answer.type !== 'row' || answer.row === null) throw new Error(JSON.stringify(answer));
-  return answer.row;
+  const found = await client.value({ type: 'getEventRow', event });
+  if (found === null) throw new Error(`There is no event ${event}.`);
+  return found;
 };
 
 /** What a keyframe tells, without the numbers of the telling. */
@@ -87,9 +89,9 @@ describe('seeking', () => {
       { kind: 'before', event: -1 },
     ];
     for (const to of targets) {
-      const answer = await line.ask({ type: 'seek', to, view: TEST_VIEWPORT });
-      expect(answer).toMatchObject({ type: 'failed', problem: { kind: 'badRequest' } });
-      expect(answer.type === 'failed' && answer.problem.message).toMatch(/\.$/);
+      const answer = await client.request({ type: 'seek', to, view: TEST_VIEWPORT });
+      expect(answer).toMatchObject({ error: { kind: 'badRequest' } });
+      expect(answer.error?.message).toMatch(/\.$/);
     }
     expect((await until(SECOND)).now).toBe(SECOND);
   });
@@ -101,12 +103,12 @@ describe('single events', () => {
     for (let i = 0; i < 40; i++) await step();
     const seen: Frame[] = [];
     for (;;) {
-      const answer = await line.ask({ type: 'stepBack', view: TEST_VIEWPORT });
-      if (answer.type === 'failed') {
-        expect(answer.problem.kind).toBe('nothingBefore');
+      const answer = await client.request({ type: 'stepBack', view: TEST_VIEWPORT });
+      if (!answer.ok) {
+        expect(answer.error.kind).toBe('nothingBefore');
         break;
       }
-      if (answer.type === 'frame') seen.push(answer.frame);
+      seen.push(answer.value);
     }
     expect(seen.map(({ events }) => events)).toEqual(Array.from({ length: first + 40 }, (_, i) => first + 39 - i));
     for (const before of seen.slice(0, -1).reverse()) {
@@ -167,8 +169,9 @@ describe('searching', () => {
   });
 
   test('stops at each message that is delivered by hand, forwards and backwards', async () => {
-    await line.frame({ type: 'open', run: { ...defaultRun(1, 3), clock: 'manual' }, at: 0 });
-    const act = (name: string, args: CommandArgs) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
+    await client.frame({ type: 'openRun', run: { ...defaultRun(1, 3), clock: 'manual' }, at: 0 });
+    const act = (name: string, args: CommandArgs) =>
+      client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
     await act('timeout', { server: 1 });
     expect((await find({ kind: 'message' }, -1)).search!.found).toBe(false);
     const [first, second] = [1, 2];
@@ -191,11 +194,12 @@ describe('searching', () => {
     expect(slice.search).toEqual({ found: false, over: false });
     expect(slice.now).toBeGreaterThan(0);
     let last = slice;
-    while (!last.search!.over) last = await find(never, 1, 5 * SECOND, 2, false);
+    while (!last.search!.over) {
+      last = await find(never, 1, 5 * SECOND, 2, false);
+      expect(last.now).toBeLessThanOrEqual(5 * SECOND);
+    }
     expect(last.search).toEqual({ found: false, over: true });
-    expect(
-      Math.max(...line.answers.map((answer) => (answer.type === 'frame' ? answer.frame.now : 0))),
-    ).toBeLessThanOrEqual(5 * SECOND);
+    expect(slice.now).toBeLessThanOrEqual(5 * SECOND);
   });
 
   test('in vain, it leads back to where it began, and what it saw beyond the end is not known', async () => {
@@ -212,7 +216,7 @@ describe('searching', () => {
     expect(back.epoch).toBe(known.epoch + 1);
     // So an act at the end goes on.
     await seek({ kind: 'end' });
-    const acted = await line.frame({ type: 'command', name: 'crash', args: { server: 2 }, view: TEST_VIEWPORT });
+    const acted = await client.frame({ type: 'runCommand', name: 'crash', args: { server: 2 }, view: TEST_VIEWPORT });
     expect(acted).toMatchObject({ branch: 1, now: SECOND, branches: null });
   });
 
@@ -229,11 +233,11 @@ describe('searching', () => {
     await open();
     await until(SECOND);
     for (const server of [1, 2, 3, 4, 5]) {
-      await line.frame({ type: 'command', name: 'crash', args: { server }, view: TEST_VIEWPORT });
+      await client.frame({ type: 'runCommand', name: 'crash', args: { server }, view: TEST_VIEWPORT });
     }
     for (let i = 0; i < 200; i++) {
-      await line.frame({
-        type: 'command',
+      await client.frame({
+        type: 'runCommand',
         name: 'setDial',
         args: { dial: 'loss', value: i % 50 },
         view: TEST_VIEWPORT,
@@ -252,7 +256,7 @@ describe('searching', () => {
   test('has nothing to find where nothing happens any more', async () => {
     await open(1);
     await until(SECOND);
-    await line.frame({ type: 'command', name: 'crash', args: { server: 1 }, view: TEST_VIEWPORT });
+    await client.frame({ type: 'runCommand', name: 'crash', args: { server: 1 }, view: TEST_VIEWPORT });
     const over = await find({ kind: 'marks', marks: EventMark.role });
     expect(over.search).toEqual({ found: false, over: true });
   });

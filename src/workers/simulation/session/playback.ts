@@ -14,7 +14,7 @@ import {
   truncateHistory,
 } from '../../../history/index.ts';
 import type { EventId } from '../../../sim/index.ts';
-import type { SeekTarget } from '../frame/types.ts';
+import type { SeekTarget } from '../protocol.ts';
 import { type MoveResult, currentHistory, problem, type SimulationSession, requestKeyframe } from './session.ts';
 import { advanceUntilStop, type StopConditions } from './stop-conditions.ts';
 import { currentVerdict } from './linearizability-verdict.ts';

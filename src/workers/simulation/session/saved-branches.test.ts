@@ -8,34 +8,33 @@ import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-
 // What one worker has told of its branches is all that the next one needs.
 
 const run = defaultRun(1);
-let line: TestClient;
+let client: TestClient;
 let next: TestClient;
 beforeEach(() => {
-  line = openTestClient();
+  client = openTestClient();
   next = openTestClient();
 });
 afterEach(() => {
-  line.close();
+  client.close();
   next.close();
 });
 
-const until = (to: number) => line.frame({ type: 'frame', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
-const command = (name: string, args = {}) => line.frame({ type: 'command', name, args, view: TEST_VIEWPORT });
+const until = (to: number) =>
+  client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
+const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
 
 /** Two seconds are known; at one second S2 crashes in another future, which is looked at in the midst of an instant. */
 async function forked(): Promise<{ shown: Frame; branches: StoredBranches }> {
-  await line.frame({ type: 'open', run, at: 0 });
+  await client.frame({ type: 'openRun', run, at: 0 });
   await until(2 * SECOND);
-  await line.frame({ type: 'seek', to: { kind: 'time', at: SECOND }, view: TEST_VIEWPORT });
+  await client.frame({ type: 'seek', to: { kind: 'time', at: SECOND }, view: TEST_VIEWPORT });
   await command('crash', { server: 2 });
   await until(1.5 * SECOND);
-  const shown = await line.frame({ type: 'seek', to: { kind: 'after', event: 150 }, view: TEST_VIEWPORT });
-  const answer = await line.ask({ type: 'keep' });
-  if (answer.type !== 'kept') throw new Error(JSON.stringify(answer));
-  return { shown, branches: answer.branches };
+  const shown = await client.frame({ type: 'seek', to: { kind: 'after', event: 150 }, view: TEST_VIEWPORT });
+  return { shown, branches: await client.value({ type: 'exportBranches' }) };
 }
 const restore = ({ events, now: at }: Frame, branches: unknown) =>
-  next.frame({ type: 'restore', run: { ...run, commands: [] }, branches, at, events });
+  next.frame({ type: 'restoreRun', run: { ...run, commands: [] }, branches, at, events });
 
 describe('a worker that is given the branches of another', () => {
   test('shows the same moment of the same branch, and knows the others as far', async () => {
@@ -52,8 +51,7 @@ describe('a worker that is given the branches of another', () => {
 
   test('answers what is asked meanwhile about them', async () => {
     const { shown, branches } = await forked();
-    void restore(shown, branches);
-    const frame = await next.frame({ type: 'step', view: TEST_VIEWPORT });
+    const [, frame] = await Promise.all([restore(shown, branches), next.frame({ type: 'step', view: TEST_VIEWPORT })]);
     expect(frame).toMatchObject({ branch: 2, events: shown.events + 1 });
   });
 
@@ -73,7 +71,7 @@ describe('a worker that is given the branches of another', () => {
     async (branches) => {
       const { shown } = await forked();
       const crashed = { ...run, commands: [{ at: SECOND, after: 0, name: 'crash', args: { server: 2 } }] };
-      const frame = await next.frame({ type: 'restore', run: crashed, branches, at: shown.now });
+      const frame = await next.frame({ type: 'restoreRun', run: crashed, branches, at: shown.now });
       expect(frame).toMatchObject({ branch: 1, now: shown.now, branches: [{ id: 1 }] });
       expect(frame.servers[1]!.status).toBe('down');
       expect(frame.lost.length).toBeGreaterThan(0);
@@ -85,8 +83,8 @@ describe('a worker that is given the branches of another', () => {
   test('refuses a run that is none, and goes on with the one it had', async () => {
     const { shown, branches } = await forked();
     await restore(shown, branches);
-    const answer = await next.ask({ type: 'restore', run: null, branches, at: 0 });
-    expect(answer).toMatchObject({ type: 'failed', problem: { kind: 'badRun' } });
+    const answer = await next.request({ type: 'restoreRun', run: null, branches, at: 0 });
+    expect(answer).toMatchObject({ error: { kind: 'badRun' } });
     expect(await next.frame({ type: 'step', view: TEST_VIEWPORT })).toMatchObject({ branch: 2 });
   });
 });

@@ -1,4 +1,4 @@
-/** What one page is shown of a run: its branches, and what it has been told of the one that it looks at. */
+/** The worker's state for the open run: its branches, and what the page has been sent about the shown one. */
 import type { LinearizabilityResult } from '../../../history/client-verdict.ts';
 import {
   type Branches,
@@ -12,8 +12,9 @@ import {
 } from '../../../history/index.ts';
 import type { CommandRejection } from '../../../sim/index.ts';
 import { buildFrame } from '../frame/builder.ts';
-import type { Frame, SimulationProblem, SimulationResponse, FrameViewport } from '../frame/types.ts';
-import { resetSentState, type SentState } from '../frame/sent-state.ts';
+import type { Frame, FrameViewport } from '../frame/types.ts';
+import type { SimulationErrorKind } from '../protocol.ts';
+import { createSentState, resetSentState, type SentState } from '../frame/sent-state.ts';
 import { takeChangedVerdict } from './linearizability-verdict.ts';
 
 export interface SimulationSession {
@@ -53,7 +54,10 @@ interface EventSearchStart {
 }
 
 /** What a request that moved the present, or acted, leaves to be told; or why it could not be carried out. */
-export type MoveResult = FrameCause | { readonly problem: SimulationProblem };
+export type MoveResult = FrameCause | MoveProblem;
+interface MoveProblem {
+  readonly problem: { readonly kind: SimulationErrorKind; readonly message: string };
+}
 export interface FrameCause {
   /** Which events are news. */
   readonly news: EventFilter;
@@ -64,6 +68,19 @@ export interface FrameCause {
 
 /** Tells whether so many wall milliseconds have passed since it was asked for. */
 export type StartDeadline = (budget: number) => () => boolean;
+
+/** A session for a newly opened run. It continues the epochs and revisions of the `previous` one, and keeps its checker. */
+export function createSession(branches: Branches, previous: SimulationSession | null = null): SimulationSession {
+  return {
+    branches,
+    hold: null,
+    watch: null,
+    check: previous?.check ?? null,
+    told: previous === null ? createSentState() : { ...resetSentState(previous.told), branches: null },
+    epoch: (previous?.epoch ?? 0) + 1,
+    search: null,
+  };
+}
 
 export const currentHistory = ({ branches }: SimulationSession): History => shownHistory(branches);
 
@@ -108,16 +125,4 @@ export function buildSessionFrame(
   });
 }
 
-/** A look at the run as it is now, or why there is none. */
-export function respond(
-  showing: SimulationSession,
-  { n, view }: { n: number; view: FrameViewport },
-  done: MoveResult,
-): SimulationResponse {
-  if ('problem' in done) return failed(n, done.problem);
-  return { type: 'frame', n, frame: buildSessionFrame(showing, view, done) };
-}
-export const failed = (n: number, problem: SimulationProblem): SimulationResponse => ({ type: 'failed', n, problem });
-export const problem = (kind: SimulationProblem['kind'], message = ''): { readonly problem: SimulationProblem } => ({
-  problem: { kind, message },
-});
+export const problem = (kind: SimulationErrorKind, message = ''): MoveProblem => ({ problem: { kind, message } });

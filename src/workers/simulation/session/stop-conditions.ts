@@ -13,7 +13,7 @@ import {
 } from '../../../history/index.ts';
 import { messagesInFlight, type Micros, nextEventTime, type Run, type SimEvent } from '../../../sim/index.ts';
 import { isRoutineMessage } from '../frame/messages-in-flight.ts';
-import type { OpenRunOptions } from '../frame/types.ts';
+import type { OpenRunOptions } from '../protocol.ts';
 
 export interface StopConditions {
   readonly to: Micros;

@@ -1,4 +1,8 @@
 /** A worker whose servers break a rule, for tests that look for the violation: they forget their vote in a crash. */
-import { serve } from '../serve.ts';
+import { serveRpc } from '../../rpc/server.ts';
+import { createSimulationService } from '../service.ts';
 
-serve(self as DedicatedWorkerGlobalScope, () => performance.now(), { unsafe: ['forgetsVote'] });
+serveRpc(
+  self,
+  createSimulationService(() => performance.now(), { unsafe: ['forgetsVote'] }),
+);

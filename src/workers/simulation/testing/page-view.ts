@@ -3,9 +3,9 @@ import type { ClusterView } from '../../../narration/state/cluster-view.ts';
 import { currentConfiguration, type World } from '../../../sim/index.ts';
 import { selectMessagesInFlight } from '../frame/messages-in-flight.ts';
 import { logWindow } from '../frame/log-window.ts';
-import { type MembershipState, membershipState } from '../frame/membership-state.ts';
+import { membershipState } from '../frame/membership-state.ts';
 import { networkState } from '../frame/network-state.ts';
-import type { LogWindow, NetworkState, ServerState } from '../frame/types.ts';
+import type { MembershipState, LogWindow, NetworkState, ServerState } from '../frame/types.ts';
 import { persistentStateOf, serverState } from '../frame/server-state.ts';
 
 const PORT = { logEnd: 0, logColumns: 500, selected: 0, inspected: 0, maxMessages: 500 };

@@ -1,0 +1,29 @@
+/** The API of the worker that checks a history file. The history stays in the worker, and the page gets bounded excerpts. */
+import type { ExcerptQuery, HistoryExcerpt } from '../../formats/history-file/excerpt.ts';
+import type { HistoryProblem } from '../../formats/history-file/types.ts';
+import type { LinearizabilityVerdict, RegisterValue } from '../../linearizability/types.ts';
+
+export interface HistoryCheckApi {
+  checkHistory(params: { readonly bytes: Uint8Array; readonly initial: RegisterValue }): HistoryCheckOutcome;
+  /** Another part of the history that was checked. */
+  getExcerpt(params: { readonly query: ExcerptQuery }): HistoryExcerpt;
+}
+
+export type HistoryCheckOutcome =
+  | { readonly type: 'rejected'; readonly problem: HistoryProblem }
+  | { readonly type: 'checked'; readonly summary: HistoryCheckSummary; readonly excerpt: HistoryExcerpt };
+
+export interface HistoryCheckSummary {
+  readonly verdict: LinearizabilityVerdict['kind'];
+  /** "4 operations on 1 key" */
+  readonly size: string;
+  /** Sentences about the conflict, or about where the search stopped. */
+  readonly explanation: readonly string[];
+  readonly conflictSize: number;
+  /** The key on which the check failed or stopped; null if there is none, or if the history has only one key. */
+  readonly failedKey: string | null;
+  readonly suggestedInitial: RegisterValue;
+  readonly warnings: readonly (readonly [warning: string, line: number])[];
+  /** The keys to choose from: the first ones in the file, and the one with the conflict. */
+  readonly keys: readonly string[];
+}

@@ -1,0 +1,78 @@
+/** The page's side of the RPC layer: matches replies to requests, and notices when the worker crashes. */
+import type { WorkerLike } from './port.ts';
+import type { RpcCall, RpcReplyMessage } from './types.ts';
+
+export interface RpcClient<Api, Kind extends string = never> {
+  /** Never rejects. Resolves with null if the worker crashes or is closed before it replies. */
+  readonly request: RpcCall<Api, Kind, null>;
+  /** Terminates the worker, which cancels its work. */
+  close(): void;
+}
+
+/** A client for one worker. If the worker crashes, the client closes itself and then calls `onCrash` once. */
+export function connectWorker<Api, Kind extends string = never>(
+  worker: WorkerLike,
+  onCrash?: () => void,
+): RpcClient<Api, Kind> & {
+  /** Treats the worker as crashed, for example because it has stopped replying. */
+  crash(): void;
+} {
+  /** By request id. A reply's type depends on its request, so it is not known here. */
+  const pending = new Map<number, (reply: null) => void>();
+  let lastId = 0;
+  let isOpen = true;
+
+  function close(): void {
+    if (!isOpen) return;
+    isOpen = false;
+    worker.terminate();
+    for (const resolve of pending.values()) resolve(null);
+    pending.clear();
+  }
+  function crash(): void {
+    if (!isOpen) return;
+    close();
+    onCrash?.();
+  }
+
+  worker.addEventListener('message', ({ data }) => {
+    const { id, reply } = data as RpcReplyMessage<never>;
+    pending.get(id)?.(reply);
+    pending.delete(id);
+  });
+  worker.addEventListener('error', crash);
+  worker.addEventListener('messageerror', crash);
+
+  return {
+    request: (request) =>
+      new Promise((resolve) => {
+        if (!isOpen) return resolve(null);
+        const id = ++lastId;
+        pending.set(id, resolve);
+        worker.postMessage({ id, request });
+      }),
+    close,
+    crash,
+  };
+}
+
+/** A client that starts its worker with the first request, and starts a new one after a crash or `close`. */
+export function connectWorkerOnDemand<Api, Kind extends string = never>(
+  startWorker: () => WorkerLike,
+  onCrash?: () => void,
+): RpcClient<Api, Kind> {
+  let client: RpcClient<Api, Kind> | null = null;
+  return {
+    request(request) {
+      client ??= connectWorker<Api, Kind>(startWorker(), () => {
+        client = null;
+        onCrash?.();
+      });
+      return client.request(request);
+    },
+    close() {
+      client?.close();
+      client = null;
+    },
+  };
+}

@@ -1,0 +1,72 @@
+/** The worker's side of the RPC layer: dispatches each request to its method and posts the reply. */
+import type { MessagePortLike } from './port.ts';
+import type { RpcCall, RpcParams, RpcReply, RpcRequestMessage, RpcValue } from './types.ts';
+
+/** The implementation of an API. A method may be asynchronous. */
+export type RpcMethods<Api> = {
+  readonly [Type in keyof Api]: (params: RpcParams<Api, Type>) => RpcValue<Api, Type> | Promise<RpcValue<Api, Type>>;
+};
+
+/** A method throws this to report a failure that its API expects. */
+export class RpcError<Kind extends string = string> extends Error {
+  readonly kind: Kind;
+
+  constructor(kind: Kind, message = '') {
+    super(message);
+    this.kind = kind;
+  }
+}
+
+const messageOfError = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+function failureReply<Kind extends string>(error: unknown): RpcReply<never, Kind> {
+  const kind = error instanceof RpcError ? (error.kind as Kind) : 'crashed';
+  return { ok: false, error: { kind, message: messageOfError(error) } };
+}
+
+/** The handler calls the method immediately and never rejects. It needs no worker, so tests can call it directly. */
+export function createRpcHandler<Api, Kind extends string = never>(methods: RpcMethods<Api>): RpcCall<Api, Kind> {
+  return async (request) => {
+    try {
+      return { ok: true, value: await methods[request.type](request) };
+    } catch (error) {
+      return failureReply(error);
+    }
+  };
+}
+
+type AsyncMethods<Methods> = {
+  readonly [Type in keyof Methods]: (params: RpcParams<Methods, Type>) => Promise<Awaited<RpcValue<Methods, Type>>>;
+};
+
+/**
+ * Methods whose code is in a separate chunk, which the first request for one of them loads. An unexpected exception,
+ * including a chunk that fails to load, is reported as `errorKind`.
+ */
+export function lazyMethods<Type extends string, Methods extends Record<Type, (params: never) => unknown>>(
+  load: () => Promise<Methods>,
+  types: readonly Type[],
+  errorKind = 'crashed',
+): AsyncMethods<Pick<Methods, Type>> {
+  const method = (type: Type) => async (params: never) => {
+    try {
+      return await (await load())[type](params);
+    } catch (error) {
+      throw error instanceof RpcError ? error : new RpcError(errorKind, messageOfError(error));
+    }
+  };
+  return Object.fromEntries(types.map((type) => [type, method(type)])) as AsyncMethods<Pick<Methods, Type>>;
+}
+
+/** Posts each reply as soon as it is ready, so the reply of an asynchronous method may come after later ones. */
+export function serveRpc(port: MessagePortLike, handle: (request: never) => Promise<unknown>): void {
+  port.addEventListener('message', async ({ data }) => {
+    const { id, request } = data as RpcRequestMessage<never>;
+    try {
+      port.postMessage({ id, reply: await handle(request) });
+    } catch (error) {
+      // The reply could not be cloned. The page must not wait for it forever.
+      port.postMessage({ id, reply: failureReply(error) });
+    }
+  });
+}

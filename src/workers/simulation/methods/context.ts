@@ -1,0 +1,40 @@
+/** What the simulation worker's methods share. */
+import type { HistoryOptions } from '../../../history/index.ts';
+import { RpcError } from '../../rpc/server.ts';
+import type { Frame, FrameViewport } from '../frame/types.ts';
+import type { SimulationErrorKind } from '../protocol.ts';
+import { buildSessionFrame, type MoveResult, type SimulationSession, type StartDeadline } from '../session/session.ts';
+
+export interface MethodContext {
+  /** Null until a run is opened. */
+  session: SimulationSession | null;
+  readonly startDeadline: StartDeadline;
+  /** These apply to every run that is opened or played. */
+  readonly historyOptions: HistoryOptions;
+}
+
+/** The wall time that replaying a run may take: enough for hours of simulated time. The rest is simulated when it is needed. */
+export const MAX_REPLAY_MS = 4000;
+
+/** Keeps a list of events about as small as a frame, however many rows the page requests. */
+export const MAX_EVENT_ROWS = 24;
+
+export const SimulationError = RpcError<SimulationErrorKind>;
+
+export function requireSession({ session }: MethodContext): SimulationSession {
+  if (session === null) throw new SimulationError('badRequest', 'No run is open.');
+  return session;
+}
+
+/** Builds a method that applies `move` to the open session and replies with a frame of the result. */
+export function moveMethod<Params extends { readonly view: FrameViewport }>(
+  context: MethodContext,
+  move: (session: SimulationSession, params: Params) => MoveResult,
+): (params: Params) => Frame {
+  return (params) => {
+    const session = requireSession(context);
+    const result = move(session, params);
+    if ('problem' in result) throw new SimulationError(result.problem.kind, result.problem.message);
+    return buildSessionFrame(session, params.view, result);
+  };
+}

@@ -1,0 +1,99 @@
+/** The methods in the worker's main chunk: those that the page needs to open and play a run. */
+import {
+  type Branches,
+  createBranches,
+  describeRecordedEvent,
+  eventById,
+  listEvents,
+  serializeBranches,
+} from '../../../history/index.ts';
+import type { Run } from '../../../sim/index.ts';
+import { messageInFlight } from '../../../sim/network/network.ts';
+import { parseRun } from '../../../sim/run-parser.ts';
+import type { RpcMethods } from '../../rpc/server.ts';
+import type { Frame, FrameViewport } from '../frame/types.ts';
+import type { OpenRunOptions, SimulationApi } from '../protocol.ts';
+import { messageFields } from '../queries/message-fields.ts';
+import { queryBoundedTimeline } from '../queries/timeline.ts';
+import { changeBranch, redoCommand, runCommand, undoCommand } from '../session/commands.ts';
+import { findEvent, runSearchSlice } from '../session/event-search.ts';
+import { advanceSession, seekSession, stepSession, stepSessionBack } from '../session/playback.ts';
+import { buildSessionFrame, createSession, currentHistory, withoutHold } from '../session/session.ts';
+import { openHistoryAt } from '../session/stop-conditions.ts';
+import {
+  MAX_EVENT_ROWS,
+  MAX_REPLAY_MS,
+  type MethodContext,
+  moveMethod,
+  requireSession,
+  SimulationError,
+} from './context.ts';
+
+/** The viewport of a run's first frame, before the page has sent its own. */
+const INITIAL_VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages: 100 };
+const INVALID_TIME = 'The time to open it at must be a whole number of microseconds, 0 or more, and so its events.';
+
+export function createCoreMethods(context: MethodContext) {
+  const { startDeadline, historyOptions } = context;
+  const history = () => currentHistory(requireSession(context));
+
+  function startSession(branches: Branches, run: Run, lost: readonly string[]): Frame {
+    context.session = createSession(branches, context.session);
+    return { ...buildSessionFrame(context.session, INITIAL_VIEWPORT, { news: 'key' }), run, commands: null, lost };
+  }
+
+  return {
+    openRun(params) {
+      const run = parseRunToOpen(params);
+      const opened = openHistoryAt(run, params, startDeadline(MAX_REPLAY_MS), historyOptions);
+      return startSession(createBranches(opened), run, []);
+    },
+    async restoreRun(params) {
+      const run = parseRunToOpen(params);
+      const { openSavedBranches } = await import('../session/saved-branches.ts');
+      const { branches, lost } = openSavedBranches(run, params, startDeadline, MAX_REPLAY_MS, historyOptions);
+      return startSession(branches, run, lost);
+    },
+
+    advance: moveMethod(context, (session, params) =>
+      advanceSession(session, { ...params, exhausted: startDeadline(params.budgetMs) }),
+    ),
+    step: moveMethod(context, stepSession),
+    stepBack: moveMethod(context, stepSessionBack),
+    seek: moveMethod(context, (session, { to }) => seekSession(session, to)),
+    findEvent: moveMethod(context, (session, { goal, direction, begins, until, budgetMs }) => {
+      const limits = { until, exhausted: startDeadline(budgetMs) };
+      return runSearchSlice(session, begins, () => findEvent(session, goal, direction === -1, limits));
+    }),
+    runCommand: moveMethod(context, (session, params) => withoutHold(session, () => runCommand(session, params))),
+    undo: moveMethod(context, (session) => withoutHold(session, () => undoCommand(session))),
+    redo: moveMethod(context, (session) => withoutHold(session, () => redoCommand(session))),
+    changeBranch: moveMethod(context, (session, { change }) =>
+      withoutHold(session, () => changeBranch(session, change)),
+    ),
+
+    getEvents: ({ query }) => listEvents(history(), { ...query, limit: Math.min(query.limit, MAX_EVENT_ROWS) }),
+    getEventRow({ event: id }) {
+      const event = eventById(history(), id);
+      return event === undefined ? null : describeRecordedEvent(history(), event);
+    },
+    getTimeline: ({ query }) => queryBoundedTimeline(history(), query),
+    getMessageFields({ message }) {
+      const envelope = messageInFlight(history().world, message);
+      return envelope === null ? null : messageFields(envelope);
+    },
+    exportBranches() {
+      const { hold, branches } = requireSession(context);
+      return serializeBranches(hold?.all ?? branches);
+    },
+  } satisfies Partial<RpcMethods<SimulationApi>>;
+}
+
+function parseRunToOpen({ run, at, events = 0, taken = 0, known }: OpenRunOptions): Run {
+  const numbers = [at, events, taken, known?.events ?? 0, known?.now ?? 0];
+  if (!numbers.every((number) => Number.isSafeInteger(number) && number >= 0))
+    throw new SimulationError('badRun', INVALID_TIME);
+  const parsed = parseRun(run);
+  if (!parsed.ok) throw new SimulationError('badRun', parsed.problem);
+  return parsed.run;
+}

@@ -1,0 +1,36 @@
+/** The data for the small picture of a scenario on a library card. */
+import { createBranches, type History, type TimelineData } from '../../../history/index.ts';
+import type { Micros } from '../../../sim/index.ts';
+import type { FrameViewport } from '../frame/types.ts';
+import type { ScenarioPreview } from '../protocol.ts';
+import { queryBoundedTimeline } from '../queries/timeline.ts';
+import { buildSessionFrame, createSession } from '../session/session.ts';
+
+/** A card shows the ends of the logs. */
+const VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 12, selected: 0, inspected: 0, maxMessages: 0 };
+
+export function buildScenarioPreview(history: History): ScenarioPreview {
+  // A session's first frame is a keyframe, so it has the logs and all servers.
+  const { servers, logs } = buildSessionFrame(createSession(createBranches(history)), VIEWPORT, { news: 'key' });
+  return {
+    size: history.world.nodes.length,
+    end: history.end.now,
+    timeline: timelineTail(history),
+    logs: logs!,
+    servers,
+  };
+}
+
+/** More messages are a grey patch on a card. */
+const MOST_STROKES = 120;
+const SHORTEST: Micros = 1000;
+
+/** All of it, or as much of its end as a card can show. */
+function timelineTail(history: History): TimelineData {
+  const to = history.end.now;
+  for (let length: Micros = to; ; length = Math.floor(length / 2)) {
+    const query = { from: to - length, to, maxMessages: MOST_STROKES, maxEvents: 0 };
+    const part = queryBoundedTimeline(history, query);
+    if (!part.messagesOmitted || length < SHORTEST) return part;
+  }
+}
