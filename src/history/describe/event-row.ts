@@ -5,11 +5,11 @@ import { bySeverity } from '../../sim/checks/index.ts';
 import { EventMark, type SimEvent, type Violation } from '../../sim/state/types.ts';
 import type { EventRow } from './types.ts';
 import { responseHappenings } from './clients/responses.ts';
-import { consequences } from './consequences.ts';
+import { consequenceHappenings } from './consequences.ts';
 import { firedWithFacts } from './facts.ts';
-import { ofInput } from './input.ts';
+import { inputHappenings } from './input.ts';
 import { readHappenings } from './clients/reads.ts';
-import { partsSent } from './snapshots/snapshots.ts';
+import { chunkHappenings } from './snapshots/snapshots.ts';
 
 /** One line of the Events list. `violations` are those of this event. */
 export function describeEvent(event: SimEvent, violations: readonly Violation[] = []): EventRow {
@@ -25,9 +25,9 @@ function happeningsOf(event: SimEvent): readonly Happening[] {
   const found = [
     ...ofCommand(event),
     ...ofLoss(event),
-    ...ofInput(event),
-    ...partsSent(event),
-    ...consequences(event),
+    ...inputHappenings(event),
+    ...chunkHappenings(event),
+    ...consequenceHappenings(event),
     ...ofServing(event),
   ];
   return found.sort((a, b) => RANK.indexOf(a.what) - RANK.indexOf(b.what));

@@ -1,14 +1,22 @@
-/** What reached whom: the event's own input, before anything that follows from it. */
-import { receiversOf } from '../../raft/core/configuration.ts';
-import type { Term } from '../../raft/core/types.ts';
+/** Describes an event's input, before anything that follows from it, by passing it to the feature that it concerns. */
+import type { Server, TimerKind } from '../../raft/core/types.ts';
 import { clientOfMessage, messageKind } from '../../sim/network/message-kind.ts';
-import type { Happening } from './happening.ts';
+import type { Envelope } from '../../sim/state/envelope.ts';
 import { CLIENT, EventMark, type SimEvent } from '../../sim/state/types.ts';
+import { quorumCheckHappenings } from './availability/check-quorum.ts';
+import { silenceHappenings, stickinessHappenings } from './availability/leader-stickiness.ts';
+import { preCampaignHappenings, preVoteRequestHappenings, preVoteResponseHappenings } from './availability/prevote.ts';
+import { timeoutNowHappenings, transferTimeoutHappenings } from './availability/transfer.ts';
 import { clientHappenings } from './clients/client.ts';
-import { quorumGroupOf, groupField } from './core/quorum-groups.ts';
-import { messageHappenings } from './message.ts';
+import { readIndexResponseHappenings } from './clients/reads.ts';
+import { clientRequestHappenings } from './clients/requests.ts';
+import { electionTimeoutHappenings, voteRequestHappenings, voteResponseHappenings } from './elections/elections.ts';
+import type { Happening } from './happening.ts';
+import { appendRequestHappenings } from './replication/follower.ts';
+import { appendResponseHappenings, heartbeatHappenings } from './replication/leader.ts';
+import { snapshotRequestHappenings, snapshotResponseHappenings } from './snapshots/snapshots.ts';
 
-export function ofInput(event: SimEvent): Happening[] {
+export function inputHappenings(event: SimEvent): Happening[] {
   const { kind, envelope, timer, marks, lost, operation, before, after } = event;
   if (operation !== null || envelope?.to === CLIENT) return clientHappenings(event);
   if (before === null || after === null || lost !== null) return [];
@@ -18,7 +26,7 @@ export function ofInput(event: SimEvent): Happening[] {
   }
   if (kind === 'boot') return [{ what: 'boots' }];
   if (finishesWrite(event)) return [{ what: 'writesDisk', last: event.written }];
-  if (timer !== null) return OF_TIMER[timer](event);
+  if (timer !== null) return timerHappenings(event, timer, before);
   return envelope === null ? [] : messageHappenings(event, envelope, before, after);
 }
 
@@ -27,50 +35,48 @@ function finishesWrite({ kind, written, command, refusal }: SimEvent): boolean {
   return kind === 'written' || written > 0 || (command?.name === 'completeWrite' && refusal === null);
 }
 
-const OF_TIMER = { election: ofElectionTimer, heartbeat: ofHeartbeatTimer, silence: ofSilenceTimer } as const;
-
-function ofElectionTimer(event: SimEvent): Happening[] {
-  const { before, after, at, since, fired } = event;
-  const was = before!.persistent.currentTerm;
-  const term = after!.persistent.currentTerm;
-  const { name } = before!.volatile.role;
-  const waited = at - since;
-  if (name === 'leader') return ofLeadersTimer(event, term);
-  const starts = term > was;
-  if (!fired.some(({ rule }) => rule === 'PV-1'))
-    return starts ? [{ what: 'startsElection', term, waited, again: name === 'candidate' }] : [];
-  const asks: Happening = { what: 'asksFirst', term: was + 1, waited, was: name };
-  // Alone in its cluster it need not wait for an answer.
-  return starts ? [asks, { what: 'startsElection', term, waited: 0, again: false, preVoted: true }] : [asks];
+function timerHappenings(event: SimEvent, timer: TimerKind, before: Server): Happening[] {
+  if (timer === 'heartbeat') return heartbeatHappenings(event);
+  if (timer === 'silence') return silenceHappenings(event);
+  // A leader's election timer starts no election.
+  if (before.volatile.role.name === 'leader')
+    return [...transferTimeoutHappenings(event), ...quorumCheckHappenings(event)];
+  return preCampaignHappenings(event) ?? electionTimeoutHappenings(event);
 }
 
-/** CQ-1, LT-4: a leader's election timer starts no election. */
-function ofLeadersTimer(event: SimEvent, term: Term): Happening[] {
-  return event.fired.flatMap(({ rule, verdict, facts }): Happening[] => {
-    const { heard = 0, needed = 0, transferee = 0 } = facts;
-    if (rule === 'LT-4') return [{ what: 'leadsOn', to: transferee }];
-    if (rule !== 'CQ-1') return [];
-    const group = quorumGroupOf(event, facts);
-    const without = group.counted.includes(event.server) ? {} : { without: true as const };
-    const count = { heard, needed, ...groupField(group), ...without };
-    return [verdict === 'acted' ? { what: 'checksQuorum', ...count } : { what: 'resigns', ...count, term }];
-  });
-}
-
-function ofSilenceTimer({ before, at, since, fired }: SimEvent): Happening[] {
-  const { leaderId: leader, role } = before!.volatile;
-  // A leader's own measures how long servers take to catch up (MC-7).
-  if (role.name === 'leader') return [];
-  return fired.map(({ rule }) => ({ what: 'missesLeader', leader, waited: at - since, rule }));
-}
-
-/** `entries`: how many the follower that lacks most was sent, or would have been but for the limit of one message. */
-function ofHeartbeatTimer({ after, options }: SimEvent): Happening[] {
-  const { persistent, volatile, id } = after!;
-  const { role } = volatile;
-  if (role.name !== 'leader') return [];
-  const others = receiversOf(after!, role, options).filter((server) => server !== id);
-  const sent = others.map((server) => role.sentIndex[server]! - role.nextIndex[server]! + 1);
-  const beat = { what: 'sendsHeartbeats', term: persistent.currentTerm, entries: Math.max(0, ...sent) } as const;
-  return [others.length === 0 ? { ...beat, alone: true } : beat];
+function messageHappenings(
+  { fired, options }: SimEvent,
+  { from, body }: Envelope,
+  before: Server,
+  after: Server,
+): Happening[] {
+  const here = { from, before, after, fired, options };
+  switch (body.type) {
+    case 'RequestVoteRequest':
+      return stickinessHappenings(here, body.candidateId, body.term) ?? voteRequestHappenings(here, body);
+    case 'RequestVoteResponse':
+      return voteResponseHappenings(here, body);
+    case 'AppendEntriesRequest':
+      return appendRequestHappenings(here, body);
+    case 'AppendEntriesResponse':
+      return appendResponseHappenings(here, body);
+    case 'InstallSnapshotRequest':
+      return snapshotRequestHappenings(here, body);
+    case 'InstallSnapshotResponse':
+      return snapshotResponseHappenings(here, body);
+    case 'PreVoteRequest':
+      return stickinessHappenings(here, body.candidateId, body.term) ?? preVoteRequestHappenings(here, body);
+    case 'PreVoteResponse':
+      return preVoteResponseHappenings(here, body);
+    case 'TimeoutNowRequest':
+      return timeoutNowHappenings(here);
+    case 'ClientRequest':
+      return clientRequestHappenings(here, body);
+    case 'ReadIndexResponse':
+      return readIndexResponseHappenings(here, body);
+    // The read or the client's operation describes these.
+    case 'ReadIndexRequest':
+    case 'ClientAnswer':
+      return [];
+  }
 }

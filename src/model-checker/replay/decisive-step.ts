@@ -1,4 +1,5 @@
 /** Which step of a found run to look at first. */
+import { decisiveInElection } from '../../history/describe/elections/elections.ts';
 import { describeEvent } from '../../history/index.ts';
 import { becomesLeader } from '../../sim/conditions/predicates/event-tests.ts';
 import type { SimEvent } from '../../sim/index.ts';
@@ -15,12 +16,8 @@ export function findDecisiveStep(steps: readonly (readonly SimEvent[])[]): Witne
   }
   const election = events.findLast(({ event }) => becomesLeader(event));
   if (election !== undefined) {
-    // The vote that won tells more than its count: why this log was good enough.
-    const vote = events.find(
-      ({ event }) => event.id === election.event.cause && event.server !== election.event.server,
-    );
-    const { step, event } = vote ?? election;
-    return { step, event: event.id, rule: vote === undefined ? 'EL-3' : 'RV-3' };
+    const { event, rule } = decisiveInElection(election.event, steps.flat());
+    return { step: steps.findIndex((taken) => taken.includes(event)), event: event.id, rule };
   }
   // Not the last rule that was asked: what a leader makes of an answer may have nothing to do with the question.
   const last = events.at(-1);

@@ -1,11 +1,12 @@
 /** A client's command arrives at a server: taken by the leader, sent elsewhere by the others (§5.3, §8). */
 import { clientResponse, respondToApplied } from '../core/client-responses.ts';
+import { rejectsCommandDuringTransfer } from '../elections/leadership-transfer.ts';
 import { countOwnCopy } from '../replication/commitment.ts';
 import { changeLog } from '../core/durability.ts';
 import { acted, refused } from '../core/reports.ts';
 import { append, lastIndex } from '../core/log.ts';
 import { replicate } from '../replication/leader.ts';
-import { extrasIn, leaderRoleOf } from '../core/state.ts';
+import { leaderRoleOf } from '../core/state.ts';
 import { changeRole, emit, report, type Turn } from '../core/turn.ts';
 import { type Command, NOBODY, type Options, type RequestId } from '../core/types.ts';
 
@@ -19,9 +20,7 @@ export function handleClientRequest(turn: Turn, request: RequestId, command: Com
     redirectClient(turn, request, 'LR-1');
     return;
   }
-  const { transferee } = extrasIn(role);
-  if (!options.rules.takesCommandDuring(transferee)) {
-    report(turn, refused('LT-1', { transferee }));
+  if (rejectsCommandDuringTransfer(turn, role, options)) {
     emit(turn, clientResponse(request, { status: 'notLeader', leaderId: NOBODY }));
     return;
   }

@@ -39,6 +39,14 @@ export function transferLeadership(turn: Turn, to: ServerId, options: Options): 
   else sendAppendEntries(turn, leader, to, options);
 }
 
+/** LT-1: whether the leader rejects a client's command because a transfer is under way. Reports the rejection. */
+export function rejectsCommandDuringTransfer(turn: Turn, leader: Leader, { rules }: Options): boolean {
+  const { transferee } = extrasIn(leader);
+  if (rules.takesCommandDuring(transferee)) return false;
+  report(turn, refused('LT-1', { transferee }));
+  return true;
+}
+
 /** LT-4: nobody has taken over within an election timeout, or it was taken back: the leader goes on as before. */
 export function abortTransfer(turn: Turn, leader: Leader): Leader {
   report(turn, actedOn('LT-4', { transferee: extrasIn(leader).transferee }));

@@ -1,20 +1,37 @@
-/** What became of the reads that wait at a server, and of the rounds and leases that they rest on (diss. §6.4). */
+/** Reads that wait at a server, and the heartbeat rounds of ReadIndex (diss. §6.4). */
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
-import { countRound, hasSentTimeoutNow } from '../../../raft/replication/heartbeat-rounds.ts';
+import { isLeaseRead } from '../../../raft/clients/reads.ts';
+import { termAt } from '../../../raft/core/log.ts';
+import type { ReadIndexResponse } from '../../../raft/core/messages.ts';
+import { rules } from '../../../raft/core/rules.ts';
 import { NOBODY, type Server, type WaitingRead } from '../../../raft/core/types.ts';
-import type { NoLeaseReason } from '../client-happening.ts';
+import { countRound } from '../../../raft/replication/heartbeat-rounds.ts';
 import { clientOfEnvelope } from '../../../sim/state/envelope.ts';
-import type { Happening } from '../happening.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
-import { acted } from '../core/scene.ts';
+import type { MessageDelivery } from '../core/delivery.ts';
+import type { RuleReaders } from '../core/rule-reader.ts';
+import { acted, senderAs } from '../core/scene.ts';
+import type { Happening } from '../happening.ts';
+import { leaseHappenings, noLeaseIn } from './leases.ts';
 
 export function readHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
   return [
     ...held(event, before, after),
     ...counted(event, after),
     ...toFollowers(event, before, after),
-    ...leases(event),
+    ...leaseHappenings(event),
   ];
+}
+
+/** RI-5: a follower ignores a readIndex that no read waits for. Otherwise the read describes the event. */
+export function readIndexResponseHappenings(
+  { from, before }: MessageDelivery,
+  response: ReadIndexResponse,
+): Happening[] {
+  const isAwaited = waitingReadsOf(before).some(
+    ({ request, waitsFor }) => request === response.request && waitsFor === 'leader',
+  );
+  return isAwaited ? [] : [{ what: 'ignores', from, rule: 'RI-5', facts: {} }];
 }
 
 /** Reads that move on together are told as one. */
@@ -24,16 +41,6 @@ function held(event: SimEvent, before: Server, after: Server): Happening[] {
   const { request: _, ...wait } = read;
   const client = event.envelope === null ? 0 : clientOfEnvelope(event.envelope);
   return [{ what: 'holdsRead', client, leader: after.volatile.leaderId, noLease: noLeaseIn(event), ...wait }];
-}
-
-/** Why the read that arrived in this event could not use a lease; null if it used one or did not ask for one. */
-export function noLeaseIn({ fired, after }: SimEvent): NoLeaseReason | null {
-  const refusal = fired.find(({ rule, verdict }) => rule.startsWith('LL-') && verdict === 'refused');
-  if (refusal === undefined || after === null) return null;
-  if (refusal.rule === 'LL-2') return refusal.facts['leases'] === 0 ? 'leasesOff' : 'stickinessOff';
-  if (refusal.rule === 'LL-3') return 'noCommitInTerm';
-  if (hasSentTimeoutNow(after)) return 'sentTimeoutNow';
-  return refusal.facts['leaseUntil'] === 0 ? 'notConfirmed' : 'expired';
 }
 
 function counted(event: SimEvent, after: Server): Happening[] {
@@ -75,10 +82,18 @@ function questionIn({ envelope }: SimEvent): WaitingRead[] {
   return [{ request: envelope.body.request, follower: envelope.from, waitsFor: 'commit', readIndex: 0, round: 0 }];
 }
 
-function leases({ fired }: SimEvent): Happening[] {
-  return fired.flatMap(({ rule, verdict, facts }): Happening[] => {
-    if (verdict !== 'acted') return [];
-    if (rule === 'LL-1') return [{ what: 'renewsLease', round: facts['round']!, until: facts['leaseUntil']! }];
-    return rule === 'LL-2' ? [{ what: 'honoursLease' }] : [];
-  });
-}
+export const READ_READERS: RuleReaders = {
+  'RI-1': {
+    broken: (scene) => {
+      if (!acted(scene, 'RI-2') && !scene.fired.some(isLeaseRead)) return undefined;
+      const { currentTerm, log } = scene.after.persistent;
+      return rules.mayReadIn(currentTerm, termAt(log, scene.after.volatile.commitIndex)) ? undefined : { currentTerm };
+    },
+    rejectedFor: () => 'election',
+  },
+  'RI-3': {
+    broken: (scene, { heard = 0, needed = 0 }) =>
+      acted(scene, 'RI-3') && !rules.stillLeads(heard, needed) ? { needed } : undefined,
+  },
+  'RI-5': { refused: senderAs('follower') },
+};

@@ -1,10 +1,11 @@
 /** What a server has answered its clients. */
 import { MAX_WAITING_READS, waitingReadsOf } from '../../../raft/clients/read-index.ts';
+import { isLeaseRead } from '../../../raft/clients/reads.ts';
+import { blockingTransferTarget } from '../availability/transfer.ts';
 import type { ServingHappening } from '../client-happening.ts';
 import type { ServedRequest } from '../../../sim/state/envelope.ts';
 import { clientCommandText } from '../../../sim/state/state-machine.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
-import { acted, reportOf } from '../core/scene.ts';
 
 type Of<What extends ServingHappening['what']> = Extract<ServingHappening, { what: What }>;
 
@@ -18,7 +19,7 @@ function answerOf(event: SimEvent, served: ServedRequest): ServingHappening {
   if (answer.status === 'notLeader') {
     const leader = answer.leaderId;
     if (way !== undefined) return { what: 'refusesRead', client, leader, because: whyRefused(event, served) };
-    const transferee = reportOf(event, 'LT-1')?.facts['transferee'];
+    const transferee = blockingTransferTarget(event);
     return { what: 'redirectsClient', client, leader, command: text, ...(transferee !== undefined && { transferee }) };
   }
   if (answer.status === 'unknown' || command['op'] !== 'get')
@@ -52,7 +53,7 @@ function servedBy(event: SimEvent, served: ServedRequest): Of<'answersRead'>['by
   if (waited === 'apply') return 'applying';
   if (waited === 'leader') return 'follower';
   // A leader goes by ReadIndex when it is asked like a follower, or has no lease.
-  return way === 'follower' || (way === 'lease' && !acted(event, 'LL-3')) ? 'readIndex' : way;
+  return way === 'follower' || (way === 'lease' && !event.fired.some(isLeaseRead)) ? 'readIndex' : way;
 }
 
 function whyRefused(event: SimEvent, served: ServedRequest): Of<'refusesRead'>['because'] {

@@ -1,10 +1,12 @@
-/** What sessions made of the entries that a server has applied (diss. §6.3). */
-import { entryAt, type Log } from '../../../raft/core/log.ts';
+/** What client sessions did with the entries that a server applied (diss. §6.3). */
 import { serialOf } from '../../../raft/clients/sessions.ts';
+import { entryAt, type Log } from '../../../raft/core/log.ts';
 import type { Command, Index } from '../../../raft/core/types.ts';
-import type { Happening } from '../happening.ts';
 import { clientCommandText } from '../../../sim/state/state-machine.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
+import type { RuleReaders } from '../core/rule-reader.ts';
+import { acted, onMessage } from '../core/scene.ts';
+import type { Happening } from '../happening.ts';
 
 /** Each numbered command from `first` to `last` has one report, in the order of the log. */
 export function sessionHappenings({ fired }: SimEvent, log: Log, first: Index, last: Index): Happening[] {
@@ -29,3 +31,14 @@ export function* numberedCommands(
     if (payload?.kind === 'command' && serialOf(payload.command) !== null) yield { index, command: payload.command };
   }
 }
+
+export const SESSION_READERS: RuleReaders = {
+  'CL-3': {
+    broken: onMessage('ClientRequest', ({ command }, scene) => {
+      const serial = serialOf(command);
+      if (serial === null || !acted(scene, 'LR-1') || serialOf(scene.options.rules.logged(command)) !== null)
+        return undefined;
+      return { clientId: serial.clientId, sequenceNum: serial.sequenceNum };
+    }),
+  },
+};

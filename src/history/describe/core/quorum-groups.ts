@@ -15,6 +15,16 @@ export interface QuorumGroup {
   readonly needed: number;
 }
 
+/** The votes, responses or copies that a server counted in an event. */
+export interface QuorumTally {
+  /** By server id. */
+  readonly slots: readonly number[];
+  /** A slot counts if it holds at least this number. */
+  readonly least: number;
+  /** The entry whose copies were counted; 0 for votes and responses. */
+  readonly index: Index;
+}
+
 /** The group that a report speaks of: `outgoing` is there while there are two. */
 export function quorumGroupOf(event: ServerTransition, { outgoing }: Facts, index: Index = 0): QuorumGroup {
   const { rules } = event.options;

@@ -1,7 +1,9 @@
 /** One event as the rules met it, and ways to read it. */
 import { receiversOf } from '../../../raft/core/configuration.ts';
 import type { Facts, Fired } from '../../../raft/core/reports.ts';
-import type { Log } from '../../../raft/core/log.ts';
+import { lastIndex, type Log } from '../../../raft/core/log.ts';
+import { isCatchUpStep } from '../../../raft/membership/catch-up.ts';
+import { configurationStepOf } from '../../../raft/membership/changes.ts';
 import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { Index, Leader, Options, Server, ServerId } from '../../../raft/core/types.ts';
@@ -54,9 +56,7 @@ export function recipientsOf(
   if (command?.name === 'transfer') return [Number(command.args['to'])];
   const answers = envelope?.body.type === 'AppendEntriesResponse' || envelope?.body.type === 'InstallSnapshotResponse';
   // What changes the members, or begins to, concerns others than the one that has answered.
-  const concernsMore = fired.some(
-    ({ rule }) => rule === 'MC-1' || rule === 'MC-7' || rule === 'JC-1' || rule === 'JC-2',
-  );
+  const concernsMore = fired.some((report) => configurationStepOf(report) !== undefined || isCatchUpStep(report));
   const beginsRound = roundsOf(after!).round > roundsOf(before!).round;
   return answers && !concernsMore && !beginsRound
     ? [envelope.from]
@@ -85,3 +85,9 @@ export const senderAs: (name: string) => FactReader =
   (name) =>
   ({ envelope }) =>
     envelope === null ? undefined : { [name]: envelope.from };
+
+/** The entry that a leader has just put at the end of its log. */
+export function newestEntry({ after }: EventScene): Facts {
+  const { log, currentTerm } = after.persistent;
+  return { index: lastIndex(log), term: currentTerm };
+}

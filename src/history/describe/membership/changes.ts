@@ -1,45 +1,51 @@
-/** What an event did about who the members are (§6, diss. §4). */
-import { changeIndexOf, latestConfiguration } from '../../../raft/core/configuration.ts';
-import type { Fired } from '../../../raft/core/reports.ts';
-import { entryAt, sameEntry, sameConfiguration } from '../../../raft/core/log.ts';
+/** Membership changes (§6, diss. §4): configuration entries, catching up, and servers that are not voters. */
+import { changeIndexOf, configurationAt, latestConfiguration } from '../../../raft/core/configuration.ts';
+import {
+  configurationEntryUpTo,
+  entryAt,
+  type Log,
+  sameConfiguration,
+  sameEntry,
+  termAt,
+} from '../../../raft/core/log.ts';
+import type { Facts, Fired } from '../../../raft/core/reports.ts';
+import { rules } from '../../../raft/core/rules.ts';
 import { extrasIn } from '../../../raft/core/state.ts';
-import { NOBODY, type Server, type ServerId } from '../../../raft/core/types.ts';
-import type { Happening } from '../happening.ts';
-import { configurationUsedFor } from '../../../sim/analysis/quorum-decisions.ts';
+import type { Configuration, Index, Server, ServerId, Term } from '../../../raft/core/types.ts';
+import { type ConfigurationStep, configurationStepOf } from '../../../raft/membership/changes.ts';
+import { advancesCommit } from '../../../raft/replication/commitment.ts';
 import { memberStatusIn } from '../../../sim/analysis/configuration.ts';
+import { configurationUsedFor } from '../../../sim/analysis/quorum-decisions.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
-import { leaderRoleIn } from '../core/scene.ts';
+import type { RuleReaders } from '../core/rule-reader.ts';
+import { type EventScene, type FactReader, leaderRoleIn, reportOf } from '../core/scene.ts';
+import type { Happening } from '../happening.ts';
 
 /** `after`: the server before a snapshot took entries away. */
-export function membersHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
-  return [...event.fired.flatMap((fired) => ofReport(event, fired, before, after)), ...learnt(event, before, after)];
+export function membershipHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
+  return [...event.fired.flatMap((fired) => ofReport(event, fired, before, after)), ...learned(event, before, after)];
 }
 
-function ofReport(event: SimEvent, { rule, verdict, facts }: Fired, before: Server, after: Server): Happening[] {
+function ofReport(event: SimEvent, report: Fired, before: Server, after: Server): Happening[] {
+  const { rule, verdict, facts } = report;
   const { index = 0, round = 0, upTo = 0, givenUp } = facts;
+  const step = configurationStepOf(report);
+  if (step !== undefined) {
+    const payload = entryAt(after.persistent.log, index)?.payload;
+    if (payload?.kind !== 'configuration') return [];
+    return [{ what: 'changesMembers', index, configuration: payload.configuration, step }];
+  }
   switch (rule) {
-    case 'MC-1':
-    case 'JC-1':
-    case 'JC-2': {
-      const payload = entryAt(after.persistent.log, index)?.payload;
-      if (payload?.kind !== 'configuration') return [];
-      const step = ({ 'MC-1': 'single', 'JC-1': 'both', 'JC-2': 'new' } as const)[rule];
-      return [{ what: 'changesMembers', index, configuration: payload.configuration, step }];
-    }
     case 'MC-4':
     case 'MC-5':
       return [{ what: 'waitsToChange', rule, index }];
-    case 'MC-6': {
-      const isBusy = verdict === 'acted' && transfereeOf(after) !== NOBODY;
-      return isBusy ? [{ what: 'waitsToChange', rule: 'LT-1', index: 0 }] : [];
-    }
     case 'MC-7': {
       if (givenUp === 1) {
         return [
           { what: 'givesUpChange', servers: failedServers(event, before), round, silent: event.envelope === null },
         ];
       }
-      const servers = newcomersOf(before) ?? newcomersOf(after) ?? [];
+      const servers = newServersOf(before) ?? newServersOf(after) ?? [];
       return [{ what: verdict === 'acted' ? 'endsRounds' : 'beginsRound', servers, round, upTo }];
     }
     case 'MC-9':
@@ -51,9 +57,7 @@ function ofReport(event: SimEvent, { rule, verdict, facts }: Fired, before: Serv
   }
 }
 
-const transfereeOf = (server: Server): ServerId => leaderRoleIn(server)?.extras.transferee ?? NOBODY;
-
-function newcomersOf(server: Server): readonly ServerId[] | undefined {
+function newServersOf(server: Server): readonly ServerId[] | undefined {
   const leader = leaderRoleIn(server);
   return leader === null ? undefined : extrasIn(leader).catchUp?.servers;
 }
@@ -70,7 +74,7 @@ function whyNoCandidate(event: SimEvent): 'learner' | 'removed' | 'newcomer' {
 }
 
 /** A leader makes the change itself, and that is told as such. */
-function learnt({ options }: SimEvent, before: Server, after: Server): Happening[] {
+function learned({ options }: SimEvent, before: Server, after: Server): Happening[] {
   const [was, is] = [before.persistent.log, after.persistent.log];
   if (was === is || after.volatile.role.name === 'leader') return [];
   const configuration = latestConfiguration(is, options);
@@ -79,4 +83,99 @@ function learnt({ options }: SimEvent, before: Server, after: Server): Happening
   const [old, now] = [entryAt(was, index), entryAt(is, index)];
   const isBack = index === 0 || (old !== undefined && now !== undefined && sameEntry(old, now));
   return [{ what: 'learnsMembers', index: isBack ? 0 : index, configuration }];
+}
+
+export const MEMBERSHIP_READERS: RuleReaders = {
+  'MC-1': {
+    broken: changed(({ index, was, is }) => (rules.needsBoth(was.voters, is.voters) ? { index } : undefined), 'single'),
+  },
+  'MC-4': {
+    broken: changed(({ previous, committed }) =>
+      rules.mayChangeAfter(previous, committed) ? undefined : { index: previous, commitIndex: committed },
+    ),
+    reportedAs: 'JC-2',
+  },
+  'MC-5': {
+    broken: changed(
+      ({ committedTerm }, { after }) => {
+        const { currentTerm } = after.persistent;
+        return rules.mayChangeIn(currentTerm, committedTerm) ? undefined : { currentTerm };
+      },
+      'single',
+      'both',
+    ),
+  },
+  'MC-7': {
+    refused: ({ envelope }, { givenUp }) => (givenUp === 1 && envelope === null ? { silent: 1 } : undefined),
+    broken: changed(
+      ({ was, is }, scene) => {
+        const [newcomer] = is.voters.filter((server) => server !== scene.before.id && !was.voters.includes(server));
+        const leader = leaderRoleIn(scene.before);
+        const isLevel = (leader && extrasIn(leader).catchUp?.isLevel) === true || reportOf(scene, 'MC-7') !== undefined;
+        return newcomer === undefined || isLevel ? undefined : { server: newcomer };
+      },
+      'single',
+      'both',
+    ),
+  },
+  'MC-8': {
+    broken: (scene) => {
+      const report = reportOf(scene, 'MC-9');
+      if (report === undefined) return undefined;
+      const { index = 0 } = report.facts;
+      return rules.leadsOnRemoved(index, committedBy(scene, report)) ? { index } : undefined;
+    },
+    reportedAs: 'MC-9',
+  },
+};
+
+interface ConfigurationChange {
+  /** The entry that changes the members, and the one that had done so before. */
+  readonly index: Index;
+  readonly previous: Index;
+  readonly was: Configuration;
+  readonly is: Configuration;
+  /** As far as the leader knew when it did so, and of which term that is. */
+  readonly committed: Index;
+  readonly committedTerm: Term;
+}
+
+/** Reads a configuration entry that a leader has just appended in one of these steps, or in any step if none is given. */
+function changed(
+  read: (change: ConfigurationChange, scene: EventScene) => Facts | undefined,
+  ...steps: readonly ConfigurationStep[]
+): FactReader {
+  return (scene) => {
+    for (const report of scene.fired) {
+      const { index } = report.facts;
+      const step = configurationStepOf(report);
+      if (step === undefined || index === undefined || (steps.length > 0 && !steps.includes(step))) continue;
+      const log = logAt(scene, index);
+      const payload = entryAt(log, index)?.payload;
+      if (payload?.kind !== 'configuration') continue;
+      const committed = committedBy(scene, report);
+      const change = {
+        index,
+        previous: (configurationEntryUpTo(log, index - 1) ?? log.base).index,
+        was: configurationAt(log, index - 1, scene.options),
+        is: payload.configuration,
+        committed,
+        committedTerm: termAt(log, committed),
+      };
+      const facts = read(change, scene);
+      if (facts !== undefined) return facts;
+    }
+    return undefined;
+  };
+}
+
+/** The log with the entry and what was before it, which a snapshot may have taken in the same event. */
+const logAt = ({ uncompacted, after }: EventScene, index: Index): Log =>
+  (uncompacted !== null && entryAt(uncompacted.persistent.log, index) !== undefined ? uncompacted : after).persistent
+    .log;
+
+/** commitIndex at the time of a report: what the same event committed later did not count yet. */
+function committedBy({ fired, before }: EventScene, report: Fired): Index {
+  const earlier = fired.slice(0, fired.indexOf(report)).filter(advancesCommit);
+  return earlier.at(-1)?.facts['to'] ?? before.volatile.commitIndex;
 }

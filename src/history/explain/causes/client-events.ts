@@ -7,7 +7,7 @@ import { hasSentTimeoutNow, isLeaseRenewal } from '../../../raft/replication/hea
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import { describeEvent } from '../../describe/event-row.ts';
-import { noLeaseIn } from '../../describe/clients/reads.ts';
+import { noLeaseIn } from '../../describe/clients/leases.ts';
 import type { History } from '../../record/history.ts';
 import { type EventId, EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import { cutThatDropped, lastCommand, activeSeparation } from '../lookup/faults.ts';

@@ -2,7 +2,8 @@
 import { lastIndex, lastTerm, termAt } from '../../../raft/core/log.ts';
 import { NOBODY, type ServerId } from '../../../raft/core/types.ts';
 import type { Fired } from '../../../raft/core/reports.ts';
-import { acted } from '../../describe/core/scene.ts';
+import { startsHonoringLease } from '../../describe/clients/leases.ts';
+import { RULE_READERS } from '../../describe/facts.ts';
 import type { History } from '../../record/history.ts';
 import { EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import { lastCommand, lastCrash } from '../lookup/faults.ts';
@@ -48,36 +49,24 @@ function ofRejection(history: History, event: SimEvent, { rule, facts }: Fired):
   const { before, id, server } = event;
   if (before === null) return null;
   const { log, currentTerm, votedFor } = before.persistent;
-  switch (rule) {
-    case 'RV-1':
-    case 'AE-1':
-    case 'SN-4':
+  switch (RULE_READERS[rule]?.rejectedFor?.(facts, before.persistent)) {
+    case 'term':
       return lastEventWhere(history, id, EventMark.term, server, (other) => termAfter(other) === currentTerm);
-    case 'TM-3':
-      if (facts['term'] === currentTerm) return lastEventWhere(history, id, EventMark.role, server, () => true);
-      return lastEventWhere(history, id, EventMark.term, server, (other) => termAfter(other) === currentTerm);
-    case 'RV-2':
-      return lastEventWhere(history, id, EventMark.vote, server, (other) => votes(other, votedFor));
-    case 'RV-3':
-      return writerOf(history, event, lastIndex(log));
-    case 'AE-2':
-      return writerOf(history, event, Math.min(facts['prevLogIndex']!, lastIndex(log)));
-    case 'RO-2':
-    case 'RI-1':
-      return electionOf(history, server, currentTerm, id);
-    case 'CQ-3':
-      return leaderHeard(history, event, facts['leaderId']!);
-    case 'PV-2':
-      if (facts['leaderId'] !== undefined) return leaderHeard(history, event, facts['leaderId']);
-      if (facts['votedFor'] !== undefined)
-        return lastEventWhere(history, id, EventMark.vote, server, (o) => votes(o, votedFor));
-      return lastEventWhere(history, id, EventMark.term, server, (other) => termAfter(other) === currentTerm);
-    case 'LT-1':
-      return lastCommand(history, id, ({ name, args }) => name === 'transfer' && args['server'] === server);
-    case 'LR-1':
-    case 'LT-3':
+    case 'role':
       return lastEventWhere(history, id, EventMark.role, server, () => true);
-    default:
+    case 'vote':
+      return lastEventWhere(history, id, EventMark.vote, server, (other) => votes(other, votedFor));
+    case 'lastEntry':
+      return writerOf(history, event, lastIndex(log));
+    case 'prevEntry':
+      return writerOf(history, event, Math.min(facts['prevLogIndex']!, lastIndex(log)));
+    case 'election':
+      return electionOf(history, server, currentTerm, id);
+    case 'leaderContact':
+      return leaderHeard(history, event, facts['leaderId']!);
+    case 'transfer':
+      return lastCommand(history, id, ({ name, args }) => name === 'transfer' && args['server'] === server);
+    case undefined:
       return null;
   }
 }
@@ -85,7 +74,7 @@ function ofRejection(history: History, event: SimEvent, { rule, facts }: Fired):
 /** CQ-3, PV-2: the last word of the leader that a server takes for one; a leader's own election; the restart of LL-2. */
 function leaderHeard(history: History, { id, server, previous, before }: SimEvent, leader: ServerId): SimEvent | null {
   if (leader === server) return electionOf(history, server, before!.persistent.currentTerm, id);
-  if (leader === NOBODY) return lastEventAtServer(history, previous, (event) => acted(event, 'LL-2'));
+  if (leader === NOBODY) return lastEventAtServer(history, previous, startsHonoringLease);
   return lastEventAtServer(
     history,
     previous,

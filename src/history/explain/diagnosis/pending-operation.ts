@@ -5,7 +5,7 @@ import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { WaitingRead } from '../../../raft/core/types.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import { clientOf } from '../../../sim/state/clients.ts';
-import { noLeaseIn } from '../../describe/clients/reads.ts';
+import { noLeaseIn } from '../../describe/clients/leases.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import type { History } from '../../record/history.ts';
 import { clientCommandText } from '../../../sim/state/state-machine.ts';

@@ -1,0 +1,40 @@
+/** CheckQuorum (diss. §6.2): a leader steps down when no majority has replied for an election timeout. */
+import { extrasIn } from '../../../raft/core/state.ts';
+import type { SimEvent } from '../../../sim/state/types.ts';
+import { groupField, lacksMajority, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
+import type { RuleReaders } from '../core/rule-reader.ts';
+import { acted, type EventScene, type FactReader, leaderRoleIn, reportOf } from '../core/scene.ts';
+import type { Happening } from '../happening.ts';
+
+export function quorumCheckHappenings(event: SimEvent): Happening[] {
+  const report = reportOf(event, 'CQ-1');
+  if (report === undefined) return [];
+  const { heard = 0, needed = 0 } = report.facts;
+  const group = quorumGroupOf(event, report.facts);
+  const without = group.counted.includes(event.server) ? {} : { without: true as const };
+  const count = { heard, needed, ...groupField(group), ...without };
+  const term = event.after!.persistent.currentTerm;
+  return [report.verdict === 'acted' ? { what: 'checksQuorum', ...count } : { what: 'resigns', ...count, term }];
+}
+
+/** The responses that a leader counted in the event; null if it did not check its quorum. */
+export function responseTally(scene: EventScene): QuorumTally | null {
+  const { before, after } = scene;
+  const leader = leaderRoleIn(after) ?? leaderRoleIn(before);
+  if (leader === null || reportOf(scene, 'CQ-1') === undefined) return null;
+  const { heard } = extrasIn(leaderRoleIn(before)!);
+  const slots = leader.matchIndex.map((_, id) => (id === before.id || heard.includes(id) ? 1 : 0));
+  return { slots, least: 1, index: 0 };
+}
+
+/** MC-9: a leader that is no voter any more does not count itself. */
+const without: FactReader = (scene, reported) =>
+  quorumGroupOf(scene, reported).counted.includes(scene.before.id) ? undefined : { without: 1 };
+
+export const CHECK_QUORUM_READERS: RuleReaders = {
+  'CQ-1': {
+    acted: without,
+    refused: without,
+    broken: (scene, reported) => (acted(scene, 'CQ-1') ? lacksMajority(scene, reported, 'heard') : undefined),
+  },
+};

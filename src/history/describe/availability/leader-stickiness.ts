@@ -1,0 +1,36 @@
+/** Leader stickiness (§6, diss. §4.2.3): a server that has a leader ignores candidates. */
+import type { ServerId, Term } from '../../../raft/core/types.ts';
+import type { SimEvent } from '../../../sim/state/types.ts';
+import { type MessageDelivery, rejectionBy } from '../core/delivery.ts';
+import type { RuleReaders } from '../core/rule-reader.ts';
+import { type FactReader, onRequestVote, reportOf, senderAs } from '../core/scene.ts';
+import type { Happening } from '../happening.ts';
+
+/** CQ-3: the server ignored a request for its vote or pre-vote; null if it handled the request. */
+export function stickinessHappenings(here: MessageDelivery, candidate: ServerId, term: Term): Happening[] | null {
+  const rejection = rejectionBy(here, 'CQ-3');
+  return rejection && [{ what: 'staysLoyal', candidate, term, leader: rejection.facts['leaderId'] ?? 0 }];
+}
+
+export function silenceHappenings({ before, at, since, fired }: SimEvent): Happening[] {
+  const { leaderId: leader, role } = before!.volatile;
+  // A leader's own measures how long servers take to catch up (MC-7).
+  if (role.name === 'leader') return [];
+  return fired.map(({ rule }) => ({ what: 'missesLeader', leader, waited: at - since, rule }));
+}
+
+/** The leader that it no longer hears. */
+export const silentLeader: FactReader = ({ before }) => ({ leaderId: before.volatile.leaderId });
+
+export const STICKINESS_READERS: RuleReaders = {
+  'CQ-3': {
+    acted: silentLeader,
+    refused: senderAs('candidateId'),
+    broken: onRequestVote(({ candidateId, transfer }, scene) =>
+      transfer === true && reportOf(scene, 'CQ-3') !== undefined
+        ? { candidateId, leaderId: scene.before.volatile.leaderId }
+        : undefined,
+    ),
+    rejectedFor: () => 'leaderContact',
+  },
+};

@@ -1,0 +1,31 @@
+/** A client's command at a server: appended by the leader, or redirected. */
+import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
+import type { ClientRequest } from '../../../sim/state/envelope.ts';
+import { clientCommandText } from '../../../sim/state/state-machine.ts';
+import type { MessageDelivery } from '../core/delivery.ts';
+import type { RuleReaders } from '../core/rule-reader.ts';
+import { leaderRoleIn, newestEntry } from '../core/scene.ts';
+import type { Happening } from '../happening.ts';
+
+export function clientRequestHappenings(here: MessageDelivery, { client, command }: ClientRequest): Happening[] {
+  const { after, before } = here;
+  const { role } = after.volatile;
+  const { log, currentTerm: term } = after.persistent;
+  if (role.name !== 'leader' || log === before.persistent.log || lastTerm(log) !== term) return [];
+  return [{ what: 'takesCommand', index: lastIndex(log), command: clientCommandText(command), term, client }];
+}
+
+export const REQUEST_READERS: RuleReaders = {
+  'LR-1': {
+    acted: newestEntry,
+    rejectedFor: () => 'role',
+  },
+  'LR-2': {
+    acted: ({ before, after }) => {
+      const { lastApplied } = after.volatile;
+      // A server alone in its cluster answers in the very event that brought the command.
+      return { index: leaderRoleIn(before)?.pending[0]?.index ?? lastApplied, lastApplied };
+    },
+  },
+  'AE-9': { acted: ({ after }) => ({ leaderId: after.volatile.leaderId }) },
+};

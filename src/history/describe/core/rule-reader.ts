@@ -1,0 +1,30 @@
+/** What each feature declares about its rules, so that an event can show how they decided. */
+import type { RuleId } from '../../../raft/catalog/index.ts';
+import type { Facts } from '../../../raft/core/reports.ts';
+import type { Persistent } from '../../../raft/core/types.ts';
+import type { FactReader } from './scene.ts';
+
+export interface RuleReader {
+  /** The values that the rule looked at, beyond those in its report. */
+  readonly acted?: FactReader;
+  readonly refused?: FactReader;
+  /** The facts that show that a server broke the rule; undefined if the published rule would have done the same. */
+  readonly broken?: FactReader;
+  /** The rule under which the server reports this decision. That report is hidden while this rule is broken. */
+  readonly reportedAs?: RuleId;
+  /** The state that made the rule reject. An explanation leads back to the event that last changed it. */
+  readonly rejectedFor?: (facts: Facts, before: Persistent) => DecidingState;
+}
+
+export type RuleReaders = Readonly<Partial<Record<RuleId, RuleReader>>>;
+
+/** `prevEntry`: the entry at prevLogIndex. `election`: the server's own. `transfer`: a leadership transfer under way. */
+export type DecidingState =
+  | 'term'
+  | 'role'
+  | 'vote'
+  | 'lastEntry'
+  | 'prevEntry'
+  | 'election'
+  | 'leaderContact'
+  | 'transfer';

@@ -1,0 +1,178 @@
+/** Leader election (§5.2, §5.4.1), at the candidate and at the voters. */
+import type { RuleId } from '../../../raft/catalog/index.ts';
+import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
+import type { RequestVoteRequest, RequestVoteResponse } from '../../../raft/core/messages.ts';
+import { rules } from '../../../raft/core/rules.ts';
+import type { Server } from '../../../raft/core/types.ts';
+import type { SimEvent } from '../../../sim/state/types.ts';
+import { ignored, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
+import { groupField, lacksMajority, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
+import type { RuleReaders } from '../core/rule-reader.ts';
+import { acted, type EventScene, newestEntry, onRequestVote, reportOf, senderAs } from '../core/scene.ts';
+import type { Happening } from '../happening.ts';
+
+/** The election timer of a follower or candidate expired. */
+export function electionTimeoutHappenings({ before, after, at, since }: SimEvent): Happening[] {
+  const term = after!.persistent.currentTerm;
+  if (term <= before!.persistent.currentTerm) return [];
+  return [{ what: 'startsElection', term, waited: at - since, again: before!.volatile.role.name === 'candidate' }];
+}
+
+export function voteRequestHappenings(
+  here: MessageDelivery,
+  { candidateId: candidate, term }: RequestVoteRequest,
+): Happening[] {
+  const refusal = rejectionBy(here, 'RV-1', 'RV-2', 'RV-3');
+  if (refusal !== null) return [{ what: 'refusesVote', candidate, term, rule: refusal.rule, facts: refusal.facts }];
+  const { currentTerm, votedFor } = here.before.persistent;
+  const again = votedFor === candidate && currentTerm === here.after.persistent.currentTerm;
+  return [{ what: 'votes', candidate, term, again }];
+}
+
+export function voteResponseHappenings(
+  here: MessageDelivery,
+  { voteGranted: granted, term }: RequestVoteResponse,
+): Happening[] {
+  const { from, before, fired } = here;
+  const count = fired.find(({ rule }) => rule === 'EL-3');
+  const { role } = before.volatile;
+  if (count === undefined || role.name !== 'candidate') return ignored(here);
+  const { votes, needed } = count.facts as { votes: number; needed: number };
+  const group = quorumGroupOf(here, count.facts);
+  return [{ what: 'countsVote', from, granted, votes, needed, of: group.of, term, ...groupField(group) }];
+}
+
+/** A message brought a higher term or started an election, or a candidate won. */
+export function termAndRoleHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
+  const { envelope, fired } = event;
+  const found: Happening[] = [];
+  const { currentTerm: term } = after.persistent;
+  const was = before.volatile.role.name;
+  if (envelope !== null && term > before.persistent.currentTerm) {
+    // After a majority of pre-votes, or because the leader wants it (LT-3), a message ends in an election of its own.
+    const begins = fired.some(({ rule }) => rule === 'EL-1');
+    const why = envelope.body.type === 'TimeoutNowRequest' ? { asked: envelope.from } : { preVoted: true as const };
+    found.push(
+      begins
+        ? { what: 'startsElection', term, waited: 0, again: false, ...why }
+        : { what: 'adoptsTerm', term, from: envelope.from, was },
+    );
+  }
+  const { role } = after.volatile;
+  if (role.name === 'leader' && was !== 'leader') {
+    const won = fired.find(({ rule, verdict }) => rule === 'EL-3' && verdict === 'acted');
+    const { of, group } = quorumGroupOf(event, won?.facts ?? {});
+    const both = group === undefined ? {} : { both: true as const };
+    found.push({ what: 'becomesLeader', term, votes: won?.facts['votes'] ?? 0, of, ...both });
+  }
+  return found;
+}
+
+/**
+ * The event and the rule that best explain why a candidate won. If the deciding vote is among `events`, that is the vote
+ * and the election restriction, because they show why the winner's log was good enough. Otherwise it is the vote count.
+ */
+export function decisiveInElection(won: SimEvent, events: readonly SimEvent[]): { event: SimEvent; rule: RuleId } {
+  const vote = events.find(({ id, server }) => id === won.cause && server !== won.server);
+  return vote === undefined ? { event: won, rule: 'EL-3' } : { event: vote, rule: 'RV-3' };
+}
+
+/** The votes or pre-votes that were counted in the event; null if none were. */
+export function voteTally(scene: EventScene): QuorumTally | null {
+  const isVote = reportOf(scene, 'EL-3') !== undefined || reportOf(scene, 'PV-4') !== undefined;
+  return isVote ? { slots: ballotsIn(scene), least: 1, index: 0 } : null;
+}
+
+/** By server id: 1 for a yes. The one that has decided is no longer among those that its role keeps. */
+function ballotsIn(scene: EventScene): readonly number[] {
+  const { before, envelope, options } = scene;
+  const { body } = envelope ?? {};
+  const answer = body?.type === 'RequestVoteResponse' || body?.type === 'PreVoteResponse' ? body : null;
+  const isNew =
+    answer === null && (['EL-1', 'EL-4', 'PV-1'] as const).some((rule) => reportOf(scene, rule) !== undefined);
+  const { role } = before.volatile;
+  const earlier = !isNew && (role.name === 'candidate' || role.name === 'preCandidate') ? role.votes : [];
+  const from = answer === null ? before.id : envelope!.from;
+  const slots = Array.from({ length: Math.max(earlier.length, from + 1) }, (_, id) => (earlier[id] === 1 ? 1 : 0));
+  slots[from] = options.rules.ballot(earlier[from] ?? 0, answer === null || answer.voteGranted) === 1 ? 1 : 0;
+  return slots;
+}
+
+const candidate = senderAs('candidateId');
+
+export const ELECTION_READERS: RuleReaders = {
+  'RV-1': {
+    refused: candidate,
+    rejectedFor: () => 'term',
+  },
+  'RV-2': {
+    acted: onRequestVote(({ candidateId, term }) => ({ candidateId, term })),
+    refused: candidate,
+    broken: onRequestVote(({ candidateId, term }, scene) => {
+      const { votedFor, currentTerm } = scene.before.persistent;
+      const free = term > currentTerm || rules.mayVote(votedFor, candidateId);
+      return acted(scene, 'RV-2') && !free ? { candidateId, votedFor, term } : undefined;
+    }),
+    rejectedFor: () => 'vote',
+  },
+  'RV-3': {
+    acted: onRequestVote(({ candidateId, lastLogTerm, lastLogIndex }, { before }) => {
+      const { log } = before.persistent;
+      const own = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
+      return { candidateId, lastLogTerm, lastLogIndex, ...own };
+    }),
+    refused: candidate,
+    broken: (scene) => {
+      const { body } = scene.envelope ?? {};
+      if (body?.type !== 'RequestVoteRequest' && body?.type !== 'PreVoteRequest') return undefined;
+      const { candidateId, lastLogTerm, lastLogIndex } = body;
+      const { log } = scene.before.persistent;
+      const own = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
+      const refused = reportOf(scene, 'RV-3')?.verdict === 'refused';
+      // Whoever would vote has looked at the log as well.
+      if (!refused && !acted(scene, 'RV-3') && !acted(scene, 'PV-2')) return undefined;
+      const upToDate = rules.upToDate(lastLogTerm, lastLogIndex, own.ownLastLogTerm, own.ownLastLogIndex);
+      if (refused !== upToDate) return undefined;
+      return upToDate ? { candidateId } : { candidateId, lastLogTerm, lastLogIndex, ...own };
+    },
+    rejectedFor: () => 'lastEntry',
+  },
+  'RV-4': { acted: onRequestVote(({ candidateId, term }) => ({ candidateId, term })) },
+  'RV-5': {
+    acted: onRequestVote(({ candidateId }) => ({ candidateId })),
+    refused: candidate,
+    broken: onRequestVote((_, scene) => {
+      const refuses = scene.happenings.some(({ what }) => what === 'refusesVote');
+      return refuses && acted(scene, 'RV-5') ? {} : undefined;
+    }),
+  },
+  'EL-1': {
+    // A timer, the leader (LT-3) or a majority of pre-votes (PV-4) has begun it.
+    acted: ({ after, envelope, fired }) => {
+      const { currentTerm } = after.persistent;
+      if (envelope?.body.type === 'TimeoutNowRequest') return { currentTerm, leaderId: envelope.from };
+      const { votes } = fired.find(({ rule }) => rule === 'PV-4')?.facts ?? {};
+      return votes === undefined ? { currentTerm } : { currentTerm, votes };
+    },
+  },
+  'EL-3': { broken: (scene, reported) => (acted(scene, 'EL-3') ? lacksMajority(scene, reported, 'votes') : undefined) },
+  'EL-4': {
+    acted: ({ before, after }) => ({
+      term: before.persistent.currentTerm,
+      currentTerm: after.persistent.currentTerm,
+    }),
+  },
+  'EL-5': {
+    acted: ({ before, after }) => ({
+      currentTerm: after.persistent.currentTerm,
+      nextIndex: lastIndex(before.persistent.log) + 1,
+    }),
+  },
+  'EL-6': { acted: newestEntry },
+  'EL-8': {
+    acted: ({ before, after }) => ({
+      leaderId: before.volatile.leaderId,
+      currentTerm: after.persistent.currentTerm,
+    }),
+  },
+};

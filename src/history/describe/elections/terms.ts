@@ -1,0 +1,49 @@
+/** Terms and roles (§5.1): adopting a higher term, dropping stale responses, and yielding to a leader. */
+import type { Fired } from '../../../raft/core/reports.ts';
+import { isIgnoredVoteRequest } from '../../../raft/roles/leader-stickiness.ts';
+import type { Envelope } from '../../../sim/state/envelope.ts';
+import type { RuleReaders } from '../core/rule-reader.ts';
+import { reportOf, senderAs } from '../core/scene.ts';
+
+export const TERM_READERS: RuleReaders = {
+  'TM-1': {
+    acted: ({ before, envelope }) => {
+      if (envelope === null || !('term' in envelope.body)) return undefined;
+      return { term: envelope.body.term, currentTerm: before.persistent.currentTerm, sender: envelope.from };
+    },
+    broken: ({ before, after, envelope, fired }) => {
+      if (envelope === null || !('term' in envelope.body) || isIgnored(envelope.body, fired)) return undefined;
+      const { term } = envelope.body;
+      const { currentTerm } = after.persistent;
+      return term > before.persistent.currentTerm && term > currentTerm
+        ? { term, currentTerm, sender: envelope.from }
+        : undefined;
+    },
+  },
+  'TM-3': {
+    refused: senderAs('sender'),
+    broken: (scene) => {
+      const { before, envelope } = scene;
+      const { currentTerm } = before.persistent;
+      if (envelope === null || !envelope.body.type.endsWith('Response') || !('term' in envelope.body)) return undefined;
+      // RI-5: a readIndex holds however late it comes.
+      if (envelope.body.type === 'ReadIndexResponse') return undefined;
+      const { term } = envelope.body;
+      return term < currentTerm && reportOf(scene, 'TM-3') === undefined
+        ? { term, currentTerm, sender: envelope.from }
+        : undefined;
+    },
+    rejectedFor: ({ term }, { currentTerm }) => (term === currentTerm ? 'role' : 'term'),
+  },
+  'RO-1': { acted: ({ after }) => ({ currentTerm: after.persistent.currentTerm }) },
+  'RO-2': {
+    acted: ({ after }) => ({ term: after.persistent.currentTerm, leaderId: after.volatile.leaderId }),
+    rejectedFor: () => 'election',
+  },
+};
+
+/** PV-3, CQ-3: a pre-vote request or grant starts no term, and neither does a request that leader stickiness ignores. */
+const isIgnored = (message: Envelope['body'], fired: readonly Fired[]): boolean =>
+  message.type === 'PreVoteRequest' ||
+  (message.type === 'PreVoteResponse' && message.voteGranted) ||
+  fired.some(isIgnoredVoteRequest);

@@ -1,0 +1,65 @@
+/** Persistence (Figure 2): what a server writes before it replies, and what it recovers after a crash. */
+import { lastIndex } from '../../../raft/core/log.ts';
+import type { Facts } from '../../../raft/core/reports.ts';
+import type { Server } from '../../../raft/core/types.ts';
+import type { RuleReaders } from '../core/rule-reader.ts';
+import { acted, type EventScene, leaderRoleIn } from '../core/scene.ts';
+
+const lostTail = restarted(({ persistent, volatile }, after) => {
+  const last = lastIndex(persistent.log);
+  const lost = volatile.writes.log <= volatile.writes.written && lastIndex(after.persistent.log) < last;
+  return lost ? { lost: last } : undefined;
+});
+
+export const PERSISTENCE_READERS: RuleReaders = {
+  'PS-1': {
+    acted: ({ after }) => ({ currentTerm: after.persistent.currentTerm }),
+    broken: restarted(({ persistent, volatile }, after) =>
+      volatile.writes.term <= volatile.writes.written && after.persistent.currentTerm < persistent.currentTerm
+        ? { term: persistent.currentTerm, currentTerm: after.persistent.currentTerm }
+        : undefined,
+    ),
+  },
+  'PS-2': {
+    acted: ({ before, after }) => ({
+      votedFor: before.persistent.votedFor,
+      term: before.persistent.currentTerm,
+      currentTerm: after.persistent.currentTerm,
+    }),
+    broken: restarted(({ persistent, volatile }, after) => {
+      const { currentTerm, votedFor } = persistent;
+      const forgotten = after.persistent.currentTerm === currentTerm && after.persistent.votedFor !== votedFor;
+      return volatile.writes.term <= volatile.writes.written && forgotten ? { votedFor, currentTerm } : undefined;
+    }),
+  },
+  'PS-3': {
+    acted: ({ after }) => {
+      const leader = leaderRoleIn(after);
+      return leader === null
+        ? { lastLogIndex: lastIndex(after.persistent.log) }
+        : { matchIndex: leader.matchIndex[after.id] ?? 0 };
+    },
+    broken: (scene) => lostTail(scene) ?? unwrittenCopy(scene),
+  },
+  'PS-4': { acted: started },
+};
+
+function started({ after }: EventScene): Facts {
+  const { currentTerm, log } = after.persistent;
+  return { currentTerm, lastLogIndex: lastIndex(log) };
+}
+
+/** What a server has lost that its disk held when it crashed, unless the reader took it away. */
+function restarted(read: (before: Server, after: Server) => Facts | undefined) {
+  return ({ command, before, after }: EventScene): Facts | undefined =>
+    command?.name === 'restart' && (command.args['lose'] ?? 'none') === 'none' ? read(before, after) : undefined;
+}
+
+/** A leader that counts its own copy of an entry that its disk does not have yet. What is being written may be a snapshot. */
+function unwrittenCopy(scene: EventScene): Facts | undefined {
+  const { after, written } = scene;
+  const { writes } = after.volatile;
+  const copy = leaderRoleIn(after)?.matchIndex[after.id] ?? 0;
+  const counted = acted(scene, 'PS-3') && writes.log > writes.written && copy > written;
+  return counted ? { matchIndex: copy } : undefined;
+}
