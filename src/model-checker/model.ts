@@ -33,7 +33,7 @@ export function modelFromWorld(
     nodes,
     newServers,
     earlier: world.held.flatMap((envelope) => toEarlierMessage(envelope) ?? []),
-    signsEntries: world.astray,
+    signsEntries: world.guaranteesVoid,
     stateAt: (log, index) => serializeStateMachine(stateMachineAt(log, index)),
   };
 }

@@ -27,7 +27,7 @@ export function resolveQuery(world: World, query: ModelCheckQuery): ResolvedQuer
     case 'committedLost':
     case 'committedOverwritten': {
       const note = 'With a rule off, an uncommitted entry also counts once a server’s commitIndex has covered it.';
-      return { query, notes: world.astray ? [note] : [] };
+      return { query, notes: world.guaranteesVoid ? [note] : [] };
     }
     default:
       return { query, notes: [] };
@@ -85,9 +85,9 @@ const voteNotes = (world: World, { server, candidate }: VoteQuery): readonly str
   isBehind(world, candidate, server) ? [restrictionNote(`keeps S${server} from voting for S${candidate}`)] : [];
 
 /** Whether the voter would reject the candidate because of its log. With a rule off, this is not claimed. */
-function isBehind({ nodes, astray }: World, candidate: ServerId, voter: ServerId): boolean {
+function isBehind({ nodes, guaranteesVoid }: World, candidate: ServerId, voter: ServerId): boolean {
   const [candidateLog, voterLog] = [candidate, voter].map((id) => nodes[id - 1]?.durable.log);
-  return !astray && candidateLog !== undefined && voterLog !== undefined && !isUpToDate(candidateLog, voterLog);
+  return !guaranteesVoid && candidateLog !== undefined && voterLog !== undefined && !isUpToDate(candidateLog, voterLog);
 }
 
 const restrictionNote = (effect: string): string =>

@@ -52,7 +52,7 @@ export function createWorld(run: Run, { unsafe: more = [], checks = true }: Worl
     nextCommand: 0,
     options,
     unsafe,
-    astray: unsafe.length > 0,
+    guaranteesVoid: unsafe.length > 0,
     manual: run.clock === 'manual',
     dials: { ...DEFAULT_SETTINGS, ...dials },
     now: 0,

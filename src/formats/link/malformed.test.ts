@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { isBefore } from '../../history/index.ts';
 import { parseRun, SIMULATOR_VERSION } from '../../sim/index.ts';
-import { createRandomSource, type RandomSource } from '../../sim/random-runs/fault-runs.ts';
+import { createRandomSource, type RandomSource } from '../../sim/random-runs/random-source.ts';
 import { fromBase64url } from './payload/base64url.ts';
 import { type ParsedLink, readLink, writeRunLink, writeScenarioLink } from './index.ts';
 import { encodePayload } from './payload/encoder.ts';

@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { COMMANDS, createWorld, defaultRun, parseRun, type Run, type RunCommand } from '../../sim/index.ts';
-import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
+import { randomArgs } from '../../sim/random-runs/random-commands.ts';
+import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { readLink, writeRunLink } from './index.ts';
 import { branchedSession, randomSession, toSharedRun } from './testing/random-sessions.ts';
 import type { SharedRun } from './types.ts';

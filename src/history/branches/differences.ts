@@ -12,7 +12,7 @@ import { messagesInFlight, partitionSides } from '../../sim/network/network.ts';
 import type { SimNode } from '../../sim/state/node.ts';
 import { toArray } from '../../sim/util/append-only-list.ts';
 import { CLIENT } from '../../sim/state/types.ts';
-import { linkIndex, type World } from '../../sim/state/world.ts';
+import { isCut, linkIndex, type World } from '../../sim/state/world.ts';
 
 type Value = string | number;
 
@@ -168,11 +168,10 @@ const sidesText = (world: World): string =>
 
 function linksText(world: World): Value {
   const ids = world.nodes.map(({ id }) => id);
-  const isCut = (from: ServerId, to: ServerId) => world.cut[linkIndex(world, from, to)] === 1;
   const links = ids.flatMap((from) =>
     ids.flatMap((to) => {
-      if (from === to || !isCut(from, to) || (from > to && isCut(to, from))) return [];
-      return [isCut(to, from) ? `S${from}-S${to}` : `S${from} to S${to}`];
+      if (from === to || !isCut(world, from, to) || (from > to && isCut(world, to, from))) return [];
+      return [isCut(world, to, from) ? `S${from}-S${to}` : `S${from} to S${to}`];
     }),
   );
   return links.length === 0 ? 0 : shortened(links);

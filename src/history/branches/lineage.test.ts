@@ -1,5 +1,7 @@
 /** However branches are made, taken back and exchanged, each comes from one that is listed and that has its past. */
 import { describe, expect, test } from 'vitest';
+import { randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
+import { createRandomSource, type RandomSource } from '../../sim/random-runs/random-source.ts';
 import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
@@ -24,7 +26,6 @@ import {
 } from '../index.ts';
 import { defaultRun, randomChoice } from '../../sim/index.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
-import { randomCommand, createRandomSource, type RandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { isBefore } from '../record/moment.ts';
 import { branchById } from './branch.ts';
 import { cases } from '../../dev/testing/cases.ts';

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
+import { createRandomSource, type RandomSource } from '../../sim/random-runs/random-source.ts';
 import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
@@ -20,7 +22,6 @@ import {
 import { COMMANDS, messagesInFlight, nextEventTime, stateHash, toArray, type World } from '../../sim/index.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
 import { cases } from '../../dev/testing/cases.ts';
-import { randomCommand, createRandomSource, type RandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 
 /** All that a picture of the world is made of, part by part. */
 function partsOf(world: World): Record<string, unknown> {

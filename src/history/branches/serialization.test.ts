@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
+import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { MS } from '../../sim/util/time.ts';
 import {
   issueOnBranch,
@@ -21,7 +23,6 @@ import {
 } from '../index.ts';
 import { defaultRun, type Run, stateHash } from '../../sim/index.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
-import { randomCommand, createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { serializeBranches } from './serialization.ts';
 import { parseBranches } from './parse.ts';
 import { restoreBranches } from './restore.ts';

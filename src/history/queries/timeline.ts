@@ -1,5 +1,6 @@
 /** What the timeline draws of a time range: lives of the servers, marks, partitions, and messages while few. */
 import type { Configuration, ServerId, Term } from '../../raft/core/types.ts';
+import { isClientCommand } from '../../sim/commands/index.ts';
 import {
   CLIENT,
   type EventId,
@@ -13,13 +14,7 @@ import { commitsBetween, type TimelineCommit } from '../record/commit-record.ts'
 import type { History } from '../record/history.ts';
 import { countWhile, sampleEvenly } from '../../sim/util/binary-search.ts';
 import { eventsBetween, messagesBetween } from './timeline-details.ts';
-import {
-  type PartitionPoint,
-  isClientCommand,
-  type ConfigurationPoint,
-  type TimelineMark,
-  type TrackPiece,
-} from '../record/timeline-record.ts';
+import type { PartitionPoint, ConfigurationPoint, TimelineMark, TrackPiece } from '../record/timeline-record.ts';
 
 export interface TimelineQuery {
   readonly from: Micros;
@@ -159,8 +154,8 @@ function operationsIn({ end, commandEvents }: History, from: Micros, to: Micros)
   for (const place of sampleEvenly(timeOf(commands), commandEvents.length, from, to, MAX_MARKS)) {
     // Of neighbours that are drawn as one, the last that is an operation; none where all are something else.
     let last = place;
-    while (last > before && !isClientCommand(commands[last]!) && commands[last]!.at >= from) last--;
-    if (last > before && isClientCommand(commands[last]!)) {
+    while (last > before && !isClientCommand(commands[last]!.name) && commands[last]!.at >= from) last--;
+    if (last > before && isClientCommand(commands[last]!.name)) {
       const { at, name, args } = commands[last]!;
       marks.push({ at, event: commandEvents[last]!, server: CLIENT, kind: 'client', name, args });
     }

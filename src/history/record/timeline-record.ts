@@ -2,6 +2,7 @@
 import { sameConfiguration } from '../../raft/core/log.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
 import { currentConfiguration } from '../../sim/analysis/configuration.ts';
+import { isClientCommand } from '../../sim/commands/index.ts';
 import type { CommandArgs } from '../../sim/commands/params.ts';
 import { commandDefinition, type CommandName } from '../../sim/index.ts';
 import { summarizeMessage } from '../../sim/network/message-kind.ts';
@@ -130,7 +131,7 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
     const args = name === 'compact' ? { ...command.args, upTo: packed } : command.args;
     const { server, envelope } = event;
     const message = 'message' in args && envelope !== null ? { message: summarizeMessage(envelope) } : {};
-    if (!isClientCommand(command))
+    if (!isClientCommand(command.name))
       pushBounded(timeline.marks.command, { at, event: id, server, kind: 'command', name, args, ...message });
     if (refusal === null && changesLinks(name)) addPartition(timeline, { at, event: id, sides: partitionSides(world) });
   } else if (kind === 'timeout' && (marks & EventMark.term) !== 0) mark(timeline, event, 'timeout');
@@ -203,8 +204,6 @@ export function forkTimeline(
 function mark(timeline: TimelineRecord, { at, id, server }: SimEvent, kind: 'timeout' | 'leader' | 'violation'): void {
   pushBounded(timeline.marks[kind], { at, event: id, server, kind, name: '', args: NO_ARGS });
 }
-
-export const isClientCommand = ({ name }: RunCommand): boolean => name === 'write' || name === 'read';
 
 /** Whatever is done to a link or to the network may change who reaches whom. */
 function changesLinks(name: CommandName): boolean {

@@ -1,10 +1,11 @@
 /** Lives in which several clients read, write and retry among faults. */
+import { randomArgs } from '../../sim/random-runs/random-commands.ts';
+import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { READ_MODE_IDS } from '../../sim/settings/read-modes.ts';
 import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
 import { commandDefinition, type CommandName, type SimEvent } from '../../sim/index.ts';
 import { eventById } from '../record/replay.ts';
-import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 
 const ACTS: readonly CommandName[] = [

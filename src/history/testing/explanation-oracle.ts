@@ -2,7 +2,7 @@
  * How things stand in a world, found by looking at all of it plainly: what the page and the explanations say is compared
  * with this. Slow, and meant to be obviously right.
  */
-import type { Envelope, SimEvent, World } from '../../sim/testing/inside.ts';
+import type { Envelope, SimEvent, World } from '../../sim/index.ts';
 
 type Node = World['nodes'][number];
 type Log = Node['durable']['log'];

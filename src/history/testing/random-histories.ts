@@ -1,4 +1,7 @@
 /** Recorded runs with random commands. */
+import { healAllFaults } from '../../sim/random-runs/liveness.ts';
+import { maybeResumeClock, randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
+import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
 import {
@@ -8,13 +11,6 @@ import {
   randomChoice,
   type RunOptions,
 } from '../../sim/index.ts';
-import {
-  randomCommand,
-  createRandomSource,
-  maybeResumeClock,
-  healAllFaults,
-  randomArgs,
-} from '../../sim/random-runs/fault-runs.ts';
 
 import { runWith } from '../../sim/testing/fixtures.ts';
 

@@ -30,7 +30,7 @@ export function committedLost(world: World): SearchTarget<SafetyGhost> {
           const { entry } = items[i]!;
           if (isLost(entry, servers)) return true;
           // Log Matching (§5.3): all then hold those before it, too.
-          if (!world.astray && servers.every(({ persistent }) => holdsEntry(persistent.log, entry))) break;
+          if (!world.guaranteesVoid && servers.every(({ persistent }) => holdsEntry(persistent.log, entry))) break;
         }
         return false;
       },

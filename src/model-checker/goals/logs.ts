@@ -9,7 +9,7 @@ import type { ModelCheckBounds } from '../types.ts';
 import { type SearchTarget, UnsupportedQueryError } from '../search-target.ts';
 
 export function logsTarget(
-  { nodes, options, astray }: World,
+  { nodes, options, guaranteesVoid }: World,
   logs: readonly PlannedLog[],
   { snapshots, writes, changes }: ModelCheckBounds,
 ): SearchTarget {
@@ -31,7 +31,7 @@ export function logsTarget(
 
   // Where each entry takes a write and none is to spare, a run that writes any other entry cannot get there.
   const isByWrites =
-    !options.noop && !astray && changes === 0 && nodes.every(({ durable }) => durable.log.length === 0);
+    !options.noop && !guaranteesVoid && changes === 0 && nodes.every(({ durable }) => durable.log.length === 0);
   const wastes = ({ choice, after }: ModelStep) =>
     choice.do === 'write' && !logs.some((terms) => begins(after.servers[choice.server - 1]!.persistent.log, terms));
   return isByWrites && writes <= countDistinctEntries(logs) ? { ...target, avoids: wastes } : target;

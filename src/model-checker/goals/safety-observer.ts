@@ -52,7 +52,7 @@ export function safetyObserver(
     );
   // Nothing happens in a term that all have left, unless one of them forgets its term.
   const terms = prepared.nodes.map(({ durable }) => durable.currentTerm);
-  const firstTerm = prepared.astray ? 0 : Math.min(...terms);
+  const firstTerm = prepared.guaranteesVoid ? 0 : Math.min(...terms);
   return {
     initial: { ghost: world.ghost!, broken: brokenNow([]) },
     eventKey: (event) => (keeps.size + properties.length === 0 ? null : eventKey(event, prepared)),
@@ -93,7 +93,7 @@ function eventKey(
     isLeading(before) !== isLeading(after) ||
     before.volatile.commitIndex < after.volatile.commitIndex ||
     before.volatile.lastApplied < after.volatile.lastApplied ||
-    (start.astray && before.persistent.currentTerm !== after.persistent.currentTerm);
+    (start.guaranteesVoid && before.persistent.currentTerm !== after.persistent.currentTerm);
   if (!acknowledges && !isPublic) return null;
   // While the members change, the checks look at a leader in the middle of an event, too.
   if (after.persistent.log.change && (isLeading(before) || isLeading(after))) return id;

@@ -4,7 +4,7 @@ import { serverNames } from '../../sim/util/english.ts';
 import {
   advanceTo,
   CLIENT,
-  type CommandArgs,
+  type CommandInput,
   type CommandName,
   commandRejection,
   commandRejectionText,
@@ -35,7 +35,11 @@ export function worldAfter(run: Run): World {
 }
 
 /** One command, a choice's time after the last, with what it makes due at once. */
-export function applyManualCommand(world: World, name: CommandName, args: CommandArgs = {}): SimEvent {
+export function applyManualCommand<Name extends CommandName>(
+  world: World,
+  name: Name,
+  args: CommandInput<Name>,
+): SimEvent {
   // To lose a message takes no time, so that the steps of a run stand evenly on the timeline.
   if (world.manual && name !== 'drop') advanceTo(world, world.now + MANUAL_STEP_TIME);
   const event = executeCommand(world, name, args);
@@ -53,7 +57,7 @@ export function prepareWorld(present: World, down: readonly ServerId[] = []): Pr
   if (world.manual) advanceTo(world, world.now);
   else applyManualCommand(world, 'setClock', { clock: 'manual' });
   // A cut needs no word: the search may lose any message.
-  if (commandRejection(world, 'healAll', {}) === null) applyManualCommand(world, 'healAll');
+  if (commandRejection(world, 'healAll', {}) === null) applyManualCommand(world, 'healAll', {});
   if (!world.options.noop) assumptions.push('A new leader appends no no-op.');
   if (world.dials.compactAfter > 0) {
     applyManualCommand(world, 'setDial', { dial: 'compactAfter', value: 0 });

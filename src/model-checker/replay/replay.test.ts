@@ -1,5 +1,6 @@
 /** Random steps from the middle of random lives: the simulator must do each, and judge it as the search does. */
 import { expect, test } from 'vitest';
+import { createRandomSource, type RandomSource } from '../../sim/random-runs/random-source.ts';
 import { restart } from '../claims/claim.ts';
 import { successors } from '../engine/scripted-steps.ts';
 import { StateSpace } from '../engine/state-space.ts';
@@ -7,7 +8,7 @@ import type { ModelStep } from '../engine/types.ts';
 import { MUTANT_IDS } from '../../raft/mutants/index.ts';
 import { simulateClientRun } from '../../sim/random-runs/client-runs.ts';
 import { CHECKS, createWorld, stateHash, takeEvent, toArray, type World } from '../../sim/index.ts';
-import { createRandomSource, type RandomSource, simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
+import { simulateFaultRun } from '../../sim/random-runs/fault-runs.ts';
 import { cases } from '../../dev/testing/cases.ts';
 import { prepareWorld, worldAfter } from './manual-world.ts';
 import { type SafetyGhost, safetyObserver } from '../goals/safety-observer.ts';

@@ -12,8 +12,9 @@ import {
   seekTime,
 } from '../../history/index.ts';
 import { commandDefinition, type CommandName, forkWorld, nodeOf, takeEvent, type World } from '../../sim/index.ts';
-import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
 import { countIn, clusterConfiguration } from '../../history/testing/explanation-oracle.ts';
+import { randomArgs } from '../../sim/random-runs/random-commands.ts';
+import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
 import { busyHistory } from '../../history/testing/random-histories.ts';
 import { absenceText } from '../explanations/absence.ts';

@@ -5,7 +5,8 @@ import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts'
 import { RULES } from '../../raft/catalog/index.ts';
 import { describeEvent } from '../../history/index.ts';
 import { commandDefinition, createWorld, executeCommand, type SimEvent, takeEvent } from '../../sim/index.ts';
-import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
+import { randomArgs } from '../../sim/random-runs/random-commands.ts';
+import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
 import { isDisobeyed } from '../../history/testing/rule-violation-oracle.ts';
 import { ruleSentence } from '../events/rule-sentence.ts';

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { BranchInfo, BranchComparison, BranchDifference } from '../../history/index.ts';
 import { COMMANDS, createWorld, defaultRun } from '../../sim/index.ts';
-import { createRandomSource, randomArgs } from '../../sim/random-runs/fault-runs.ts';
+import { randomArgs } from '../../sim/random-runs/random-commands.ts';
+import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { branchesRemovedText, branchSummary, branchName, branchRemovalBlocker } from './branches.ts';
 import { differenceText, noDifferenceText, otherBranchText, sameInBothText } from './differences.ts';
 import { plainText } from '../core/parts.ts';

@@ -85,4 +85,4 @@ export function committedConflictIn({ ghost }: World, log: Log, index: Index): I
 
 /** Every later leader holds the other entry that is committed, and removes this one with all that follow (AE-3). */
 export const willBeOverwritten = (world: World, log: Log, index: Index): boolean =>
-  !world.astray && committedConflictIn(world, log, index) > 0;
+  !world.guaranteesVoid && committedConflictIn(world, log, index) > 0;

@@ -1,11 +1,11 @@
-/** A world as `reach.ts` sees it: which servers run, which links are cut, and how many servers each one needs. */
+/** A world as `reachability.ts` sees it: which servers run, which links are cut, and how many servers each one needs. */
 import { configurationOf } from '../../raft/core/configuration.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { type QuorumStatus, quorumStatusOf } from './quorum-status.ts';
 import type { SimNode } from '../state/node.ts';
 import type { Connectivity } from './reachability.ts';
-import { linkIndex, nodeOf, type World } from '../state/world.ts';
+import { isCut, nodeOf, type World } from '../state/world.ts';
 
 /** Whether these are enough to decide something, by the server's own configuration (MC-2) and the rules in force. */
 export const quorumStatusAt = ({ options }: World, { server }: SimNode, agreed: readonly ServerId[]): QuorumStatus =>
@@ -17,6 +17,6 @@ export const connectivityOf = (world: World): Connectivity => ({
     status,
     currentTerm: server.persistent.currentTerm,
   })),
-  isCut: (from, to) => world.cut[linkIndex(world, from, to)] === 1,
+  isCut: (from, to) => isCut(world, from, to),
   isEnough: (server, agreed) => hasQuorum(quorumStatusAt(world, nodeOf(world, server), agreed)),
 });

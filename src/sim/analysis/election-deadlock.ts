@@ -25,7 +25,7 @@ export interface ElectionDeadlock {
 /** Null unless no server can ever be elected, even with all servers running and all links working. */
 export function findElectionDeadlock(world: World): ElectionDeadlock | null {
   const { options, nodes } = world;
-  if (options.membersAtApply !== true || world.astray || newestLeader(world) !== null || logsMayChange(world))
+  if (options.membersAtApply !== true || world.guaranteesVoid || newestLeader(world) !== null || logsMayChange(world))
     return null;
   const candidates = nodes.filter(({ server }) => canCampaign(server, options));
   const best = candidates.find((one) => candidates.every((other) => isUpToDate(one, other)));

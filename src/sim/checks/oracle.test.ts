@@ -13,9 +13,10 @@ import {
   type World,
 } from '../index.ts';
 import { cases } from '../../dev/testing/cases.ts';
+import { randomArgs, randomCommand } from '../random-runs/random-commands.ts';
+import { createRandomSource, type RandomSource } from '../random-runs/random-source.ts';
 import { OPTION_IDS, toRunOptions } from '../settings/options.ts';
 import { createSafetyOracle, logsMatch } from '../testing/safety-oracle.ts';
-import { randomCommand, createRandomSource, type RandomSource, randomArgs } from '../random-runs/fault-runs.ts';
 
 /** Logs such as Raft can bring about: each begins like one before it, and goes on in a term of its own. */
 function someLogs(dice: RandomSource, servers: number): InitialServer[] {

@@ -5,9 +5,8 @@
 import { expect, test, vi } from 'vitest';
 import type { Entry } from '../../raft/core/log.ts';
 import { cases } from '../../dev/testing/cases.ts';
-import { pickRandom } from '../random-runs/client-runs.ts';
 import { advanceTo, createWorld, defaultRun, executeCommand, messagesInFlight, type World } from '../index.ts';
-import { createRandomSource, type RandomSource } from '../random-runs/fault-runs.ts';
+import { createRandomSource, pickRandom, type RandomSource } from '../random-runs/random-source.ts';
 import { SETTING_HANDLERS } from './settings.ts';
 
 const isConfiguration = ({ payload }: Entry) => payload.kind === 'configuration';

@@ -3,9 +3,9 @@ import type { ServerId } from '../../raft/core/types.ts';
 import type { LINK_COMMANDS } from '../commands/links.ts';
 import { degradeLink, findDegradedLink } from '../network/degraded-links.ts';
 import { cutLink, openLink, restoreLink } from '../network/network.ts';
-import type { World } from '../state/world.ts';
+import { isCut, type World } from '../state/world.ts';
 import type { CommandHandlers } from './handler.ts';
-import { isCut, isFaulty, rejectCommand, unknownLink, unknownServer } from './preconditions.ts';
+import { isFaulty, rejectCommand, unknownLink, unknownServer } from './preconditions.ts';
 
 export const LINK_HANDLERS: CommandHandlers<typeof LINK_COMMANDS> = {
   cut: {

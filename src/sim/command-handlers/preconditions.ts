@@ -4,14 +4,11 @@ import type { CommandRejection, CommandRejectionReason } from '../commands/rejec
 import { messageInFlight } from '../network/network.ts';
 import { findDegradedLink } from '../network/degraded-links.ts';
 import type { MessageId } from '../state/types.ts';
-import { linkIndex, nodeOf, type World } from '../state/world.ts';
+import { isCut, nodeOf, type World } from '../state/world.ts';
 
 export function rejectCommand(reason: CommandRejectionReason, facts: CommandRejection['facts'] = {}): CommandRejection {
   return { reason, facts };
 }
-
-export const isCut = (world: World, from: ServerId, to: ServerId): boolean =>
-  world.cut[linkIndex(world, from, to)] === 1;
 
 /** Cut, flaky or slow. */
 export const isFaulty = (world: World, from: ServerId, to: ServerId): boolean =>

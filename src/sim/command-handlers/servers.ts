@@ -48,7 +48,7 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       node.status = 'up';
       node.since = world.now;
       node.durable = lose === 'all' ? emptyDisk(world, server) : damagedDisk(node.durable, lose);
-      world.astray ||= lose !== 'none';
+      world.guaranteesVoid ||= lose !== 'none';
       // Write numbers continue. All earlier writes count as done, so that nothing waits for one that was lost.
       const { id, volatile } = node.server;
       node.durableWrite = volatile.writes.issued;

@@ -98,10 +98,10 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
         ? null
         : rejectCommand('ruleHasRival', { rule: MUTANT_RULES[rival], change: mutantPhrase(rival) });
     },
-    /** Switching the last rule back on restores the paper's rules. Only `world.astray` records that one was off. */
+    /** Switching the last rule back on restores the paper's rules. Only `world.guaranteesVoid` records that one was off. */
     apply: (world, { rule, state }) => {
       const others = world.unsafe.filter((other) => other !== rule);
-      world.astray ||= state === 'off';
+      world.guaranteesVoid ||= state === 'off';
       world.unsafe = state === 'off' ? sortMutants([...others, rule]) : others;
       world.options = { ...world.options, rules: rulesWith(world.unsafe) };
     },

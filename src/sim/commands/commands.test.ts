@@ -18,9 +18,10 @@ import {
   shortMessageName,
   takeEvent,
 } from '../index.ts';
+import { randomArgs } from '../random-runs/random-commands.ts';
+import { createRandomSource } from '../random-runs/random-source.ts';
 import { followerOf, leaderOf, runWith, settledWorld, write } from '../testing/fixtures.ts';
 import { busyHistory } from '../../history/testing/random-histories.ts';
-import { createRandomSource, randomArgs } from '../random-runs/fault-runs.ts';
 import { MS } from '../util/time.ts';
 
 describe.each<CommandDefinition<CommandName>>(COMMANDS)('the command $id', (definition) => {

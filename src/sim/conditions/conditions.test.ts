@@ -16,8 +16,10 @@ import {
   type World,
 } from '../index.ts';
 import { randomClientHistory } from '../../history/testing/client-runs.ts';
+import { randomArgs } from '../random-runs/random-commands.ts';
+import { createRandomSource } from '../random-runs/random-source.ts';
 import { followerOf, leaderOf, runWith, settledWorld, write } from '../testing/fixtures.ts';
-import { createRandomSource, randomArgs, simulateFaultRun } from '../random-runs/fault-runs.ts';
+import { simulateFaultRun } from '../random-runs/fault-runs.ts';
 import { currentConfiguration, configurationText } from '../analysis/configuration.ts';
 import { MS } from '../util/time.ts';
 import type { ConditionDefinition } from './define.ts';

@@ -10,7 +10,7 @@ import { mixBits } from '../util/random.ts';
 import { CLIENT, type EventKind, EventMark } from '../state/types.ts';
 import { nodeOf, type World } from '../state/world.ts';
 
-/** Ends the event that `begin` started. */
+/** Ends the event that `beginEvent` started. */
 export function finishEvent(world: World, kind: EventKind): void {
   const { draft } = world;
   const { server } = draft;

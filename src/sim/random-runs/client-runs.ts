@@ -21,18 +21,10 @@ import {
   type World,
 } from '../index.ts';
 import { ACCURATE_CLOCK } from '../state/node.ts';
-import {
-  executeWithRandomArgs,
-  changeMembershipRandomly,
-  createRandomSource,
-  type RandomSource,
-  healAllFaults,
-  type LivenessFailure,
-  randomRun,
-  type RandomRunResult,
-  type RandomRunOptions,
-  TIME_TO_ELECT,
-} from './fault-runs.ts';
+import { randomRun, type RandomRunResult, type RandomRunOptions } from './fault-runs.ts';
+import { healAllFaults, type LivenessFailure, TIME_TO_ELECT } from './liveness.ts';
+import { changeMembershipRandomly, executeWithRandomArgs } from './random-commands.ts';
+import { createRandomSource, pickRandom, type RandomSource } from './random-source.ts';
 
 /** What a client does about a write whose outcome is unknown: nothing, or it sends it again, with a session or without. */
 export const RETRY_POLICIES = ['none', 'sessions', 'blind'] as const;
@@ -101,8 +93,6 @@ export function clientRunResult(world: World, missing: LivenessFailure): ClientR
   const { run, violations, events, now } = world;
   return { run, violations: toArray(violations), missing, events, now, operations, verdict: checkHistory(recorded) };
 }
-
-export const pickRandom = <T>(list: readonly T[], dice: RandomSource): T => list[dice(list.length - 1)]!;
 
 export function randomClientRun(
   seed: number,

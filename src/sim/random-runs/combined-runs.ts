@@ -11,7 +11,6 @@ import {
   type ClientRunOptions,
   injectFault,
   healClientFaults,
-  pickRandom,
   readAtEveryLeader,
   clientRunResult,
   randomClientRun,
@@ -31,20 +30,11 @@ import {
   type World,
 } from '../index.ts';
 import { OPTION_IDS, PRESETS } from '../settings/options.ts';
+import { awaitReplication, checkLiveness, healAllFaults, type LivenessFailure } from './liveness.ts';
 import { type PausedActivity, pausedActivityIn } from './paused-activity.ts';
-import {
-  executeWithRandomArgs,
-  awaitReplication,
-  changeMembershipRandomly,
-  createRandomSource,
-  type RandomSource,
-  healAllFaults,
-  type LivenessFailure,
-  checkLiveness,
-  MAX_RANDOM_SERVERS,
-  randomArgs,
-} from './fault-runs.ts';
 import type { InitialServer } from '../state/types.ts';
+import { changeMembershipRandomly, executeWithRandomArgs, MAX_RANDOM_SERVERS, randomArgs } from './random-commands.ts';
+import { createRandomSource, pickRandom, type RandomSource } from './random-source.ts';
 
 export interface CombinedRunResult extends ClientRunResult {
   /** The first event in which a paused server acted, or null if there is none. */

@@ -78,7 +78,7 @@ function caught(off: MutantId): boolean {
 }
 
 describe('a broken rule is caught', { tags: ['slow'] }, () => {
-  // What only a client notices is for `client-swarm.test.ts`.
+  // What only a client notices is for `client-runs.test.ts`.
   test.each(MUTANT_IDS.filter((name) => !RARE.includes(name) && !(name in CLIENT_MUTANTS)))('%s', (name) => {
     expect(caught(name)).toBe(true);
   });

@@ -11,7 +11,7 @@ export type EventDraft = { -readonly [Field in keyof SimEvent]: SimEvent[Field] 
 
 const NONE: readonly never[] = [];
 
-/** Starts the next event. What its end alone can know is filled in then: `conclude`. */
+/** Starts the next event. What its end alone can know is filled in then: `finishEvent`. */
 export function beginEvent(world: World): EventDraft {
   if (world.results.length > 0) world.results = [];
   return (world.draft = createEventDraft(world.events, world.now, world.nextMessage, world.options));

@@ -111,7 +111,7 @@ export interface SimEvent {
   /** Messages sent here: ids from `firstSent` on, `sent` of them. */
   readonly firstSent: MessageId;
   readonly sent: number;
-  /** Bit set of `Mark`: what kind of interest it holds. */
+  /** Bit set of `EventMark`: what kind of interest it holds. */
   readonly marks: number;
 }
 

@@ -23,9 +23,9 @@ export interface World {
   options: Options & Partial<OptionValues>;
   /** The rules that are off, in the order of their registry; `options.rules` follows from them. */
   unsafe: readonly MutantId[];
-  /** A rule has been off, or a disk has lost something: from then on nothing is sure that Raft promises. */
-  astray: boolean;
-  /** Nothing happens unless chosen; see `clock.ts`. */
+  /** Set forever once a rule has been off or a disk has lost data, because Raft's guarantees then no longer apply. */
+  guaranteesVoid: boolean;
+  /** Nothing happens unless chosen; see `engine/manual-clock.ts`. */
   manual: boolean;
   dials: Settings;
   now: Micros;
@@ -41,7 +41,7 @@ export interface World {
   readonly queue: EventQueue;
   /** Server i at position i - 1. */
   readonly nodes: SimNode[];
-  /** By directed link (`linkOf`): 1 where it is cut. */
+  /** By directed link (`linkIndex`): 1 where it is cut. */
   cut: Uint8Array;
   /** Links that lose or delay more than the dials say. */
   poorLinks: readonly DegradedLink[];
@@ -72,6 +72,9 @@ export function nodeOf(world: World, server: ServerId): SimNode {
 export function linkIndex(world: World, from: ServerId, to: ServerId): number {
   return from * (world.nodes.length + 1) + to;
 }
+
+export const isCut = (world: World, from: ServerId, to: ServerId): boolean =>
+  world.cut[linkIndex(world, from, to)] === 1;
 
 export function forkWorld(world: World): World {
   return {

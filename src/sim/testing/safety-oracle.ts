@@ -3,6 +3,8 @@
  * event, with nothing remembered but what happened. Slow, and meant to be obviously right.
  */
 import { type Entry, type Log, snapshotOf } from '../../raft/core/log.ts';
+import type { CheckId, Envelope, SimEvent, World } from '../index.ts';
+import { DueKind } from '../state/event-queue.ts';
 import {
   applyEntry,
   EMPTY_STATE_MACHINE,
@@ -10,7 +12,6 @@ import {
   restoreStateMachine,
   serializeStateMachine,
 } from '../state/state-machine.ts';
-import { type CheckId, DueKind, type Envelope, type SimEvent, type World } from './inside.ts';
 
 /** What a log has at an index: an entry, or a snapshot that covers it. */
 type Place = Entry | 'covered';

@@ -1,4 +1,4 @@
-/** Words that are not known, and those that may have been meant, for every room that reads what people type. */
+/** Suggests the nearest known word for a misspelled one. */
 import { formatList } from './english.ts';
 
 /** Letters to add, remove or replace, and neighbours to swap. */

@@ -15,7 +15,7 @@ import {
   stepEvent,
 } from '../../../history/index.ts';
 import { defaultRun, messagesInFlight, type Run } from '../../../sim/index.ts';
-import { createRandomSource, type RandomSource } from '../../../sim/random-runs/fault-runs.ts';
+import { createRandomSource, type RandomSource } from '../../../sim/random-runs/random-source.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import type { LinkViewState, SharedRun } from '../types.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { createRandomSource, type RandomSource } from '../../../sim/random-runs/fault-runs.ts';
 import { cases } from '../../../dev/testing/cases.ts';
+import { createRandomSource, type RandomSource } from '../../../sim/random-runs/random-source.ts';
 import { readScenario } from './reader.ts';
 import { examples } from './testing/examples.ts';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { advance, createHistory } from '../../../history/index.ts';
 import { type CommandParam, COMMANDS, parseRun, stateHash } from '../../../sim/index.ts';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
-import { createRandomSource, type RandomSource } from '../../../sim/random-runs/fault-runs.ts';
+import { createRandomSource, type RandomSource } from '../../../sim/random-runs/random-source.ts';
 import { scenarioWith } from '../testing/scenarios.ts';
 import type { StepAction, StepActionArgs, StepActionValue, ScenarioStep, StepWait } from '../types.ts';
 import type { VerbParam } from '../verbs/define.ts';

@@ -15,7 +15,7 @@ const MAX_STEPS = 3;
 
 /** Newest first; none where all rules were on and no disk was lost. `roots`: the events that exclude each other. */
 export function findRuleDeviations(history: History, roots: readonly EventId[]): SimEvent[] {
-  if (!history.world.astray) return [];
+  if (!history.world.guaranteesVoid) return [];
   const found: SimEvent[] = [];
   const before = new Set(roots.filter((id) => id !== NO_EVENT));
   const newest = Math.max(...before);

@@ -9,7 +9,7 @@ import { entriesOfFormerLeaders, isOnEveryServer } from './full-replication.ts';
 import type { EntrySafety } from '../types.ts';
 
 export function entrySafetyOf(world: World, index: Index, term: Term): EntrySafety {
-  if (world.astray) return 'undecided';
+  if (world.guaranteesVoid) return 'undecided';
   const holds = ({ log }: ServerLog): boolean => log[index - 1] === term;
   // An entry that was safe at the start stays safe.
   if (isOnEveryServer(world, index, term) || futureLeadersAmong(startingLogs(world.run))?.every(holds)) return 'safe';

@@ -12,8 +12,8 @@ import { logMatchesAt } from '../lookup/events.ts';
 
 /** Every server has the entry, and nothing that is under way takes it away again. */
 export function isOnEveryServer(world: World, index: Index, term: Term): boolean {
-  const { nodes, astray } = world;
-  if (astray || !nodes.every((node) => versionsOf(node).every(({ log }) => logMatchesAt(log, index, term))))
+  const { nodes, guaranteesVoid } = world;
+  if (guaranteesVoid || !nodes.every((node) => versionsOf(node).every(({ log }) => logMatchesAt(log, index, term))))
     return false;
   const { log } = nodes[0]!.durable;
   return !entriesOfFormerLeaders(world).some(

@@ -6,8 +6,8 @@ import type { Envelope } from '../../../sim/state/envelope.ts';
 import { messagesInFlight, messagesWaiting } from '../../../sim/network/network.ts';
 import type { DiskWrite, SimNode } from '../../../sim/state/node.ts';
 import type { Micros } from '../../../sim/state/types.ts';
-import type { World } from '../../../sim/state/world.ts';
-import { isCut, leaderStateOf } from '../lookup/leaders.ts';
+import { isCut, type World } from '../../../sim/state/world.ts';
+import { leaderStateOf } from '../lookup/leaders.ts';
 import { logMatchesAt } from '../lookup/events.ts';
 import type { MissingCopy, MissingCopyReason } from '../types.ts';
 

@@ -8,10 +8,10 @@ import { hasQuorum } from '../../../raft/core/quorum.ts';
 import { messageTerm } from '../../../sim/network/message-kind.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
 import type { Micros } from '../../../sim/state/types.ts';
-import { nodeOf, type World } from '../../../sim/state/world.ts';
+import { isCut, nodeOf, type World } from '../../../sim/state/world.ts';
 import { indefiniteWait, type WaitReason, nextArrivalTime, diskWriteWait } from './missing-acks.ts';
 import { quorumStatusAt } from '../../../sim/analysis/connectivity.ts';
-import { isCut, replicatesTo } from '../lookup/leaders.ts';
+import { replicatesTo } from '../lookup/leaders.ts';
 import type { Candidacy, MissingVote, MissingVoteReason } from '../types.ts';
 
 /** How a server stands that wants to be elected; nothing of the others. */

@@ -19,7 +19,7 @@ import type { History } from '../../record/history.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
 import { hasQuorum } from '../../../raft/core/quorum.ts';
 import { reachabilityOf } from '../../../sim/analysis/reachability.ts';
-import { nodeOf, type World } from '../../../sim/state/world.ts';
+import { isCut, nodeOf, type World } from '../../../sim/state/world.ts';
 import { entrySafetyOf } from './entry-safety.ts';
 import { isOnEveryServer } from './full-replication.ts';
 import { indefiniteWait, whyNoCopy, whyCommitUnknown } from './missing-acks.ts';
@@ -27,7 +27,6 @@ import { candidacyOf, stillHearsLeader } from './missing-votes.ts';
 import {
   clusterAgreement,
   clusterVoters,
-  isCut,
   whyLeaderIsStuck,
   leaderOf,
   leadersOf,
@@ -56,7 +55,7 @@ export function diagnoseCommit(history: History, server: ServerId, index: Index,
   if (isCommitted(world, entry)) return commitUnknown(history, node, entry);
   const other = committedConflictIn(world, log, index);
   if (other === index || willBeOverwritten(world, log, index))
-    return { kind: 'superseded', index, term, other, stays: world.astray };
+    return { kind: 'superseded', index, term, other, stays: world.guaranteesVoid };
   const absence = notCommitted(history, leaderOf(world), entry);
   if (!isFromStartingLogs(world, entry)) return absence;
   // The entry may have been sent before the run began.

@@ -10,7 +10,7 @@ import { quorumStatusAt, connectivityOf } from '../../../sim/analysis/connectivi
 import type { SimNode } from '../../../sim/state/node.ts';
 import { type CommitProgress, commitProgressOf } from '../../../sim/analysis/commit-progress.ts';
 import { type IsolationReason, isolationReason } from '../../../sim/analysis/reachability.ts';
-import { linkIndex, type World } from '../../../sim/state/world.ts';
+import type { World } from '../../../sim/state/world.ts';
 
 /** Whether these servers are enough for the cluster as a whole. By the published rules: what truly commits an entry. */
 export const clusterAgreement = (world: World, agreed: readonly ServerId[], rules: Rules = published): QuorumStatus =>
@@ -21,9 +21,6 @@ export function clusterVoters(world: World): readonly SimNode[] {
   const deciders = allVotersIn(currentConfiguration(world));
   return world.nodes.filter(({ id }) => deciders.includes(id));
 }
-
-export const isCut = (world: World, from: ServerId, to: ServerId): boolean =>
-  world.cut[linkIndex(world, from, to)] === 1;
 
 /** All who lead: first whoever can commit, then the others that run, then those that are paused; newest terms first. */
 export function leadersOf(world: World): readonly SimNode[] {

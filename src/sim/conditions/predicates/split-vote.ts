@@ -1,8 +1,7 @@
 /** Detects a split vote (§5.2). */
 import { configurationOf, isMajority } from '../../../raft/core/configuration.ts';
 import { NOBODY, type Server, type ServerId, type Term } from '../../../raft/index.ts';
-import { isCut } from '../../command-handlers/preconditions.ts';
-import type { World } from '../../state/world.ts';
+import { isCut, type World } from '../../state/world.ts';
 import { isLeader } from './event-tests.ts';
 
 /**

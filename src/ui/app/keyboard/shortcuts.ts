@@ -1,6 +1,6 @@
 /** Every key of the page, once: the keyboard acts by this table, and the list of keys shows it. */
 import type { ServerId } from '../../../raft/core/types.ts';
-import type { CommandFunction } from '../../../sim/index.ts';
+import type { CommandFunction, CommandName } from '../../../sim/index.ts';
 import type { MessageId } from '../../../sim/state/types.ts';
 import { MS } from '../../../sim/util/time.ts';
 import { actions, catalog, type CatalogCommand, type State } from '../../store/index.ts';
@@ -38,7 +38,7 @@ export interface Shortcut {
   /** What must be selected. */
   readonly needs?: Condition;
   /** The commands of the registry that it carries out. */
-  readonly commands?: readonly string[];
+  readonly commands?: readonly CommandName[];
   /** It goes on while it is held down. */
   readonly repeats?: boolean;
   readonly run: (pressed: ShortcutContext) => void;

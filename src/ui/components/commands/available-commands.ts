@@ -34,10 +34,10 @@ export const sortByLabelLength = <Named extends { readonly label: string }>(
   offers: readonly Named[],
 ): readonly Named[] => [...offers].sort((a, b) => a.label.length - b.label.length);
 
-export const isOfferedForServer = (id: string, server: ServerState): boolean =>
+export const isOfferedForServer = (id: CommandName, server: ServerState): boolean =>
   findCommand(id)?.isOffered?.({ server }) ?? true;
 
-export const isOfferedForMessage = (id: string, message: Pick<MessageInFlight, 'fate'>): boolean =>
+export const isOfferedForMessage = (id: CommandName, message: Pick<MessageInFlight, 'fate'>): boolean =>
   findCommand(id)?.isOffered?.({ message }) ?? true;
 
 interface LinkAct {
@@ -68,7 +68,7 @@ const way = (label: string, from: number, to: number) => ({
   args: { from, to },
 });
 
-function offeredAtLink(id: string, network: NetworkState, ends: Readonly<Record<string, number>>): boolean {
+function offeredAtLink(id: CommandName, network: NetworkState, ends: Readonly<Record<string, number>>): boolean {
   const [from, to] = Object.values(ends) as [number, number];
   const { cuts } = network;
   const poor = (findDegradedDirection(network, from, to) ?? findDegradedDirection(network, to, from)) !== undefined;

@@ -1,13 +1,12 @@
 /** The network as the page sees it: which links are cut, whether that makes a partition, and what servers and clients follow. */
-import { linkIndex, optionValuesOf, partitionSides, type World } from '../../../sim/index.ts';
-import type { ServerId } from '../../../raft/index.ts';
+import { optionValuesOf, partitionSides, type World } from '../../../sim/index.ts';
+import { isCut } from '../../../sim/state/world.ts';
 import type { NetworkState } from './types.ts';
 
 export function networkState(world: World, revision: number): NetworkState {
   const ids = world.nodes.map(({ id }) => id);
-  const isCut = (from: ServerId, to: ServerId) => world.cut[linkIndex(world, from, to)] === 1;
   const cuts = ids.flatMap((from) =>
-    ids.filter((to) => to !== from && isCut(from, to)).map((to) => [from, to] as const),
+    ids.filter((to) => to !== from && isCut(world, from, to)).map((to) => [from, to] as const),
   );
   const clients = world.clients.all.map(({ cutFrom, dials }) => ({
     ...(cutFrom.length > 0 && { cutFrom }),

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { endMoment, type Moment } from '../../../history/index.ts';
 import { defaultRun, EventMark } from '../../../sim/index.ts';
-import { createRandomSource, type RandomSource } from '../../../sim/random-runs/fault-runs.ts';
 import { busyHistory } from '../../../history/testing/random-histories.ts';
+import { createRandomSource, type RandomSource } from '../../../sim/random-runs/random-source.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import type { Frame } from '../frame/types.ts';
 import type { SeekTarget, SimulationRequest } from '../protocol.ts';

@@ -1,0 +1,12 @@
+/** A seeded source of random integers for generating runs. */
+import { drawRandom, scaleRandom } from '../util/random.ts';
+
+/** Uniform integers from 0 to `max`, the same for the same seed. */
+export type RandomSource = (max: number) => number;
+
+export function createRandomSource(seed: number): RandomSource {
+  let counter = 0;
+  return (max) => scaleRandom(drawRandom(seed, 0xd1ce, counter++), max);
+}
+
+export const pickRandom = <T>(list: readonly T[], dice: RandomSource): T => list[dice(list.length - 1)]!;
