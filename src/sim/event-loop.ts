@@ -47,12 +47,12 @@ export function takeEventDueBy(world: World, time: Micros): boolean {
   passTimeTo(world, due);
   dequeue(queue);
   beginEvent(world);
-  finishEvent(world, occur(world, kind, data, envelope));
+  finishEvent(world, dispatchEvent(world, kind, data, envelope));
   return true;
 }
 
 /** Lets what was due happen, and names its kind. `envelope` is there when the kind has one. */
-function occur(world: World, kind: DueKind, data: number, envelope: Envelope): EventKind {
+function dispatchEvent(world: World, kind: DueKind, data: number, envelope: Envelope): EventKind {
   switch (kind) {
     case DueKind.message:
       if (envelope.fate === 'lose') loseMessage(world, envelope, 'loss');

@@ -19,9 +19,9 @@ import { type InitialServer, type Run, type RunCommand, type RunOptions, SIMULAT
 import { isInteger, isRecord, type ParseResult, showValue } from './util/validation.ts';
 
 /** No run that a person makes is longer; what is, would not fit into the memory of the page. */
-const MOST_COMMANDS = 100_000;
-const LONGEST_INITIAL_LOG = 1000;
-const HIGHEST_TERM = 1_000_000;
+const MAX_COMMANDS = 100_000;
+const MAX_INITIAL_LOG_LENGTH = 1000;
+const MAX_TERM = 1_000_000;
 
 /** Options that may be absent, each from its lowest value to its highest. */
 const NUMBERS = [
@@ -75,7 +75,7 @@ function readOptions(raw: unknown): RunOptions {
     servers,
     ...paperOptionsOf(raw),
     maxEntries,
-    dials: readDials(raw['dials']),
+    dials: readSettings(raw['dials']),
   };
   for (const [name, min, max] of NUMBERS) {
     const value = raw[name];
@@ -115,7 +115,7 @@ function readUnsafe(raw: unknown): readonly MutantId[] {
   return sortMutants(ids);
 }
 
-function readDials(raw: unknown): RunSettings {
+function readSettings(raw: unknown): RunSettings {
   if (!isRecord(raw)) throw new Problem('The dials of the run must be an object.');
   const dials: Record<string, number> = {};
   for (const dial of SETTINGS) {
@@ -132,8 +132,8 @@ function readDials(raw: unknown): RunSettings {
 /** In the order of their positions, as a world takes them. */
 function readCommands(raw: unknown): RunCommand[] {
   if (!Array.isArray(raw)) throw new Problem('The commands of the run must be a list.');
-  if (raw.length > MOST_COMMANDS)
-    throw new Problem(`A run may have at most ${MOST_COMMANDS} commands, and this has ${raw.length}.`);
+  if (raw.length > MAX_COMMANDS)
+    throw new Problem(`A run may have at most ${MAX_COMMANDS} commands, and this has ${raw.length}.`);
   let last = { at: 0, after: 0 };
   return raw.map((item: unknown, i) => {
     const where = `Command ${i + 1}`;
@@ -162,19 +162,19 @@ function readInitial(raw: unknown, servers: number): InitialServer[] {
       throw new Problem(`There is no S${showValue(id)} to start with a history: the run has S1 to S${servers}.`);
     if (seen.has(id)) throw new Problem(`S${id} is given two histories to start with.`);
     seen.add(id);
-    if (!isInteger(currentTerm, 0, HIGHEST_TERM))
-      throw new Problem(`S${id}: its term must be a whole number from 0 to ${HIGHEST_TERM}.`);
+    if (!isInteger(currentTerm, 0, MAX_TERM))
+      throw new Problem(`S${id}: its term must be a whole number from 0 to ${MAX_TERM}.`);
     if (!isInteger(votedFor, 0, servers))
       throw new Problem(`S${id}: its vote must be the number of a server, or 0 for none.`);
     return { id, currentTerm, votedFor, log: readLog(id, currentTerm, log) };
   });
-  agree(initial);
+  requireLogMatching(initial);
   return initial;
 }
 
 function readLog(id: number, currentTerm: number, raw: unknown): number[] {
-  if (!Array.isArray(raw) || raw.length > LONGEST_INITIAL_LOG) {
-    throw new Problem(`S${id}: its log must be a list of at most ${LONGEST_INITIAL_LOG} terms.`);
+  if (!Array.isArray(raw) || raw.length > MAX_INITIAL_LOG_LENGTH) {
+    throw new Problem(`S${id}: its log must be a list of at most ${MAX_INITIAL_LOG_LENGTH} terms.`);
   }
   raw.forEach((term: unknown, i) => {
     const before = i === 0 ? 1 : (raw[i - 1] as number);
@@ -187,7 +187,7 @@ function readLog(id: number, currentTerm: number, raw: unknown): number[] {
   return raw as number[];
 }
 
-function agree(initial: readonly InitialServer[]): void {
+function requireLogMatching(initial: readonly InitialServer[]): void {
   for (const a of initial) {
     for (const b of initial) {
       const mismatch = findLogMatchingViolation(a.log, b.log);

@@ -41,7 +41,7 @@ export function logCell(entry: Entry, log: Log, world: World): LogCell {
 }
 
 /** A frame must not cost more as the log grows. */
-const SEARCHED = 300;
+const MAX_LOOKBACK = 300;
 
 const serialIn = (entry: Entry | undefined): Serial | null =>
   entry?.payload.kind === 'command' ? serialOf(entry.payload.command) : null;
@@ -50,7 +50,7 @@ const serialIn = (entry: Entry | undefined): Serial | null =>
 function firstCopy(entry: Entry, log: Log, world: World): number {
   const serial = serialIn(entry);
   if (serial === null) return 0;
-  for (let index = Math.max(serial.clientId, entry.index - SEARCHED); index < entry.index; index++) {
+  for (let index = Math.max(serial.clientId, entry.index - MAX_LOOKBACK); index < entry.index; index++) {
     const other = serialIn(entryHeldAt(world, log, index));
     if (other?.clientId === serial.clientId && other.sequenceNum === serial.sequenceNum) return index;
   }

@@ -27,7 +27,7 @@ export function stateHash(world: World): number {
   // Only where it changed hands, so that runs of which it never did keep their digest.
   if (world.manual !== (world.run.clock === 'manual')) add('clock');
   world.unsafe.forEach(add);
-  for (const { id, default: usual, later } of DIAL_LIST) {
+  for (const { id, default: usual, later } of SETTING_LIST) {
     if (later !== true) add(world.dials[id]);
     else if (world.dials[id] !== usual) [id, world.dials[id]].forEach(add);
   }
@@ -47,7 +47,7 @@ export function stateHash(world: World): number {
   return hash >>> 0;
 }
 
-const DIAL_LIST: readonly SettingDefinition[] = SETTINGS;
+const SETTING_LIST: readonly SettingDefinition[] = SETTINGS;
 
 type Add = (value: number | string) => void;
 

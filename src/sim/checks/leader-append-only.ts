@@ -9,7 +9,7 @@ export const leaderAppendOnly: CheckHooks = {
   logChanged: ({ ghost, server, before, after, report }, from) => {
     const term = after.persistent.currentTerm;
     const { log } = before.persistent;
-    if (!leadsOn(before, after) || from > lastIndex(log)) return;
+    if (!remainsLeader(before, after) || from > lastIndex(log)) return;
     const creation = termGhost(ghost, termAt(log, from));
     report('leaderAppendOnly', {
       against: (creation && createdAt(creation, from)?.event) ?? NO_EVENT,
@@ -22,7 +22,7 @@ export const leaderAppendOnly: CheckHooks = {
   /** A snapshot stands for the entries that it takes away, and knows only those that were applied (§7). */
   snapshotChanged: ({ server, before, after, report }, { index }) => {
     const { lastApplied } = before.volatile;
-    if (!leadsOn(before, after) || index <= lastApplied) return;
+    if (!remainsLeader(before, after) || index <= lastApplied) return;
     report('leaderAppendOnly', {
       against: NO_EVENT,
       servers: [server],
@@ -33,7 +33,7 @@ export const leaderAppendOnly: CheckHooks = {
   },
 };
 
-const leadsOn = (before: Server, after: Server): boolean =>
+const remainsLeader = (before: Server, after: Server): boolean =>
   before.volatile.role.name === 'leader' &&
   after.volatile.role.name === 'leader' &&
   before.persistent.currentTerm === after.persistent.currentTerm;

@@ -49,7 +49,7 @@ const COMMIT_ADVANCED = HOOKS.flatMap(({ commitAdvanced }) => commitAdvanced ?? 
 const APPLIED = HOOKS.flatMap(({ applied }) => applied ?? []);
 
 /** After so many violations nothing new is learnt from another one. */
-const MOST_VIOLATIONS = 200;
+const MAX_VIOLATIONS = 200;
 
 /** The logs that servers start with, before the first event. */
 export function checkStartingLogs(world: World, ghost: Ghost): void {
@@ -78,20 +78,20 @@ export function noteAcknowledgement(
 export function checkServer(world: World, ghost: Ghost, node: SimNode): void {
   const before = ghost.watched ?? world.draft.before!;
   ghost.watched = node.server;
-  watchSince(world, ghost, node, before);
+  checkChangeSince(world, ghost, node, before);
 }
 
-function watchSince(world: World, ghost: Ghost, node: SimNode, before: Server): void {
+function checkChangeSince(world: World, ghost: Ghost, node: SimNode, before: Server): void {
   const after = node.server;
   const durableChanged = node.durable !== ghost.durable[node.id];
   const acknowledged = ghost.acknowledgements.length > 0;
   // During a membership change the server is watched before its effects run, so its applications arrive afterward.
   const applied = ghost.applications.length > 0;
-  if (!durableChanged && !acknowledged && !applied && (before === after || isPrivate(before, after))) return;
+  if (!durableChanged && !acknowledged && !applied && (before === after || isIrrelevantChange(before, after))) return;
   const change = changeOf(world, ghost, node.id, before, after);
   if (before !== after) {
-    watchRole(change, world);
-    watchLog(change);
+    checkRole(change, world);
+    checkLog(change);
     const snapshot = snapshotOf(after.persistent.log);
     // A restart may come back to an older one; that is no step of the protocol.
     if (snapshot !== null && snapshot !== before.persistent.log.base && world.draft.command?.name !== 'restart') {
@@ -102,13 +102,13 @@ function watchSince(world: World, ghost: Ghost, node: SimNode, before: Server): 
   const roleChanged = before.volatile.role.name !== after.volatile.role.name;
   if (durableChanged || roleChanged) countOwnCopy(change, node);
   if (acknowledged) countAcknowledgements(change, node);
-  if (before !== after) watchMembers(change, world);
-  if (after.volatile.commitIndex > before.volatile.commitIndex) watchCommit(change);
-  if (applied) watchApplications(change);
+  if (before !== after) checkConfiguration(change, world);
+  if (after.volatile.commitIndex > before.volatile.commitIndex) checkCommitIndex(change);
+  if (applied) checkAppliedEntries(change);
 }
 
 /** What changed is a server's own book-keeping, such as a leader's matchIndex: no property speaks about it. */
-function isPrivate({ persistent, volatile }: Server, after: Server): boolean {
+function isIrrelevantChange({ persistent, volatile }: Server, after: Server): boolean {
   return (
     persistent === after.persistent &&
     volatile.role.name === after.volatile.role.name &&
@@ -143,12 +143,12 @@ function addViolation(world: World, violation: Violation): void {
       other.servers[0] === servers[0] &&
       other.servers[1] === servers[1],
   );
-  if (known || length === MOST_VIOLATIONS) return;
+  if (known || length === MAX_VIOLATIONS) return;
   world.violations = appendItem(world.violations, violation);
   world.draft.marks |= EventMark.violation;
 }
 
-function watchRole(change: ServerChange, world: World): void {
+function checkRole(change: ServerChange, world: World): void {
   const { ghost, before, after, server, event } = change;
   const was = before.volatile.role.name === 'leader' ? before.persistent.currentTerm : 0;
   const is = after.volatile.role.name === 'leader' ? after.persistent.currentTerm : 0;
@@ -162,7 +162,7 @@ function watchRole(change: ServerChange, world: World): void {
   beginLeadership(ghost, after, configurationOf(after, world.options), event);
 }
 
-function watchLog(change: ServerChange): void {
+function checkLog(change: ServerChange): void {
   const { ghost, before, after, server, event } = change;
   const { log } = after.persistent;
   if (log === before.persistent.log) return;
@@ -231,7 +231,7 @@ function countCopy(
  * MC-2: who decides for a leader may change with its log, and fewer may be needed than before. One that has just resigned
  * because it is no member any more may have committed by that (MC-9).
  */
-function watchMembers(change: ServerChange, { options, draft }: World): void {
+function checkConfiguration(change: ServerChange, { options, draft }: World): void {
   const { ghost, server, before, after } = change;
   const { currentTerm } = after.persistent;
   const led = before.volatile.role.name === 'leader' && before.persistent.currentTerm === currentTerm;
@@ -246,7 +246,7 @@ function watchMembers(change: ServerChange, { options, draft }: World): void {
 
 function commitAgreed(change: ServerChange, leader: LeaderGhost): void {
   const { term, log, committed } = leader;
-  const agreed = agreedBy(leader);
+  const agreed = majorityIndex(leader);
   if (agreed <= committed) return;
   leader.committed = agreed;
   for (let i = change.ghost.ledger.length + 1; i <= agreed; i++) {
@@ -257,13 +257,13 @@ function commitAgreed(change: ServerChange, leader: LeaderGhost): void {
 }
 
 /** JC-1: while the members change, the old and the new ones need a majority each, whatever rule is off. */
-function agreedBy({ configuration, acked, committed }: LeaderGhost): Index {
+function majorityIndex({ configuration, acked, committed }: LeaderGhost): Index {
   const { voters, outgoing } = configuration;
-  const byNew = agreedIn(acked, voters, committed);
-  return outgoing.length === 0 ? byNew : Math.min(byNew, agreedIn(acked, outgoing, committed));
+  const byNew = majorityIndexIn(acked, voters, committed);
+  return outgoing.length === 0 ? byNew : Math.min(byNew, majorityIndexIn(acked, outgoing, committed));
 }
 
-const agreedIn = (acked: Int32Array, group: readonly ServerId[], committed: Index): Index =>
+const majorityIndexIn = (acked: Int32Array, group: readonly ServerId[], committed: Index): Index =>
   agreedIndex(acked as unknown as readonly number[], group, majorityOf(group), committed);
 
 /**
@@ -287,7 +287,7 @@ function writeRow(change: ServerChange, row: CommittedRecord): void {
 }
 
 /** What has no row by now is believed without cause: it gets a row that says so. */
-function watchCommit(change: ServerChange): void {
+function checkCommitIndex(change: ServerChange): void {
   const { ghost, server, after, event } = change;
   const { log, currentTerm } = after.persistent;
   const { commitIndex } = after.volatile;
@@ -307,7 +307,7 @@ function isVerified({ ledger }: Ghost, log: Log, index: Index): boolean {
   return entry !== undefined && index <= ledger.length && sameEntry(entry, ledger.items[index - 1]!.entry);
 }
 
-function watchApplications(change: ServerChange): void {
+function checkAppliedEntries(change: ServerChange): void {
   const { ghost, server, event } = change;
   for (const { entry, content, expected } of ghost.applications) {
     for (const look of APPLIED) look(change, entry, expected);

@@ -72,7 +72,7 @@ type TimerCommand = 'timeout' | 'checkQuorum' | 'heartbeat' | 'silence';
 function timers(world: World): EnabledChoice[] {
   return world.nodes
     .flatMap((node) =>
-      TIMERS.map((kind) => ({ node, kind, act: actOf(world, node, kind), timer: timerOf(node, kind) })),
+      TIMERS.map((kind) => ({ node, kind, act: timerCommand(world, node, kind), timer: timerOf(node, kind) })),
     )
     .filter(({ node, act, timer }) => timer.deadline !== Infinity && canFire(world, node, act))
     .sort((a, b) => a.timer.deadline - b.timer.deadline || a.timer.seq - b.timer.seq)
@@ -84,7 +84,7 @@ function timers(world: World): EnabledChoice[] {
 }
 
 /** A leader's election timer starts no election: it ends a transfer (LT-4), and has the quorum checked (CQ-1). */
-function actOf({ options }: World, { server }: SimNode, kind: TimerKind): TimerCommand {
+function timerCommand({ options }: World, { server }: SimNode, kind: TimerKind): TimerCommand {
   if (kind !== 'election') return kind;
   return server.volatile.role.name === 'leader' && options.checkQuorum === true ? 'checkQuorum' : 'timeout';
 }

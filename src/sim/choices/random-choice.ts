@@ -18,12 +18,12 @@ export function randomChoice(world: World): TypedCommand | null {
   const possible = enabledChoices(world);
   const timers = possible.filter(({ what }) => what.kind === 'timer');
   const others = possible.filter(({ what }) => what.kind !== 'timer');
-  const aTimer = timers.length > 0 && (others.length === 0 || roll(world, 0, ONE_IN) === 0);
+  const aTimer = timers.length > 0 && (others.length === 0 || drawBelow(world, 0, ONE_IN) === 0);
   const drawnFrom: readonly EnabledChoice[] = aTimer ? timers : others;
-  return drawnFrom[roll(world, 1, drawnFrom.length)]?.acts[0] ?? null;
+  return drawnFrom[drawBelow(world, 1, drawnFrom.length)]?.acts[0] ?? null;
 }
 
 /** From 0 to `sides` - 1. */
-function roll({ run, events }: World, die: number, sides: number): number {
+function drawBelow({ run, events }: World, die: number, sides: number): number {
   return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.choice, die, 0), events), sides - 1);
 }

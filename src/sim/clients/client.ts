@@ -58,7 +58,7 @@ export function invokeOperation(
     sequenceNum: 0,
   };
   world.clients.open.push(operation);
-  ask(world, operation, target || firstServer(world, client, way), 'asks');
+  sendRequest(world, operation, target || firstServer(world, client, way), 'asks');
 }
 
 /** Its next operation is due that nobody has asked for by hand. */
@@ -81,15 +81,15 @@ export function receiveResponse(world: World, { body, from, sentBy }: Envelope):
   switch (body.answer.status) {
     case 'applied':
     case 'read':
-      return hearResult(world, operation, body, body.answer.index, sentBy);
+      return handleResult(world, operation, body, body.answer.index, sentBy);
     case 'unknown':
-      return repeatOrEnd(world, operation);
+      return retryOrFinish(world, operation);
     case 'notLeader':
-      return tryElsewhere(world, operation, from, body.answer.leaderId);
+      return tryAnotherServer(world, operation, from, body.answer.leaderId);
   }
 }
 
-function hearResult(
+function handleResult(
   world: World,
   operation: SimOperation,
   body: ClientResponse,
@@ -108,10 +108,10 @@ function hearResult(
 /** CL-2: the write that asked for the session sets out, and so do those that were queued behind it. */
 function beginSession(world: World, client: SimClient, operation: SimOperation, clientId: Index): void {
   client.clientId = clientId;
-  ask(world, operation, operation.asked, 'asks');
+  sendRequest(world, operation, operation.asked, 'asks');
   const first = world.draft.operation;
   const queued = world.clients.open.filter((other) => other.client === client.id && other.search === 'queued');
-  for (const other of queued) ask(world, other, other.target || operation.asked, 'asks');
+  for (const other of queued) sendRequest(world, other, other.target || operation.asked, 'asks');
   world.draft.operation = first;
 }
 
@@ -122,14 +122,14 @@ function loseSession(world: World, client: SimClient, operation: SimOperation): 
     client.sequenceNum = 0;
   }
   if (operation.doubtful || operation.attempts >= MAX_ATTEMPTS) giveUp(world, { ...operation, remark: 'expired' });
-  else ask(world, { ...operation, registers: true, clientId: 0, sequenceNum: 0 }, operation.asked, 'asks');
+  else sendRequest(world, { ...operation, registers: true, clientId: 0, sequenceNum: 0 }, operation.asked, 'asks');
 }
 
 /** The server asked is down: like a refused connection, this is known at once and certain. */
 export function connectionRefused(world: World, envelope: Envelope): void {
   const { body, to } = envelope;
   const operation = body.type === 'ClientRequest' ? findOpenOperation(world, body.request) : undefined;
-  if (operation !== undefined) tryElsewhere(world, operation, to, 0);
+  if (operation !== undefined) tryAnotherServer(world, operation, to, 0);
 }
 
 /** The answer has taken too long. The request or the answer may be lost, or late: the client cannot know. */
@@ -137,11 +137,11 @@ export function timeOutRequest(world: World, operation: SimOperation): void {
   world.draft.cause = operation.askedBy;
   world.draft.since = operation.askedAt;
   if (operation.search === 'queued') giveUp(world, operation);
-  else repeatOrEnd(world, operation);
+  else retryOrFinish(world, operation);
 }
 
 /** To read or to register once more does no harm, so that needs no retries. */
-function repeatOrEnd(world: World, operation: SimOperation): void {
+function retryOrFinish(world: World, operation: SimOperation): void {
   const { way, registers, retries, attempts, asked, target } = operation;
   const client = clientOf(world.clients, operation.client);
   // CL-1: whoever stays silent or has stepped down is not asked first again: it may be cut off, or stand still.
@@ -150,7 +150,7 @@ function repeatOrEnd(world: World, operation: SimOperation): void {
   if (!mayRepeat || attempts >= MAX_ATTEMPTS) return end(world, operation, registers ? 'gaveUp' : 'unknown');
   // Whoever sends a read to one server wants to know what that server says.
   const server = way !== null && asked === target ? target : client.leader || anotherServer(world, client, asked);
-  ask(world, registers ? operation : { ...operation, doubtful: true, retries: retries + 1 }, server, 'repeats');
+  sendRequest(world, registers ? operation : { ...operation, doubtful: true, retries: retries + 1 }, server, 'repeats');
 }
 
 /** The pause after a refusal is over. */
@@ -158,7 +158,7 @@ export function retryOperation(world: World, operation: SimOperation): void {
   const client = clientOf(world.clients, operation.client);
   world.draft.cause = operation.askedBy;
   world.draft.since = operation.askedAt;
-  ask(world, operation, client.leader || anotherServer(world, client, operation.asked), 'tries');
+  sendRequest(world, operation, client.leader || anotherServer(world, client, operation.asked), 'tries');
 }
 
 /** The patience with a request begins. */
@@ -195,7 +195,7 @@ export function markDuplicated(world: World, request: RequestId): void {
   if (operation !== undefined) update(world, { ...operation, doubtful: true });
 }
 
-function ask(world: World, operation: SimOperation, server: ServerId, search: PendingStep): void {
+function sendRequest(world: World, operation: SimOperation, server: ServerId, search: PendingStep): void {
   const { clients } = world;
   const ready = withSequenceNum(clientOf(clients, operation.client), operation);
   const isQueued = mustQueue(clients, ready);
@@ -214,12 +214,12 @@ function ask(world: World, operation: SimOperation, server: ServerId, search: Pe
   if (!world.manual) startRequestTimer(world, asking);
 }
 
-function tryElsewhere(world: World, operation: SimOperation, refusedBy: ServerId, hint: ServerId): void {
+function tryAnotherServer(world: World, operation: SimOperation, refusedBy: ServerId, hint: ServerId): void {
   const client = clientOf(world.clients, operation.client);
   client.leader = hint === refusedBy ? 0 : hint;
   if (operation.attempts >= MAX_ATTEMPTS) return giveUp(world, operation);
-  if (client.leader !== 0) return ask(world, operation, client.leader, 'sentOn');
-  if (world.manual) return ask(world, operation, anotherServer(world, client, refusedBy), 'tries');
+  if (client.leader !== 0) return sendRequest(world, operation, client.leader, 'sentOn');
+  if (world.manual) return sendRequest(world, operation, anotherServer(world, client, refusedBy), 'tries');
   // A new number for the attempt to come, so that the patience with the refused one runs out unnoticed.
   const request = world.clients.nextRequest++;
   update(world, { ...operation, search: 'looks', request, askedAt: world.now, askedBy: world.events });

@@ -19,11 +19,11 @@ export function atApplySwitchRejection(world: World): CommandRejection | null {
     [node.server.persistent, node.durable].some(({ log }) => hasUnappliedConfiguration(node, log)),
   );
   if (unsettled !== undefined) return rejectCommand('membersUnsettled', { server: unsettled.id });
-  return world.options.membersAtApply === true ? refusalToSwitchOff(world) : refusalToSwitchOn(world);
+  return world.options.membersAtApply === true ? switchOffRejection(world) : switchOnRejection(world);
 }
 
 /** A pending disk write or message could still give a server a configuration entry that it would then not use. */
-function refusalToSwitchOn(world: World): CommandRejection | null {
+function switchOnRejection(world: World): CommandRejection | null {
   const writing = world.nodes.find((node) =>
     node.writes.some(({ persistent }) => hasUnappliedConfiguration(node, persistent.log)),
   );
@@ -39,7 +39,7 @@ function refusalToSwitchOn(world: World): CommandRejection | null {
  * A newer leader may have been elected, and may have committed entries, under the configuration before the latest one. A
  * deposed leader could then move to the configuration after the latest one without asking anyone.
  */
-function refusalToSwitchOff({ nodes }: World): CommandRejection | null {
+function switchOffRejection({ nodes }: World): CommandRejection | null {
   const newestTerm = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));
   const deposed = nodes.find(({ status, server: { persistent, volatile } }) => {
     const leads = status !== 'down' && volatile.role.name === 'leader';

@@ -71,25 +71,25 @@ export function fireTimer(world: World, node: SimNode, kind: TimerKind): void {
 export function finishWrite(world: World, node: SimNode): void {
   setEventServer(world, node);
   const write = completeOldestWrite(world, node);
-  dates(world, write);
+  setCauseToWrite(world, write);
   if (node.status === 'paused') {
     node.inbox.push({ envelope: null, write });
     world.draft.marks |= EventMark.waits;
-  } else hearOfWrite(world, node, write);
+  } else notifyWriteDone(world, node, write);
 }
 
 /** A finished write that waited for a resume. */
 export function reportWrite(world: World, node: SimNode): void {
   setEventServer(world, node);
   const { write } = node.reports.shift()!;
-  dates(world, write);
+  setCauseToWrite(world, write);
   if (node.status === 'paused') {
     node.inbox.push({ envelope: null, write });
     world.draft.marks |= EventMark.waits;
-  } else hearOfWrite(world, node, write);
+  } else notifyWriteDone(world, node, write);
 }
 
-function hearOfWrite(world: World, node: SimNode, write: DiskWrite): void {
+function notifyWriteDone(world: World, node: SimNode, write: DiskWrite): void {
   releaseHeldMessages(world, node);
   stepServer(world, node, { type: 'written', write: write.write, lastIndex: write.lastIndex });
 }
@@ -100,7 +100,7 @@ function carries(world: World, envelope: Envelope): void {
   world.draft.since = envelope.sentAt;
 }
 
-function dates(world: World, write: DiskWrite): void {
+function setCauseToWrite(world: World, write: DiskWrite): void {
   world.draft.cause = write.issuedBy;
   world.draft.since = write.issuedAt;
   world.draft.written = write.lastIndex;

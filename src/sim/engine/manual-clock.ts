@@ -12,7 +12,7 @@ import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
 /** What happens by itself when its time comes, and under the manual clock never does. */
-const BY_ITSELF: readonly number[] = [
+const AUTOMATIC_KINDS: readonly number[] = [
   DueKind.election,
   DueKind.heartbeat,
   DueKind.silence,
@@ -28,7 +28,7 @@ const BY_ITSELF: readonly number[] = [
 export function switchToManualClock(world: World): void {
   world.manual = true;
   holdAllMessages(world);
-  removeWhere(world.queue, (slot) => BY_ITSELF.includes(world.queue.kind[slot]!));
+  removeWhere(world.queue, (slot) => AUTOMATIC_KINDS.includes(world.queue.kind[slot]!));
   for (const node of world.nodes) for (const kind of TIMERS) node[kind].queuedSeq = -1;
   retryAllNow(world);
 }

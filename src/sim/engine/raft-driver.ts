@@ -14,7 +14,7 @@ import { CLIENT } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
 /** For so many entries of one event it is told what sessions made of them. */
-const MOST_REPORTED = 16;
+const MAX_SESSION_REPORTS = 16;
 
 export function stepServer(world: World, node: SimNode, input: Input): void {
   const { server, effects, fired } = step(node.server, input, world.options, leaseClock(world, node));
@@ -25,7 +25,7 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
   let durable: DiskWrite | null = null;
   for (const effect of effects) {
     if (effect.type === 'persist') durable = issueWrite(world, node, effect);
-    else perform(world, node, effect);
+    else performEffect(world, node, effect);
   }
   // A disk without latency: the write is durable within the event, and Raft hears of it at once.
   if (durable !== null)
@@ -50,7 +50,7 @@ export function compactServerLog(world: World, node: SimNode, machine: StateMach
 }
 
 /** Everything but writing, which comes first among a step's effects. */
-function perform(world: World, node: SimNode, effect: Exclude<Effect, { type: 'persist' }>): void {
+function performEffect(world: World, node: SimNode, effect: Exclude<Effect, { type: 'persist' }>): void {
   switch (effect.type) {
     case 'send': {
       const { to, message, after } = effect;
@@ -72,7 +72,7 @@ function perform(world: World, node: SimNode, effect: Exclude<Effect, { type: 'p
       if (world.results.length === 0) world.firstResult = effect.index;
       world.results.push(node.machine);
       // A restarted server applies its whole log in one event.
-      if (world.results.length <= MOST_REPORTED) report(world, node.machine.fired);
+      if (world.results.length <= MAX_SESSION_REPORTS) report(world, node.machine.fired);
       return;
     }
     case 'restore':

@@ -34,7 +34,7 @@ function durationOf(world: World, node: SimNode, kind: TimerKind): Micros {
     case 'heartbeat':
       return heartbeatInterval(world, node);
     case 'silence':
-      return shortestSilence(world, node);
+      return silenceTimeout(world, node);
   }
 }
 
@@ -133,7 +133,7 @@ function heartbeatInterval(world: World, node: SimNode): Micros {
 }
 
 /** PV-2, CQ-3: after so much silence a follower would vote for another. */
-function shortestSilence(world: World, node: SimNode): Micros {
+function silenceTimeout(world: World, node: SimNode): Micros {
   const { electionTimeoutMin, timerJitter } = world.dials;
   if (timerJitter === 0) return electionTimeoutMin;
   return electionTimeoutMin + jitter(world, node, RandomPurpose.silenceJitter, node.silenceDraws++);

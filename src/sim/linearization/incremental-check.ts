@@ -119,7 +119,7 @@ function extend(record: KeyLinearization, news: KeyUpdate, budget?: number): Ext
   for (let attempt = 0; ; attempt++) {
     const kept = Math.max(0, settled - REOPENED[attempt]!);
     const { point: floor, valueAfter: initial } = order[kept - 1] ?? { point: 0, valueAfter: null };
-    const calls = callsBehind(record, kept, floor, news);
+    const calls = callsAfter(record, kept, floor, news);
     const later = calls.map(({ recorded }) => (recorded.call < floor ? { ...recorded, call: floor } : recorded));
     const verdict = checkHistory(later, { initial, ...(budget !== undefined && { budget }) });
     if (verdict.kind === 'undecided') return 'undecided';
@@ -137,7 +137,7 @@ function extend(record: KeyLinearization, news: KeyUpdate, budget?: number): Ext
 }
 
 /** What may stand behind the first `kept` places, which end at `floor`. Writes given up before that wait for a wider attempt. */
-function callsBehind(
+function callsAfter(
   { order, unknown }: KeyLinearization,
   kept: number,
   floor: number,

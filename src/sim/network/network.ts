@@ -37,23 +37,23 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
     0,
     body,
   );
-  carry(world, envelope);
+  scheduleDelivery(world, envelope);
   if (
     duplication > 0 &&
     from !== CLIENT &&
     to !== CLIENT &&
-    chance(world, RandomPurpose.duplication, from, to, counter, duplication)
+    drawChance(world, RandomPurpose.duplication, from, to, counter, duplication)
   ) {
     const arrival = world.now + later + latency(world, RandomPurpose.duplicateLatency, from, to, counter);
-    carry(world, createEnvelope(world, from, to, arrival, 'arrive', envelope.id, body));
+    scheduleDelivery(world, createEnvelope(world, from, to, arrival, 'arrive', envelope.id, body));
   }
 }
 
 function isLost(world: World, from: ServerId, to: ServerId, counter: number): boolean {
   const { loss } = world.dials;
-  if (loss > 0 && chance(world, RandomPurpose.loss, from, to, counter, loss)) return true;
+  if (loss > 0 && drawChance(world, RandomPurpose.loss, from, to, counter, loss)) return true;
   const poor = findDegradedLink(world, from, to);
-  return poor !== undefined && chance(world, RandomPurpose.flakyLink, from, to, counter, poor.loss * 10);
+  return poor !== undefined && drawChance(world, RandomPurpose.flakyLink, from, to, counter, poor.loss * 10);
 }
 
 function isClientCut({ clients }: World, envelope: Pick<Envelope, 'from' | 'to' | 'body'>): boolean {
@@ -61,7 +61,7 @@ function isClientCut({ clients }: World, envelope: Pick<Envelope, 'from' | 'to' 
   return clients.all[clientOfEnvelope(envelope) - 1]?.cutFrom.includes(server) === true;
 }
 
-function carry(world: World, envelope: Envelope): void {
+function scheduleDelivery(world: World, envelope: Envelope): void {
   enqueue(world.queue, envelope.deliverAt, world.seq++, DueKind.message, 0, envelope);
 }
 
@@ -75,7 +75,7 @@ export function rescheduleMessage(world: World, envelope: Envelope, deliverAt: M
     fate: held ? 'held' : envelope.fate === 'held' ? 'arrive' : envelope.fate,
   };
   if (held) world.held.push(changed);
-  else carry(world, changed);
+  else scheduleDelivery(world, changed);
 }
 
 /** The user takes the clock: everything in flight waits, whatever its fate was. */
@@ -93,7 +93,7 @@ export function sendAllHeld(world: World): void {
     const { from, to } = envelope;
     const counter = world.sentOn[linkIndex(world, from, to)]!++;
     const deliverAt = world.now + latency(world, RandomPurpose.latency, from, to, counter);
-    carry(world, { ...envelope, deliverAt, fate: 'arrive' });
+    scheduleDelivery(world, { ...envelope, deliverAt, fate: 'arrive' });
   }
 }
 
@@ -106,7 +106,7 @@ export function sendDuplicate(world: World, original: Envelope): void {
     : world.now + latency(world, RandomPurpose.duplicateLatency, from, to, counter);
   const copy = createEnvelope(world, from, to, arrival, world.manual ? 'held' : 'arrive', id, body);
   if (world.manual) world.held.push(copy);
-  else carry(world, copy);
+  else scheduleDelivery(world, copy);
 }
 
 /** Cuts a directed link: what is under way on it stops now, each message as an event of its own. */
@@ -218,7 +218,7 @@ function latency(world: World, purpose: RandomPurpose, from: ServerId, to: Serve
 }
 
 /** True in `perMille` of a thousand draws. */
-function chance(
+function drawChance(
   world: World,
   purpose: RandomPurpose,
   from: ServerId,

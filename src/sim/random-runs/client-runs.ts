@@ -76,7 +76,7 @@ export function injectFault(
   breaksClocks: boolean,
 ): void {
   if (dice(9) === 0) replaceLeader(world, dice, pickRandom(ways, dice), breaksClocks);
-  else disturb(world, dice, breaksClocks ? [...FAULTS, ...FAULTS_OF_CLOCKS] : FAULTS);
+  else executeRandomFault(world, dice, breaksClocks ? [...FAULTS, ...CLOCK_FAULTS] : FAULTS);
 }
 
 /** Without these reads, clients would soon stop contacting a partitioned leader. */
@@ -131,9 +131,9 @@ const FAULTS: readonly CommandName[] = [
   'compact',
 ];
 /** A lease assumes that none of these happens (LL-2). A timer that is made to run out is a clock that jumps. */
-const FAULTS_OF_CLOCKS: readonly CommandName[] = ['drift', 'pause', 'timeout', 'silence'];
+const CLOCK_FAULTS: readonly CommandName[] = ['drift', 'pause', 'timeout', 'silence'];
 
-function disturb(world: World, dice: RandomSource, faults: readonly CommandName[]): void {
+function executeRandomFault(world: World, dice: RandomSource, faults: readonly CommandName[]): void {
   const server = 1 + dice(world.nodes.length - 1);
   const leader = newestLeader(world)?.id ?? server;
   switch (dice(11)) {
@@ -144,7 +144,7 @@ function disturb(world: World, dice: RandomSource, faults: readonly CommandName[
       executeCommand(world, 'partition', { sides: [[leader]] });
       return;
     case 3:
-      return bounce(world, server);
+      return crashAndRestart(world, server);
     case 4:
       executeCommand(world, 'transfer', { server: leader, to: server });
       return;
@@ -173,25 +173,26 @@ function replaceLeader(world: World, dice: RandomSource, way: ReadModeId, breaks
   executeCommand(world, 'setDial', { dial: 'writeRate', value: 0 });
   advanceTo(world, world.now + world.dials.electionTimeoutMin);
   executeCommand(world, 'cut', { a: old.id, b: rival.id });
-  awaitThat(world, () => rival.server.volatile.role.name !== 'follower');
+  advanceUntil(world, () => rival.server.volatile.role.name !== 'follower');
   executeCommand(world, 'partition', { sides: [[old.id]] });
   if (breaksClocks) executeCommand(world, 'drift', { server: old.id, rate: 10 + dice(90) });
-  if (dice(1) === 0) for (const node of world.nodes) if (node !== old && node !== rival) bounce(world, node.id);
-  awaitThat(world, () => (newestLeader(world) ?? old) !== old);
+  if (dice(1) === 0)
+    for (const node of world.nodes) if (node !== old && node !== rival) crashAndRestart(world, node.id);
+  advanceUntil(world, () => (newestLeader(world) ?? old) !== old);
   const id = world.clients.nextOperation;
   executeCommand(world, 'write', { key: 'x', value: String(id), target: newestLeader(world)?.id ?? 0 });
-  awaitThat(world, () => world.clients.open.every((operation) => operation.id !== id));
+  advanceUntil(world, () => world.clients.open.every((operation) => operation.id !== id));
   executeCommand(world, 'read', { key: 'x', way, target: old.id });
   executeCommand(world, 'setDial', { dial: 'writeRate', value: writeRate });
 }
 
 /** For one election timeout at most. */
-function awaitThat(world: World, holds: () => boolean): void {
+function advanceUntil(world: World, holds: () => boolean): void {
   const end = world.now + world.dials.electionTimeoutMax;
   while (world.now < end && !holds()) advanceTo(world, end, 1);
 }
 
-function bounce(world: World, server: ServerId): void {
+function crashAndRestart(world: World, server: ServerId): void {
   executeCommand(world, 'crash', { server });
   executeCommand(world, 'restart', { server });
 }

@@ -26,10 +26,10 @@ export function requiredServers(world: World): readonly ServerId[] {
   const goesByIt = (id: ServerId): boolean =>
     sameConfiguration(configurationOf(nodeOf(world, id).server, world.options), now);
   if (!isMajority(now, goesByIt)) return world.nodes.map(({ id }) => id);
-  return [...new Set([now, ...asked(leader)].flatMap(membersIn))].sort((a, b) => a - b);
+  return [...new Set([now, ...requestedConfigurations(leader)].flatMap(membersIn))].sort((a, b) => a - b);
 }
 
-function asked(leader: SimNode | null): readonly Configuration[] {
+function requestedConfigurations(leader: SimNode | null): readonly Configuration[] {
   const role = leader?.server.volatile.role;
   return role?.name === 'leader' ? role.extras.changes : [];
 }
@@ -40,7 +40,7 @@ export function dispensableServers(
   members: readonly ServerId[],
   some: readonly ServerId[],
 ): readonly ServerId[] {
-  const configurations = members.flatMap((member) => believedBy(world, member));
+  const configurations = members.flatMap((member) => configurationsUsedBy(world, member));
   return some.reduce<readonly ServerId[]>((missing, id) => {
     const more = [...missing, id];
     const canDecide = (one: Configuration) => isMajority(one, (voter) => !more.includes(voter));
@@ -53,7 +53,7 @@ export function isMembershipSettled(world: World): boolean {
   const leader = newestLeader(world);
   if (leader === null) return false;
   const { persistent, volatile } = leader.server;
-  if (asked(leader).length > 0) return false;
+  if (requestedConfigurations(leader).length > 0) return false;
   const now = latestConfiguration(persistent.log, world.options);
   return isVoterIn(now, leader.id) && !isJoint(now) && changeIndexOf(persistent.log) <= volatile.commitIndex;
 }
@@ -67,7 +67,7 @@ export function hasDisruptiveServer(world: World): boolean {
 }
 
 /** What it goes by, and what it is going to go by: with members at apply these differ for a while. */
-function believedBy(world: World, id: ServerId): readonly Configuration[] {
+function configurationsUsedBy(world: World, id: ServerId): readonly Configuration[] {
   const { server } = nodeOf(world, id);
   const latest = latestConfiguration(server.persistent.log, world.options);
   return [configurationOf(server, world.options), latest].filter(({ voters }) => voters.length > 0);

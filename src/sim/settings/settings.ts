@@ -8,7 +8,7 @@ interface Definition {
    * ms: values are stored in microseconds and shown in milliseconds; perMille: parts per thousand, shown in %;
    * the others: as they are.
    */
-  readonly unit: DialUnit;
+  readonly unit: SettingUnit;
   /** In stored units, both ends included. */
   readonly min: number;
   readonly max: number;
@@ -21,7 +21,7 @@ interface Definition {
   /** It concerns the clients as a whole, or each of them: then one client can have a value of its own. */
   readonly of?: 'clients' | 'eachClient';
 }
-type DialUnit = 'ms' | 'perMille' | 'perSecond' | 'entries' | 'count';
+type SettingUnit = 'ms' | 'perMille' | 'perSecond' | 'entries' | 'count';
 
 export const MAX_CLIENTS = 20;
 
@@ -239,7 +239,7 @@ export const DEFAULT_SETTINGS: Settings = Object.fromEntries(
   SETTINGS.map((dial) => [dial.id, dial.default]),
 ) as unknown as Settings;
 
-const SHOWN: Readonly<Record<DialUnit, (value: number) => string>> = {
+const FORMATTERS: Readonly<Record<SettingUnit, (value: number) => string>> = {
   ms: (value) => `${value / MS} ms`,
   perMille: (value) => `${value / 10} %`,
   perSecond: (value) => `${value} a second`,
@@ -248,7 +248,7 @@ const SHOWN: Readonly<Record<DialUnit, (value: number) => string>> = {
 };
 
 /** A value as people read it: `5 ms`, `2.5 %`, `100 entries`. */
-export const formatSetting = (dial: SettingDefinition, value: number): string => SHOWN[dial.unit](value);
+export const formatSetting = (dial: SettingDefinition, value: number): string => FORMATTERS[dial.unit](value);
 
 /** What is wrong with a value of a dial, as a sentence; null when nothing is. */
 export function settingProblem(dial: SettingDefinition, value: unknown): string | null {

@@ -8,7 +8,7 @@ export function possibleLeaders(holders: readonly ServerLog[]): readonly ServerL
   const leaders: ServerLog[] = [];
   // Whoever has the older log needs the votes of servers that leaders with newer ones have repaired.
   for (const one of holders.toSorted(newestFirst)) {
-    const voters = holders.filter(({ log }) => repairsOf(log, leaders).some((own) => isUpToDate(one.log, own)));
+    const voters = holders.filter(({ log }) => reachableLogs(log, leaders).some((own) => isUpToDate(one.log, own)));
     if (voters.length >= needed) leaders.push(one);
   }
   return leaders;
@@ -18,7 +18,7 @@ const newestFirst = ({ log: a }: ServerLog, { log: b }: ServerLog): number =>
   (b.at(-1) ?? 0) - (a.at(-1) ?? 0) || b.length - a.length;
 
 /** The log, and what it can become: a leader replaces the first entry that differs from its own, and all after it go. */
-function repairsOf(log: readonly Term[], leaders: readonly ServerLog[]): readonly (readonly Term[])[] {
+function reachableLogs(log: readonly Term[], leaders: readonly ServerLog[]): readonly (readonly Term[])[] {
   const logs = new Map([[log.join(' '), log]]);
   for (const own of logs.values()) {
     for (const leader of leaders) {

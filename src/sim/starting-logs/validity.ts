@@ -57,10 +57,10 @@ export function findLogMatchingViolation(a: readonly Term[], b: readonly Term[])
  */
 export function findLogProblems(holders: readonly ServerLog[]): readonly StartingLogProblem[] {
   const passed: ServerLog[] = [];
-  const begun = new Map<Term, Begun>();
+  const begun = new Map<Term, TermStart>();
   const problems: StartingLogProblem[] = [];
   for (const holder of holders) {
-    const problem = wrongAlone(holder) ?? mismatched(holder, passed) ?? secondLeader(holder, begun);
+    const problem = singleLogProblem(holder) ?? mismatched(holder, passed) ?? secondLeader(holder, begun);
     if (problem !== null) {
       problems.push(problem);
       continue;
@@ -69,7 +69,7 @@ export function findLogProblems(holders: readonly ServerLog[]): readonly Startin
     for (const [i, term] of holder.log.entries()) if (!begun.has(term)) begun.set(term, { holder, index: i + 1 });
   }
   // Counting votes takes all the logs, so they must be consistent first.
-  return problems.length > 0 ? problems : unwon(holders, begun);
+  return problems.length > 0 ? problems : unwinnableTerms(holders, begun);
 }
 
 /**
@@ -87,7 +87,7 @@ export function withCurrentTerms(
   return findLogProblems(next).length < findLogProblems(same).length ? next : same;
 }
 
-function wrongAlone({ id: server, currentTerm, log }: ServerLog): StartingLogProblem | null {
+function singleLogProblem({ id: server, currentTerm, log }: ServerLog): StartingLogProblem | null {
   const falls = log.findIndex((term, i) => i > 0 && term < log[i - 1]!);
   if (falls >= 0) return { kind: 'falls', server, index: falls + 1, term: log[falls]! };
   const ahead = log.findIndex((term) => term > currentTerm);
@@ -103,12 +103,12 @@ function mismatched({ id, log }: ServerLog, others: readonly ServerLog[]): Start
 }
 
 /** Where the entries of a term begin: behind them stands the log with which its leader was elected. */
-interface Begun {
+interface TermStart {
   readonly holder: ServerLog;
   readonly index: Index;
 }
 
-function secondLeader({ id, log }: ServerLog, begun: ReadonlyMap<Term, Begun>): StartingLogProblem | null {
+function secondLeader({ id, log }: ServerLog, begun: ReadonlyMap<Term, TermStart>): StartingLogProblem | null {
   for (const [i, term] of log.entries()) {
     const other = begun.get(term);
     if (other === undefined || term === log[i - 1] || other.index === i + 1) continue;
@@ -117,10 +117,13 @@ function secondLeader({ id, log }: ServerLog, begun: ReadonlyMap<Term, Begun>): 
   return null;
 }
 
-function unwon(holders: readonly ServerLog[], begun: ReadonlyMap<Term, Begun>): readonly StartingLogProblem[] {
+function unwinnableTerms(
+  holders: readonly ServerLog[],
+  begun: ReadonlyMap<Term, TermStart>,
+): readonly StartingLogProblem[] {
   const problems = new Map<ServerId, StartingLogProblem>();
   const needed = majorityOf(holders.map(({ id }) => id));
-  const bringers = holders.map((holder) => latestBringer(holder, holders, begun, needed));
+  const bringers = holders.map((holder) => latestSourceTerm(holder, holders, begun, needed));
   for (const [term, { holder, index }] of [...begun].sort(([a], [b]) => a - b)) {
     if (problems.has(holder.id)) continue;
     const base = holder.log.slice(0, index - 1);
@@ -140,10 +143,10 @@ function unwon(holders: readonly ServerLog[], begun: ReadonlyMap<Term, Begun>): 
 }
 
 /** The latest term whose leader can have brought a server all of its log without an entry of its own; 0 for none. */
-function latestBringer(
+function latestSourceTerm(
   { currentTerm, log }: ServerLog,
   holders: readonly ServerLog[],
-  begun: ReadonlyMap<Term, Begun>,
+  begun: ReadonlyMap<Term, TermStart>,
   needed: number,
 ): Term {
   // A term that has left no entry may have had any leader, if a majority has reached it.

@@ -92,7 +92,7 @@ export function enqueue(
   queue.kind[slot] = kind;
   queue.data[slot] = data;
   queue.envelope[slot] = envelope;
-  rise(queue, queue.size++, slot);
+  siftUp(queue, queue.size++, slot);
 }
 
 /** The slot that is due first; the queue must not be empty. */
@@ -107,7 +107,7 @@ export function dequeue(queue: EventQueue): void {
   const last = heap[--queue.size]!;
   heap[queue.size] = first;
   queue.envelope[first] = null;
-  if (queue.size > 0) sink(queue, 0, last);
+  if (queue.size > 0) siftDown(queue, 0, last);
 }
 
 /** Removes every slot that `matches`, in any order; for commands, never in the hot path. */
@@ -125,10 +125,10 @@ export function removeWhere(queue: EventQueue, matches: (slot: number) => boolea
   }
   queue.size = kept;
   for (let i = 0; i < kept; i++) queue.keys[i] = queue.time[heap[i]!]!;
-  for (let i = (kept >> 1) - 1; i >= 0; i--) sink(queue, i, heap[i]!);
+  for (let i = (kept >> 1) - 1; i >= 0; i--) siftDown(queue, i, heap[i]!);
 }
 
-function rise(queue: EventQueue, from: number, slot: number): void {
+function siftUp(queue: EventQueue, from: number, slot: number): void {
   const { heap, keys, time, seq } = queue;
   const key = time[slot]!;
   let at = from;
@@ -144,7 +144,7 @@ function rise(queue: EventQueue, from: number, slot: number): void {
   keys[at] = key;
 }
 
-function sink(queue: EventQueue, from: number, slot: number): void {
+function siftDown(queue: EventQueue, from: number, slot: number): void {
   const { heap, keys, time, seq, size } = queue;
   const key = time[slot]!;
   let at = from;

@@ -34,7 +34,7 @@ export interface TermGhost {
   /** Nobody while its entries were there from the start of the run; more than one when Election Safety has fallen. */
   readonly leaders: LeaderGhost[];
   /** Each (index, term) once. Several stretches only where leaders of one term began at different indices. */
-  readonly stretches: Stretch[];
+  readonly stretches: EntryRange[];
 }
 
 /** One leader of one term. Copies count for the leader to which they were acknowledged, and for no other. */
@@ -55,7 +55,7 @@ export interface LeaderGhost {
 }
 
 /** Entries of one term from index `first` on, without a gap. */
-interface Stretch {
+interface EntryRange {
   readonly first: Index;
   created: AppendOnlyList<Created>;
 }
@@ -88,7 +88,7 @@ interface Application extends Omit<Applied, 'expected'> {
 }
 
 /** More terms than this at once can only happen under a broken rule or a very patient user. */
-const MOST_LIVE_TERMS = 8;
+const MAX_LIVE_TERMS = 8;
 
 export function createGhost(servers: number): Ghost {
   return {
@@ -148,13 +148,13 @@ const forkTerm = ({ term, leaders, stretches }: TermGhost): TermGhost => ({
 export function termGhost(ghost: Ghost, term: Term): TermGhost | null {
   const { terms } = ghost;
   for (let i = terms.length - 1; i >= 0; i--) if (terms[i]!.term === term) return terms[i]!;
-  return term > ghost.highestTerm ? null : revive(ghost, term);
+  return term > ghost.highestTerm ? null : reactivateTerm(ghost, term);
 }
 
 function addTerm(ghost: Ghost, term: Term): TermGhost {
   const added: TermGhost = { term, leaders: [], stretches: [] };
   ghost.highestTerm = Math.max(ghost.highestTerm, term);
-  admit(ghost, added);
+  activateTerm(ghost, added);
   return added;
 }
 
@@ -219,7 +219,7 @@ export function endLeadership(ghost: Ghost, leader: LeaderGhost): void {
   leader.log = { base: { index: from, term: termAt(log, from) }, entries, length: entries.length };
 }
 
-function revive(ghost: Ghost, term: Term): TermGhost | null {
+function reactivateTerm(ghost: Ghost, term: Term): TermGhost | null {
   const { items, length } = ghost.past;
   const past = items.slice(0, length);
   const position = past.findLastIndex((other) => other.term === term);
@@ -228,11 +228,11 @@ function revive(ghost: Ghost, term: Term): TermGhost | null {
   ghost.past = { items: past, length: past.length };
   const revived = forkTerm(found!);
   widenTerm(revived, ghost.durable.length);
-  admit(ghost, revived);
+  activateTerm(ghost, revived);
   return revived;
 }
 
-function admit(ghost: Ghost, term: TermGhost): void {
+function activateTerm(ghost: Ghost, term: TermGhost): void {
   ghost.terms.push(term);
-  if (ghost.terms.length > MOST_LIVE_TERMS) ghost.past = appendItem(ghost.past, ghost.terms.shift()!);
+  if (ghost.terms.length > MAX_LIVE_TERMS) ghost.past = appendItem(ghost.past, ghost.terms.shift()!);
 }

@@ -18,18 +18,18 @@ export function editDistance(a: string, b: string): number {
 }
 
 /** Nobody reads more. */
-const MOST_NAMED = 16;
-const NEAREST = 5;
+const MAX_LISTED = 16;
+const MAX_SUGGESTIONS = 5;
 
 /** "a, b or c": what may stand there. Of many words the nearest to `word`, and how many there are besides. */
 export function describeAllowed(word: unknown, known: readonly string[]): string {
-  if (known.length <= MOST_NAMED) return formatList(known, 'or');
+  if (known.length <= MAX_LISTED) return formatList(known, 'or');
   const typed = typeof word === 'string' ? word.toLowerCase().slice(0, 40) : '';
   const ranked = known
     .map((candidate) => ({ candidate, distance: distance(typed, candidate.toLowerCase()) }))
     .sort((a, b) => a.distance - b.distance)
     .map(({ candidate }) => candidate);
-  return `${ranked.slice(0, NEAREST).join(', ')} or one of ${known.length - NEAREST} others`;
+  return `${ranked.slice(0, MAX_SUGGESTIONS).join(', ')} or one of ${known.length - MAX_SUGGESTIONS} others`;
 }
 
 /** A word that is the beginning or a part of another is near to it, however much follows. */
