@@ -2,7 +2,7 @@ import { range } from 'd3';
 import { type MouseEvent, type PointerEvent, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useSize } from '../../hooks/use-size.ts';
 import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
-import { timeSliderProps } from '../../components/timeline/time-slider.ts';
+import { timeSliderProps } from '../../components/time-axis/time-slider.ts';
 import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { overviewSpan } from '../../geometry/timeline/overview.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';

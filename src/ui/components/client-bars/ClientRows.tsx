@@ -8,8 +8,9 @@ import type { Micros } from '../../../sim/state/types.ts';
 import { actions, live, useStore } from '../../store/index.ts';
 import { useRovingGrid } from '../../hooks/use-roving-grid.ts';
 import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
-import { SlidingStrip } from '../timeline/shapes.tsx';
-import { useTranslateX } from '../timeline/viewport-hooks.ts';
+import { SlidingStrip } from '../time-axis/SlidingStrip.tsx';
+import { useTranslateX } from '../time-axis/use-translate-x.ts';
+import { showLeftOf } from '../../geometry/time-axis/clipping.ts';
 import { BarShape } from './BarShape.tsx';
 import { selectChosenClient, selectConflictingOperations, useVisibleClients } from './visible-clients.ts';
 import { useClientBars } from './use-client-bars.ts';
@@ -71,7 +72,8 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
   const places = useCallback(() => {
     const edge = left();
     const end = !playing ? width : Math.max(0, Math.min(width, Math.round((live.playhead - edge) * scale) + 1));
-    return { past: end - width, strip: width - end + Math.round((base - edge) * scale) };
+    const [past, strip] = showLeftOf(end, Math.round((base - edge) * scale), width);
+    return { past, strip };
   }, [left, playing, base, scale, width]);
   const { past, strip } = useTranslateX(STRIPS, places);
 

@@ -1,5 +1,5 @@
 /** What every picture of history draws alike: lives, messages, folded heartbeats and the hatching of partitions. */
-import { memo, type ReactNode, type RefCallback } from 'react';
+import { memo } from 'react';
 import { FaultShape, MessageShape, TermBulletShape } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { horizontalLinesPath } from '../../geometry/paths.ts';
@@ -8,26 +8,7 @@ import { bracketPath, bracketText, type FoldedRounds } from '../../geometry/time
 import { type TimelineBand, bandHeight, bandSpan } from '../../geometry/timeline/partition-bands.ts';
 import type { RoleBar, layOutRow, ScaledTimeRange } from '../../geometry/timeline/role-bars.ts';
 import { dropOverlappingSigns, type RowSign, type StrokePath } from '../../geometry/timeline/strokes.ts';
-import { niceStep, timeTicks } from '../../geometry/timeline/window.ts';
-import type { Micros } from '../../../sim/state/types.ts';
 import styles from './shapes.module.css';
-
-/** A strip that slides sideways; what is drawn on it, `top` pixels down, may reach beyond it. */
-export function SlidingStrip(props: {
-  readonly moving: RefCallback<HTMLElement>;
-  readonly top?: number;
-  readonly dim?: boolean;
-  readonly children: ReactNode;
-}) {
-  const { moving, top = 0, dim, children } = props;
-  return (
-    <div className={styles.strip} ref={moving} data-dim={dim || undefined}>
-      <svg width="1" height="1">
-        <g transform={`translate(0 ${top})`}>{children}</g>
-      </svg>
-    </div>
-  );
-}
 
 /** How high the lives of servers are drawn. */
 interface LifelineHeights {
@@ -166,21 +147,6 @@ export const HeartbeatRounds = memo(function HeartbeatRounds({ rounds, rise }: {
       })}
     </>
   );
-});
-
-/** Round times below the rows; or above them, with a fine line through `rows` pixels and a finer one between two of them. */
-export const TimeTicks = memo(function TimeTicks(props: ScaledTimeRange & { base: Micros; y?: number; rows?: number }) {
-  const { base, from, to, scale, y = 0, rows = 0 } = props;
-  const half = (niceStep(110 / scale) * scale) / 2;
-  return timeTicks(from, to, scale).map(({ at, text }) => (
-    <g key={at} transform={`translate(${(at - base) * scale} ${y})`}>
-      <path className={styles.tick} data-fine={rows > 0 || undefined} d={rows > 0 ? `M0,0V${rows}` : 'M0,2v6'} />
-      {rows > 0 && <path className={styles.halfTick} d={`M${half},0V${rows}`} />}
-      <text className={styles.tickText} textAnchor="middle" y={rows > 0 ? -8 : 18}>
-        {text}
-      </text>
-    </g>
-  ));
 });
 
 /** The hatching of partitions between rows, from `from` to `to`; x = 0 is at `from`. */

@@ -2,7 +2,7 @@
  * History in tiles, asked for one by one and kept: only a tile that still grows, or has messages under way, is asked for
  * again. And what several tiles have in common: their pieces as whole rows, their marks once, their cuts once.
  */
-import type { Tiling } from '../../geometry/spacetime/window.ts';
+import type { Tiling } from '../../geometry/time-axis/tiling.ts';
 import type { LinkCutInterval } from '../../geometry/timeline/partition-bands.ts';
 import { joinPieces, type RolePiece, pieceAt } from '../../geometry/timeline/role-bars.ts';
 import type { Micros } from '../../../sim/state/types.ts';

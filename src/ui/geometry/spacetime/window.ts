@@ -1,59 +1,71 @@
-/** The stretch of time that the space-time diagram shows: it slides and zooms without steps, unlike the timeline's. */
+/** The space-time diagram's use of the time axis: it zooms continuously, and it can move past the end of the run. */
 import type { Micros } from '../../../sim/state/types.ts';
-import { WINDOW_STEPS } from '../timeline/window.ts';
+import {
+  type AxisScale,
+  leftEdge,
+  type OriginLimits,
+  panOrigin,
+  rightEdge,
+  xOfTime,
+  zoomOrigin,
+} from '../time-axis/scale.ts';
+import { tilesCovering, type Tiling } from '../time-axis/tiling.ts';
+import { WINDOW_STEPS } from '../time-axis/zoom-steps.ts';
 
-export interface TimeWindow {
-  /** At the left edge; before the start of the run it is negative. */
-  readonly from: Micros;
+/** The position of the axis and how much time it shows, whatever the width of the plot. */
+export interface DiagramWindow {
+  readonly origin: Micros;
   readonly span: Micros;
 }
 
-const LEAST_SPAN = 4_000;
-const MOST_SPAN = WINDOW_STEPS.at(-1)!;
-/** Where the now-line stands while the window follows it, as a share of the width. */
-export const NOW_SHARE = 0.6;
-/** Of what is fitted into the window so much stays free at each side. */
+const MIN_SPAN = 4_000;
+const MAX_SPAN = WINDOW_STEPS.at(-1)!;
+/** The position of the origin, as a fraction of the width. */
+const NOW_FRACTION = 0.6;
+const LIMITS: OriginLimits = { min: 0, max: Infinity };
+/** The fraction of the width that stays free on each side of a fitted range. */
 const PADDING = 0.12;
-/** Tiles across the window: between this many and half of it. */
-const MOST_TILES = 4;
-const SHORTEST_TILE = 1000;
+/** A window is between this many tiles wide and half as many. */
+const MAX_TILES = 4;
+const MIN_TILE = 1000;
 
-const clampSpan = (span: Micros): Micros => Math.max(LEAST_SPAN, Math.min(MOST_SPAN, span));
+const clampSpan = (span: Micros): Micros => Math.max(MIN_SPAN, Math.min(MAX_SPAN, span));
 
-/** The window that has `now` at its usual place. */
-export const windowFollowing = (now: Micros, span: Micros): TimeWindow => {
-  const clamped = clampSpan(span);
-  return { from: now - NOW_SHARE * clamped, span: clamped };
-};
+/** Without a width, x is a fraction of the plot's width. */
+export const diagramScale = (span: Micros, width = 1): AxisScale => ({
+  scale: width / span,
+  nowX: NOW_FRACTION * width,
+  width,
+});
 
-/** Slid by so much time; nothing lies before the start of a run. */
-export const panWindow = ({ from, span }: TimeWindow, by: Micros): TimeWindow => ({
-  from: Math.max(-NOW_SHARE * span, from + by),
+/** The times at the left and right edges. `from` is negative near the start of the run. */
+export function windowRange({ origin, span }: DiagramWindow): { readonly from: Micros; readonly to: Micros } {
+  const axis = diagramScale(span);
+  return { from: leftEdge(origin, axis), to: rightEdge(origin, axis) };
+}
+
+export const panWindow = ({ origin, span }: DiagramWindow, by: Micros): DiagramWindow => ({
+  origin: panOrigin(origin, by, LIMITS),
   span,
 });
 
-/** Wider by a factor, or narrower below 1; the time `at` keeps its place. */
-export function zoomWindow({ from, span }: TimeWindow, at: Micros, factor: number): TimeWindow {
-  const wider = clampSpan(span * factor);
-  return panWindow({ from: at - ((at - from) * wider) / span, span: wider }, 0);
+/** Multiplies the span by a factor. The time `at` stays in place. */
+export function zoomWindow(window: DiagramWindow, at: Micros, factor: number): DiagramWindow {
+  const span = clampSpan(window.span * factor);
+  const before = diagramScale(window.span);
+  const x = xOfTime(at, window.origin, before);
+  return { origin: zoomOrigin(window.origin, x, before, diagramScale(span), LIMITS), span };
 }
 
-/** The window in which `from` and `to` are both seen. */
-export function fitWindow(from: Micros, to: Micros): TimeWindow {
+/** The window that is centered on a time range and shows all of it. */
+export function fitWindow(from: Micros, to: Micros): DiagramWindow {
   const span = clampSpan((to - from) / (1 - 2 * PADDING));
-  return { from: (from + to - span) / 2, span };
+  return { origin: (from + to - span) / 2 + NOW_FRACTION * span, span };
 }
 
-export interface Tiling {
-  /** Microseconds of a tile; tile i begins at i * length. */
-  readonly length: Micros;
-  readonly first: number;
-  readonly last: number;
-}
-
-/** The tiles that are seen. Their length changes by doubling only, so that a little zoom asks for nothing new. */
-export function tilingOf({ from, span }: TimeWindow): Tiling {
-  const length = SHORTEST_TILE * 2 ** Math.max(0, Math.ceil(Math.log2(span / MOST_TILES / SHORTEST_TILE)));
-  const first = Math.max(0, Math.floor(from / length));
-  return { length, first, last: Math.max(first, Math.floor((from + span) / length)) };
+/** The visible tiles. Their length changes only by doubling, so that a small zoom fetches nothing new. */
+export function diagramTiling(window: DiagramWindow): Tiling {
+  const { from, to } = windowRange(window);
+  const doublings = Math.max(0, Math.ceil(Math.log2(window.span / MAX_TILES / MIN_TILE)));
+  return tilesCovering(from, to, MIN_TILE * 2 ** doublings);
 }

@@ -1,15 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { followedOrigin, leftEdge, pannedOrigin, placeOf, rightEdge, timeAt, zoomedOrigin } from './viewport.ts';
-import { DEFAULT_WINDOW_STEP, timeScale } from './window.ts';
+import { leftEdge, panOrigin, rightEdge, xOfTime } from '../time-axis/scale.ts';
+import { DEFAULT_WINDOW_STEP, MANUAL_WINDOW_STEP } from '../time-axis/zoom-steps.ts';
+import { followedOrigin, timelineLimits, timelineScale, timelineTiling } from './viewport.ts';
 
-const time = timeScale(DEFAULT_WINDOW_STEP, 904);
+const time = timelineScale(DEFAULT_WINDOW_STEP, 904);
 const second = 1_000_000;
 
 describe('the window', () => {
   test('is pushed ahead by the present', () => {
     expect(followedOrigin(5 * second, { now: 6 * second, end: 6 * second }, time)).toBe(6 * second);
-    expect(placeOf(6 * second, 6 * second, time)).toBe(time.nowX);
+    expect(xOfTime(6 * second, 6 * second, time)).toBe(time.nowX);
   });
 
   test('stays while the present moves in it', () => {
@@ -19,13 +20,13 @@ describe('the window', () => {
 
   test('comes to the present that has left it, with room on both sides', () => {
     const origin = followedOrigin(9 * second, { now: 2 * second, end: 9 * second }, time);
-    const x = placeOf(2 * second, origin, time);
+    const x = xOfTime(2 * second, origin, time);
     expect(x).toBeGreaterThan(200);
     expect(x).toBeLessThan(400);
   });
 
   test('begins with the run when the present goes back to its start', () =>
-    expect(placeOf(0, followedOrigin(9 * second, { now: 0, end: 9 * second }, time), time)).toBeCloseTo(16, 6));
+    expect(xOfTime(0, followedOrigin(9 * second, { now: 0, end: 9 * second }, time), time)).toBeCloseTo(16, 6));
 
   test('never stands beyond what is known: after an undo the present is at its usual place again', () =>
     expect(followedOrigin(9 * second, { now: 8.9 * second, end: 8.9 * second }, time)).toBe(8.9 * second));
@@ -34,7 +35,7 @@ describe('the window', () => {
     const times = fc.integer({ min: 0, max: 100 * second });
     fc.assert(
       fc.property(times, times, times, fc.integer({ min: 0, max: 15 }), (before, now, more, step) => {
-        const scale = timeScale(step, 904);
+        const scale = timelineScale(step, 904);
         const origin = followedOrigin(before, { now, end: now + more }, scale);
         expect(now).toBeGreaterThanOrEqual(leftEdge(origin, scale) - 1);
         expect(now).toBeLessThanOrEqual(rightEdge(origin, scale));
@@ -44,16 +45,36 @@ describe('the window', () => {
 });
 
 describe('panning', () => {
+  const pan = (origin: number, pixels: number, end: number) =>
+    panOrigin(origin, pixels / time.scale, timelineLimits(end, time));
+
   test('goes no further left than the start', () =>
-    expect(placeOf(0, pannedOrigin(2 * second, -1e6, 9 * second, time), time)).toBeCloseTo(16, 6));
-  test('goes no further right than the end', () =>
-    expect(pannedOrigin(2 * second, 1e6, 9 * second, time)).toBe(9 * second));
-  test('of a run that is shorter than the window does nothing', () =>
-    expect(pannedOrigin(100, -50, 100, time)).toBe(100));
+    expect(xOfTime(0, pan(2 * second, -1e6, 9 * second), time)).toBeCloseTo(16, 6));
+  test('goes no further right than the end', () => expect(pan(2 * second, 1e6, 9 * second)).toBe(9 * second));
+  test('of a run that is shorter than the window does nothing', () => expect(pan(100, -50, 100)).toBe(100));
 });
 
-test('zooming keeps the time under the pointer', () => {
-  const closer = timeScale(3, 904);
-  const at = timeAt(300, 5 * second, time);
-  expect(timeAt(300, zoomedOrigin(5 * second, 300, time, closer), closer)).toBeCloseTo(at, 3);
+describe('tiles', () => {
+  test('begin at whole pixels and are a quarter of the width', () => {
+    expect(time.tilePx).toBe(226);
+    expect(time.tile * time.scale).toBeCloseTo(time.tilePx, 9);
+  });
+
+  test('now stands at 86 % of the width', () => expect(time.nowX).toBe(777));
+
+  test('cover what is seen, and one more on the left', () => {
+    const now = 10_000_000;
+    const { first, last } = timelineTiling(now, time);
+    const left = now - time.nowX / time.scale;
+    const right = now + (time.width - time.nowX) / time.scale;
+    expect((first + 1) * time.tile).toBeLessThanOrEqual(left);
+    expect((first + 2) * time.tile).toBeGreaterThan(left);
+    expect(last * time.tile).toBeLessThanOrEqual(right);
+    expect((last + 1) * time.tile).toBeGreaterThan(right);
+  });
+
+  test('of a manual clock leave room for each choice', () =>
+    expect(timelineScale(MANUAL_WINDOW_STEP, 904).scale * 1000).toBeGreaterThan(50));
+
+  test('begin with the run', () => expect(timelineTiling(0, time).first).toBe(0));
 });

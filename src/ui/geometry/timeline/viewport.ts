@@ -1,47 +1,55 @@
 /**
- * Where the timeline's window stands in time. Its origin is the time at the usual place of the now-line; while the present
- * is followed the two are the same, in the past the window stays and the now-line moves in it.
+ * The timeline's use of the time axis: it zooms in fixed steps and never moves past the end of the run. While the playhead is
+ * in the past, the axis stays in place and the playhead moves along it.
  */
 import type { Micros } from '../../../sim/state/types.ts';
-import type { TimeScale } from './window.ts';
+import { type AxisScale, leftEdge, type OriginLimits, panOrigin, rightEdge } from '../time-axis/scale.ts';
+import { tilesCovering, type Tiling } from '../time-axis/tiling.ts';
+import { clampStep, WINDOW_STEPS } from '../time-axis/zoom-steps.ts';
 
-/** When the present has left the window to the left it comes back this share of the width inside. */
+/** The position of the origin, as a fraction of the width. */
+const NOW_FRACTION = 0.86;
+const TILES_ACROSS = 4;
+/** A playhead that has left the plot on the left comes back at this fraction of the width. */
 const LANDING = 0.3;
-/** Pixels left of the start of the run. */
+/** Pixels to the left of the start of the run, so that its first marks are not cut in half. */
 const INSET = 16;
 
-/** How far the run reaches. */
+/** Tiles start at whole pixels, so that there is no seam between them. */
+export interface TimelineScale extends AxisScale {
+  readonly step: number;
+  /** The length of a tile, in microseconds and in pixels. */
+  readonly tile: Micros;
+  readonly tilePx: number;
+}
+
 export interface RunExtent {
   readonly now: Micros;
-  /** The end of what is known; never before now. */
+  /** The end of the recorded history; never before `now`. */
   readonly end: Micros;
 }
 
-type Scale = Pick<TimeScale, 'nowX' | 'scale' | 'width'>;
+/** `ahead`: the minimum number of pixels to the right of the origin, for the playhead's flag. */
+export function timelineScale(step: number, width: number, ahead = 0): TimelineScale {
+  const tile = WINDOW_STEPS[clampStep(step)]! / TILES_ACROSS;
+  const tilePx = Math.max(1, Math.round(width / TILES_ACROSS));
+  const nowX = Math.round(Math.min(width * NOW_FRACTION, width - ahead));
+  return { step, tile, tilePx, scale: tilePx / tile, nowX, width };
+}
 
-export const leftEdge = (origin: Micros, { nowX, scale }: Scale): Micros => origin - nowX / scale;
-export const rightEdge = (origin: Micros, { nowX, scale, width }: Scale): Micros => origin + (width - nowX) / scale;
-/** The time at x pixels from the left edge of the plot, and the other way round. */
-export const timeAt = (x: number, origin: Micros, { nowX, scale }: Scale): Micros => origin + (x - nowX) / scale;
-export const placeOf = (at: Micros, origin: Micros, { nowX, scale }: Scale): number => nowX + (at - origin) * scale;
+/** The visible tiles, and one more on the left, because a tile's strokes and labels extend past its right end. */
+export const timelineTiling = (origin: Micros, time: TimelineScale): Tiling =>
+  tilesCovering(leftEdge(origin, time) - time.tile, rightEdge(origin, time), time.tile);
 
-/** The present pushes the window ahead, moves freely within it, and is fetched back when it has gone out to the left. */
-export function followedOrigin(before: Micros, { now, end }: RunExtent, time: Scale): Micros {
+export const timelineLimits = (end: Micros, { nowX, scale }: AxisScale): OriginLimits => ({
+  min: Math.min((nowX - INSET) / scale, end),
+  max: end,
+});
+
+/** The playhead pushes the axis forward, moves freely while it is visible, and is brought back when it leaves on the left. */
+export function followedOrigin(before: Micros, { now, end }: RunExtent, time: AxisScale): Micros {
   const origin = Math.min(before, end);
   if (now >= origin) return now;
   if (now >= leftEdge(origin, time)) return origin;
-  return Math.min(end, Math.max(firstOrigin(time), now + (time.nowX - LANDING * time.width) / time.scale));
-}
-
-/** The window that begins with the run; its first signs are not cut in half. */
-const firstOrigin = ({ nowX, scale }: Scale): Micros => (nowX - INSET) / scale;
-
-/** Slid by so many pixels: nothing lies before the start of the run, nor beyond what is known. */
-export function pannedOrigin(before: Micros, pixels: number, end: Micros, time: Scale): Micros {
-  return Math.max(Math.min(firstOrigin(time), end), Math.min(end, before + pixels / time.scale));
-}
-
-/** The origin that keeps the time at x where it is while the scale changes. */
-export function zoomedOrigin(before: Micros, x: number, from: Scale, to: Scale): Micros {
-  return timeAt(x, before, from) - (x - to.nowX) / to.scale;
+  return panOrigin(now, (time.nowX - LANDING * time.width) / time.scale, timelineLimits(end, time));
 }

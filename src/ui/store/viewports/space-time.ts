@@ -4,12 +4,12 @@
  */
 import { create } from 'zustand';
 import type { Micros } from '../../../sim/state/types.ts';
-import { fitWindow, windowFollowing, panWindow, type TimeWindow, zoomWindow } from '../../geometry/spacetime/window.ts';
+import { type DiagramWindow, fitWindow, panWindow, windowRange, zoomWindow } from '../../geometry/spacetime/window.ts';
 import { live, useStore } from '../index.ts';
 
 interface DiagramViewport {
   /** null: it follows the present. */
-  readonly window: TimeWindow | null;
+  readonly window: DiagramWindow | null;
   /** Width while it follows; null: as the speed wants it. */
   readonly span: Micros | null;
   readonly collapsed: boolean;
@@ -31,9 +31,9 @@ export const setAutomaticSpan = (span: Micros): void => {
 };
 
 /** What is seen at this instant. */
-export function visibleWindow(): TimeWindow {
+export function visibleWindow(): DiagramWindow {
   const { window, span } = useDiagramViewport.getState();
-  return window ?? windowFollowing(live.playhead, span ?? automaticSpan);
+  return window ?? { origin: live.playhead, span: span ?? automaticSpan };
 }
 
 export const panBy = (by: Micros): void => useDiagramViewport.setState({ window: panWindow(visibleWindow(), by) });
@@ -59,10 +59,11 @@ export const followNow = (): void => useDiagramViewport.setState({ window: null 
 
 /** Brings a time into view with as little movement as can be. */
 export function bringIntoView(at: Micros): void {
-  const { from, span } = visibleWindow();
-  const margin = span * 0.1;
+  const window = visibleWindow();
+  const { from, to } = windowRange(window);
+  const margin = window.span * 0.1;
   if (at < from + margin) panBy(at - margin - from);
-  else if (at > from + span - margin) panBy(at + margin - from - span);
+  else if (at > to - margin) panBy(at + margin - to);
 }
 
 export const toggleHeartbeatsCollapsed = (): void =>

@@ -4,15 +4,13 @@
  */
 import { create } from 'zustand';
 import type { Micros } from '../../../sim/state/types.ts';
+import { leftEdge, panOrigin, timeAt, xOfTime, zoomOrigin } from '../../geometry/time-axis/scale.ts';
 import {
   followedOrigin,
-  pannedOrigin,
-  placeOf,
   type RunExtent,
-  timeAt,
-  zoomedOrigin,
+  timelineLimits,
+  type TimelineScale,
 } from '../../geometry/timeline/viewport.ts';
-import type { TimeScale } from '../../geometry/timeline/window.ts';
 import { live, useStore } from '../index.ts';
 
 interface TimelineViewport {
@@ -38,7 +36,7 @@ export function getTimelineReach(): RunExtent {
 }
 
 /** The time at the usual place of the now-line. Every mover may ask in every frame. */
-export function getTimelineOrigin(time: TimeScale): Micros {
+export function getTimelineOrigin(time: TimelineScale): Micros {
   const reach = getTimelineReach();
   if (useTimelineViewport.getState().away) {
     origin = Math.min(origin, reach.end);
@@ -48,25 +46,25 @@ export function getTimelineOrigin(time: TimeScale): Micros {
   return origin;
 }
 
-const isAtHome = (now: Micros, time: TimeScale): boolean => {
-  const x = placeOf(now, origin, time);
+const isAtHome = (now: Micros, time: TimelineScale): boolean => {
+  const x = xOfTime(now, origin, time);
   return x >= 0 && x <= time.nowX + 0.5;
 };
 
-function moved(time: TimeScale, zoom: number): void {
+function moved(time: TimelineScale, zoom: number): void {
   useTimelineViewport.setState(({ moves }) => ({ zoom, away: !isAtHome(live.playhead, time), moves: moves + 1 }));
 }
 
-export function panTimeline(pixels: number, time: TimeScale): void {
-  origin = pannedOrigin(origin, pixels, getTimelineReach().end, time);
+export function panTimeline(pixels: number, time: TimelineScale): void {
+  origin = panOrigin(origin, pixels / time.scale, timelineLimits(getTimelineReach().end, time));
   moved(time, useTimelineViewport.getState().zoom);
 }
 
 /** To another scale, about x; while the present is followed, about the present. */
-export function zoomTimeline(zoom: number, x: number, from: TimeScale, to: TimeScale): void {
-  const nowX = placeOf(live.playhead, origin, from);
+export function zoomTimeline(zoom: number, x: number, from: TimelineScale, to: TimelineScale): void {
+  const nowX = xOfTime(live.playhead, origin, from);
   const follows = !useTimelineViewport.getState().away && nowX >= from.nowX - 0.5;
-  origin = pannedOrigin(zoomedOrigin(origin, follows ? from.nowX : x, from, to), 0, getTimelineReach().end, to);
+  origin = zoomOrigin(origin, follows ? from.nowX : x, from, to, timelineLimits(getTimelineReach().end, to));
   moved(to, zoom);
 }
 
@@ -76,9 +74,9 @@ export function followPlayhead(): void {
 }
 
 /** What a pointer means at x pixels from the left edge of the plot, within what is known. */
-export function getTimeAtX(x: number, time: TimeScale): Micros {
+export function getTimeAtX(x: number, time: TimelineScale): Micros {
   return Math.max(0, Math.min(getTimelineReach().end, timeAt(x, origin, time)));
 }
 
 /** x = 0 of the plot lies here. */
-export const getLeftEdgeTime = (time: TimeScale): Micros => origin - time.nowX / time.scale;
+export const getLeftEdgeTime = (time: TimelineScale): Micros => leftEdge(origin, time);

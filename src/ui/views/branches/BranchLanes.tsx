@@ -3,20 +3,21 @@ import { FaultShape, outlinePath } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { type BranchLane, layOutBranchLanes } from '../../geometry/timeline/branch-lanes.ts';
 import { BRANCH_HEIGHT } from '../../geometry/row-layout.ts';
-import { leftEdge, placeOf } from '../../geometry/timeline/viewport.ts';
-import type { TimeScale } from '../../geometry/timeline/window.ts';
+import { leftEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
+import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
+import { SlidingStrip } from '../../components/time-axis/SlidingStrip.tsx';
+import { useTranslateX } from '../../components/time-axis/use-translate-x.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { type BranchId, type BranchInfo, isFault } from '../../store/index.ts';
-import { SlidingStrip } from '../../components/timeline/shapes.tsx';
 import { getTimelineOrigin, getTimelineReach } from '../../store/viewports/timeline.ts';
-import { useTranslateX } from '../../components/timeline/viewport-hooks.ts';
 import { timelineText } from '../../components/timeline/text.ts';
+import { showLeftOf } from '../../geometry/time-axis/clipping.ts';
 import styles from './Branches.module.css';
 
 interface Props {
   readonly branches: readonly BranchInfo[];
   readonly shown: BranchId;
-  readonly time: TimeScale;
+  readonly time: TimelineScale;
   /** Pixels left of the timeline's plot. */
   readonly gutter: number;
 }
@@ -87,7 +88,7 @@ const at = ({ x, y }: { readonly x: number; readonly y: number }) => `translate(
 const MOVING = ['strip', 'known', 'knownStrip', 'now'] as const;
 
 /** Moves lines and now-line with the timeline; `base` is the time at x = 0 and changes once in a few windows. */
-function useLaneMoves(time: TimeScale) {
+function useLaneMoves(time: TimelineScale) {
   const stretch = WINDOWS * (time.width / time.scale);
   const [base, setBase] = useState(0);
   const places = useCallback(() => {
@@ -95,9 +96,9 @@ function useLaneMoves(time: TimeScale) {
     const wanted = Math.max(0, Math.floor(leftEdge(origin, time) / stretch)) * stretch;
     if (wanted !== base) setBase(wanted);
     const { now, end } = getTimelineReach();
-    const x = (at: Micros) => Math.round(placeOf(at, origin, time));
-    const edge = Math.min(x(end), time.width) - time.width;
-    return { strip: x(base), known: edge, knownStrip: x(base) - edge, now: x(now) };
+    const x = (at: Micros) => Math.round(xOfTime(at, origin, time));
+    const [known, knownStrip] = showLeftOf(Math.min(x(end), time.width), x(base), time.width);
+    return { strip: x(base), known, knownStrip, now: x(now) };
   }, [time, base, stretch]);
   return { ...useTranslateX(MOVING, places), base };
 }

@@ -2,7 +2,8 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
 import { MS } from '../../../sim/util/time.ts';
 import { branchesHeight, rowLayout } from '../../geometry/row-layout.ts';
-import { DEFAULT_WINDOW_STEP, timeScale } from '../../geometry/timeline/window.ts';
+import { DEFAULT_WINDOW_STEP } from '../../geometry/time-axis/zoom-steps.ts';
+import { timelineScale } from '../../geometry/timeline/viewport.ts';
 import type { BranchInfo } from '../../store/index.ts';
 import { showScene } from '../../testing/show-scene.ts';
 import { BranchStrip, branchStripText } from './BranchStrip.tsx';
@@ -30,7 +31,7 @@ const crash: BranchInfo = {
 function strip(changes: Parameters<typeof showScene>[0] = {}): string {
   showScene({ branch: 1, branches: [asItWas, crash], ...changes });
   return renderToStaticMarkup(
-    <BranchStrip layout={rowLayout(5, 'desktop')} time={timeScale(DEFAULT_WINDOW_STEP, 904)} />,
+    <BranchStrip layout={rowLayout(5, 'desktop')} time={timelineScale(DEFAULT_WINDOW_STEP, 904)} />,
   );
 }
 

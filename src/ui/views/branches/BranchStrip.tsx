@@ -2,7 +2,7 @@ import { memo, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { icons } from '../../kit/controls/index.ts';
 import { LazyMenu, LazyPopup } from '../../kit/controls/lazy-popups.tsx';
 import { BRANCH_HEIGHT, branchesHeight, type RowLayout } from '../../geometry/row-layout.ts';
-import type { TimeScale } from '../../geometry/timeline/window.ts';
+import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import { branchSummary, branchName, branchRemovalBlocker } from '../../../narration/navigation/branches.ts';
 import { actions, type BranchInfo, useStore } from '../../store/index.ts';
 import { type RovingGrid, useRovingGrid } from '../../hooks/use-roving-grid.ts';
@@ -28,7 +28,7 @@ export const branchStripText = {
 const COLUMNS = 3;
 
 /** The futures of the run as thin parallel timelines above the one that is shown (design §7a). */
-export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout: RowLayout; time: TimeScale }) {
+export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout: RowLayout; time: TimelineScale }) {
   const branches = useStore((state) => state.branches);
   const shown = useStore((state) => state.branch);
   const comparing = useStore((state) => state.comparing);

@@ -12,6 +12,7 @@ import { timelineText } from '../../components/timeline/text.ts';
 import { ClientHead } from './ClientRow.tsx';
 import type { SpaceTimeData, DiagramEvent } from './diagram.ts';
 import { bringIntoView, holdWindow, panBy, visibleWindow } from '../../store/viewports/space-time.ts';
+import { windowRange } from '../../geometry/spacetime/window.ts';
 import lines from '../../components/timeline/shapes.module.css';
 import styles from './SpaceTime.module.css';
 import { useEventRows } from './use-causal-chain.ts';
@@ -140,7 +141,7 @@ function press(key: string, { row, column }: RovingCell, rows: Rows, ids: readon
       const by = key === 'ArrowRight' ? 1 : -1;
       const next = cells[place + by];
       if (next) return to(next);
-      if (place === 0 && by < 0 && visibleWindow().from <= 0) return { row, column: HEAD };
+      if (place === 0 && by < 0 && windowRange(visibleWindow()).from <= 0) return { row, column: HEAD };
       // What lies beyond is fetched, and the next press goes on.
       if (place >= 0) panBy(0.5 * by * visibleWindow().span);
       return true;

@@ -5,11 +5,11 @@ import { live, useStore } from '../../store/index.ts';
 import { wakeAnimationLoop } from '../../kit/animation-loop.ts';
 import { useWholeRunTimeline } from '../../components/timeline/refresh.ts';
 import { PartitionBands } from '../../components/timeline/shapes.tsx';
-import { useTranslateX } from '../../components/timeline/viewport-hooks.ts';
-import { OVERVIEW_MOVING_PARTS, timeSliderProps, useSliderDrag } from '../../components/timeline/time-slider.ts';
+import { windowRange } from '../../geometry/spacetime/window.ts';
 import { diagramOf, useStrokePlacement } from './diagram.ts';
 import { type LifelineLayout, Lifelines } from './lifelines.tsx';
 import { panBy, visibleWindow, useDiagramViewport } from '../../store/viewports/space-time.ts';
+import { OverviewSlider } from '../../components/time-axis/OverviewSlider.tsx';
 import { MessageStrokes } from './strokes.tsx';
 import { spaceTimeText } from './text.ts';
 import lines from '../../components/timeline/shapes.module.css';
@@ -34,7 +34,6 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
   const end = useStore((state) => Math.max(state.end.now, state.clock, 1));
   const clock = useStore((state) => state.clock);
   const place = spaceTimeText.place(formatClock(clock), formatClock(end));
-  const slider = timeSliderProps({ label: spaceTimeText.wholeRun, clock, end, place });
   // Room for what is ahead.
   const scale = (width * 0.86) / end;
   const row = Math.min(MOST_ROW, HEIGHT / Math.max(1, ids.length));
@@ -42,20 +41,19 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
   const most = width - wide;
   const places = useCallback(
     () => ({
-      frame: tenths(Math.max(-4, Math.min(most, visibleWindow().from * scale))),
+      frame: tenths(Math.max(-4, Math.min(most, windowRange(visibleWindow()).from * scale))),
       now: tenths(live.playhead * scale),
     }),
     [scale, most],
   );
-  const { frame, now } = useTranslateX(OVERVIEW_MOVING_PARTS, places);
   useEffect(() => useDiagramViewport.subscribe(wakeAnimationLoop), []);
   // A drag from the frame slides the window; elsewhere the window first jumps there.
-  const drag = useSliderDrag((x, before) => {
-    const { from, span: seen } = visibleWindow();
+  const onDrag = (x: number, before: number | null) => {
+    const { from, to } = windowRange(visibleWindow());
     const at = x / scale;
     if (before !== null) panBy((x - before) / scale);
-    else if (at < from || at > from + seen) panBy(at - from - seen / 2);
-  });
+    else if (at < from || at > to) panBy(at - (from + to) / 2);
+  };
   return (
     <div className={styles.whole} style={{ height: row * ids.length + 14 }}>
       <span className={styles.label} style={{ width: gutter }}>
@@ -67,11 +65,13 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
           </>
         )}
       </span>
-      <div className={lines.run} style={{ width }} {...slider} {...drag}>
+      <OverviewSlider
+        label={spaceTimeText.wholeRun}
+        frameWidth={wide}
+        {...{ clock, end, place, width, places, onDrag }}
+      >
         <SmallRun ids={ids} width={width} row={row} top={7} until={end} scale={scale} />
-        <i ref={now} className={lines.present} />
-        <i ref={frame} className={lines.frame} style={{ width: wide }} />
-      </div>
+      </OverviewSlider>
     </div>
   );
 });

@@ -3,12 +3,12 @@ import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { Point } from '../../geometry/plane.ts';
 import { CLIENT_ROW_ID, clientMessageY, clientRowCount, diagramLayout } from '../../geometry/spacetime/rows.ts';
 import { placedStrokeAt } from '../../geometry/spacetime/strokes.ts';
-import { windowFollowing, NOW_SHARE } from '../../geometry/spacetime/window.ts';
-import { WINDOW_STEPS } from '../../geometry/timeline/window.ts';
+import { diagramScale } from '../../geometry/spacetime/window.ts';
+import { WINDOW_STEPS } from '../../geometry/time-axis/zoom-steps.ts';
+import { useAutomaticStep } from '../../components/time-axis/use-automatic-step.ts';
 import { actions, live, useStore } from '../../store/index.ts';
 import { ClientRows } from '../../components/client-bars/ClientRows.tsx';
 import { useVisibleClients } from '../../components/client-bars/visible-clients.ts';
-import { useAutomaticStep } from '../../components/timeline/viewport-hooks.ts';
 import { stripOrigin } from '../../components/timeline/tiles.ts';
 import { selectFirstWrite } from './ClientRow.tsx';
 import { type DiagramEvent, diagramPointOf, useDiagram, useStrokePlacement } from './diagram.ts';
@@ -21,6 +21,7 @@ import styles from './SpaceTime.module.css';
 import { BackToNow, SpaceTimeToolbar } from './SpaceTimeToolbar.tsx';
 import { useDiagramPointer } from './use-diagram-pointer.ts';
 import { useSize } from '../../hooks/use-size.ts';
+import { leftEdge } from '../../geometry/time-axis/scale.ts';
 import { useCausalChain } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
 
@@ -65,9 +66,12 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
   const { window: fixed, span, collapsed } = useDiagramViewport();
   useFollowPlayhead();
   const { diagram, tile, at } = useDiagram();
-  const window = useMemo(() => fixed ?? windowFollowing(at, span ?? automatic), [fixed, at, span, automatic]);
-  const scale = width / window.span;
-  const leftEdge = useCallback(() => fixed?.from ?? live.playhead - NOW_SHARE * window.span, [fixed, window.span]);
+  const visibleSpan = fixed?.span ?? span ?? automatic;
+  const axis = useMemo(() => diagramScale(visibleSpan, width), [visibleSpan, width]);
+  const { scale } = axis;
+  /** Null while the axis follows the playhead, which moves between renders. */
+  const fixedOrigin = fixed?.origin ?? null;
+  const getLeftEdge = useCallback(() => leftEdge(fixedOrigin ?? live.playhead, axis), [fixedOrigin, axis]);
   const base = stripOrigin(diagram.from, tile);
 
   const story = useCausalChain();
@@ -94,7 +98,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
 
   /** What lies under the pointer: an event on its row, else a message, else a server's life. */
   const under = ({ x, y }: Point) => {
-    const left = window.from - base;
+    const left = leftEdge(fixedOrigin ?? at, axis) - base;
     const point = { x: x + left * scale, y: y - layout.header };
     const server = rows[Math.min(size, Math.floor(point.y / layout.row))] ?? -1;
     const time = base + point.x / scale;
@@ -139,9 +143,8 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
           <SpaceTimePlot
             {...{ diagram, ids, layout, base, scale, viewAs, bands, story, at, compact, bare, firstWrite }}
             placed={placed}
-            width={width}
-            window={window}
-            follows={fixed === null}
+            axis={axis}
+            fixedOrigin={fixedOrigin}
             focusRing={focusRing}
           />
           <EventGrid diagram={diagram} ids={rows} layout={layout} letters={letters} onRing={setFocusRing} />
@@ -153,12 +156,12 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
               gutter={layout.gutter}
               width={width}
               scale={scale}
-              left={leftEdge}
+              left={getLeftEdge}
             />
           )}
         </div>
       </div>
-      {!bare && <MiniMap ids={ids} gutter={layout.gutter} width={width} span={window.span} />}
+      {!bare && <MiniMap ids={ids} gutter={layout.gutter} width={width} span={visibleSpan} />}
       <p className={styles.hintLine} role="status">
         {diagram.messagesOmitted
           ? spaceTimeText.tooMany

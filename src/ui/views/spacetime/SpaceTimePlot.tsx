@@ -1,13 +1,16 @@
 import { memo, useCallback, useMemo } from 'react';
 import { clientLineY, diagramRowY } from '../../geometry/spacetime/rows.ts';
-import { NOW_SHARE, type TimeWindow } from '../../geometry/spacetime/window.ts';
+import { TimeTicks } from '../../components/time-axis/TimeTicks.tsx';
+import { PartitionBands, HeartbeatRounds } from '../../components/timeline/shapes.tsx';
+import { SlidingStrip } from '../../components/time-axis/SlidingStrip.tsx';
+import { useTranslateX } from '../../components/time-axis/use-translate-x.ts';
 import type { PlacedStroke, PlacedStrokes } from '../../geometry/spacetime/strokes.ts';
 import type { TimelineBand } from '../../geometry/timeline/partition-bands.ts';
 import { formatClock } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { live, useStore } from '../../store/index.ts';
-import { TimeTicks, PartitionBands, HeartbeatRounds, SlidingStrip } from '../../components/timeline/shapes.tsx';
-import { useTranslateX } from '../../components/timeline/viewport-hooks.ts';
+import { showLeftOf, showRightOf } from '../../geometry/time-axis/clipping.ts';
+import { type AxisScale, leftEdge, rightEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
 import { ClientRow } from './ClientRow.tsx';
 import { type DiagramEvent, diagramPointOf, type AnnotatedLayerProps } from './diagram.ts';
 import { Annotations } from './Annotations.tsx';
@@ -20,9 +23,9 @@ import styles from './SpaceTime.module.css';
 
 export interface SpaceTimePlotProps extends AnnotatedLayerProps {
   readonly placed: PlacedStrokes;
-  readonly width: number;
-  readonly window: TimeWindow;
-  readonly follows: boolean;
+  readonly axis: AxisScale;
+  /** Null while the axis follows the playhead. */
+  readonly fixedOrigin: Micros | null;
   readonly focusRing: DiagramEvent | null;
 }
 
@@ -31,7 +34,8 @@ const NOTE_ROOM = 220;
 
 /** The moving picture right of the servers; pointers alone look at it, the grid carries names and focus. */
 export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotProps) {
-  const { placed, width, window, follows, focusRing } = props;
+  const { placed, axis, fixedOrigin, focusRing } = props;
+  const { width } = axis;
   const { diagram, bands, story, ids, layout, base, scale, at, viewAs, compact, bare, firstWrite } = props;
   const { header, row } = layout;
   const { ground, past, pastStrip, future, futureStrip, whole, line } = useStrips(props);
@@ -44,12 +48,12 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
   const telling = { ...drawing, bands, story, at, compact, bare, firstWrite };
   const clientY = firstWrite === null ? null : clientLineY(layout, ids.length);
   const focus = focusRing && diagramPointOf(places, focusRing);
-  const seenFrom = follows ? at - NOW_SHARE * window.span : window.from;
+  const [seenFrom, seenTo] = [leftEdge(fixedOrigin ?? at, axis), rightEdge(fixedOrigin ?? at, axis)];
   // Nothing steps back for a story that is out of sight.
-  const seen = story !== null && isInView(story, told, seenFrom, seenFrom + window.span);
+  const seen = story !== null && isInView(story, told, seenFrom, seenTo);
   const saidOfCuts = viewAs === 0 && !bare ? bands : NO_BANDS;
   // Beyond the known there is room for what slides into view until the next look.
-  const drawnTo = Math.max(diagram.to, seenFrom + 2 * window.span);
+  const drawnTo = Math.max(diagram.to, seenTo + (seenTo - seenFrom));
   const bandLayer = (
     <g transform={`translate(${(diagram.from - base) * scale} 0)`} data-unknown={viewAs > 0 || undefined}>
       <PartitionBands bands={bands} from={diagram.from} to={drawnTo} scale={scale} row={row} />
@@ -101,7 +105,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           bands={saidOfCuts.filter((band) => band.at > seenFrom)}
           x={(band) => (band.at - base) * scale}
         />
-        <Annotations {...telling} told={told} others={others} seenFrom={seenFrom} seenTo={seenFrom + window.span} />
+        <Annotations {...telling} told={told} others={others} seenFrom={seenFrom} seenTo={seenTo} />
         {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bullet * 1.3} />}
       </SlidingStrip>
       <div ref={line} className={styles.line}>
@@ -112,7 +116,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           width={width}
           behind={behind}
           compact={compact}
-          room={(seenFrom + window.span - at) * scale > NOTE_ROOM}
+          room={(seenTo - at) * scale > NOTE_ROOM}
         />
       </div>
       <svg className={lines.still} width={1} height={layout.height}>
@@ -130,27 +134,17 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
 
 const STRIPS = ['ground', 'past', 'pastStrip', 'future', 'futureStrip', 'whole', 'line'] as const;
 
-/**
- * Moves the strips under the now-line. The past is clipped at the now-line, and so is the future: each clip is as wide as
- * the plot and slides with the line, its strip slides back.
- */
-function useStrips({ base, scale, width, window, follows }: SpaceTimePlotProps) {
-  const from = follows ? null : window.from;
+/** Moves the strips, and clips the past and the future at the playhead. */
+function useStrips({ base, axis, fixedOrigin }: SpaceTimePlotProps) {
   const places = useCallback(() => {
     const now = live.playhead;
-    const shift = Math.round((base - (from ?? now)) * scale + (from === null ? NOW_SHARE * width : 0));
-    const line = Math.round((now - base) * scale) + shift;
-    const clip = Math.max(0, Math.min(width, line));
-    return {
-      ground: shift,
-      past: clip - width,
-      pastStrip: width - clip + shift,
-      future: clip,
-      futureStrip: shift - clip,
-      whole: shift,
-      line,
-    };
-  }, [base, scale, width, from]);
+    const shift = Math.round(xOfTime(base, fixedOrigin ?? now, axis));
+    const line = Math.round((now - base) * axis.scale) + shift;
+    const edge = Math.max(0, Math.min(axis.width, line));
+    const [past, pastStrip] = showLeftOf(edge, shift, axis.width);
+    const [future, futureStrip] = showRightOf(edge, shift);
+    return { ground: shift, past, pastStrip, future, futureStrip, whole: shift, line };
+  }, [base, axis, fixedOrigin]);
   return useTranslateX(STRIPS, places);
 }
 
@@ -172,7 +166,8 @@ function PartitionLabels({
   ));
 }
 
-interface NowLineProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'width' | 'compact'> {
+interface NowLineProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'compact'> {
+  readonly width: number;
   readonly clientY: number | null;
   readonly behind: boolean;
   /** There is room for words behind the line. */

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Point } from '../../geometry/plane.ts';
 import { CLIENT_ROW_ID, clientMessageY, type DiagramLayout, diagramRowY } from '../../geometry/spacetime/rows.ts';
 import { type StrokePlacementInput, placeStrokes } from '../../geometry/spacetime/strokes.ts';
-import { tilingOf } from '../../geometry/spacetime/window.ts';
+import { diagramTiling } from '../../geometry/spacetime/window.ts';
 import {
   type TimelineBand,
   partitionBandsOf,
@@ -136,9 +136,9 @@ export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tile: 
     const cache = new TileCache(fetchTile, true);
     const ask = async (stopped: () => boolean) => {
       const { clock, end } = useStore.getState();
-      await cache.refresh(tilingOf(visibleWindow()), Math.max(clock, end.now), stopped);
+      await cache.refresh(diagramTiling(visibleWindow()), Math.max(clock, end.now), stopped);
       if (stopped()) return;
-      const next = { tiles: cache.tiles(tilingOf(visibleWindow()), false), at: useStore.getState().clock };
+      const next = { tiles: cache.tiles(diagramTiling(visibleWindow()), false), at: useStore.getState().clock };
       const before = last.current;
       const equal = areSameTiles(next.tiles, before.tiles);
       // A zoom whose own tiles have not come keeps the picture of the old ones.

@@ -1,86 +1,71 @@
-/** What the pointer means on the diagram: drag and wheel pan, Ctrl with the wheel and a pinch zoom, a click selects. */
-import { type MouseEvent, type PointerEvent, type RefObject, useEffect, useRef } from 'react';
+/** On the space-time diagram, a drag or the wheel pans, a pinch or Ctrl with the wheel zooms, and a click selects. */
+import type { MouseEvent, PointerEvent, RefObject } from 'react';
+import { useAxisPointer } from '../../components/time-axis/use-axis-pointer.ts';
+import { useAxisWheel } from '../../components/time-axis/use-axis-wheel.ts';
 import type { Point } from '../../geometry/plane.ts';
-import { pointerPositionIn } from '../../components/pointer-position.ts';
+import { diagramScale } from '../../geometry/spacetime/window.ts';
+import { timeAt } from '../../geometry/time-axis/scale.ts';
 import { panBy, visibleWindow, zoomBy } from '../../store/viewports/space-time.ts';
 
-interface PointerInput {
-  /** Pixels left of the plot. */
+interface DiagramPointerOptions {
+  /** Pixels to the left of the plot. */
   readonly gutter: number;
-  /** Pixels across which the window is seen. */
+  /** The width of the plot. */
   readonly width: number;
   readonly onClick: (at: Point) => void;
   readonly onDoubleClick: (at: Point) => void;
 }
 
-/** A press that stays within so many pixels is a click. */
-const STILL = 5;
-/** Pixels of wheel that double the span. */
+/** A pointer that moves this many pixels is a drag, not a click. */
+const SLACK = 5;
+/** Fingers that are closer than this don't give a usable zoom factor. */
+const MIN_PINCH = 8;
+/** The wheel delta that doubles the span. */
 const DOUBLING = 320;
 
-export function useDiagramPointer(
-  element: RefObject<HTMLElement | null>,
-  { gutter, width, onClick, onDoubleClick }: PointerInput,
-) {
-  const pressed = useRef(new Map<number, Point>());
-  const moved = useRef(false);
+export function useDiagramPointer(scroller: RefObject<HTMLElement | null>, options: DiagramPointerOptions) {
+  const { gutter, width, onClick, onDoubleClick } = options;
+  const pan = (pixels: number) => panBy((pixels * visibleWindow().span) / width);
+  const zoom = (factor: number, x: number) => {
+    const { origin, span } = visibleWindow();
+    zoomBy(factor, timeAt(x, origin, diagramScale(span, width)));
+  };
 
-  useEffect(() => {
-    const target = element.current;
-    if (!target) return undefined;
-    const onWheel = (event: WheelEvent) => {
-      const { from, span } = visibleWindow();
-      const perPixel = span / width;
-      if (event.ctrlKey) {
-        const x = event.clientX - target.getBoundingClientRect().left - gutter;
-        zoomBy(2 ** (event.deltaY / DOUBLING), from + x * perPixel);
-      } else if (target.scrollHeight > target.clientHeight + 1 && Math.abs(event.deltaY) > Math.abs(event.deltaX))
-        return;
-      else panBy((event.deltaX + event.deltaY) * perPixel);
-      // The page itself shall neither zoom nor go back in its history.
-      event.preventDefault();
-    };
-    target.addEventListener('wheel', onWheel, { passive: false });
-    return () => target.removeEventListener('wheel', onWheel);
-  }, [element, gutter, width]);
+  useAxisWheel(scroller, {
+    gutter,
+    onZoom: (delta, x) => zoom(2 ** (delta / DOUBLING), x),
+    onPan: pan,
+    scrollsRows: ({ deltaX, deltaY }) => Math.abs(deltaY) > Math.abs(deltaX) && canScroll(scroller.current),
+  });
+  const { handlers, positionOf, hasMoved } = useAxisPointer({
+    gutter,
+    startsDrag: (across) => across >= SLACK,
+    onDrag: (x, previousX) => pan(previousX - x),
+    onPinch({ before, after, middle }) {
+      if (before > MIN_PINCH && after > MIN_PINCH) zoom(before / after, middle);
+    },
+  });
 
   const pointOf = (event: MouseEvent): Point => {
-    const { x, y } = pointerPositionIn(event);
-    return { x: x - gutter, y: y + event.currentTarget.scrollTop };
+    const { x, y } = positionOf(event);
+    return { x, y: y + event.currentTarget.scrollTop };
   };
-  const release = (event: PointerEvent) => void pressed.current.delete(event.pointerId);
   return {
-    onPointerDown(event: PointerEvent<HTMLElement>) {
-      if (event.button !== 0 || isControl(event)) return;
-      if (pressed.current.size === 0) moved.current = false;
-      pressed.current.set(event.pointerId, { x: event.clientX, y: event.clientY });
+    ...handlers,
+    onPointerDown(event: PointerEvent) {
+      if (!isControl(event)) handlers.onPointerDown(event);
     },
-    onPointerMove(event: PointerEvent<HTMLElement>) {
-      const before = pressed.current.get(event.pointerId);
-      if (!before) return;
-      const here = { x: event.clientX, y: event.clientY };
-      if (!moved.current && Math.abs(here.x - before.x) < STILL && pressed.current.size === 1) return;
-      if (!moved.current) event.currentTarget.setPointerCapture(event.pointerId);
-      moved.current = true;
-      const perPixel = visibleWindow().span / width;
-      const other = [...pressed.current].find(([id]) => id !== event.pointerId)?.[1];
-      if (other) {
-        const [was, is] = [Math.abs(before.x - other.x), Math.abs(here.x - other.x)];
-        const middle = (here.x + other.x) / 2 - event.currentTarget.getBoundingClientRect().left - gutter;
-        if (was > 8 && is > 8) zoomBy(was / is, visibleWindow().from + middle * perPixel);
-      } else panBy((before.x - here.x) * perPixel);
-      pressed.current.set(event.pointerId, here);
+    onClick(event: MouseEvent) {
+      if (!hasMoved() && event.detail === 1 && !isControl(event)) onClick(pointOf(event));
     },
-    onPointerUp: release,
-    onPointerCancel: release,
-    onClick(event: MouseEvent<HTMLElement>) {
-      if (!moved.current && event.detail === 1 && !isControl(event)) onClick(pointOf(event));
-    },
-    onDoubleClick(event: MouseEvent<HTMLElement>) {
+    onDoubleClick(event: MouseEvent) {
       if (!isControl(event)) onDoubleClick(pointOf(event));
     },
   };
 }
+
+const canScroll = (element: HTMLElement | null): boolean =>
+  element !== null && element.scrollHeight > element.clientHeight + 1;
 
 const isControl = ({ target }: MouseEvent): boolean =>
   target instanceof Element && target.closest('button, [role=slider], [role=grid], [data-outcome]') !== null;

@@ -1,6 +1,6 @@
 /** Keeps the playhead inside the space-time diagram's viewport. */
 import { useEffect } from 'react';
-import { windowFollowing } from '../../geometry/spacetime/window.ts';
+import { windowRange } from '../../geometry/spacetime/window.ts';
 import { useStore } from '../../store/index.ts';
 import { followNow, useDiagramViewport } from '../../store/viewports/space-time.ts';
 
@@ -13,8 +13,8 @@ export function useFollowPlayhead(): void {
         const { window } = useDiagramViewport.getState();
         if (window === null || state.playing || state.clock === before.clock) return;
         const { clock } = state;
-        if (clock < window.from || clock > window.from + window.span)
-          useDiagramViewport.setState({ window: windowFollowing(clock, window.span) });
+        const { from, to } = windowRange(window);
+        if (clock < from || clock > to) useDiagramViewport.setState({ window: { ...window, origin: clock } });
       }),
     [],
   );

@@ -1,13 +1,14 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { rowLayout } from '../../geometry/row-layout.ts';
-import { DEFAULT_WINDOW_STEP, timeScale } from '../../geometry/timeline/window.ts';
+import { DEFAULT_WINDOW_STEP } from '../../geometry/time-axis/zoom-steps.ts';
+import { timelineScale } from '../../geometry/timeline/viewport.ts';
 import { showScene } from '../../testing/show-scene.ts';
 import { RunOverview } from './RunOverview.tsx';
 import { timelineText } from '../../components/timeline/text.ts';
 
 const html = () =>
-  renderToStaticMarkup(<RunOverview layout={rowLayout(5, 'desktop')} time={timeScale(DEFAULT_WINDOW_STEP, 904)} />);
+  renderToStaticMarkup(<RunOverview layout={rowLayout(5, 'desktop')} time={timelineScale(DEFAULT_WINDOW_STEP, 904)} />);
 
 test('the whole run is a slider through what is known, in words', () => {
   showScene({ end: { events: 300, now: 3_204_000 } });

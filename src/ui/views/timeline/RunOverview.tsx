@@ -3,8 +3,8 @@ import { termColorSlot } from '../../kit/term-colors.ts';
 import type { RowLayout } from '../../geometry/row-layout.ts';
 import { overviewBands, type OverviewMarkKind, overviewMarks, overviewSpan } from '../../geometry/timeline/overview.ts';
 import { leaderPieces, pieceAt } from '../../geometry/timeline/role-bars.ts';
-import { leftEdge } from '../../geometry/timeline/viewport.ts';
-import type { TimeScale } from '../../geometry/timeline/window.ts';
+import { leftEdge } from '../../geometry/time-axis/scale.ts';
+import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import {
   actions,
   isFault,
@@ -14,18 +14,17 @@ import {
   type TimelineMark,
   useStore,
 } from '../../store/index.ts';
-import { OVERVIEW_MOVING_PARTS, timeSliderProps, useSliderDrag } from '../../components/timeline/time-slider.ts';
 import { getLeftEdgeTime, getTimelineOrigin, panTimeline } from '../../store/viewports/timeline.ts';
-import { useTranslateX } from '../../components/timeline/viewport-hooks.ts';
 import { useWholeRunTimeline } from '../../components/timeline/refresh.ts';
 import { timelineText } from '../../components/timeline/text.ts';
+import { OverviewSlider } from '../../components/time-axis/OverviewSlider.tsx';
 import { useBranchBookmarks } from './overlays.tsx';
 import lines from '../../components/timeline/shapes.module.css';
 import styles from './RunOverview.module.css';
 
 interface Props {
   readonly layout: RowLayout;
-  readonly time: TimeScale;
+  readonly time: TimelineScale;
 }
 
 /** By hand a run takes a millisecond for each choice. */
@@ -51,18 +50,16 @@ export const RunOverview = memo(function RunOverview({ layout, time }: Props) {
     }),
     [time, scale],
   );
-  const { frame, now } = useTranslateX(OVERVIEW_MOVING_PARTS, places);
-  const drag = useDrag(time, scale, frameWidth);
+  const slider = useSlider(timeline);
+  const onDrag = useDrag(time, scale, frameWidth);
   return (
     <section className={styles.whole} style={{ height }} aria-label={timelineText.wholeRun}>
       <span aria-hidden="true" className={styles.label} style={{ width: layout.gutter }}>
         {layout.screen !== 'phone' && timelineText.wholeRun}
       </span>
-      <div className={lines.run} style={{ width }} {...drag} {...useSlider(timeline)}>
+      <OverviewSlider {...slider} {...{ width, frameWidth, places, onDrag }} coverable>
         <Line timeline={timeline} scale={scale} width={width} height={height} />
-        <i ref={frame} className={lines.frame} style={{ width: frameWidth }} />
-        <i ref={now} className={lines.present} data-now="" />
-      </div>
+      </OverviewSlider>
     </section>
   );
 });
@@ -74,20 +71,20 @@ function useSlider(timeline: TimelineData | null) {
   const leads = useMemo(() => (timeline ? leaderPieces(timeline.tracks) : []), [timeline]);
   const piece = pieceAt(leads, clock) as (typeof leads)[number] | undefined;
   const place = timelineText.place(clock, end, piece?.server ?? 0, piece?.term ?? 0);
-  return timeSliderProps({ label: timelineText.time, clock, end, place });
+  return { label: timelineText.time, clock, end, place };
 }
 
 /** A drag that begins in the frame moves the window, unless it holds all there is; any other goes to that time. */
-function useDrag(time: TimeScale, scale: number, frameWidth: number) {
+function useDrag(time: TimelineScale, scale: number, frameWidth: number) {
   const pans = useRef(false);
-  return useSliderDrag((x, before) => {
+  return (x: number, before: number | null) => {
     if (before === null) {
       const from = getLeftEdgeTime(time) * scale;
       pans.current = x >= from && x <= from + frameWidth && frameWidth < time.width * 0.8;
     }
     if (!pans.current) actions.seek(Math.max(0, Math.min(useStore.getState().end.now, x / scale)));
     else if (before !== null) panTimeline(((x - before) / scale) * time.scale, time);
-  });
+  };
 }
 
 const Line = memo(function Line(props: {

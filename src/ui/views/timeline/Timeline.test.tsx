@@ -3,7 +3,8 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { CommandName } from '../../../sim/index.ts';
 import { MS } from '../../../sim/util/time.ts';
 import { rowLayout } from '../../geometry/row-layout.ts';
-import { DEFAULT_WINDOW_STEP, timeScale } from '../../geometry/timeline/window.ts';
+import { DEFAULT_WINDOW_STEP } from '../../geometry/time-axis/zoom-steps.ts';
+import { timelineScale } from '../../geometry/timeline/viewport.ts';
 import type { TimelineData, TimelineMark } from '../../store/index.ts';
 import { showScene } from '../../testing/show-scene.ts';
 import { TimelineCommitFlags } from './overlays.tsx';
@@ -90,7 +91,7 @@ const timeline: TimelineData = {
   ],
 };
 const tile: TimelineTile = { index: 11, from: timeline.from, to: timeline.to, timeline };
-const props = { tile, scale: timeScale(DEFAULT_WINDOW_STEP, 904).scale, x: 0, ids: IDS, row: 39 };
+const props = { tile, scale: timelineScale(DEFAULT_WINDOW_STEP, 904).scale, x: 0, ids: IDS, row: 39 };
 const rows = { layout: rowLayout(5, 'desktop'), ids: IDS, hidden: 0, above: 0, pinned: 0 };
 
 beforeEach(() => showScene());

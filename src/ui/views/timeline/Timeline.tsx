@@ -5,14 +5,10 @@ import { TermBullet } from '../../kit/glyphs/index.ts';
 import { branchesHeight, type RowLayout } from '../../geometry/row-layout.ts';
 import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
 import { leaderPieces } from '../../geometry/timeline/role-bars.ts';
-import { leftEdge } from '../../geometry/timeline/viewport.ts';
-import {
-  clampStep,
-  heartbeatWindowStep,
-  type TimeScale,
-  timeScale,
-  WINDOW_STEPS,
-} from '../../geometry/timeline/window.ts';
+import { leftEdge } from '../../geometry/time-axis/scale.ts';
+import { clampStep, heartbeatWindowStep, WINDOW_STEPS } from '../../geometry/time-axis/zoom-steps.ts';
+import { type TimelineScale, timelineScale } from '../../geometry/timeline/viewport.ts';
+import { useAutomaticStep } from '../../components/time-axis/use-automatic-step.ts';
 import { leaderOf } from '../../../narration/index.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import { Deferred, later } from '../../components/loading/Deferred.tsx';
@@ -28,7 +24,6 @@ import {
   useTimelineViewport,
   zoomTimeline,
 } from '../../store/viewports/timeline.ts';
-import { useAutomaticStep } from '../../components/timeline/viewport-hooks.ts';
 import { commitsOf, marksOf, type TimelineTile } from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 import { BranchStrip } from '../branches/BranchStrip.tsx';
@@ -76,10 +71,10 @@ function FullTimeline() {
   const automatic = useAutomaticStep() - (plotWidth < NARROW ? 1 : 0);
   const step = clampStep(automatic + zoom);
   const ahead = screen === 'presentation' ? FLAG : 0;
-  const time = useMemo(() => timeScale(step, plotWidth, ahead), [step, plotWidth, ahead]);
+  const time = useMemo(() => timelineScale(step, plotWidth, ahead), [step, plotWidth, ahead]);
   const zoomBy = (by: number, x: number) => {
     const next = clampStep(step + by);
-    zoomTimeline(next - automatic, x, time, timeScale(next, plotWidth, ahead));
+    zoomTimeline(next - automatic, x, time, timelineScale(next, plotWidth, ahead));
   };
   const latest = useRef(zoomBy);
   useEffect(() => {
@@ -94,10 +89,11 @@ function FullTimeline() {
     },
     [step, automatic],
   );
-  useTimelineWheel(element, layout.gutter, {
-    zoom: (by, x) => zoomBy(by, x - layout.gutter),
-    pan: (pixels) => panTimeline(pixels, time),
-    rows: (by) => scrollRows(by, rows),
+  useTimelineWheel(element, {
+    gutter: layout.gutter,
+    onZoom: zoomBy,
+    onPan: (pixels) => panTimeline(pixels, time),
+    onScrollRows: (by) => scrollRows(by, rows),
   });
   const dragging = useRowDrag(layout.row, (by) => scrollRows(by, rows));
   const tiles = useTiles(time);
@@ -186,7 +182,7 @@ function FullTimeline() {
 
 const ClientRows = later(async () => (await import('../../components/client-bars/ClientRows.tsx')).ClientRows);
 
-function Clients({ layout, time }: { readonly layout: RowLayout; readonly time: TimeScale }) {
+function Clients({ layout, time }: { readonly layout: RowLayout; readonly time: TimelineScale }) {
   const { clients, clientRow, header, visible, row, gutter } = layout;
   const left = useCallback(() => leftEdge(getTimelineOrigin(time), time), [time]);
   if (clients === 0) return null;
@@ -242,7 +238,7 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, 800);
   const step = useAutomaticStep() - (layout.clients > 0 && width < NARROW ? 1 : 0);
-  const time = useMemo(() => timeScale(step, Math.max(120, width - layout.gutter - 12)), [step, width, layout]);
+  const time = useMemo(() => timelineScale(step, Math.max(120, width - layout.gutter - 12)), [step, width, layout]);
   const tiles = useTiles(time);
   const merged = useMemo(() => tiles.map(onlyLeaders), [tiles]);
   const leader = useStore(selectLeader);

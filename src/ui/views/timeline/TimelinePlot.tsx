@@ -3,17 +3,19 @@ import { memo, useMemo, useReducer } from 'react';
 import { allRowsHeight } from '../../geometry/row-layout.ts';
 import { partitionBandsOf } from '../../geometry/timeline/partition-bands.ts';
 import { pieceAfter, pieceAt } from '../../geometry/timeline/role-bars.ts';
-import { leftEdge, placeOf } from '../../geometry/timeline/viewport.ts';
-import type { TimeScale } from '../../geometry/timeline/window.ts';
+import { leftEdge, xOfTime } from '../../geometry/time-axis/scale.ts';
+import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
+import { TimeTicks } from '../../components/time-axis/TimeTicks.tsx';
+import { PartitionBands } from '../../components/timeline/shapes.tsx';
+import { SlidingStrip } from '../../components/time-axis/SlidingStrip.tsx';
+import { useTranslateX } from '../../components/time-axis/use-translate-x.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
 import { type State, useStore } from '../../store/index.ts';
 import { pointerPositionIn } from '../../components/pointer-position.ts';
 import { TimelineHeader, HeaderMarks } from '../../components/timeline/TimelineHeader.tsx';
-import { TimeTicks, PartitionBands, SlidingStrip } from '../../components/timeline/shapes.tsx';
 import type { ServerRows } from '../../components/timeline/server-rows.tsx';
 import { getLeftEdgeTime, getTimelineOrigin, getTimelineReach, getTimeAtX } from '../../store/viewports/timeline.ts';
-import { useTranslateX } from '../../components/timeline/viewport-hooks.ts';
 import { TileFuture, TileLines, TileMarks } from '../../components/timeline/tile-layers.tsx';
 import {
   stripOrigin,
@@ -23,6 +25,7 @@ import {
   rowPieces,
   type TimelineTile,
 } from '../../components/timeline/tiles.ts';
+import { showLeftOf, showRightOf } from '../../geometry/time-axis/clipping.ts';
 import {
   CausalChainOverlay,
   TimelineCommitFlags,
@@ -37,7 +40,7 @@ import styles from '../../components/timeline/Timeline.module.css';
 
 interface Props {
   readonly rows: ServerRows;
-  readonly time: TimeScale;
+  readonly time: TimelineScale;
   readonly tiles: readonly TimelineTile[];
   readonly rings: readonly TimelineRing[];
   /** The story of the selected event; all other strokes step back for it. */
@@ -93,10 +96,11 @@ export const TimelinePlot = memo(function TimelinePlot({
     [base, time, changedAt, nextChange],
   );
   const strips = useTranslateX(STRIPS, places);
-  const pointer = useTimelinePointer(time, {
-    click: (x, y) => seekToClicked({ at: getTimeAtX(x, time), y: y - header, tiles, ids, row, scale, bookmarks }),
-    zoom: onZoom,
-  });
+  const pointer = useTimelinePointer(
+    time,
+    ({ x, y }) => seekToClicked({ at: getTimeAtX(x, time), y: y - header, tiles, ids, row, scale, bookmarks }),
+    onZoom,
+  );
 
   const x = (at: Micros) => (at - base) * scale;
   const strip = { tiles, base, scale, ids, row };
@@ -215,7 +219,7 @@ const JUST = { before: 32, after: 18 };
 /** Where the strips stand now. `edge` is told once when the left edge leaves the stretch from `edge.from` to `edge.until`. */
 function placesOf(
   base: Micros,
-  time: TimeScale,
+  time: TimelineScale,
   edge: { readonly from: Micros; readonly until: Micros; readonly passed: () => void },
 ): () => Readonly<Record<(typeof STRIPS)[number], number>> {
   const { width, scale } = time;
@@ -228,20 +232,15 @@ function placesOf(
       edge.passed();
     }
     const { now, end } = getTimelineReach();
-    const baseX = Math.round(placeOf(base, origin, time));
-    const nowX = Math.round(placeOf(now, origin, time));
+    const baseX = Math.round(xOfTime(base, origin, time));
+    const nowX = Math.round(xOfTime(now, origin, time));
     // The frame of what is known ends there, or beyond the edge of the plot.
-    const endX = Math.min(width + 1, end === now ? nowX : Math.round(placeOf(end, origin, time)));
-    return {
-      known: endX - width,
-      knownStrip: width - endX + baseX,
-      beyond: endX,
-      beyondStrip: baseX - endX,
-      // Out of sight where nothing lies ahead.
-      ahead: endX > nowX ? nowX : width + 1,
-      nowLine: nowX,
-      just: nowX - JUST.before,
-      justStrip: baseX - nowX + JUST.before,
-    };
+    const endX = Math.min(width + 1, end === now ? nowX : Math.round(xOfTime(end, origin, time)));
+    const [known, knownStrip] = showLeftOf(endX, baseX, width);
+    const [beyond, beyondStrip] = showRightOf(endX, baseX);
+    const [just, justStrip] = showRightOf(nowX - JUST.before, baseX);
+    // Out of sight where nothing lies ahead.
+    const ahead = endX > nowX ? nowX : width + 1;
+    return { known, knownStrip, beyond, beyondStrip, ahead, nowLine: nowX, just, justStrip };
   };
 }

@@ -1,6 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Tiling } from '../../geometry/spacetime/window.ts';
-import { tilesAround, type TimeScale } from '../../geometry/timeline/window.ts';
+import { timelineTiling, type TimelineScale } from '../../geometry/timeline/viewport.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, type State, type TimelineMessage, type TimelineData, useStore } from '../../store/index.ts';
 import { keepRefreshing, refreshIntervalAt } from '../../components/timeline/refresh.ts';
@@ -14,13 +13,8 @@ const MOST_STROKES = 1000;
 
 const isSameMoment = (a: State, b: State) => a.events === b.events && a.clock === b.clock && a.end === b.end;
 
-function tilingAt(origin: Micros, time: TimeScale): Tiling {
-  const [first, last] = tilesAround(origin, time);
-  return { length: time.tile, first, last };
-}
-
 /** The tiles of the window, fresh a few times a second. */
-export function useTiles(time: TimeScale): readonly TimelineTile[] {
+export function useTiles(time: TimelineScale): readonly TimelineTile[] {
   const epoch = useStore((state) => state.epoch);
   const [tiles, setTiles] = useState<readonly TimelineTile[]>([]);
   const shown = useRef<readonly TimelineTile[]>([]);
@@ -28,7 +22,7 @@ export function useTiles(time: TimeScale): readonly TimelineTile[] {
   useEffect(() => {
     const cache = new TileCache(fetchTile);
     const show = () => {
-      const next = cache.tiles(tilingAt(getTimelineOrigin(time), time));
+      const next = cache.tiles(timelineTiling(getTimelineOrigin(time), time));
       if (areSameTiles(next, shown.current)) return;
       shown.current = next;
       setTiles(next);
@@ -38,7 +32,7 @@ export function useTiles(time: TimeScale): readonly TimelineTile[] {
       const origin = getTimelineOrigin(time);
       // A frame may be ahead of what is drawn: its tile is wanted before the picture comes to it.
       const wanted = useTimelineViewport.getState().away ? origin : Math.max(origin, clock);
-      await cache.refresh(tilingAt(wanted, time), end.now, stopped);
+      await cache.refresh(timelineTiling(wanted, time), end.now, stopped);
       if (!stopped()) show();
     };
     const pace = () => refreshIntervalAt(useStore.getState().speed);

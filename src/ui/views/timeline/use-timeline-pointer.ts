@@ -1,92 +1,54 @@
 /** What a pointer, the wheel and fingers mean on the timeline. */
 import { least } from 'd3';
-import { type PointerEvent, type RefObject, useEffect, useRef } from 'react';
+import { type PointerEvent, type RefObject, useRef } from 'react';
 import { timelineStrokeAt } from '../../geometry/timeline/hit-testing.ts';
-import { timeAt } from '../../geometry/timeline/viewport.ts';
-import type { TimeScale } from '../../geometry/timeline/window.ts';
+import { timeAt } from '../../geometry/time-axis/scale.ts';
+import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, type Bookmark } from '../../store/index.ts';
-import { pointerPositionIn } from '../../components/pointer-position.ts';
 import { getTimelineOrigin, panTimeline, getTimelineReach, getTimeAtX } from '../../store/viewports/timeline.ts';
 import { timelineRowY } from '../../components/timeline/tile-layers.tsx';
 import { commitsOf, marksOf, snapshotsOf } from '../../components/timeline/tiles.ts';
+import type { Point } from '../../geometry/plane.ts';
+import { useAxisPointer } from '../../components/time-axis/use-axis-pointer.ts';
+import { type AxisWheelActions, useAxisWheel } from '../../components/time-axis/use-axis-wheel.ts';
 import type { TimelineLayerProps } from './overlays.tsx';
 
-/** A pointer that moves further than this is no click. */
+/** A pointer that moves this many pixels is a drag, not a click. */
 const SLACK = 4;
-/** Two fingers zoom by one step when their distance has changed by this factor. */
+/** A pinch zooms by one step when the distance between the fingers has changed by this factor. */
 const PINCH = 1.5;
 
-interface Gesture {
-  readonly x: number;
-  readonly y: number;
-  /** What a drag does; null until it is one. */
-  drags: 'scrub' | 'pan' | null;
-  lastX: number;
-}
+type ZoomByStep = (by: 1 | -1, x: number) => void;
 
-/**
- * A pointer on the plot: a click is the caller's, a drag scrubs through what is known. Where nothing has happened yet
- * it slides the window instead, and two fingers zoom.
- */
-export function useTimelinePointer(
-  time: TimeScale,
-  acts: { readonly click: (x: number, y: number) => void; readonly zoom: (by: 1 | -1, x: number) => void },
-) {
-  const gesture = useRef<Gesture | null>(null);
-  const fingers = useRef(new Map<number, number>());
-  const pinch = useRef(0);
-  const end = (event: PointerEvent) => {
-    fingers.current.delete(event.pointerId);
-    gesture.current = null;
-  };
-  return {
-    onPointerDown(event: PointerEvent) {
-      if (event.button !== 0) return;
-      const { x, y } = pointerPositionIn(event);
-      if (event.pointerType === 'touch') fingers.current.set(event.pointerId, x);
-      if (fingers.current.size === 2) {
-        gesture.current = null;
-        pinch.current = span(fingers.current);
-      } else gesture.current = { x, y, drags: null, lastX: x };
+/** A drag scrubs through the recorded history. A drag that starts outside the history pans, and a pinch zooms. */
+export function useTimelinePointer(time: TimelineScale, onTap: (point: Point) => void, onZoom: ZoomByStep) {
+  const drag = useRef<'scrub' | 'pan' | null>(null);
+  /** The distance between the fingers at the start of the pinch, or at its latest zoom step. */
+  const pinchStart = useRef<number | null>(null);
+  return useAxisPointer({
+    startsDrag: (across, down) => across >= SLACK && across >= down,
+    onPress() {
+      drag.current = null;
+      pinchStart.current = null;
     },
-    onPointerMove(event: PointerEvent) {
-      const { x, y } = pointerPositionIn(event);
-      if (fingers.current.has(event.pointerId)) fingers.current.set(event.pointerId, x);
-      if (fingers.current.size === 2) {
-        const wide = span(fingers.current);
-        const ratio = wide / Math.max(1, pinch.current);
-        if (ratio < PINCH && ratio > 1 / PINCH) return;
-        pinch.current = wide;
-        return acts.zoom(ratio > 1 ? -1 : 1, x);
-      }
-      const now = gesture.current;
-      if (!now) return;
-      if (now.drags === null) {
-        const [across, down] = [Math.abs(x - now.x), Math.abs(y - now.y)];
-        if (across < SLACK || across < down) return;
-        event.currentTarget.setPointerCapture(event.pointerId);
-        const at = timeAt(now.x, getTimelineOrigin(time), time);
-        now.drags = at < 0 || at > getTimelineReach().end + SLACK / time.scale ? 'pan' : 'scrub';
-      }
-      if (now.drags === 'pan') panTimeline(now.lastX - x, time);
-      else actions.seek(getTimeAtX(x, time));
-      now.lastX = x;
+    onDragStart(x) {
+      const at = timeAt(x, getTimelineOrigin(time), time);
+      drag.current = at < 0 || at > getTimelineReach().end + SLACK / time.scale ? 'pan' : 'scrub';
     },
-    onPointerUp(event: PointerEvent) {
-      const now = gesture.current;
-      end(event);
-      if (now?.drags !== null) return;
-      const { x, y } = pointerPositionIn(event);
-      acts.click(x, y);
+    onDrag(x, previousX) {
+      if (drag.current === 'pan') panTimeline(previousX - x, time);
+      else if (drag.current === 'scrub') actions.seek(getTimeAtX(x, time));
     },
-    onPointerCancel: end,
-  };
-}
-
-function span(fingers: ReadonlyMap<number, number>): number {
-  const [a = 0, b = 0] = fingers.values();
-  return Math.abs(a - b);
+    onPinch({ before, after, x }) {
+      pinchStart.current ??= before;
+      const ratio = after / Math.max(1, pinchStart.current);
+      if (ratio < PINCH && ratio > 1 / PINCH) return;
+      pinchStart.current = after;
+      onZoom(ratio > 1 ? -1 : 1, x);
+    },
+    onTap,
+  }).handlers;
 }
 
 /** A click within so many pixels of a mark means the mark. */
@@ -137,41 +99,26 @@ export function seekToClicked({ at, y, tiles, ids, row, scale, bookmarks }: Clic
 /** Pixels of wheel that make one step. */
 const NOTCH = 40;
 
-interface WheelActs {
-  /** In or out by one step, about x pixels from the left edge of the element. Ctrl with the wheel is also what a pinch on a touch pad sends. */
-  zoom(by: 1 | -1, x: number): void;
-  pan(pixels: number): void;
-  /** Over the heads of the rows. */
-  rows(by: 1 | -1): void;
+interface TimelineWheelActions extends Pick<AxisWheelActions, 'gutter' | 'onPan'> {
+  readonly onZoom: ZoomByStep;
+  readonly onScrollRows: (by: 1 | -1) => void;
 }
 
-/** The wheel over an element whose first `head` pixels are the heads of its rows. */
-export function useTimelineWheel(element: RefObject<HTMLElement | null>, head: number, acts: WheelActs): void {
-  const latest = useRef({ head, acts });
-  useEffect(() => {
-    latest.current = { head, acts };
+/** The wheel zooms in steps, and over the row headers it scrolls one row at a time. */
+export function useTimelineWheel(element: RefObject<HTMLElement | null>, wheel: TimelineWheelActions): void {
+  const turned = useRef(0);
+  const inSteps = (delta: number, onStep: (by: 1 | -1) => void) => {
+    turned.current += delta;
+    if (Math.abs(turned.current) < NOTCH) return;
+    onStep(turned.current > 0 ? 1 : -1);
+    turned.current = 0;
+  };
+  useAxisWheel(element, {
+    ...wheel,
+    onZoom: (delta, x) => inSteps(delta, (by) => wheel.onZoom(by, x)),
+    scrollsRows: (_, x) => x < 0,
+    onScrollRows: (delta) => inSteps(delta, wheel.onScrollRows),
   });
-  useEffect(() => {
-    const target = element.current;
-    if (!target) return;
-    let rest = 0;
-    const onWheel = (event: WheelEvent) => {
-      // Neither shall the page zoom, nor the browser go back a page.
-      event.preventDefault();
-      const { head, acts } = latest.current;
-      const { clientX, clientY } = event;
-      const { x } = pointerPositionIn({ clientX, clientY, currentTarget: target });
-      if (!event.ctrlKey && x >= head) return acts.pan(event.deltaX + event.deltaY);
-      rest += event.deltaY;
-      if (Math.abs(rest) < NOTCH) return;
-      const by = rest > 0 ? 1 : -1;
-      rest = 0;
-      if (event.ctrlKey) acts.zoom(by, x);
-      else acts.rows(by);
-    };
-    target.addEventListener('wheel', onWheel, { passive: false });
-    return () => target.removeEventListener('wheel', onWheel);
-  }, [element]);
 }
 
 /** A finger that moves up or down over the rows scrolls them, one row for each row's height. */

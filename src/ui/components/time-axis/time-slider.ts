@@ -3,7 +3,7 @@ import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions } from '../../store/index.ts';
 
-interface Slider {
+export interface TimeSlider {
   readonly label: string;
   readonly clock: Micros;
   readonly end: Micros;
@@ -15,7 +15,7 @@ interface Slider {
 const LEAST_PART: Micros = 1000;
 
 /** What a slider through time is to those who hear it: its arrows step by event or by a hundredth, its pages by tenths. */
-export function timeSliderProps({ label, clock, end, place }: Slider) {
+export function timeSliderProps({ label, clock, end, place }: TimeSlider) {
   const part = Math.max(LEAST_PART, end / 100);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -71,6 +71,3 @@ export function useSliderDrag(onMove: (x: number, before: number | null) => void
     onPointerCancel: end,
   };
 }
-
-/** What moves on the whole run: the window, and the present. */
-export const OVERVIEW_MOVING_PARTS = ['frame', 'now'] as const;

@@ -1,0 +1,35 @@
+import type { ReactNode } from 'react';
+import { type TimeSlider, timeSliderProps, useSliderDrag } from './time-slider.ts';
+import { useTranslateX } from './use-translate-x.ts';
+import styles from './time-axis.module.css';
+
+const MOVING_PARTS = ['frame', 'now'] as const;
+
+interface OverviewSliderProps extends TimeSlider {
+  readonly width: number;
+  readonly frameWidth: number;
+  /** The current x of the frame and of the playhead. It must be memoized. */
+  readonly places: () => Readonly<Record<(typeof MOVING_PARTS)[number], number>>;
+  /** `previousX` is null when the pointer is pressed. */
+  readonly onDrag: (x: number, previousX: number | null) => void;
+  /** Lets a lesson cover everything after the playhead. */
+  readonly coverable?: boolean;
+  /** The drawing of the run. */
+  readonly children: ReactNode;
+}
+
+/** The whole run under a time axis, with the playhead and a frame around the visible range. It is a slider through time. */
+export function OverviewSlider(props: OverviewSliderProps) {
+  const { width, frameWidth, places, onDrag, coverable = false, children, ...slider } = props;
+  const { frame, now } = useTranslateX(MOVING_PARTS, places);
+  const drag = useSliderDrag(onDrag);
+  return (
+    <div className={styles.overview} style={{ width }} {...timeSliderProps(slider)} {...drag}>
+      {children}
+      {!coverable && <i ref={now} className={styles.playhead} />}
+      <i ref={frame} className={styles.frame} style={{ width: frameWidth }} />
+      {/* The cover is attached to the playhead, and it must hide the frame too. */}
+      {coverable && <i ref={now} className={styles.playhead} data-now="" />}
+    </div>
+  );
+}

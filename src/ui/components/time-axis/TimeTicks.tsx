@@ -1,0 +1,20 @@
+import { memo } from 'react';
+import type { Micros } from '../../../sim/state/types.ts';
+import { niceStep, TICK_SPACING, timeTicks } from '../../geometry/time-axis/ticks.ts';
+import type { ScaledTimeRange } from '../../geometry/timeline/role-bars.ts';
+import styles from './time-axis.module.css';
+
+/** Round times below the rows; or above them, with a fine line through `rows` pixels and a finer one between two of them. */
+export const TimeTicks = memo(function TimeTicks(props: ScaledTimeRange & { base: Micros; y?: number; rows?: number }) {
+  const { base, from, to, scale, y = 0, rows = 0 } = props;
+  const half = (niceStep(TICK_SPACING / scale) * scale) / 2;
+  return timeTicks(from, to, scale).map(({ at, text }) => (
+    <g key={at} transform={`translate(${(at - base) * scale} ${y})`}>
+      <path className={styles.tick} data-fine={rows > 0 || undefined} d={rows > 0 ? `M0,0V${rows}` : 'M0,2v6'} />
+      {rows > 0 && <path className={styles.halfTick} d={`M${half},0V${rows}`} />}
+      <text className={styles.tickText} textAnchor="middle" y={rows > 0 ? -8 : 18}>
+        {text}
+      </text>
+    </g>
+  ));
+});

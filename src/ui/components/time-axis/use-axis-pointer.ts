@@ -1,0 +1,81 @@
+import { type MouseEvent, type PointerEvent, useRef } from 'react';
+import type { Point } from '../../geometry/plane.ts';
+import { pointerPositionIn } from '../pointer-position.ts';
+
+export interface AxisPinch {
+  /** The horizontal distance between the two fingers, before and after the move. */
+  readonly before: number;
+  readonly after: number;
+  /** The x of the finger that moved, and the x halfway between the fingers. */
+  readonly x: number;
+  readonly middle: number;
+}
+
+/** What the gestures do in one view. All positions are in pixels from the left edge of the plot. */
+export interface AxisGestures {
+  /** Pixels between the left edge of the element and the plot. */
+  readonly gutter?: number;
+  /** Whether a pointer that has moved this far from where it was pressed starts a drag. */
+  readonly startsDrag: (across: number, down: number) => boolean;
+  /** A pointer was pressed, including the second finger of a pinch. */
+  readonly onPress?: () => void;
+  /** Called with the x of the press. A finger that stays down after a pinch drags without this call. */
+  readonly onDragStart?: (x: number) => void;
+  readonly onDrag: (x: number, previousX: number) => void;
+  readonly onPinch: (pinch: AxisPinch) => void;
+  /** The pointer was released without a drag or a pinch. */
+  readonly onTap?: (point: Point) => void;
+}
+
+/** Recognizes taps, drags and pinches on a time axis. `hasMoved` says whether the latest gesture was a drag or a pinch. */
+export function useAxisPointer(gestures: AxisGestures) {
+  const pointers = useRef(new Map<number, Point>());
+  const moved = useRef(false);
+
+  const positionOf = (event: MouseEvent): Point => {
+    const { x, y } = pointerPositionIn(event);
+    return { x: x - (gestures.gutter ?? 0), y };
+  };
+
+  function onPointerDown(event: PointerEvent): void {
+    if (event.button !== 0) return;
+    // A pointer that was released outside the element is still in the map.
+    if (event.isPrimary) pointers.current.clear();
+    pointers.current.set(event.pointerId, positionOf(event));
+    moved.current = pointers.current.size > 1;
+    gestures.onPress?.();
+  }
+
+  function onPointerMove(event: PointerEvent): void {
+    const previous = pointers.current.get(event.pointerId);
+    if (!previous) return;
+    const { x, y } = positionOf(event);
+    if (!moved.current) {
+      if (!gestures.startsDrag(Math.abs(x - previous.x), Math.abs(y - previous.y))) return;
+      moved.current = true;
+      event.currentTarget.setPointerCapture(event.pointerId);
+      gestures.onDragStart?.(previous.x);
+    }
+    pointers.current.set(event.pointerId, { x, y });
+    const other = [...pointers.current].find(([id]) => id !== event.pointerId)?.[1];
+    if (!other) return gestures.onDrag(x, previous.x);
+    gestures.onPinch({
+      before: Math.abs(previous.x - other.x),
+      after: Math.abs(x - other.x),
+      x,
+      middle: (x + other.x) / 2,
+    });
+  }
+
+  function onPointerUp(event: PointerEvent): void {
+    if (pointers.current.delete(event.pointerId) && !moved.current) gestures.onTap?.(positionOf(event));
+  }
+
+  const onPointerCancel = (event: PointerEvent): void => void pointers.current.delete(event.pointerId);
+
+  return {
+    handlers: { onPointerDown, onPointerMove, onPointerUp, onPointerCancel },
+    positionOf,
+    hasMoved: (): boolean => moved.current,
+  };
+}

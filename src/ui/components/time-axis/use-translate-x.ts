@@ -1,0 +1,49 @@
+import { type RefCallback, useEffect, useLayoutEffect, useState } from 'react';
+import { live, useStore } from '../../store/index.ts';
+import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
+import { useTimelineViewport } from '../../store/viewports/timeline.ts';
+
+/** A change to one of these fields moves the drawing while playback is paused. */
+const MOVES = ['clock', 'playing', 'epoch', 'end'] as const;
+
+/**
+ * Moves elements horizontally with transforms, without rendering. `places` returns the current x of each element, in whole
+ * pixels if it contains text. It is called on every frame during playback, and whenever the clock, the run or the timeline's
+ * viewport changes. Returns a ref for each element.
+ */
+export function useTranslateX<Name extends string>(
+  names: readonly Name[],
+  places: () => Readonly<Record<Name, number>>,
+): Readonly<Record<Name, RefCallback<HTMLElement>>> {
+  const [{ refs, follow }] = useState(() => createTranslator(names));
+  useLayoutEffect(() => follow(places), [follow, places]);
+  useEffect(
+    () => useStore.subscribe((state, before) => MOVES.some((it) => state[it] !== before[it]) && wakeAnimationLoop()),
+    [],
+  );
+  useEffect(() => useTimelineViewport.subscribe(wakeAnimationLoop), []);
+  return refs;
+}
+
+function createTranslator<Name extends string>(names: readonly Name[]) {
+  const elements = new Map<Name, HTMLElement>();
+  const refOf = (name: Name) => (element: HTMLElement | null) => void (element && elements.set(name, element));
+  const refs = Object.fromEntries(names.map((name) => [name, refOf(name)])) as Record<Name, RefCallback<HTMLElement>>;
+
+  /** Moves the elements now and on each frame, until the returned function is called. */
+  function follow(places: () => Readonly<Record<Name, number>>): () => void {
+    const written = new Map<Name, number>();
+    const move = () => {
+      const x = places();
+      for (const [name, element] of elements) {
+        if (written.get(name) === x[name]) continue;
+        written.set(name, x[name]);
+        element.style.transform = `translateX(${x[name]}px)`;
+      }
+      return live.playing;
+    };
+    move();
+    return onAnimationFrame(move);
+  }
+  return { refs, follow };
+}

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { leftEdge, panOrigin, rightEdge, timeAt, xOfTime, zoomOrigin } from './scale.ts';
+
+const axis = { scale: 0.01, nowX: 600, width: 1000 };
+const origin = 500_000;
+const limits = { min: 0, max: 900_000 };
+
+test('the origin is at nowX, and the edges follow from the scale', () => {
+  expect(xOfTime(origin, origin, axis)).toBe(600);
+  expect([leftEdge(origin, axis), rightEdge(origin, axis)]).toEqual([440_000, 540_000]);
+});
+
+test('timeAt is the inverse of xOfTime', () => {
+  expect(timeAt(xOfTime(470_000, origin, axis), origin, axis)).toBeCloseTo(470_000);
+});
+
+test('panning stops at the limits', () => {
+  expect([-1e9, 20_000, 1e9].map((by) => panOrigin(origin, by, limits))).toEqual([0, 520_000, 900_000]);
+});
+
+test('zooming keeps the time under the pointer in place', () => {
+  const closer = { ...axis, scale: 0.04, nowX: 800 };
+  expect(timeAt(150, zoomOrigin(origin, 150, axis, closer, limits), closer)).toBeCloseTo(timeAt(150, origin, axis));
+});
+
+test('zooming out stops at the limits', () => {
+  expect(zoomOrigin(origin, 0, axis, { ...axis, scale: 0.0001 }, limits)).toBe(limits.max);
+});

@@ -1,0 +1,32 @@
+/**
+ * The time axis of the timeline and the space-time diagram. Its position is an origin: the time at `nowX`, where the playhead
+ * is while the view follows it. Each view chooses its own scale and its own limits for the origin.
+ */
+import type { Micros } from '../../../sim/state/types.ts';
+
+export interface AxisScale {
+  /** Pixels per microsecond. */
+  readonly scale: number;
+  /** The x of the origin, in pixels from the left edge of the plot. */
+  readonly nowX: number;
+  readonly width: number;
+}
+
+/** How far the axis can be moved. */
+export interface OriginLimits {
+  readonly min: Micros;
+  readonly max: Micros;
+}
+
+export const timeAt = (x: number, origin: Micros, { nowX, scale }: AxisScale): Micros => origin + (x - nowX) / scale;
+export const xOfTime = (at: Micros, origin: Micros, { nowX, scale }: AxisScale): number => nowX + (at - origin) * scale;
+
+export const leftEdge = (origin: Micros, axis: AxisScale): Micros => timeAt(0, origin, axis);
+export const rightEdge = (origin: Micros, axis: AxisScale): Micros => timeAt(axis.width, origin, axis);
+
+export const panOrigin = (origin: Micros, by: Micros, { min, max }: OriginLimits): Micros =>
+  Math.max(min, Math.min(max, origin + by));
+
+/** The origin after a change of scale. The time at `x` stays in place, as far as the limits allow. */
+export const zoomOrigin = (origin: Micros, x: number, from: AxisScale, to: AxisScale, limits: OriginLimits): Micros =>
+  panOrigin(timeAt(x, origin, from), (to.nowX - x) / to.scale, limits);

@@ -1,0 +1,27 @@
+/** The labeled times on an axis. */
+import { nice, range } from 'd3';
+import type { Micros } from '../../../sim/state/types.ts';
+import { SECOND } from '../../../sim/util/time.ts';
+
+/** The distance between ticks is at least this many pixels. */
+export const TICK_SPACING = 110;
+
+export interface TimeTick {
+  readonly at: Micros;
+  readonly text: string;
+}
+
+/** Round times in [from, to), in seconds with as many decimals as the step needs. */
+export function timeTicks(from: Micros, to: Micros, scale: number): readonly TimeTick[] {
+  const step = niceStep(TICK_SPACING / scale);
+  return range(Math.ceil(from / step) * step, to, step).map((at) => ({ at, text: seconds(at, step) }));
+}
+
+/** 1, 2 or 5 times a power of ten, the smallest that is at least `least` microseconds. */
+export const niceStep = (least: Micros): Micros => nice(0, least, 1)[1];
+
+function seconds(at: Micros, step: Micros): string {
+  // Two decimals below a second, as on a station's clock, more where the step is finer.
+  const decimals = step >= SECOND ? 0 : Math.max(2, -Math.floor(Math.log10(step / SECOND)));
+  return (at / SECOND).toFixed(decimals);
+}
