@@ -33,7 +33,7 @@ export type LinearizabilityResult =
   | { readonly kind: 'linearizable' }
   /** The checker's budget ran out on this key, and no other key has a conflict. */
   | { readonly kind: 'undecided'; readonly key: string }
-  | { readonly kind: 'notLinearizable'; readonly conflict: LinearizabilityViolation };
+  | { readonly kind: 'notLinearizable'; readonly conflict: LinearizabilityConflict };
 
 /**
  * About the history up to the present. unchecked: one client only writes, and repeats nothing. checking: the checker is
@@ -44,7 +44,7 @@ export type ClientVerdict = { readonly clients: number } & (
   | { readonly kind: 'unchecked' | 'checking' }
 );
 
-export interface LinearizabilityViolation {
+export interface LinearizabilityConflict {
   /** The answer with which the history went wrong. */
   readonly event: EventId;
   /** Those that no order explains, by their answers; the last few of `size`. */

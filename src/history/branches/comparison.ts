@@ -4,7 +4,7 @@ import { isBefore } from '../record/moment.ts';
 import { endMoment, currentMoment } from '../record/navigation.ts';
 import { worldAt, worldAtTime } from '../record/replay.ts';
 import { branchById, type Branches, divergenceOf, shownBranch } from './branch.ts';
-import type { BranchId, BranchComparison, BranchDifference } from './types.ts';
+import type { BranchId, BranchComparisonResult, BranchDifference } from './types.ts';
 
 /** What can be the same in both; that nobody has a snapshot would only be noise. */
 const COMPARED_FIELDS = [
@@ -23,7 +23,7 @@ const COMPARED_FIELDS = [
 ] as const satisfies readonly BranchDifference['what'][];
 
 /** The branch that is shown beside another, at the present time; null when there is no such other. */
-export function compareBranches(branches: Branches, other: BranchId): BranchComparison | null {
+export function compareBranches(branches: Branches, other: BranchId): BranchComparisonResult | null {
   const a = shownBranch(branches);
   const b = branchById(branches, other);
   if (b === undefined || b === a) return null;

@@ -78,7 +78,7 @@ export interface BranchDifference {
   readonly b: string | number;
 }
 
-export interface BranchComparison {
+export interface BranchComparisonResult {
   readonly a: BranchId;
   readonly b: BranchId;
   /** The time of both; a branch that ends earlier is compared as it ends, see `endsAt`. */

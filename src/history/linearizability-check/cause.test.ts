@@ -17,9 +17,9 @@ import {
 } from '../testing/scripted-runs.ts';
 import { countClientsToCheck } from './client-count.ts';
 import { checkLinearizability } from './verdict.ts';
-import type { LinearizabilityViolation } from '../client-verdict.ts';
+import type { LinearizabilityConflict } from '../client-verdict.ts';
 
-function conflictIn(history: History): LinearizabilityViolation | null {
+function conflictIn(history: History): LinearizabilityConflict | null {
   const finding = checkLinearizability(history);
   return finding.kind === 'notLinearizable' ? finding.conflict : null;
 }

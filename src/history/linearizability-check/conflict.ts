@@ -3,7 +3,7 @@ import type { History } from '../record/history.ts';
 import { itemAt } from '../../sim/util/append-only-list.ts';
 import { findDuplicateExecution, findStaleReadCause } from './cause.ts';
 import { toOperationBar } from './operation-bar.ts';
-import type { LinearizabilityViolation } from '../client-verdict.ts';
+import type { LinearizabilityConflict } from '../client-verdict.ts';
 import type { Refutation } from '../../sim/linearization/incremental-check.ts';
 
 /** A frame stays small, and their numbers have one digit. */
@@ -12,7 +12,7 @@ const MAX_REPORTED = 9;
 export function explainRefutation(
   history: History,
   { kind, minimal, operations, withInitial }: Refutation,
-): LinearizabilityViolation {
+): LinearizabilityConflict {
   const last = operations.at(-1)!;
   // What looks stale to clients may be a write that was executed again, so the log says which it is.
   // Once a safety property is broken, there is no single log to ask.

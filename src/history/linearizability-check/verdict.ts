@@ -10,7 +10,7 @@ import { explainRefutation } from './conflict.ts';
 import { toCheckerCall, initialCheckerCalls, isWrite } from '../../sim/linearization/checker-calls.ts';
 import { extendLinearization, toRefutation } from '../../sim/linearization/incremental-check.ts';
 import type { CheckerCall } from '../../sim/linearization/record.ts';
-import type { LinearizabilityViolation, LinearizabilityResult, CheckedTimeRange } from '../client-verdict.ts';
+import type { LinearizabilityConflict, LinearizabilityResult, CheckedTimeRange } from '../client-verdict.ts';
 
 /** Checks the history up to its end. `budget` limits the checker's steps in one attempt. */
 export function updateLinearization(history: History, budget?: number): void {
@@ -30,7 +30,7 @@ export function checkLinearizability(history: History): LinearizabilityResult {
   return { kind: 'linearizable' };
 }
 
-function newerValue({ nodes, ghost }: World, { missed }: LinearizabilityViolation): string | null {
+function newerValue({ nodes, ghost }: World, { missed }: LinearizabilityConflict): string | null {
   const newest = nodes.find(({ machine }) => machine.applied === ghost?.applied.length);
   if (!missed?.value || missed.op === 'delete' || newest === undefined) return null;
   return readKey(newest.machine, missed.key).result === missed.value ? missed.value : null;

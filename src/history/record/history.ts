@@ -12,7 +12,7 @@ import { type Checkpoint, thinCheckpoints } from './checkpoint.ts';
 import { createSegmentCache, type SegmentCache } from './segment-cache.ts';
 import { emptyTally, type RuleNumbers, type Tally, extendTally } from './tally.ts';
 import { addToTimeline, createTimelineRecord, type TimelineRecord } from './timeline-record.ts';
-import type { LinearizabilityViolation } from '../client-verdict.ts';
+import type { LinearizabilityConflict } from '../client-verdict.ts';
 
 export interface History {
   /** The present: what is shown. The very object `end` where nothing known lies ahead. */
@@ -38,7 +38,7 @@ export interface History {
   /** Filled only when somebody asks whether the clients' history is linearizable. */
   readonly linearization: LinearizationRecord;
   /** The first linearizability violation. The check stops there, because no later response can undo it. */
-  conflict: LinearizabilityViolation | null;
+  conflict: LinearizabilityConflict | null;
   /** The event of each command of the run that has been taken, in the same order. */
   readonly commandEvents: EventId[];
 }

@@ -1,6 +1,6 @@
 /** Answers that no order explains, in a headline and its supporting line. */
 import type { MutantId } from '../../raft/mutants/index.ts';
-import type { LinearizabilityViolation, OperationBar } from '../../history/client-verdict.ts';
+import type { LinearizabilityConflict, OperationBar } from '../../history/client-verdict.ts';
 import { clientCommandText } from '../../sim/state/state-machine.ts';
 
 /** What was asked: "x=2", "n+1". */
@@ -11,7 +11,7 @@ const LEASE_RULES: readonly MutantId[] = ['leasesWithoutLoyalty', 'votesAfterRes
 
 const seen = ({ key, value }: OperationBar): string => (value === null ? `no value for ${key}` : `${key}=${value}`);
 
-export function conflictHeadline({ wrong, missed, newer, cause }: LinearizabilityViolation): string {
+export function conflictHeadline({ wrong, missed, newer, cause }: LinearizabilityConflict): string {
   if (cause === null) return `No order explains the answers about ${wrong.key}`;
   if (cause.kind === 'twice') return `Executed twice: C${cause.write.client}’s ${requestText(cause.write)}`;
   const stale = `Stale read: C${wrong.client} gets ${seen(wrong)}`;
@@ -21,7 +21,7 @@ export function conflictHeadline({ wrong, missed, newer, cause }: Linearizabilit
 }
 
 /** In the past tense, since the run may have gone on. */
-export function conflictDetail({ cause }: LinearizabilityViolation): string {
+export function conflictDetail({ cause }: LinearizabilityConflict): string {
   if (cause === null) return 'A single store could not have given them.';
   if (cause.kind === 'twice') return `It arrived twice, and became entries ${cause.entries.join(' and ')}.`;
   const { server, successor, missingIndex, reason } = cause;
@@ -33,5 +33,5 @@ export function conflictDetail({ cause }: LinearizabilityViolation): string {
 
 export const NOT_LINEARIZABLE = 'The clients’ history is not linearizable.';
 
-export const conflictAlert = (conflict: LinearizabilityViolation): string =>
+export const conflictAlert = (conflict: LinearizabilityConflict): string =>
   `${conflictHeadline(conflict)}. ${conflictDetail(conflict)} ${NOT_LINEARIZABLE}`;

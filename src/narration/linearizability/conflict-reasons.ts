@@ -1,11 +1,11 @@
 /** Why no order explains some answers, and what Raft did to bring them about. */
-import type { LinearizabilityViolation, AnomalyCause } from '../../history/client-verdict.ts';
+import type { LinearizabilityConflict, AnomalyCause } from '../../history/client-verdict.ts';
 import { commandSentence } from '../../sim/index.ts';
 import { requestText } from './conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
 import { brokenRuleText } from '../rules/broken-rules.ts';
 
-export const conflictTitle = ({ size }: LinearizabilityViolation): string =>
+export const conflictTitle = ({ size }: LinearizabilityConflict): string =>
   `No order explains ${['this answer', 'these two', 'these three'][size - 1] ?? `these ${size}`}`;
 
 /** From what the clients saw alone. */
@@ -16,7 +16,7 @@ export function whyNotLinearizable({
   withInitial,
   wrong,
   missed,
-}: LinearizabilityViolation): string {
+}: LinearizabilityConflict): string {
   if (withInitial)
     return `The logs began with writes to ${wrong.key}. Each is done once a server has applied it, and no later answer may miss it.`;
   if (size === 1) return `No order of the writes to ${wrong.key} leads to it, if each counts at most once.`;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { BranchInfo, BranchComparison, BranchDifference } from '../../history/index.ts';
+import type { BranchInfo, BranchComparisonResult, BranchDifference } from '../../history/index.ts';
 import { COMMANDS, createWorld, defaultRun } from '../../sim/index.ts';
 import { randomArgs } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
@@ -98,7 +98,7 @@ describe('what differs', () => {
 });
 
 test('what does not differ', () => {
-  const comparison: BranchComparison = {
+  const comparison: BranchComparisonResult = {
     a: 1,
     b: 3,
     at: 1_285_000,

@@ -1,5 +1,5 @@
 /** What differs between two branches, in words. */
-import type { BranchComparison, BranchDifference } from '../../history/index.ts';
+import type { BranchComparisonResult, BranchDifference } from '../../history/index.ts';
 import { type DifferenceMessages, DIFFERENCE_TEXT } from './difference-text.ts';
 import { type RichText, S, say } from '../core/parts.ts';
 
@@ -31,13 +31,13 @@ export function otherBranchText(
 }
 
 /** "Same in both: terms, votes cast and all logs."; '' when nothing is. */
-export function sameInBothText({ same }: BranchComparison, words: DifferenceMessages = DIFFERENCE_TEXT): string {
+export function sameInBothText({ same }: BranchComparisonResult, words: DifferenceMessages = DIFFERENCE_TEXT): string {
   return same.length === 0 ? '' : words.same(same.map((what) => words.kinds[what].same));
 }
 
 /** "No difference at 1.285 s. They part at 1.288 s."; past the fork the second sentence says nothing new. */
 export function noDifferenceText(
-  { at, divergesAt }: BranchComparison,
+  { at, divergesAt }: BranchComparisonResult,
   words: DifferenceMessages = DIFFERENCE_TEXT,
 ): string {
   return at < divergesAt ? `${words.none(at)} ${words.part(divergesAt)}` : words.none(at);

@@ -62,7 +62,7 @@ export type {
   BranchId,
   BranchInfo,
   NextEventChoice,
-  BranchComparison,
+  BranchComparisonResult,
   BranchDifference,
   TimelineEvent,
   Explanation,

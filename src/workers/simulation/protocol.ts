@@ -13,7 +13,7 @@ import type {
   ReadModeComparison,
 } from '../../history/client-verdict.ts';
 import type {
-  BranchComparison,
+  BranchComparisonResult,
   BranchId,
   EventPage,
   Explanation,
@@ -128,7 +128,7 @@ export interface QueryApi {
   getNextEventChoices(): readonly NextEventChoice[];
   getServerKnowledge(params: { readonly server: ServerId }): ServerKnowledge;
   /** Compares the shown branch with another. Null if there is no such branch. */
-  compareBranches(params: { readonly with: BranchId }): BranchComparison | null;
+  compareBranches(params: { readonly with: BranchId }): BranchComparisonResult | null;
   getStateHash(): number;
   /** All branches in their stored form, regardless of a hold. The reply grows with the number of commands. */
   exportBranches(): StoredBranches;

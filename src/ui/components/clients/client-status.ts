@@ -1,6 +1,6 @@
 /** What a client knows, in the words that stand beside it. */
 import { greatest } from 'd3';
-import type { LinearizabilityViolation } from '../../../history/client-verdict.ts';
+import type { LinearizabilityConflict } from '../../../history/client-verdict.ts';
 import type { ClientStatus } from '../../../sim/index.ts';
 import type { ClientOperationState, State } from '../../store/index.ts';
 import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
@@ -19,12 +19,12 @@ export const selectClientsAreNumbered = ({ network, verdict }: State): boolean =
   verdict.clients > 0 || network.clients.length > 1 || network.options.sessions;
 
 /** The first answer that no order explains, if it may be told; else undefined. */
-export const selectConflict = (state: State): LinearizabilityViolation | undefined =>
+export const selectConflict = (state: State): LinearizabilityConflict | undefined =>
   state.verdict.kind === 'notLinearizable' && selectShowsVerdicts(state) ? state.verdict.conflict : undefined;
 
 /** What we know of a client's last answer, and it cannot; undefined where nothing is known to be wrong with it. */
 export function wrongResponseLine(
-  conflict: LinearizabilityViolation | undefined,
+  conflict: LinearizabilityConflict | undefined,
   knows: ClientOperationState | undefined,
 ): Line | undefined {
   if (conflict === undefined || knows === undefined) return undefined;

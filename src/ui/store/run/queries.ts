@@ -10,7 +10,7 @@ import type { EventRow } from '../../../history/describe/types.ts';
 import type {
   BranchId,
   NextEventChoice,
-  BranchComparison,
+  BranchComparisonResult,
   Explanation,
   ServerKnowledge,
   ExplanationQuery,
@@ -45,7 +45,7 @@ export interface QueryActions {
   fetchFirings(query: FiringsQuery): Promise<readonly EventRow[] | null>;
   fetchChoices(): Promise<readonly NextEventChoice[] | null>;
   fetchKnowledge(server: ServerId): Promise<ServerKnowledge | null>;
-  fetchComparison(branch: BranchId): Promise<BranchComparison | null>;
+  fetchComparison(branch: BranchId): Promise<BranchComparisonResult | null>;
   /** What these clients asked and were told in a stretch of time; `bars` is null if they are too many to draw. */
   fetchBars(
     stretch: CheckedTimeRange,

@@ -8,7 +8,7 @@ import {
 } from '../../../narration/linearizability/conflict-reasons.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type {
-  LinearizabilityViolation,
+  LinearizabilityConflict,
   LinearizabilityResult,
   CheckedTimeRange as Times,
 } from '../../../history/client-verdict.ts';
@@ -92,7 +92,7 @@ function problemsOf({ from, to }: Times, now: number): Partial<Texts> {
   return { from: problemOf(from), to: problemOf(to) || (to < from ? words.backwards : '') };
 }
 
-function Conflict({ conflict }: { readonly conflict: LinearizabilityViolation }) {
+function Conflict({ conflict }: { readonly conflict: LinearizabilityConflict }) {
   const { operations, cause } = conflict;
   return (
     <div className={styles.conflict}>

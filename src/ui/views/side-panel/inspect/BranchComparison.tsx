@@ -13,7 +13,7 @@ import {
   actions,
   useStore,
   type BranchInfo,
-  type BranchComparison as Comparison,
+  type BranchComparisonResult,
   type BranchDifference,
 } from '../../../store/index.ts';
 import { LineButton, PanelNote, PanelTable, SelectionTitle } from '../shared/parts.tsx';
@@ -54,7 +54,7 @@ export function BranchComparison({ other }: { other: number }) {
 }
 
 interface Props {
-  readonly comparison: Comparison;
+  readonly comparison: BranchComparisonResult;
   readonly branches: readonly BranchInfo[];
   readonly shown: number;
 }

@@ -9,7 +9,7 @@ import {
 import { formatClock } from '../../../../narration/index.ts';
 import { switchName } from '../../../../narration/navigation/undo-text.ts';
 import type {
-  LinearizabilityViolation as AnswerConflict,
+  LinearizabilityConflict,
   OperationBar,
   AnomalyCause,
   AnomalyReason,
@@ -29,7 +29,7 @@ const words = {
 } as const;
 
 /** Answers that no order explains, the event in Raft behind them, and the same run with a cure. */
-export function LinearizabilityViolation({ conflict }: { readonly conflict: AnswerConflict }) {
+export function LinearizabilityViolation({ conflict }: { readonly conflict: LinearizabilityConflict }) {
   const { operations, cause } = conflict;
   return (
     <section className={styles.misled}>

@@ -4,7 +4,7 @@ import type { EventRow } from '../../../../history/describe/types.ts';
 import { MS } from '../../../../sim/util/time.ts';
 import type {
   NextEventChoice,
-  BranchComparison,
+  BranchComparisonResult,
   EventDetail,
   Explanation,
   ServerKnowledge,
@@ -162,7 +162,7 @@ export const sampleChoices: readonly NextEventChoice[] = [
   ...[2, 3, 4, 5].map((id) => fire(id, 'election', 0.15 * id, starts)),
 ];
 
-export const sampleComparison: BranchComparison = {
+export const sampleComparison: BranchComparisonResult = {
   ...{ a: 1, b: 2, at: 1330 * MS, divergesAt: 1288 * MS, aEndsAt: null, bEndsAt: null },
   differences: [
     { what: 'role', servers: [4], a: 'leader', b: 'candidate' },

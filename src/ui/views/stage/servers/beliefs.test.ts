@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { BranchComparison, ServerKnowledge } from '../../../store/index.ts';
+import type { BranchComparisonResult, ServerKnowledge } from '../../../store/index.ts';
 import { beliefsOf, firstDifferencesOf } from './beliefs.ts';
 
 const heard = { event: 12, at: 1_276_000, term: 3, lastIndex: 5 };
@@ -26,7 +26,7 @@ test('of whom it never heard it knows nothing', () =>
   expect(beliefsOf(knowledge, 1_288_000).get(2)).toEqual({ role: ['Never heard'], line: [] }));
 
 test('of what differs in the other branch each server tells what tells most', () => {
-  const comparison: BranchComparison = {
+  const comparison: BranchComparisonResult = {
     a: 2,
     b: 1,
     at: 1_330_000,

@@ -3,7 +3,7 @@ import { formatSpan } from '../../../../narration/index.ts';
 import { otherBranchText } from '../../../../narration/navigation/differences.ts';
 import { believedText } from '../../../../narration/state/knowledge.ts';
 import { plainText } from '../../../../narration/core/parts.ts';
-import type { BranchComparison, ServerKnowledge } from '../../../store/index.ts';
+import type { BranchComparisonResult, ServerKnowledge } from '../../../store/index.ts';
 import { stageText } from '../text.ts';
 
 /** What a server is believed to be, and since when: the longest text of each first. */
@@ -37,7 +37,7 @@ export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<
 }
 
 /** The first difference of each server: they come most telling first. */
-export function firstDifferencesOf(comparison: BranchComparison): ReadonlyMap<number, string> {
+export function firstDifferencesOf(comparison: BranchComparisonResult): ReadonlyMap<number, string> {
   const lines = new Map<number, string>();
   for (const { what, servers, b } of comparison.differences)
     for (const server of servers) if (!lines.has(server)) lines.set(server, otherBranchText(comparison.b, what, b));
