@@ -69,9 +69,22 @@ export default defineConfig(({ mode }) => {
     base: './',
     build: { target: 'es2022', ...build },
     test: {
-      environment: 'node',
-      include: ['src/**/*.test.{ts,tsx}'],
-      setupFiles: 'src/dev/testing/setup.ts',
+      // `maxWorkers: 0` makes a project follow the top-level value, which the command line can override.
+      projects: [
+        { extends: true, test: { name: 'node', maxWorkers: 0, include: ['src/**/*.test.ts'] } },
+        {
+          extends: true,
+          test: {
+            name: 'dom',
+            maxWorkers: 0,
+            include: ['src/**/*.test.tsx'],
+            setupFiles: ['src/ui/testing/setup.ts'],
+            environment: 'happy-dom',
+            environmentOptions: { happyDOM: { width: 1440, height: 900 } },
+          },
+        },
+      ],
+      setupFiles: ['src/dev/testing/setup.ts'],
       // Test files share their modules: to load them for each anew takes longer than all tests. So what a test leaves
       // behind meets the next one, and spies end with their test.
       isolate: false,

@@ -1,0 +1,76 @@
+/** @module-tag slow */
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { fill, press, pressOn } from '../../testing/input.ts';
+import {
+  button,
+  chooseFromServerMenu,
+  dialog,
+  headline,
+  openCluster,
+  runTo,
+  stage,
+  transport,
+} from '../../testing/playground.ts';
+import { user, waitUntil } from '../../testing/render-app.tsx';
+
+/** Opens the write or read dialog with its shortcut, presses `keys` in it, and sends the operation. */
+async function send(shortcut: 'w' | 'r', ...keys: readonly string[]): Promise<void> {
+  await press(shortcut);
+  expect(within(dialog()).getByLabelText('Key')).toHaveFocus();
+  await press(...keys, 'Enter');
+}
+
+/** x is 1. S1 is partitioned with S2 and still acts as the leader, while the majority has elected S3. */
+async function openWithTwoLeaders(): Promise<void> {
+  await openCluster();
+  await runTo(0.5);
+  await send('w');
+  await runTo(0.6);
+  await press('l', '1', '2', 'Enter');
+  await runTo(1.3);
+  expect(headline()).toMatch(/^S3 leads/);
+}
+
+test('a deposed leader that reads from its own state machine returns a stale value', async () => {
+  await openWithTwoLeaders();
+  await chooseFromServerMenu(3, /^Write here/);
+  await fill(within(dialog()).getByLabelText('Value'), '2');
+  await user.selectOptions(within(dialog()).getByRole('combobox', { name: 'Client' }), 'C2, new');
+  await user.click(button('Send', dialog()));
+  await runTo(1.4);
+  expect(button('C2, knows that x=2 is done.', stage())).toBeVisible();
+
+  await chooseFromServerMenu(1, /^Read here/);
+  const key = within(dialog()).getByLabelText('Key');
+  await fill(key, 'ä');
+  await user.click(button('Send', dialog()));
+  expect(key).toHaveAccessibleDescription(/^Read: Key may contain/);
+  await fill(key, 'x');
+  await user.click(within(dialog()).getByRole('radio', { name: /^Leader’s store/ }));
+  await user.click(button('Send', dialog()));
+  expect(screen.queryByRole('dialog')).toBeNull();
+
+  await user.click(button('Play', transport()));
+  await waitUntil(() => expect(headline()).toMatch(/^Stale read/));
+  expect(button('C1, reads x, gets 1, stale: x is 2 by now.', stage())).toBeVisible();
+  const stores = screen.getAllByRole('rowheader', { name: /Its store has/ });
+  expect(stores.map(({ textContent }) => /x=\d/.exec(textContent)?.[0])).toEqual(['x=1', 'x=1', 'x=2', 'x=2', 'x=2']);
+});
+
+test('with ReadIndex, a deposed leader does not respond until the partition heals', async () => {
+  await openWithTwoLeaders();
+  await send('w', 'Tab', '2');
+  await runTo(1.4);
+  await press('1');
+  await send('r');
+  await runTo(4);
+  expect(within(stage()).getByText(/^3 reads a?wait/)).toBeVisible();
+  await pressOn(button('C1, asks S1 for x again, no answer yet.', stage()), 'Enter');
+  expect(screen.getByText(/^Why no answer yet/)).toBeVisible();
+
+  await press('h');
+  await runTo(5);
+  expect(button('C1, reads x, gets 2.', stage())).toBeVisible();
+  expect(headline()).toMatch(/^S3 leads/);
+});

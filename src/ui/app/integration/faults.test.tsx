@@ -1,0 +1,99 @@
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { fill, press } from '../../testing/input.ts';
+import {
+  button,
+  dialog,
+  openCluster,
+  panel,
+  seekHeadline,
+  server,
+  stage,
+  stepEvents,
+  tab,
+  transport,
+} from '../../testing/playground.ts';
+import { user } from '../../testing/render-app.tsx';
+
+test('keys and the context menu drop, delay, duplicate and deliver messages', async () => {
+  await openCluster({ seed: 4 });
+  await seekHeadline(/asks for votes/);
+  const name = /^Vote request from/;
+  const requests = () => within(stage()).getAllByRole('button', { name });
+  const selected = () => within(stage()).getByRole('button', { name, pressed: true });
+  expect(requests()).toHaveLength(4);
+  await press('m', 'x');
+  expect(requests()).toHaveLength(3);
+
+  await press('m');
+  expect(selected()).toHaveAccessibleName(/arrives in \d/);
+  const undelayed = selected().getAttribute('aria-label');
+  await press('d', '2', '0', '0');
+  expect(screen.getByText(/^Delay message \d+ by 200 ms/)).toBeVisible();
+  await press('Enter');
+  expect(selected().getAttribute('aria-label')).not.toBe(undelayed);
+
+  await press('Shift+D');
+  expect(requests()).toHaveLength(4);
+  await press('n');
+  expect(requests()).toHaveLength(3);
+  expect(button(/^Vote (granted|refused) from/, stage())).toBeVisible();
+
+  await press('m', '.');
+  await user.click(screen.getByRole('menuitem', { name: /^Delay/ }));
+  const delay = screen.getByRole('textbox', { name: /delay/i });
+  await fill(delay, 'a while');
+  await press('Enter');
+  expect(within(dialog()).getByRole('alert')).toHaveTextContent('must lie between');
+  await fill(delay, '30');
+  await press('Enter');
+  expect(delay).not.toBeInTheDocument();
+  expect(button(/^Undo delay/i, transport())).not.toHaveAttribute('aria-disabled', 'true');
+});
+
+test('keys pause and resume a server, cut links in one or both directions, and heal them', async () => {
+  await openCluster({ seed: 4 });
+  await press('3', 'p');
+  expect(server(3)).toHaveAccessibleName(/paused/);
+  await press('p');
+  expect(server(3)).not.toHaveAccessibleName(/paused/);
+
+  await press('k', '1', '2', 'Shift+K', '3', '4', 'o');
+  const network = panel('Network');
+  const links = within(network).getAllByRole('listitem');
+  expect(links.filter(({ textContent }) => textContent.includes('cut both ways'))).toHaveLength(1);
+  await user.click(button('Heal S3 and S4', network));
+  await press('h');
+  expect(network).toHaveTextContent('Every link is open.');
+});
+
+test('a network setting rejects a value out of range, and a valid value can be undone', async () => {
+  await openCluster();
+  await user.click(tab('Network'));
+  const network = panel('Network');
+  const loss = within(network).getByRole('textbox', { name: /loss/i });
+  await fill(loss, '250');
+  await press('Enter');
+  expect(within(network).getByRole('alert')).toHaveTextContent('Loss');
+  await fill(loss, '20');
+  await press('Enter');
+  expect(button(/loss 20 %/)).toBeVisible();
+  await user.click(button(/^Undo/, transport()));
+  expect(button(/loss 0 %/)).toBeVisible();
+});
+
+test('the write dialog rejects an invalid key or value, and the run continues', async () => {
+  await openCluster();
+  await press('w');
+  const form = within(dialog('Client write'));
+  await fill(form.getByRole('textbox', { name: 'Key' }), 'a key with blanks and far too long '.repeat(40));
+  await user.click(form.getByRole('button', { name: 'Send' }));
+  expect(form.getByRole('alert')).toHaveTextContent('Key');
+  await fill(form.getByRole('textbox', { name: 'Key' }), 'k');
+  await fill(form.getByRole('textbox', { name: 'Value' }), '\u{1F600}'.repeat(200));
+  await user.click(form.getByRole('button', { name: 'Send' }));
+  expect(form.getByRole('alert')).toHaveTextContent('Value');
+  await press('Escape');
+  expect(screen.queryByRole('dialog')).toBeNull();
+  await stepEvents();
+});

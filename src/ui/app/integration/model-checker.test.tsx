@@ -1,0 +1,65 @@
+/** @module-tag slow */
+import { screen, within } from '@testing-library/react';
+import { describe, expect, test } from 'vitest';
+import { fill, press } from '../../testing/input.ts';
+import { button, dialog, openCluster, panel, region } from '../../testing/playground.ts';
+import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
+
+test('a run that the model checker found is presented step by step, and its deciding step names the rule', async () => {
+  await renderApp('#figure-8-with-rule', { reducedMotion: true });
+  expect(region('Scenario')).toHaveTextContent('Figure 8, with the rule');
+  await press('End');
+  expect(screen.getByText('16 of 16')).toBeVisible();
+  await press('Shift+Q');
+  await user.click(screen.getByRole('radio', { name: /still be lost/ }));
+  await press('Enter');
+  await waitUntil(() => expect(region('Answer')).toHaveTextContent(/Step 3 decides: .* replaces its entry 2 · AE-3/));
+
+  await user.click(button('Present', region('Answer')));
+  expect(screen.queryByRole('region', { name: 'Answer' })).toBeNull();
+  const banner = screen.getByRole('banner');
+  expect(banner).toHaveTextContent('Can entry 2 of term 2 still be lost?');
+  for (const step of ['S1 restarts.', 'but learns of term 5.', 'replaces its entry 2.']) {
+    await user.click(button(/^Next step/));
+    await waitUntil(() => expect(banner).toHaveTextContent(step));
+  }
+});
+
+describe('opens with a query that is already filled in', () => {
+  const click = (name: string | RegExp, scope?: HTMLElement) => user.click(button(name, scope));
+  async function expectAnswerAndLeave(text: RegExp): Promise<void> {
+    await waitUntil(() => expect(within(region('Answer')).getByRole('heading', { level: 2 })).toHaveTextContent(text));
+    await click('Back to the run', dialog());
+  }
+
+  test('from Why?, a rule, typed logs and a stop condition', async () => {
+    await openCluster();
+    await click(/What could come next\?/, panel('Why?'));
+    await expectAnswerAndLeave(/can be different within two steps/);
+
+    await press('u');
+    await click(/^Is “one vote a term” needed\?/, panel('Rules'));
+    await waitUntil(() => expect(region('Answer')).toHaveTextContent(/decides: .* RV-2/));
+    await click('Search with the rule on', dialog());
+    await expectAnswerAndLeave(/^No, within/);
+
+    await press('Shift+E');
+    await click('Empty logs', dialog());
+    await fill(screen.getByRole('textbox', { name: /^Log of S2:/ }), '1');
+    await click('Can these logs come about?', dialog());
+    await expectAnswerAndLeave(/^Yes.* 4 steps/);
+
+    await press('Shift+G');
+    await user.click(screen.getByRole('radio', { name: /^In all runs/ }));
+    await click(/a split vote occurs/, dialog());
+    await expectAnswerAndLeave(/^Yes.* 4 steps/);
+  });
+
+  test('from a claim in a lesson, and returns to the lesson', async () => {
+    await renderApp('#lesson/split-vote/summary');
+    await user.click(screen.getByText('Test it in all runs'));
+    await click(/Look for a counterexample/);
+    await expectAnswerAndLeave(/^No, within/);
+    expect(screen.getByText('Test it in all runs')).toBeVisible();
+  });
+});

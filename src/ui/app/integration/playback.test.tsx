@@ -1,0 +1,113 @@
+/** @module-tag slow */
+import { screen, within } from '@testing-library/react';
+import { describe, expect, test } from 'vitest';
+import { fill, press } from '../../testing/input.ts';
+import {
+  button,
+  clock,
+  dialog,
+  doubleClickServer,
+  headline,
+  leaderId,
+  openCluster,
+  queryServer,
+  seekHeadline,
+  server,
+  serverLabels,
+  stepEvents,
+  transport,
+} from '../../testing/playground.ts';
+import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
+
+const speed = () => within(transport()).getByRole('combobox', { name: 'Speed' });
+
+describe('without a link', () => {
+  test('the page plays immediately at the automatic speed', async () => {
+    await renderApp('/');
+    expect(button('Pause', transport())).toBeVisible();
+    expect(speed()).toHaveValue('follow');
+    await waitUntil(() => expect(headline()).toMatch(/^S\d leads term 1/));
+  });
+
+  test('with reduced motion, the page waits and Play has the focus', async () => {
+    await renderApp('/', { reducedMotion: true });
+    expect(button('Play', transport())).toHaveFocus();
+    expect(clock()).toBe('0.000 s');
+  });
+});
+
+test('the speed menu lists fixed steps, and keys choose among them', async () => {
+  await openCluster();
+  expect(
+    within(speed())
+      .getAllByRole('option')
+      .map((option) => option.textContent),
+  ).toEqual([
+    'Follow',
+    ...['0.001×', '0.002×', '0.005×', '0.01×', '0.02×', '0.05×', '0.1×', '0.2×', '0.5×'],
+    ...['1×', '2×', '5×', '10×', '20×', '50×', '100×'],
+  ]);
+  await press('0');
+  expect(speed()).toHaveValue('1');
+  await press('-');
+  expect(speed()).toHaveValue('0.5');
+  await press('a');
+  expect(speed()).toHaveValue('follow');
+});
+
+test('Undo and Redo name the action and apply to it', async () => {
+  await openCluster({ seed: 7 });
+  await doubleClickServer(2);
+  expect(server(2)).toHaveAccessibleName(/down/);
+  await user.click(button('Undo crash S2', transport()));
+  expect(server(2)).toHaveAccessibleName(/follower/);
+  await user.click(button('Redo crash S2', transport()));
+  expect(server(2)).toHaveAccessibleName(/down/);
+  await press('Control+z');
+  expect(server(2)).toHaveAccessibleName(/follower/);
+});
+
+describe('a new run', () => {
+  const seedField = () => within(dialog('New run')).getByRole('textbox', { name: 'Seed' });
+
+  test('repeats the same events with the same seed, and only with that seed', async () => {
+    await openCluster({ seed: 7, reducedMotion: true });
+    const play = async () => {
+      await stepEvents(8);
+      return [headline(), clock(), serverLabels()];
+    };
+    const restart = async (seed: string) => {
+      await user.click(button('New run'));
+      await fill(seedField(), seed);
+      await user.click(button('Start', dialog()));
+      expect(clock()).toBe('0.000 s');
+    };
+    const first = await play();
+    await restart('8');
+    expect(await play()).not.toEqual(first);
+    await restart('7');
+    expect(await play()).toEqual(first);
+  });
+
+  test('rejects an invalid seed in the dialog, and starts with the chosen size', async () => {
+    await openCluster({ seed: 7 });
+    await user.click(button('New run'));
+    await user.click(within(dialog()).getByRole('radio', { name: '3' }));
+    await fill(seedField(), '4294967296');
+    await user.click(button('Start', dialog()));
+    expect(within(dialog()).getByRole('alert')).toHaveTextContent(/^A seed is a whole number from 0 to 4294967295\.$/);
+    await fill(seedField(), '42');
+    await press('Enter');
+    expect(screen.queryByRole('dialog')).toBeNull();
+    expect(server(3)).toBeVisible();
+    expect(queryServer(4)).toBeNull();
+  });
+
+  test.each([1, 2, 9])('of %i servers elects a leader', async (servers) => {
+    await openCluster({ seed: 3, servers });
+    expect(server(servers)).toBeVisible();
+    expect(queryServer(servers + 1)).toBeNull();
+    await seekHeadline(/^S\d leads term/);
+    expect(server(leaderId())).toHaveAccessibleName(/leader/);
+  });
+});

@@ -1,0 +1,102 @@
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { fill, press } from '../../testing/input.ts';
+import { button, clock, dialog, doubleClickServer, openCluster, region, stepEvents } from '../../testing/playground.ts';
+import { user } from '../../testing/render-app.tsx';
+
+const library = () => dialog('Scenarios');
+const cards = () =>
+  within(library())
+    .queryAllByRole('button', { name: / minutes?$/ })
+    .filter((card) => card.closest('li'));
+const details = () => within(library()).getByRole('complementary', { name: 'Opened scenario' });
+const searchBox = () => within(library()).getByRole('searchbox', { name: 'Search' });
+const pack = (title: string) => button(new RegExp(`^${title}, \\d+ `), library());
+const highlights = () => [...library().querySelectorAll('mark')].map(({ textContent }) => textContent);
+
+async function openLibrary(): Promise<void> {
+  await openCluster();
+  await press('Shift+S');
+}
+
+test('a keyboard user searches, moves through the results and starts a scenario', async () => {
+  await openCluster();
+  await stepEvents(3);
+  const time = clock();
+  await press('Shift+S');
+  expect(cards()[0]).toHaveFocus();
+  await press('/');
+  expect(searchBox()).toHaveFocus();
+  await user.keyboard('paxos');
+  expect(library()).toHaveTextContent("Nothing about 'paxos'. Try 'vote', 'CM-1' or '5.4.2'.");
+  await press('Escape');
+  expect(searchBox()).toHaveValue('');
+
+  await user.paste('figure 8');
+  expect(pack('Commit and safety')).toHaveAccessibleName(/, \d hits$/);
+  expect(pack('Elections')).toHaveAccessibleName('Elections, 0 hits');
+  expect(highlights()[0]).toBe('Figure');
+  const title = () => within(details()).getByRole('heading').textContent;
+  expect(title()).toContain('Figure 8');
+  await press('Enter');
+  const [first, second] = cards();
+  expect(first).toHaveFocus();
+  await press('ArrowRight');
+  expect(second).toHaveFocus();
+  expect(second).toHaveTextContent(title());
+
+  await press('Escape');
+  expect(screen.queryByRole('dialog')).toBeNull();
+  expect(clock()).toBe(time);
+
+  await press('Shift+S');
+  expect(cards()[0]).toHaveFocus();
+  await press('End', 'Enter');
+  expect(screen.queryByRole('dialog')).toBeNull();
+  expect(region('Scenario')).toBeVisible();
+});
+
+test('an action in the middle of a scenario starts a branch, and a button returns to the scenario', async () => {
+  await openLibrary();
+  await user.click(within(library()).getByText('Slow and crashed followers'));
+  await user.click(button('Start paused', details()));
+  const strip = region('Scenario');
+  expect(strip).toHaveTextContent('Slow and crashed followers');
+  await user.click(button(/^Next step/, strip));
+  await doubleClickServer(2);
+  expect(region(/^Branches/)).toBeVisible();
+  expect(strip).toHaveTextContent('You went your own way here.');
+  await user.click(button('Back to the scenario', strip));
+  expect(strip).not.toHaveTextContent('You went your own way here.');
+  expect(within(strip).getByText(/^1 of \d+$/)).toBeVisible();
+  expect(document.body).toHaveTextContent('Branch 1 of 2');
+});
+
+test('the note for teachers stays collapsed on other scenarios', async () => {
+  await openLibrary();
+  const summary = () => within(details()).getByText(/For the teacher/);
+  const note = () => summary().closest('details');
+  expect(note()).toHaveAttribute('open');
+  await user.click(summary());
+  expect(note()).not.toHaveAttribute('open');
+  await user.click(cards()[1]!);
+  expect(note()).not.toHaveAttribute('open');
+});
+
+test('a section number and the filters narrow the cards', async () => {
+  await openLibrary();
+  const total = cards().length;
+  await fill(searchBox(), '5.4.2');
+  expect(highlights()).toContain('5.4.2');
+  await fill(searchBox(), '');
+  expect(cards()).toHaveLength(total);
+
+  await user.click(button('7 servers', library()));
+  expect(pack('Logs')).toHaveAccessibleName('Logs, 2 scenarios');
+  expect(cards()).toHaveLength(2);
+  expect(details()).toHaveTextContent('7 servers');
+  await fill(searchBox(), '5.4.2');
+  expect(library()).toHaveTextContent('No scenario passes these filters.');
+  await user.click(button('Show all', library()));
+  expect(cards()).toHaveLength(total);
+});

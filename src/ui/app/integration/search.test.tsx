@@ -1,0 +1,75 @@
+/** @module-tag slow */
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { fill, press } from '../../testing/input.ts';
+import { button, dialog, headline, openCluster, panel, server } from '../../testing/playground.ts';
+import { renderApp, user } from '../../testing/render-app.tsx';
+
+const search = () => within(dialog('Search'));
+const field = () => search().getByRole('combobox', { name: 'Search' });
+const activeOption = () => search().getByRole('option', { selected: true });
+const group = (name: string) => within(search().getByRole('group', { name }));
+
+test('corrects a misspelled term, defines it, and expands and collapses a group of results', async () => {
+  await openCluster();
+  await press('/');
+  expect(group('Elections').getByRole('option', { name: 'Majority' })).toBeVisible();
+  await user.keyboard('quorom');
+  expect(dialog()).toHaveTextContent('This is for “quorum”.');
+  expect(dialog()).toHaveTextContent('Any two majorities share a server.');
+  expect(activeOption()).toHaveTextContent('A majority keeps the system up');
+  expect(field()).toHaveFocus();
+
+  const lessonCount = () => group('Lessons').getAllByRole('option').length;
+  const collapsed = lessonCount();
+  await press('ArrowDown');
+  expect(activeOption()).toHaveTextContent('How many servers?');
+  await user.click(group('Lessons').getByRole('option', { name: /^All \d+$/ }));
+  expect(lessonCount()).toBeGreaterThan(collapsed);
+  expect(search().queryByRole('group', { name: 'Rules' })).toBeNull();
+  await press('Escape');
+  expect(search().getByRole('group', { name: 'Rules' })).toBeVisible();
+  await press('Escape');
+  expect(screen.queryByRole('dialog')).toBeNull();
+});
+
+test('opens a rule, runs an action or says what the action needs, and opens a quiz question', async () => {
+  await openCluster();
+  await press('Control+k');
+  await fill(field(), 'rv-3');
+  expect(activeOption()).toHaveTextContent('RV-3');
+  await press('Enter');
+  expect(screen.queryByRole('dialog')).toBeNull();
+  expect(panel('Rules')).toHaveTextContent('Section: §5.4.1');
+
+  const crash = async () => {
+    await press('/');
+    await fill(field(), 'crash');
+    await user.click(group('Actions').getByRole('option', { name: /^Crash/ }));
+  };
+  await crash();
+  expect(screen.getByText('Select a server first: press its number.')).toBeVisible();
+  await press('2');
+  await crash();
+  expect(server(2)).toHaveAccessibleName(/^S2, down/);
+
+  await press('/');
+  await fill(field(), 'buy one more');
+  expect(activeOption()).toHaveTextContent('How many failures do six survive?');
+  await press('Enter');
+  expect(screen.getByRole('heading', { name: /How many failures do six survive/ })).toBeVisible();
+});
+
+test('from the lesson catalog, reports an unknown word and opens the lesson about a suggested term', async () => {
+  await renderApp('#lessons');
+  await user.click(button(/^Search everything/, dialog('Lessons')));
+  expect(search().getByRole('group', { name: 'Elections' })).toBeVisible();
+  await fill(field(), 'pizza');
+  expect(dialog('Search')).toHaveTextContent('Nothing about “pizza”.');
+  await user.click(search().getByRole('option', { name: 'Heartbeat' }));
+  expect(field()).toHaveValue('Heartbeat');
+  expect(activeOption()).toHaveTextContent('Losing a leader');
+  await press('Enter');
+  expect(headline()).toContain('Losing a leader');
+  expect(screen.getAllByText(/^Step 1 of \d+$/)[0]).toBeVisible();
+});

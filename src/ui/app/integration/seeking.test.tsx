@@ -1,0 +1,79 @@
+/** @module-tag slow */
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { fill, press, pressOn } from '../../testing/input.ts';
+import {
+  clock,
+  dialog,
+  eventCount,
+  headline,
+  openCluster,
+  region,
+  seekHeadline,
+  serverLabels,
+  stepEvents,
+} from '../../testing/playground.ts';
+import { waitUntil } from '../../testing/render-app.tsx';
+
+const picture = () => [clock(), eventCount(), serverLabels()];
+
+test('stepping and jumping in either direction always shows the same state for the same event', async () => {
+  await openCluster();
+  const seen = [picture()];
+  for (let event = 1; event <= 12; event++) {
+    await stepEvents();
+    seen.push(picture());
+  }
+  for (let event = 11; event >= 6; event--) {
+    await press('ArrowLeft');
+    expect(picture()).toEqual(seen[event]);
+  }
+  await press('End');
+  expect(picture()).toEqual(seen[12]);
+  await press('Home');
+  expect(clock()).toBe('0.000 s');
+
+  await press('Shift+ArrowRight');
+  expect(headline()).toMatch(/asks for votes$/);
+  const candidate = picture();
+  await press('Shift+ArrowRight');
+  expect(picture()).not.toEqual(candidate);
+  await press('Shift+ArrowLeft');
+  expect(picture()).toEqual(candidate);
+});
+
+test('"Go to time" explains an invalid time, keeps the input, and goes to a valid time', async () => {
+  await openCluster();
+  await stepEvents(2);
+  await press('g');
+  const field = within(dialog('Go to time')).getByRole('textbox');
+  await fill(field, 'soon');
+  await press('Enter');
+  expect(field).toBeVisible();
+  expect(field).toHaveAccessibleDescription(/./);
+  expect(field).toHaveValue('soon');
+  await fill(field, '0.17');
+  await press('Enter');
+  expect(screen.queryByRole('dialog')).toBeNull();
+  expect(clock()).toBe('0.170 s');
+});
+
+test('the whole run is a slider that responds to keys', async () => {
+  await openCluster();
+  await seekHeadline(/^S\d leads term 1/);
+  const end = clock();
+  const slider = within(region('Whole run')).getByRole('slider');
+  const secondsAfter = async (key: string) => {
+    await pressOn(slider, key);
+    return Number.parseFloat(clock());
+  };
+  expect(await secondsAfter('Home')).toBe(0);
+  const tenth = await secondsAfter('PageUp');
+  expect(tenth).toBeCloseTo(Number.parseFloat(end) / 10, 2);
+  expect(await secondsAfter('ArrowUp')).toBeGreaterThan(tenth);
+  expect(await secondsAfter('ArrowDown')).toBe(tenth);
+  expect(await secondsAfter('PageDown')).toBe(0);
+  await press('End');
+  expect(clock()).toBe(end);
+  await waitUntil(() => expect(slider.getAttribute('aria-valuetext')).toMatch(/S\d leads term 1/));
+});

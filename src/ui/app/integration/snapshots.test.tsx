@@ -1,0 +1,57 @@
+/** @module-tag slow */
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { focusedElement, press } from '../../testing/input.ts';
+import {
+  button,
+  clickServer,
+  leaderId,
+  logSummary,
+  openCluster,
+  panel,
+  pressUntil,
+  queryButton,
+  seekHeadline,
+  server,
+  tab,
+} from '../../testing/playground.ts';
+import { renderApp, user } from '../../testing/render-app.tsx';
+
+test('a follower that missed ten entries receives a snapshot of eight, then the remaining entries', async () => {
+  await openCluster({ servers: 3 });
+  await seekHeadline(/^S\d leads term 1/);
+  const leader = leaderId();
+  const isolated = leader === 3 ? 2 : 3;
+  const logs = screen.getByRole('grid', { name: /^Logs of all servers/ });
+  const rowHeader = (id: number) => within(logs).getByRole('rowheader', { name: new RegExp(`^S${id}, `) });
+
+  await press('l', String(isolated), 'Enter', String(leader));
+  for (let write = 1; write <= 10; write++) {
+    await press('w');
+    const form = focusedElement().closest('dialog');
+    expect(form).toBeVisible();
+    await press('Enter');
+    expect(form).not.toBeInTheDocument();
+  }
+  await pressUntil('Shift+ArrowRight', () => logSummary(leader) === 'log to 11, commitIndex 11.');
+
+  await user.click(within(logs).getByRole('gridcell', { name: new RegExp(`^Entry 8 at S${leader}`) }));
+  await user.click(tab('Inspect'));
+  await user.click(button(`Let S${leader} take a snapshot up to entry 8`, panel('Inspect')));
+  expect(rowHeader(leader)).toHaveTextContent('Entries 1 to 8, in a snapshot.');
+
+  await press('h');
+  await pressUntil('Shift+ArrowRight', () => logSummary(isolated).startsWith('log to 11'));
+  expect(rowHeader(isolated)).toHaveTextContent('Entries 1 to 8, in a snapshot.');
+});
+
+test('after "Take a snapshot" disappears, the focus returns to the server and Space triggers no other action', async () => {
+  await renderApp('#install-snapshot?at=0.060.1&view=logs');
+  await clickServer(1);
+  const toolbar = screen.getByRole('toolbar', { name: 'S1' });
+  await user.click(button(/^Take a snapshot/, toolbar));
+  expect(queryButton(/^Take a snapshot/, toolbar)).toBeNull();
+  expect(server(1)).toHaveFocus();
+  await press('Space');
+  expect(server(1)).toHaveAccessibleName(/^S1, leader/);
+});

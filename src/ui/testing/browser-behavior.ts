@@ -1,0 +1,54 @@
+/**
+ * Browser behavior that the page relies on and happy-dom lacks. There is still no layout and no CSS: tests of sizes,
+ * dragging, popovers, colors and focus traps belong in `e2e/`.
+ */
+
+const FOCUSABLE = 'button, a[href], input, select, textarea, summary, [tabindex]';
+
+/** Returns a function that removes the additions. */
+export function installBrowserBehavior(): () => void {
+  const removals = [installModalDialogs(), hidePopovers()];
+  return () => removals.forEach((remove) => remove());
+}
+
+/** A modal dialog takes the focus when it opens, closes on Escape, and then returns the focus. */
+function installModalDialogs(): () => void {
+  const { prototype } = HTMLDialogElement;
+  const { showModal, close } = prototype;
+  /** The open dialogs, topmost last, each with the element that had the focus before it. */
+  const openers = new Map<HTMLDialogElement, Element | null>();
+
+  prototype.showModal = function () {
+    openers.set(this, document.activeElement);
+    showModal.call(this);
+    const controls = [...this.querySelectorAll<HTMLElement>(FOCUSABLE)];
+    (controls.find(({ autofocus }) => autofocus) ?? controls[0] ?? this).focus();
+  };
+  prototype.close = function () {
+    const opener = openers.get(this);
+    openers.delete(this);
+    // A browser closes a dialog that was removed from the document without moving the focus.
+    if (this.isConnected && opener instanceof HTMLElement) opener.focus();
+    close.call(this);
+  };
+
+  // Closing is the key's default action, so it comes after all listeners, even if one of them stopped propagation.
+  const closeOnEscape = (event: KeyboardEvent) => {
+    const topmost = [...openers.keys()].findLast(({ isConnected }) => isConnected);
+    if (event.key === 'Escape') queueMicrotask(() => event.defaultPrevented || topmost?.close());
+  };
+  window.addEventListener('keydown', closeOnEscape, true);
+
+  return () => {
+    Object.assign(prototype, { showModal, close });
+    window.removeEventListener('keydown', closeOnEscape, true);
+  };
+}
+
+/** Popovers stay closed, so queries and the Tab key skip their content. */
+function hidePopovers(): () => void {
+  const style = document.createElement('style');
+  style.textContent = '[popover] { display: none; }';
+  document.head.append(style);
+  return () => style.remove();
+}

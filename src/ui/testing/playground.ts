@@ -1,0 +1,110 @@
+/** Queries and steps for the main page, by role and name. */
+import { screen, within } from '@testing-library/react';
+import { expect } from 'vitest';
+import { fill, press } from './input.ts';
+import { type AppOptions, renderApp, user, waitUntil } from './render-app.tsx';
+
+type Name = string | RegExp;
+
+const MAX_STEPS = 120;
+
+/** Opens a run that is paused before its first event. */
+export async function openCluster({
+  seed = 1,
+  servers = 5,
+  ...options
+}: { readonly seed?: number; readonly servers?: number } & AppOptions = {}): Promise<void> {
+  await renderApp(`#cluster?seed=${seed}&servers=${servers}`, options);
+  expect(within(transport()).getByRole('button', { name: 'Play' })).toBeVisible();
+  expect(clock()).toBe('0.000 s');
+}
+
+export const button = (name: Name, scope = document.body): HTMLElement => within(scope).getByRole('button', { name });
+export const queryButton = (name: Name, scope = document.body): HTMLElement | null =>
+  within(scope).queryByRole('button', { name });
+export const dialog = (name?: Name): HTMLElement => screen.getByRole('dialog', name === undefined ? {} : { name });
+export const region = (name: Name): HTMLElement => screen.getByRole('region', { name });
+export const tab = (name: Name): HTMLElement => screen.getByRole('tab', { name });
+export const panel = (name: Name): HTMLElement => screen.getByRole('tabpanel', { name });
+
+export const transport = (): HTMLElement => screen.getByLabelText('Transport');
+export const stage = (): HTMLElement => screen.getByLabelText('Cluster');
+export const headline = (): string => screen.getByRole('heading', { level: 1 }).textContent;
+export const clock = (): string => within(transport()).getByText(/^\d+\.\d{3} s$/).textContent;
+
+/** The number of events so far, according to the safety strip. */
+export const eventCount = (): number =>
+  Number(screen.getByText(/^checked at [\d,]+ events?$/).textContent.replace(/\D/g, ''));
+
+const stageControls = () => within(screen.getByLabelText('Servers and messages'));
+export const queryServer = (id: number): HTMLElement | null =>
+  stageControls().queryByRole('button', { name: new RegExp(`^S${id}, `) });
+export const server = (id: number): HTMLElement =>
+  stageControls().getByRole('button', { name: new RegExp(`^S${id}, `) });
+export const serverLabel = (id: number): string => server(id).getAttribute('aria-label') ?? '';
+export const serverLabels = (): string[] =>
+  stageControls()
+    .getAllByRole('button', { name: /^S\d+, / })
+    .map((element) => element.getAttribute('aria-label') ?? '');
+
+/** The end of a server's label, for example "log to 3, commitIndex 2." */
+export const logSummary = (id: number): string => /log (to|empty).*$/.exec(serverLabel(id))?.[0] ?? '';
+
+/** The leader, according to the headline. */
+export function leaderId(): number {
+  expect(headline()).toMatch(/^S\d+ leads/);
+  return Number.parseInt(headline().slice(1));
+}
+
+/** Clicks "Step one event" `count` times. */
+export async function stepEvents(count = 1): Promise<void> {
+  const before = eventCount();
+  const step = button('Step one event', transport());
+  for (let steps = 1; steps <= count; steps++) {
+    await user.click(step);
+    expect(eventCount()).toBe(before + steps);
+  }
+}
+
+/** Presses a key that moves through time until `isReached` returns true. */
+export async function pressUntil(chord: string, isReached: () => boolean): Promise<void> {
+  for (let steps = 0; !isReached(); steps++) {
+    if (steps === MAX_STEPS) throw new Error(`${chord} does not lead to ${isReached.toString()}`);
+    await press(chord);
+  }
+}
+
+/** Goes from key event to key event until the headline matches, then clears the selection. */
+export async function seekHeadline(pattern: RegExp): Promise<void> {
+  await pressUntil('Shift+ArrowRight', () => pattern.test(headline()));
+  await press('Escape');
+}
+
+/** Runs on to a later time through the "Go to time" dialog. */
+export async function runTo(seconds: number): Promise<void> {
+  await press('g');
+  await fill(within(dialog('Go to time')).getByRole('textbox'), String(seconds));
+  await press('Enter');
+  await user.click(button(/^Run on to/, dialog()));
+  await waitUntil(() => expect(clock()).toBe(`${seconds.toFixed(3)} s`));
+}
+
+/** The stage finds what was clicked by position. Without layout, a server's inline style is its position in the window. */
+async function pointAtServer(id: number, keys: string): Promise<void> {
+  const target = server(id);
+  const pixels = (property: 'left' | 'top' | 'width' | 'height') => Number.parseFloat(target.style[property]);
+  const coords = { clientX: pixels('left') + pixels('width') / 2, clientY: pixels('top') + pixels('height') / 2 };
+  await user.pointer([
+    { target, coords },
+    { keys, target, coords },
+  ]);
+}
+
+export const clickServer = (id: number): Promise<void> => pointAtServer(id, '[MouseLeft]');
+export const doubleClickServer = (id: number): Promise<void> => pointAtServer(id, '[MouseLeft][MouseLeft]');
+
+/** Opens a server's context menu and clicks the items that lead to an action. */
+export async function chooseFromServerMenu(id: number, ...path: readonly Name[]): Promise<void> {
+  await pointAtServer(id, '[MouseRight]');
+  for (const name of path) await user.click(screen.getByRole('menuitem', { name }));
+}

@@ -1,0 +1,186 @@
+/**
+ * Renders the whole page against the real store and the real workers, on a fake clock.
+ *
+ * Every `user` call returns only after the page has reacted, so assertions follow it directly. Use `waitUntil` for
+ * anything that takes time on the page, such as playback. `findBy...` and `waitFor` don't work on the fake clock.
+ */
+import { act, cleanup, configure, getConfig, render } from '@testing-library/react';
+import { userEvent, type UserEvent } from '@testing-library/user-event';
+import { expect, onTestFinished, vi } from 'vitest';
+import type { HistoryOptions } from '../../history/index.ts';
+import { createInProcessWorkers, type InProcessWorkers } from './in-process-workers.ts';
+
+export interface AppOptions {
+  /** Whether the user's system asks for reduced motion. */
+  readonly reducedMotion?: boolean;
+  /** Whether to forget what an earlier page in the same test has stored. */
+  readonly emptyStorage?: boolean;
+  /** Passed to the simulation worker, for example to break a rule. */
+  readonly simulation?: HistoryOptions;
+}
+
+/** All durations are milliseconds on the fake clock. */
+const FRAME = 16;
+const POLL_INTERVAL = 250;
+const WAIT_LIMIT = 120_000;
+
+/** A page that needs more rounds than this to come to rest is in an endless loop. */
+const MAX_ROUNDS = 10_000;
+
+interface Page {
+  readonly workers: InProcessWorkers;
+  close(): void;
+}
+
+let page: Page | null = null;
+/** Set whenever the page adds or removes an element or exchanges a message with a worker. */
+let active = false;
+
+/** Acts on the page that `renderApp` opened. */
+export let user: UserEvent;
+
+/**
+ * Loads the page at a link such as `#figure-8`. A second call in the same test is a new page load in the same browser,
+ * so local storage and the clipboard keep their contents.
+ */
+export async function renderApp(link: string, options: AppOptions = {}): Promise<void> {
+  if (page === null) startBrowser();
+  else page.close();
+  if (options.emptyStorage) clearStorage();
+
+  const workers = createInProcessWorkers(options.simulation ?? {});
+  const removeListeners = trackWindowListeners();
+  page = {
+    workers,
+    close() {
+      act(() => void window.dispatchEvent(new Event('pagehide')));
+      cleanup();
+      removeListeners();
+      vi.clearAllTimers();
+    },
+  };
+  vi.stubGlobal('Worker', workers.Worker);
+  vi.stubGlobal('matchMedia', (query: string) => matchMedia(query, options));
+  window.history.replaceState(null, '', new URL(link, window.location.origin));
+
+  // The store and other modules keep state for the lifetime of a page, so each page needs its own copies.
+  vi.resetModules();
+  const { App } = await import('../app/App.tsx');
+  const { start } = await import('../store/index.ts');
+  render(<App />);
+  act(start);
+  await settle();
+}
+
+/** Lets time pass until `assertion` stops throwing. */
+export async function waitUntil(assertion: () => void): Promise<void> {
+  for (let waited = 0; waited < WAIT_LIMIT; waited += POLL_INTERVAL) {
+    try {
+      return assertion();
+    } catch {
+      await advanceTime(POLL_INTERVAL);
+    }
+  }
+  assertion();
+}
+
+/** Runs the timers and animation frames of the next `duration` milliseconds. */
+export async function advanceTime(duration: number): Promise<void> {
+  await act(async () => {
+    for (let passed = 0; passed < duration; passed += FRAME) {
+      vi.advanceTimersByTime(FRAME);
+      await deliverMessages();
+    }
+  });
+  await flush();
+}
+
+/** Sets up what outlives a page load, and removes it when the test ends. */
+function startBrowser(): void {
+  const { asyncWrapper } = getConfig();
+  const errors = vi.spyOn(console, 'error');
+  vi.useFakeTimers({
+    toFake: [
+      'setTimeout',
+      'clearTimeout',
+      'setInterval',
+      'clearInterval',
+      'requestAnimationFrame',
+      'cancelAnimationFrame',
+      'performance',
+    ],
+  });
+  configure({
+    async asyncWrapper(interact) {
+      const result: unknown = await interact();
+      await settle();
+      return result;
+    },
+  });
+  // The page ignores keyboard events that come from a script.
+  Object.defineProperty(KeyboardEvent.prototype, 'isTrusted', { value: true, configurable: true });
+  const observer = new MutationObserver(() => (active = true));
+  observer.observe(document.body, { subtree: true, childList: true });
+  user = userEvent.setup({ delay: null, pointerEventsCheck: 0 });
+
+  onTestFinished(() => {
+    page?.close();
+    page = null;
+    observer.disconnect();
+    clearStorage();
+    Reflect.deleteProperty(KeyboardEvent.prototype, 'isTrusted');
+    configure({ asyncWrapper });
+    vi.useRealTimers();
+    vi.unstubAllGlobals();
+    expect(errors.mock.calls, 'console errors').toEqual([]);
+  });
+}
+
+function clearStorage(): void {
+  localStorage.clear();
+  sessionStorage.clear();
+}
+
+/** Returns a function that removes every listener that was added to the window in the meantime. */
+function trackWindowListeners(): () => void {
+  const add = vi.spyOn(window, 'addEventListener');
+  return () => {
+    for (const call of add.mock.calls) window.removeEventListener(...call);
+    add.mockRestore();
+  };
+}
+
+/** A desktop with a mouse. */
+function matchMedia(query: string, { reducedMotion = false }: AppOptions): Partial<MediaQueryList> {
+  const matches = reducedMotion && query === '(prefers-reduced-motion: reduce)';
+  return Object.assign(new EventTarget(), { matches, media: query });
+}
+
+/** Lets the page finish its reaction to an input, including the work that it defers to a timer or the next frame. */
+async function settle(): Promise<void> {
+  await flush();
+  await advanceTime(FRAME);
+}
+
+/** Runs imports, worker messages, due timers and renders until none of them causes another. The clock stands still. */
+async function flush(): Promise<void> {
+  active = true;
+  for (let round = 0; active; round++) {
+    if (round === MAX_ROUNDS) throw new Error('The page does not come to rest.');
+    active = false;
+    await act(async () => {
+      await vi.dynamicImportSettled();
+      vi.advanceTimersByTime(0);
+      await deliverMessages();
+    });
+  }
+}
+
+/** Delivers worker messages and the messages that they cause. */
+async function deliverMessages(): Promise<void> {
+  for (;;) {
+    await new Promise(setImmediate);
+    if (!page?.workers.deliver()) return;
+    active = true;
+  }
+}

@@ -1,0 +1,8 @@
+/** Runs before each component test file (`*.test.tsx`). */
+import '@testing-library/jest-dom/vitest';
+import { cleanup } from '@testing-library/react';
+import { afterAll, afterEach } from 'vitest';
+import { installBrowserBehavior } from './browser-behavior.ts';
+
+afterAll(installBrowserBehavior());
+afterEach(cleanup);
