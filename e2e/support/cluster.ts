@@ -28,12 +28,6 @@ export class Cluster {
     await expect(this.clock).toHaveText('0.000 s');
   }
 
-  async setReducedMotion(on: boolean): Promise<void> {
-    await this.page.getByRole('button', { name: /^(View|Menu)$/ }).click();
-    await this.page.getByRole('switch', { name: /^Reduced motion/ }).setChecked(on);
-    await this.page.keyboard.press('Escape');
-  }
-
   button(name: string | RegExp): Locator {
     return this.page.getByRole('button', { name, exact: typeof name === 'string' });
   }

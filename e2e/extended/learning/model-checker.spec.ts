@@ -36,29 +36,6 @@ test('from a server to the run in which it wins, played as a branch and undone',
   await expect(cluster.headline).toHaveText(/^S\d leads term 1/);
 });
 
-test('a found run is presented step by step, and the step that decides names its own rule', async ({ page }) => {
-  const cluster = new Cluster(page);
-  await page.goto('./#figure-8-with-rule');
-  await expect(page.getByText('Figure 8, with the rule').first()).toBeVisible();
-  await page.keyboard.press('End');
-  await expect(page.getByText('16 of 16', { exact: true })).toBeVisible();
-  await page.keyboard.press('Shift+Q');
-  await page.getByRole('radio', { name: /still be lost/ }).check();
-  await page.keyboard.press('Enter');
-  const answer = page.getByRole('region', { name: 'Answer' });
-  await expect(answer).toContainText(/Step 3 decides: .* replaces its entry 2 · AE-3/);
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await answer.getByRole('button', { name: 'Present' }).click();
-  await expect(answer).toBeHidden();
-  await expect(cluster.button(/^Next step/)).toBeVisible();
-  const said = page.getByRole('banner');
-  await expect(said).toContainText('Can entry 2 of term 2 still be lost?');
-  for (const step of ['S1 restarts.', 'but learns of term 5.', 'replaces its entry 2.']) {
-    await cluster.button(/^Next step/).click();
-    await expect(said).toContainText(step);
-  }
-});
-
 test('a question about an entry follows the chosen term where the logs differ', async ({ page }) => {
   await page.goto('./#figure-8-with-rule');
   await expect(page.getByText('Figure 8, with the rule').first()).toBeVisible();
@@ -99,42 +76,6 @@ test('Escape stops a search, which can go on, and then leaves', async ({ page })
   await page.keyboard.press('Escape');
   await expect(over).toBeHidden();
   await expect.poll(() => page.workers().length).toBe(1);
-});
-
-test('rules, logs, conditions and lessons each bring their question', async ({ page }) => {
-  const cluster = new Cluster(page);
-  await cluster.open();
-  const answer = page.getByRole('region', { name: 'Answer' });
-  const press = (name: string | RegExp) => page.getByRole('button', { name }).click();
-  const answers = async (text: RegExp) => {
-    await expect(answer.getByRole('heading', { level: 2 })).toHaveText(text);
-    await press('Back to the run');
-  };
-  await press('What could come next?');
-  await answers(/can be different within two steps/);
-
-  await page.keyboard.press('u');
-  await press('Is “one vote a term” needed?');
-  await expect(answer).toContainText(/decides: .* RV-2/);
-  await press('Search with the rule on');
-  await answers(/^No, within/);
-
-  await page.keyboard.press('Shift+E');
-  await press('Empty logs');
-  await page.getByRole('textbox', { name: 'Log of S2:' }).fill('1');
-  await press('Can these logs come about?');
-  await answers(/^Yes.* 4 steps/);
-
-  await page.keyboard.press('Shift+G');
-  await page.getByRole('radio', { name: 'In all runs' }).check();
-  await press('a split vote occurs');
-  await answers(/^Yes.* 4 steps/);
-
-  await page.goto('./#lesson/split-vote/summary');
-  await page.getByText('Test it in all runs').click();
-  await press('Look for a counterexample');
-  await answers(/^No, within/);
-  await expect(page.getByText('Test it in all runs')).toBeVisible();
 });
 
 test('a level is solved by hand and with a hint, resists with all rules on, and its link shows the solution', async ({

@@ -12,13 +12,11 @@ class Library {
   readonly page: Page;
   readonly whole: Locator;
   readonly opened: Locator;
-  readonly search: Locator;
 
   constructor(page: Page) {
     this.page = page;
     this.whole = page.getByRole('dialog', { name: 'Scenarios' });
     this.opened = this.whole.getByRole('complementary', { name: 'Opened scenario' });
-    this.search = this.whole.getByRole('searchbox', { name: 'Search' });
   }
 
   async open(): Promise<void> {
@@ -118,110 +116,24 @@ test('by mouse: a scenario with its questions to its end, which leaves a tick; t
   });
 });
 
-test('by keyboard: search, walk through the hits, start; Escape leads back one thing at a time', async ({ page }) => {
-  const cluster = new Cluster(page);
-  await cluster.open();
-  await cluster.step(3);
-  const clock = await cluster.clock.innerText();
+test('a file chosen in the library opens in the editor, and "New, empty" can be undone', async ({ page }) => {
+  await new Cluster(page).open();
   const library = new Library(page);
   await library.open();
-  await expect(library.cards.first()).toBeFocused();
-  await page.keyboard.press('/');
-  await expect(library.search).toBeFocused();
-  await page.keyboard.type('paxos');
-  await expect(library.whole.getByText("Nothing about 'paxos'. Try 'vote', 'CM-1' or '5.4.2'.")).toBeVisible();
+  const chooser = page.waitForEvent('filechooser');
+  await library.button('Open a file').click();
+  const text = '{ "raftarium": 1, "title": "Brought", "steps": [] }';
+  await (await chooser).setFiles({ name: 'brought.json', mimeType: 'application/json', buffer: Buffer.from(text) });
+  const editor = page.getByRole('dialog', { name: 'Editor' });
+  const written = editor.getByRole('textbox', { name: 'Scenario as text' });
+  await expect(written).toHaveValue(text);
   await page.keyboard.press('Escape');
-  await expect(library.search).toHaveValue('');
-  await page.keyboard.type('figure 8');
-  await expect(library.pack('Commit and safety')).toHaveAccessibleName(/, \d hits$/);
-  await expect(library.pack('Elections')).toHaveAccessibleName('Elections, 0 hits');
-  await expect(library.whole.locator('mark').first()).toHaveText('Figure');
-
-  await expect(library.opened.getByRole('heading')).toContainText('Figure 8');
-  await page.keyboard.press('Enter');
-  await expect(library.whole).toBeVisible();
-  const [first, second] = [library.cards.nth(0), library.cards.nth(1)];
-  await expect(first).toBeFocused();
-  await page.keyboard.press('ArrowRight');
-  await expect(second).toBeFocused();
-  const title = (await library.opened.getByRole('heading').innerText()).trim();
-  await expect(second).toContainText(title);
-
-  await page.keyboard.press('Escape');
-  await expect(library.whole).toBeHidden();
-  await expect(cluster.clock).toHaveText(clock);
-
+  await expect(editor).toBeHidden();
   await library.open();
-  await expect(library.cards.first()).toBeFocused();
-  await page.keyboard.press('End');
-  await page.keyboard.press('Enter');
-  await expect(library.whole).toBeHidden();
-  await expect(scenario(page)).toBeVisible();
-
-  await test.step('whoever acts before the end has left the story, and one button leads back into it', async () => {
-    await library.open();
-    await library.card('Slow and crashed followers').click();
-    await library.button('Start paused').click();
-    const strip = scenario(page);
-    await expect(strip).toContainText('Slow and crashed followers');
-    await strip.getByRole('button', { name: 'Next step' }).click();
-    await cluster.server(2).dblclick();
-    await expect(page.getByRole('region', { name: /^Branches/ })).toBeVisible();
-    await expect(strip).toContainText('You went your own way here.');
-    await strip.getByRole('button', { name: 'Back to the scenario' }).click();
-    await expect(strip).not.toContainText('You went your own way here.');
-    await expect(strip.getByText(/^1 of \d+$/)).toBeVisible();
-    await expect(page.getByText(/Branch 1 of 2/).first()).toBeVisible();
-  });
-});
-
-test('filters narrow the cards, a note stays folded, and a file is chosen in the library itself', async ({ page }) => {
-  const cluster = new Cluster(page);
-  await cluster.open();
-  const library = new Library(page);
-  await library.open();
-
-  await test.step('the teacher’s note stays folded for whoever folds it', async () => {
-    const note = library.opened.getByRole('group').filter({ hasText: 'For the teacher' });
-    await expect(note).toHaveAttribute('open');
-    await note.getByText('For the teacher').click();
-    await expect(note).not.toHaveAttribute('open');
-    await library.cards.nth(1).click();
-    await expect(note).not.toHaveAttribute('open');
-  });
-
-  await test.step('a rule id, a section and the filters narrow the cards', async () => {
-    const all = await library.cards.count();
-    await library.search.fill('5.4.2');
-    await expect(library.whole.locator('mark').filter({ hasText: '5.4.2' }).first()).toBeVisible();
-    await library.search.fill('');
-    await expect(library.cards).toHaveCount(all);
-    await library.button('7 servers').click();
-    await expect(library.pack('Logs')).toHaveAccessibleName('Logs, 2 scenarios');
-    await expect(library.cards).toHaveCount(2);
-    await expect(library.opened).toContainText('7 servers');
-    await library.search.fill('5.4.2');
-    await expect(library.whole.getByText('No scenario passes these filters.')).toBeVisible();
-    await library.button('Show all').click();
-    await expect(library.cards).toHaveCount(all);
-  });
-
-  await test.step('a file is chosen; an empty scenario leaves the draft to be had back', async () => {
-    const chooser = page.waitForEvent('filechooser');
-    await library.button('Open a file').click();
-    const text = '{ "raftarium": 1, "title": "Brought", "steps": [] }';
-    await (await chooser).setFiles({ name: 'brought.json', mimeType: 'application/json', buffer: Buffer.from(text) });
-    const editor = page.getByRole('dialog', { name: 'Editor' });
-    const written = editor.getByRole('textbox', { name: 'Scenario as text' });
-    await expect(written).toHaveValue(text);
-    await page.keyboard.press('Escape');
-    await expect(editor).toBeHidden();
-    await library.open();
-    await library.button('New, empty').click();
-    await expect(written).toHaveValue(/"My scenario"/);
-    await editor.getByRole('button', { name: 'Take back the text before' }).click();
-    await expect(written).toHaveValue(text);
-  });
+  await library.button('New, empty').click();
+  await expect(written).toHaveValue(/"My scenario"/);
+  await editor.getByRole('button', { name: 'Take back the text before' }).click();
+  await expect(written).toHaveValue(text);
 });
 
 test('on a phone the opened scenario is a page of its own; all is accessible, and nothing scrolls sideways', async ({

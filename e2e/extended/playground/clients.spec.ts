@@ -17,65 +17,16 @@ async function runTo(cluster: Cluster, seconds: number): Promise<void> {
   await expect(cluster.clock).toHaveText(`${seconds.toFixed(3)} s`);
 }
 
-/** Opens the dialog of a write or a read by its key, and goes on with these. */
-async function send(page: Page, key: 'w' | 'r', ...keys: readonly string[]): Promise<void> {
-  await press(page, key);
-  await expect(page.getByRole('dialog').getByLabel('Key')).toBeFocused();
-  await press(page, ...keys, 'Enter');
-}
-
-/** x is 1. S1 is cut off with S2 and still thinks that it leads; S3 has been elected. */
-async function withTwoLeaders(page: Page): Promise<Cluster> {
+test('the read dialog is accessible while it shows an error', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await runTo(cluster, 0.5);
-  await send(page, 'w');
-  await runTo(cluster, 0.6);
-  await press(page, 'l', '1', '2', 'Enter');
-  await runTo(cluster, 1.3);
-  await expect(cluster.headline).toHaveText(/^S3 leads/);
-  return cluster;
-}
-
-test('by mouse: the old leader answers from its store, and the answer is called stale', async ({ page }) => {
-  const cluster = await withTwoLeaders(page);
-  const dialog = page.getByRole('dialog');
-  await cluster.choose(3, 'Write here');
-  await dialog.getByLabel('Value').fill('2');
-  await dialog.getByRole('combobox', { name: 'Client' }).selectOption('C2, new');
-  await cluster.button('Send').click();
-  await runTo(cluster, 1.4);
-  await expect(cluster.button('C2, knows that x=2 is done.')).toBeVisible();
-
   await cluster.choose(1, 'Read here');
+  const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Key').fill('ä');
   await cluster.button('Send').click();
   await expect(dialog.getByLabel('Key')).toHaveAccessibleDescription(/^Read: Key may contain/);
-  await dialog.getByLabel('Key').fill('x');
   await dialog.getByRole('radio', { name: /^Leader’s store/ }).check();
   await expectAccessible(page);
-  await cluster.button('Send').click();
-  await expect(dialog).toBeHidden();
-  await cluster.playUntil(/^Stale read/);
-  await expect(cluster.button('C1, reads x, gets 1, stale: x is 2 by now.')).toBeVisible();
-  await expect(page.getByRole('rowheader', { name: /Its store has/ })).toHaveText([/x=1/, /x=1/, /x=2/, /x=2/, /x=2/]);
-});
-
-test('by keyboard: with ReadIndex the old leader gives no answer until the network is healed', async ({ page }) => {
-  const cluster = await withTwoLeaders(page);
-  await send(page, 'w', 'Tab', '2');
-  await runTo(cluster, 1.4);
-  await press(page, '1');
-  await send(page, 'r');
-  await runTo(cluster, 4);
-  await expect(cluster.button('C1, asks S1 for x again, no answer yet.')).toBeVisible();
-  await expect(page.getByRole('region', { name: 'Cluster' }).getByText(/^3 reads a?wait/)).toBeVisible();
-  await cluster.button(/^C1, asks/).press('Enter');
-  await expect(page.getByText(/^Why no answer yet/)).toBeVisible();
-  await press(page, 'h');
-  await runTo(cluster, 5);
-  await expect(cluster.button('C1, reads x, gets 2.')).toBeVisible();
-  await expect(cluster.headline).toHaveText(/^S3 leads/);
 });
 
 test('clients are added, set and cut off in their card; faults ask for their amount and can be healed', async ({

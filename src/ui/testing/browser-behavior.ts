@@ -1,13 +1,13 @@
 /**
  * Browser behavior that the page relies on and happy-dom lacks. There is still no layout and no CSS: tests of sizes,
- * dragging, popovers, colors and focus traps belong in `e2e/`.
+ * dragging, colors and focus traps belong in `e2e/`.
  */
 
 const FOCUSABLE = 'button, a[href], input, select, textarea, summary, [tabindex]';
 
 /** Returns a function that removes the additions. */
 export function installBrowserBehavior(): () => void {
-  const removals = [installModalDialogs(), hidePopovers()];
+  const removals = [installModalDialogs(), installPopovers()];
   return () => removals.forEach((remove) => remove());
 }
 
@@ -45,10 +45,20 @@ function installModalDialogs(): () => void {
   };
 }
 
-/** Popovers stay closed, so queries and the Tab key skip their content. */
-function hidePopovers(): () => void {
+/** A popover is hidden until its button toggles it. Escape and clicks outside don't dismiss it. */
+function installPopovers(): () => void {
   const style = document.createElement('style');
-  style.textContent = '[popover] { display: none; }';
+  style.textContent = '[popover]:not([data-open]) { display: none; }';
   document.head.append(style);
-  return () => style.remove();
+  const toggle = ({ target }: MouseEvent) => {
+    const id = (target as Element).closest('[popovertarget]')?.getAttribute('popovertarget');
+    const popover = id ? document.getElementById(id) : null;
+    popover?.dispatchEvent(new Event('beforetoggle'));
+    popover?.toggleAttribute('data-open');
+  };
+  document.addEventListener('click', toggle);
+  return () => {
+    style.remove();
+    document.removeEventListener('click', toggle);
+  };
 }

@@ -186,7 +186,7 @@ test('an event chosen by keyboard in the space-time diagram is selected in every
   const selectedRow = () => within(panel('Events')).getByRole('row', { selected: true });
   expect(selectedRow()).toHaveTextContent(time);
 
-  await navigateTo(button('Back to stage', screen.getByRole('banner')), 'Shift+Tab');
+  await navigateTo(button('Back to stage', screen.getByRole('navigation', { name: 'Page' })), 'Shift+Tab');
   await press('Enter');
   expect(diagram).not.toBeInTheDocument();
   expect(headline()).not.toMatch(/^Space-time/);

@@ -71,7 +71,7 @@ describe('a new run', () => {
   const seedField = () => within(dialog('New run')).getByRole('textbox', { name: 'Seed' });
 
   test('repeats the same events with the same seed, and only with that seed', async () => {
-    await openCluster({ seed: 7, reducedMotion: true });
+    await openCluster({ seed: 7 });
     const play = async () => {
       await stepEvents(8);
       return [headline(), clock(), serverLabels()];
@@ -83,6 +83,10 @@ describe('a new run', () => {
       expect(clock()).toBe('0.000 s');
     };
     const first = await play();
+    // With reduced motion, a new run starts paused.
+    await user.click(button(/^View/, screen.getByRole('navigation', { name: 'Page' })));
+    await user.click(screen.getByRole('switch', { name: /^Reduced motion/ }));
+    await user.click(button(/^View/, screen.getByRole('navigation', { name: 'Page' })));
     await restart('8');
     expect(await play()).not.toEqual(first);
     await restart('7');
