@@ -8,7 +8,7 @@ import { act, cleanup, configure, getConfig, render } from '@testing-library/rea
 import { userEvent, type UserEvent } from '@testing-library/user-event';
 import { expect, onTestFinished, vi } from 'vitest';
 import type { HistoryOptions } from '../../history/index.ts';
-import { createInProcessWorkers, type InProcessWorkers } from './in-process-workers.ts';
+import { inProcessWorkerClass } from './in-process-worker.ts';
 
 export interface AppOptions {
   /** Whether the user's system asks for reduced motion. */
@@ -27,13 +27,9 @@ const WAIT_LIMIT = 120_000;
 /** A page that needs more rounds than this to come to rest is in an endless loop. */
 const MAX_ROUNDS = 10_000;
 
-interface Page {
-  readonly workers: InProcessWorkers;
-  close(): void;
-}
-
-let page: Page | null = null;
-/** Set whenever the page adds or removes an element or exchanges a message with a worker. */
+/** Unloads the current page. Null between tests. */
+let closePage: (() => void) | null = null;
+/** Set whenever the page adds or removes an element or sends a request to a worker. */
 let active = false;
 
 /** Acts on the page that `renderApp` opened. */
@@ -44,22 +40,21 @@ export let user: UserEvent;
  * so local storage and the clipboard keep their contents.
  */
 export async function renderApp(link: string, options: AppOptions = {}): Promise<void> {
-  if (page === null) startBrowser();
-  else page.close();
+  if (closePage === null) startBrowser();
+  else closePage();
   if (options.emptyStorage) clearStorage();
 
-  const workers = createInProcessWorkers(options.simulation ?? {});
   const removeListeners = trackWindowListeners();
-  page = {
-    workers,
-    close() {
-      act(() => void window.dispatchEvent(new Event('pagehide')));
-      cleanup();
-      removeListeners();
-      vi.clearAllTimers();
-    },
+  closePage = () => {
+    act(() => void window.dispatchEvent(new Event('pagehide')));
+    cleanup();
+    removeListeners();
+    vi.clearAllTimers();
   };
-  vi.stubGlobal('Worker', workers.Worker);
+  vi.stubGlobal(
+    'Worker',
+    inProcessWorkerClass(options.simulation ?? {}, () => (active = true)),
+  );
   vi.stubGlobal('matchMedia', (query: string) => matchMedia(query, options));
   window.history.replaceState(null, '', new URL(link, window.location.origin));
 
@@ -89,7 +84,7 @@ export async function advanceTime(duration: number): Promise<void> {
   await act(async () => {
     for (let passed = 0; passed < duration; passed += FRAME) {
       vi.advanceTimersByTime(FRAME);
-      await deliverMessages();
+      await drainPromises();
     }
   });
   await flush();
@@ -124,8 +119,8 @@ function startBrowser(): void {
   user = userEvent.setup({ delay: null, pointerEventsCheck: 0 });
 
   onTestFinished(() => {
-    page?.close();
-    page = null;
+    closePage?.();
+    closePage = null;
     observer.disconnect();
     clearStorage();
     Reflect.deleteProperty(KeyboardEvent.prototype, 'isTrusted');
@@ -171,16 +166,10 @@ async function flush(): Promise<void> {
     await act(async () => {
       await vi.dynamicImportSettled();
       vi.advanceTimersByTime(0);
-      await deliverMessages();
+      await drainPromises();
     });
   }
 }
 
-/** Delivers worker messages and the messages that they cause. */
-async function deliverMessages(): Promise<void> {
-  for (;;) {
-    await new Promise(setImmediate);
-    if (!page?.workers.deliver()) return;
-    active = true;
-  }
-}
+/** Resolves after all pending promise callbacks, which include the replies of the workers. */
+const drainPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
