@@ -3,7 +3,7 @@ import type { OptionDefinition } from '../../../../sim/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { useCommand } from './CommandButtons.tsx';
 import { RejectionMessage } from './parts.tsx';
-import styles from '../rules/ProtocolOptions.module.css';
+import styles from './OptionSwitches.module.css';
 
 const words = {
   on: 'On',

@@ -6,7 +6,7 @@ import { formatPerMille, formatSpan } from '../../../../narration/index.ts';
 import type { SettingDefinition } from '../../../../sim/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { RejectionMessage, PanelNote } from './parts.tsx';
-import styles from '../network/NetworkTab.module.css';
+import styles from './SettingRow.module.css';
 
 const words = {
   figure: (dial: string) => `${dial}, figure`,
@@ -75,7 +75,7 @@ export const SettingRow = memo(function DialRow({ dial, value, verdict, client =
   return (
     <div
       ref={row}
-      className={styles.dial}
+      className={styles.setting}
       onPointerUp={() => void letGo()}
       onKeyUp={() => void letGo()}
       onBlur={() => void letGo()}
