@@ -1,7 +1,7 @@
 /**
  * What a lesson is: data. It leads through the runs of one or more scenarios and stops before what matters: the reader
  * predicts, watches, says what was seen, and only then is told (docs: README). Times and moments are never written here:
- * a place is the label of a step of the scenario.
+ * a marker is the label of a step of the scenario.
  */
 import type { MultipleChoiceQuestion, WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 import type { ClaimId } from '../../model-checker/claims/index.ts';
@@ -120,7 +120,7 @@ export interface LessonQuestion {
   readonly ungraded?: true;
   /** Why the right answer is right. */
   readonly because: string;
-  /** The event that proves it: the last one at this place; without it that of `until`. */
+  /** The event that proves it: the last one at this marker; without it that of `until`. */
   readonly proof?: RunMarker;
 }
 
