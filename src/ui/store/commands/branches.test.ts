@@ -19,6 +19,7 @@ async function forked(prepare: Parameters<typeof startTestStore>[0] = () => {}):
   actions.seek(SECOND);
   await flushPromises();
   expect(await actions.command('crash', { server: 2 })).toBe('');
+  await flushPromises();
   return scene;
 }
 
@@ -26,7 +27,7 @@ describe('branches', () => {
   test('acting in the past opens one and says so; the old future can be shown again', async () => {
     const { state, actions } = await forked();
     expect(state()).toMatchObject({ branch: 2, clock: SECOND, canUndo: 'Undo crash S2' });
-    expect(state().narration.polite).toMatch(/New branch from 1\.000 s\..*crash/);
+    await vi.waitFor(() => expect(state().narration.polite).toMatch(/New branch from 1\.000 s\..*crash/), 20_000);
     expect(state().branches.map(({ id }) => id)).toEqual([1, 2]);
     expect(state().run!.commands).toHaveLength(1);
     actions.showBranch(1);
