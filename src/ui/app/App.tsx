@@ -1,7 +1,8 @@
-import { Activity, Component, lazy, type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { Activity, Component, type ReactNode, useEffect, useRef } from 'react';
 import { afterFirstPaint } from '../components/loading/first-paint.ts';
 import { Button, trackLastFocus, trackPassiveFocus } from '../kit/controls/index.ts';
 import { TermPatterns } from '../kit/glyphs/index.ts';
+import { lazyComponent } from '../kit/lazy-component.tsx';
 import { useStore, type State } from '../store/index.ts';
 import { watchFileDrops } from '../views/editor/file-import.tsx';
 import styles from './App.module.css';
@@ -11,44 +12,27 @@ import { LiveRegions } from './frame/Notices.tsx';
 import { RunLayout } from './run/RunLayout.tsx';
 import { appText } from './text.ts';
 
-const loadDialogs = () => import('./Dialogs.tsx').then(({ Dialogs }) => ({ default: Dialogs }));
-/** The first picture needs none; right after it they come, since who opens one may type at once. */
-const Dialogs = lazy(loadDialogs);
+/** Preloaded right after the first paint, because a user who opens a dialog may start typing immediately. */
+const Dialogs = lazyComponent(async () => (await import('./Dialogs.tsx')).Dialogs);
 
-const LessonFrame = lazy(() =>
-  import('./lesson/LessonLayout.tsx').then(({ LessonLayout: LessonFrame }) => ({ default: LessonFrame })),
-);
+const LessonLayout = lazyComponent(async () => (await import('./lesson/LessonLayout.tsx')).LessonLayout);
 
 /** Within somebody else's page: another layout of the same run. */
-const Embed = lazy(() => import('./embed/EmbedLayout.tsx').then(({ EmbedLayout: Embed }) => ({ default: Embed })));
+const EmbedLayout = lazyComponent(async () => (await import('./embed/EmbedLayout.tsx')).EmbedLayout);
 
 /** In front of a class. */
-const Presentation = lazy(() =>
-  import('./projector/ProjectorLayout.tsx').then(({ ProjectorLayout: Presentation }) => ({ default: Presentation })),
-);
+const ProjectorLayout = lazyComponent(async () => (await import('./projector/ProjectorLayout.tsx')).ProjectorLayout);
 
 /** Pages that lie over the run. */
 const pages = {
-  library: lazy(() =>
-    import('../views/library/ScenarioLibrary.tsx').then(({ ScenarioLibrary: Library }) => ({ default: Library })),
-  ),
-  lessons: lazy(() =>
-    import('../views/lesson-catalog/LessonCatalog.tsx').then(({ LessonCatalog: Lessons }) => ({ default: Lessons })),
-  ),
-  quiz: lazy(() => import('../views/quiz/Quiz.tsx').then(({ Quiz }) => ({ default: Quiz }))),
-  experiment: lazy(() =>
-    import('../views/experiment/Experiment.tsx').then(({ Experiment }) => ({ default: Experiment })),
-  ),
-  setLogs: lazy(() =>
-    import('../views/log-editor/LogEditor.tsx').then(({ LogEditor: SetLogs }) => ({ default: SetLogs })),
-  ),
-  asking: lazy(() =>
-    import('../views/model-checker/ModelCheckerPage.tsx').then(({ ModelCheckerPage: Asking }) => ({ default: Asking })),
-  ),
-  game: lazy(() => import('../views/model-checker/game/Game.tsx').then(({ Game }) => ({ default: Game }))),
-  editor: lazy(() =>
-    import('../views/editor/ScenarioEditor.tsx').then(({ ScenarioEditor: Editor }) => ({ default: Editor })),
-  ),
+  library: lazyComponent(async () => (await import('../views/library/ScenarioLibrary.tsx')).ScenarioLibrary),
+  lessons: lazyComponent(async () => (await import('../views/lesson-catalog/LessonCatalog.tsx')).LessonCatalog),
+  quiz: lazyComponent(async () => (await import('../views/quiz/Quiz.tsx')).Quiz),
+  experiment: lazyComponent(async () => (await import('../views/experiment/Experiment.tsx')).Experiment),
+  setLogs: lazyComponent(async () => (await import('../views/log-editor/LogEditor.tsx')).LogEditor),
+  asking: lazyComponent(async () => (await import('../views/model-checker/ModelCheckerPage.tsx')).ModelCheckerPage),
+  game: lazyComponent(async () => (await import('../views/model-checker/game/Game.tsx')).Game),
+  editor: lazyComponent(async () => (await import('../views/editor/ScenarioEditor.tsx')).ScenarioEditor),
 };
 
 /** What a scenario tells a class is told in the presentation alone. */
@@ -59,13 +43,7 @@ export function App() {
   return (
     <>
       <TermPatterns />
-      {useStore((state) => state.embedded) ? (
-        <Suspense>
-          <Embed />
-        </Suspense>
-      ) : (
-        <Page />
-      )}
+      {useStore((state) => state.embedded) ? <EmbedLayout /> : <Page />}
       <LiveRegions />
     </>
   );
@@ -73,21 +51,17 @@ export function App() {
 
 function Page() {
   useEffect(watchFileDrops, []);
-  useEffect(() => {
-    void afterFirstPaint()
-      .then(loadDialogs)
-      .catch(() => undefined);
-  }, []);
+  useEffect(() => void afterFirstPaint().then(Dialogs.preload), []);
   const presenting = useStore((state) => state.presenting);
   const dialog = useStore((state) => state.dialog);
   return (
     <>
-      <Suspense>{presenting && <Presentation />}</Suspense>
+      {presenting && <ProjectorLayout />}
       {/* Behind the presentation it rests, and stays as it was left. */}
       <Activity mode={presenting ? 'hidden' : 'visible'}>
         <Workspace />
       </Activity>
-      <Suspense>{dialog !== 'none' && <Dialogs dialog={dialog} />}</Suspense>
+      {dialog !== 'none' && <Dialogs dialog={dialog} />}
     </>
   );
 }
@@ -103,19 +77,17 @@ function Workspace() {
       </a>
       {useStore(selectShowsLesson) ? (
         // Not the page meanwhile: its headline and its panel may tell what the lesson is about to ask.
-        <Suspense
+        <LessonLayout
           fallback={
             <Frame headline={null} main={{}}>
               <LoadingPlaceholder />
             </Frame>
           }
-        >
-          <LessonFrame />
-        </Suspense>
+        />
       ) : (
         <RunLayout />
       )}
-      <Suspense>{Over && <Over />}</Suspense>
+      {Over && <Over />}
     </>
   );
 }

@@ -1,4 +1,4 @@
-import { lazy } from 'react';
+import { lazyComponent } from '../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../store/index.ts';
 import { SearchWithActions } from './search/SearchWithActions.tsx';
 import { shortcutRows, projectorShortcutRows } from './keyboard/shortcut-rows.ts';
@@ -17,8 +17,8 @@ import { QrCodeDialog } from '../views/share/QrCodeDialog.tsx';
 import { ShareDialog } from '../views/share/ShareDialog.tsx';
 
 /** Few visits need this dialog, so it is not loaded with the others. */
-const HistoryDialog = lazy(() =>
-  import('../views/history-file/HistoryDialog.tsx').then(({ HistoryDialog }) => ({ default: HistoryDialog })),
+const HistoryDialog = lazyComponent(
+  async () => (await import('../views/history-file/HistoryDialog.tsx')).HistoryDialog,
 );
 
 const dialogs = {

@@ -1,4 +1,4 @@
-import { type CSSProperties, type HTMLAttributes, type ReactNode, Suspense, useLayoutEffect } from 'react';
+import { type CSSProperties, type HTMLAttributes, type ReactNode, useLayoutEffect } from 'react';
 import { cx } from '../../kit/controls/index.ts';
 import { useBreakpoint, useNarrow, useTimelineHeight } from '../../hooks/use-screen.ts';
 import { branchesHeight, rowLayout, type ScreenClass } from '../../geometry/row-layout.ts';
@@ -72,13 +72,12 @@ function useAppearance(): void {
   }, [theme, reducedMotion]);
 }
 
-/** Parts that come later appear in their place, and keep nothing else waiting. */
 const placed = (regions: FrameRegions) =>
   Object.entries(regions).map(
     ([region, content]) =>
       content && (
         <div key={region} className={cx(styles.region, styles[region])} style={{ '--region': region } as CSSProperties}>
-          <Suspense>{content}</Suspense>
+          {content}
         </div>
       ),
   );

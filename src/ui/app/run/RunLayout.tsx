@@ -1,5 +1,5 @@
-import { lazy } from 'react';
 import { Deferred } from '../../components/loading/Deferred.tsx';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { useStore } from '../../store/index.ts';
 import { SelectionSheet } from '../../views/phone/SelectionSheet.tsx';
 import { TabBar } from '../../views/phone/TabBar.tsx';
@@ -12,9 +12,7 @@ import { Frame, LoadingPlaceholder, useRegionHeights, useLayout, type FrameRegio
 import { Sheet } from './Sheet.tsx';
 
 /** Not of the first picture. */
-const SpaceTime = lazy(() =>
-  import('../../views/spacetime/SpaceTime.tsx').then(({ SpaceTime }) => ({ default: SpaceTime })),
-);
+const SpaceTime = lazyComponent(async () => (await import('../../views/spacetime/SpaceTime.tsx')).SpaceTime);
 
 /** The page as one works with it. Space-time takes the place of stage, timeline and logs. */
 export function RunLayout() {

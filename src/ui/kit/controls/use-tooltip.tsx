@@ -1,15 +1,7 @@
-import {
-  lazy,
-  Suspense,
-  useEffect,
-  useRef,
-  useState,
-  type KeyboardEvent,
-  type PointerEvent,
-  type ReactNode,
-} from 'react';
+import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
+import { lazyComponent } from '../lazy-component.tsx';
 
-const Tip = lazy(() => import('./Tooltip.tsx').then(({ Tip }) => ({ default: Tip })));
+const Tip = lazyComponent(async () => (await import('./Tooltip.tsx')).Tip);
 
 /** Milliseconds for which a pointer rests before it is told more, and in which it may cross from a control to its tip. */
 const REST = 600;
@@ -38,9 +30,7 @@ export function useTooltip(text: string): { readonly handlers: TipHandlers; read
     onBlur: hide,
   };
   const tip = anchor && text !== '' && (
-    <Suspense>
-      <Tip anchor={anchor} text={text} onPointerEnter={() => turn(anchor, 0)} onPointerLeave={hide} onClose={hide} />
-    </Suspense>
+    <Tip anchor={anchor} text={text} onPointerEnter={() => turn(anchor, 0)} onPointerLeave={hide} onClose={hide} />
   );
   return { handlers, tip };
 }

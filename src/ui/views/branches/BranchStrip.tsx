@@ -1,6 +1,6 @@
 import { memo, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { icons } from '../../kit/controls/index.ts';
-import { LazyMenu, LazyPopup } from '../../kit/controls/lazy-popups.tsx';
+import { LazyMenu, LazyPopup } from '../../kit/controls/lazy-popups.ts';
 import { BRANCH_HEIGHT, branchesHeight, type RowLayout } from '../../geometry/row-layout.ts';
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import { branchSummary, branchName, branchRemovalBlocker } from '../../../narration/navigation/branches.ts';

@@ -1,4 +1,5 @@
-import { lazy, type ReactNode, Suspense } from 'react';
+import type { ReactNode } from 'react';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { HeadlineText, Logo } from '../../components/headline/HeadlineText.tsx';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
@@ -8,9 +9,7 @@ import styles from '../../components/headline/Headline.module.css';
 import { headlineBarText } from './text.ts';
 
 /** It brings the words of all events, which the first picture does without. */
-const EventHeadline = lazy(() =>
-  import('../spacetime/EventHeadline.tsx').then((loaded) => ({ default: loaded.EventHeadline })),
-);
+const EventHeadline = lazyComponent(async () => (await import('../spacetime/EventHeadline.tsx')).EventHeadline);
 
 /** In the space-time diagram the headline tells of the selected event; a broken property comes before it. */
 const selectTold = ({ dock, selection, headline }: State) =>
@@ -32,9 +31,7 @@ export function HeadlineBar() {
       ) : told < 0 ? (
         always
       ) : (
-        <Suspense fallback={always}>
-          <EventHeadline event={told} otherwise={always} />
-        </Suspense>
+        <EventHeadline event={told} otherwise={always} fallback={always} />
       )}
       <Navigation />
     </header>

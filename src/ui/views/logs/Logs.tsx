@@ -1,6 +1,6 @@
 import { range } from 'd3';
 import { memo, useMemo, useRef } from 'react';
-import { later } from '../../components/loading/Deferred.tsx';
+import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { useLogsPlacement, useScreen } from '../../hooks/use-screen.ts';
 import { useWidth } from '../../hooks/use-size.ts';
 import { RowHeader, useServerRows } from '../../components/timeline/server-rows.tsx';
@@ -10,6 +10,7 @@ import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { logColumns } from '../../geometry/logs/columns.ts';
 import { CELL_GAP } from '../../geometry/logs/cells.ts';
 import { formatClock, leaderOf } from '../../../narration/index.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { type LogWindow, type State, useStore } from '../../store/index.ts';
 import type { LogSideColumnProps } from './ConfigurationColumn.tsx';
 import { LogLegend } from './LogLegend.tsx';
@@ -32,7 +33,10 @@ const selectAskedLeader = (state: State): number => {
   return inspecting ? (leaderOf(state)?.id ?? 0) : 0;
 };
 
-const BarLegend = later(async () => (await import('../../components/client-bars/BarLegend.tsx')).BarLegend);
+const BarLegend = lazyComponent(
+  async () => (await import('../../components/client-bars/BarLegend.tsx')).BarLegend,
+  afterFirstPaint,
+);
 
 /** The side panel's width on the main screen, until it is measured. */
 const USUAL_WIDTH = 420;

@@ -1,5 +1,6 @@
-import { lazy, type ReactNode, Suspense } from 'react';
+import type { ReactNode } from 'react';
 import { Button } from '../../kit/controls/index.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore } from '../../store/index.ts';
 import { OptionsChip } from '../../components/rules/OptionsChip.tsx';
 import { DisabledRuleChip } from '../../components/rules/DisabledRuleChip.tsx';
@@ -11,7 +12,7 @@ import { phoneText } from './text.ts';
 import { DeferredActiveTab } from '../side-panel/SidePanel.tsx';
 import { ScenarioSheet } from '../scenario/ScenarioStrip.tsx';
 
-const Told = lazy(() => import('./LatestEvent.tsx').then((loaded) => ({ default: loaded.LatestEvent })));
+const LatestEvent = lazyComponent(async () => (await import('./LatestEvent.tsx')).LatestEvent);
 
 const LATEST = {};
 const openWhy = () => actions.openPanel('why');
@@ -46,9 +47,7 @@ export function SelectionSheet() {
           <Button className={styles.why} onClick={openWhy}>
             {phoneText.why}
           </Button>
-          <Suspense>
-            <DeferredActiveTab tab="inspect" />
-          </Suspense>
+          <DeferredActiveTab tab="inspect" />
         </>
       )}
     </section>
@@ -61,15 +60,7 @@ function Latest({ children }: { readonly children: ReactNode }) {
   const changes = useStore(({ tool }) => tool === 'members');
   return (
     <>
-      <div className={styles.latest}>
-        {row ? (
-          <Suspense>
-            <Told row={row} />
-          </Suspense>
-        ) : (
-          <h2>{phoneText.nothingYet}</h2>
-        )}
-      </div>
+      <div className={styles.latest}>{row ? <LatestEvent row={row} /> : <h2>{phoneText.nothingYet}</h2>}</div>
       <div className={styles.acts}>
         <Button onClick={() => actions.openDialog('write')}>{phoneText.write}</Button>
         <Button onClick={() => actions.openDialog('read')}>{phoneText.read}</Button>

@@ -1,8 +1,9 @@
-import { type CSSProperties, lazy, Suspense } from 'react';
+import type { CSSProperties } from 'react';
 import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { TourOffer } from '../../components/tour/TourOffer.tsx';
 import { Tabs, tabPanelProps } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/index.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type PanelTab } from '../../store/index.ts';
 import { ResizeHandle } from './ResizeHandle.tsx';
 import { SafetyStrip } from './safety/SafetyStrip.tsx';
@@ -23,11 +24,10 @@ const words = {
 
 const TABS = (Object.keys(words.tabs) as PanelTab[]).map((id) => ({ id, label: words.tabs[id] }));
 /** After the first picture, in which there is nothing to explain yet. */
-export const DeferredActiveTab = lazy(async () => {
-  await afterFirstPaint();
-  const { ActiveTab: Panel } = await import('./ActiveTab.tsx');
-  return { default: Panel };
-});
+export const DeferredActiveTab = lazyComponent(
+  async () => (await import('./ActiveTab.tsx')).ActiveTab,
+  afterFirstPaint,
+);
 
 const PREFIX = 'panel';
 /** Pixels of a letter of the clocks in front of the lines: from 100 s on they are longer. */
@@ -43,9 +43,7 @@ export function SidePanel() {
       <Tabs label={words.panel} prefix={PREFIX} tabs={TABS} value={tab} onChange={actions.setPanelTab} />
       <div {...tabPanelProps(PREFIX, tab)} className={styles.panel} data-tab={tab}>
         <h2 className="visually-hidden">{words.tabs[tab]}</h2>
-        <Suspense>
-          <DeferredActiveTab tab={tab} />
-        </Suspense>
+        <DeferredActiveTab tab={tab} />
       </div>
       <TourOffer />
       <SafetyStrip />

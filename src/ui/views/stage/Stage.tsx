@@ -1,18 +1,19 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { selectClientsAreNumbered } from '../../components/clients/client-status.ts';
+import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { useSize } from '../../hooks/use-size.ts';
 import {
   type PlannedConfiguration,
   plannedConfiguration,
   toggleVoter,
 } from '../../components/membership/planned-configuration.ts';
-import { later } from '../../components/loading/Deferred.tsx';
 import { selectUsesExtensions } from '../../components/rules/OptionsChip.tsx';
 import { onAnimationFrame, wakeAnimationLoop } from '../../kit/animation-loop.ts';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
-import { preloadMenu } from '../../kit/controls/lazy-popups.tsx';
+import { LazyMenu } from '../../kit/controls/lazy-popups.ts';
 import type { Box, Point } from '../../geometry/plane.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { ScenarioStrip } from '../scenario/ScenarioStrip.tsx';
 import { arrangeStage } from './layout/arrangement.ts';
@@ -41,10 +42,18 @@ import { selectAnimatesRoles, selectStagePace, selectPausedTime, useVisibleMessa
 import { stageText } from './text.ts';
 
 /** Fetched as soon as there is time, so that the tool has its card when it is taken. */
-const loadMembershipCard = async () => (await import('./membership/MembershipCard.tsx')).MembershipCard;
-const MembershipCard = later(loadMembershipCard);
-const ContextActions = later(async () => (await import('./controls/ContextActions.tsx')).ContextActions);
-const ContextMenu = later(async () => (await import('./controls/ContextMenu.tsx')).ContextMenu);
+const MembershipCard = lazyComponent(
+  async () => (await import('./membership/MembershipCard.tsx')).MembershipCard,
+  afterFirstPaint,
+);
+const ContextActions = lazyComponent(
+  async () => (await import('./controls/ContextActions.tsx')).ContextActions,
+  afterFirstPaint,
+);
+const ContextMenu = lazyComponent(
+  async () => (await import('./controls/ContextMenu.tsx')).ContextMenu,
+  afterFirstPaint,
+);
 
 /** The stage on a desk of 1440 x 900: what is drawn before the box has been measured. */
 const UNMEASURED = { width: 1020, height: 520 };
@@ -175,7 +184,7 @@ export function Stage() {
   // When the cluster stands there and nothing else is to do.
   const started = useStore((state) => state.run !== null);
   useEffect(
-    () => (started ? whenIdle(() => Promise.all([preloadMenu(), loadMembershipCard()])) : undefined),
+    () => (started ? whenIdle(() => Promise.all([LazyMenu.preload(), MembershipCard.preload()])) : undefined),
     [started],
   );
   useEffect(() => onAnimationFrame(() => movers.write()), [movers]);

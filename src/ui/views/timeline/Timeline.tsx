@@ -1,5 +1,6 @@
 import { max, range } from 'd3';
 import { memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { Button, useTooltip } from '../../kit/controls/index.ts';
 import { TermBullet } from '../../kit/glyphs/index.ts';
 import { branchesHeight, type RowLayout } from '../../geometry/row-layout.ts';
@@ -10,8 +11,9 @@ import { clampStep, heartbeatWindowStep, WINDOW_STEPS } from '../../geometry/tim
 import { type TimelineScale, timelineScale } from '../../geometry/timeline/viewport.ts';
 import { useAutomaticStep } from '../../components/time-axis/use-automatic-step.ts';
 import { leaderOf } from '../../../narration/index.ts';
+import { lazyComponent } from '../../kit/lazy-component.tsx';
 import { actions, type State, useStore } from '../../store/index.ts';
-import { Deferred, later } from '../../components/loading/Deferred.tsx';
+import { Deferred } from '../../components/loading/Deferred.tsx';
 import { useCanFoldTimeline, useScreen } from '../../hooks/use-screen.ts';
 import { useWidth } from '../../hooks/use-size.ts';
 import { scrollRows, useServerRows } from '../../components/timeline/server-rows.tsx';
@@ -180,7 +182,10 @@ function FullTimeline() {
   );
 }
 
-const ClientRows = later(async () => (await import('../../components/client-bars/ClientRows.tsx')).ClientRows);
+const ClientRows = lazyComponent(
+  async () => (await import('../../components/client-bars/ClientRows.tsx')).ClientRows,
+  afterFirstPaint,
+);
 
 function Clients({ layout, time }: { readonly layout: RowLayout; readonly time: TimelineScale }) {
   const { clients, clientRow, header, visible, row, gutter } = layout;

@@ -1,7 +1,7 @@
 /** The menus of the transport: ways through time and all that is too rarely wanted to have a button. All of it has a key as well. */
 import { useState, type ReactNode } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
-import { LazyMenu } from '../../kit/controls/lazy-popups.tsx';
+import { LazyMenu } from '../../kit/controls/lazy-popups.ts';
 import type { MenuItem } from '../../kit/controls/Menu.tsx';
 import { actions, type State, useStore } from '../../store/index.ts';
 import styles from './Transport.module.css';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { icons } from '../../../kit/controls/index.ts';
-import { LazyMenu } from '../../../kit/controls/lazy-popups.tsx';
+import { LazyMenu } from '../../../kit/controls/lazy-popups.ts';
 import { pluralize, ruleSentence, formatClock, type RuleRow } from '../../../../narration/index.ts';
 import { mutantsOfRule, type BrokenRuleText } from '../../../../narration/rules/broken-rules.ts';
 import type { MutantId } from '../../../../raft/mutants/index.ts';

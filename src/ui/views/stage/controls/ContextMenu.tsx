@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { CommandArgs } from '../../../../sim/commands/params.ts';
 import { extraParameterOf } from '../../../components/commands/available-commands.ts';
 import { AmountForm } from '../../../components/commands/AmountForm.tsx';
-import { LazyMenu, LazyPopup } from '../../../kit/controls/lazy-popups.tsx';
+import { LazyMenu, LazyPopup } from '../../../kit/controls/lazy-popups.ts';
 import { actions, type CatalogCommand, useStore } from '../../../store/index.ts';
 import { menuActionsFor, type StageAction, modelCheckQueriesFor, selectHasPages } from './available-actions.ts';
 import styles from '../Stage.module.css';

@@ -1,0 +1,50 @@
+/** The one way to load a component's code on demand. */
+import { type ComponentType, type ReactNode, useLayoutEffect, useState } from 'react';
+
+export interface LazyComponent<Props> {
+  /** `fallback` is rendered until the code has loaded. */
+  (props: Props & { readonly fallback?: ReactNode }): ReactNode;
+  /** Loads the code ahead of time, so that the component renders immediately. A failure is ignored here. */
+  preload(): Promise<void>;
+}
+
+/**
+ * A component that loads its code when it is first mounted, but not before `waitUntil` resolves. If loading fails, it
+ * throws the error to the nearest error boundary.
+ *
+ * This doesn't use `React.lazy`, because React retries a suspended component only when it is idle. On a slow computer,
+ * React is never idle while a run plays.
+ */
+export function lazyComponent<Props extends object>(
+  load: () => Promise<ComponentType<Props>>,
+  waitUntil?: () => Promise<void>,
+): LazyComponent<Props> {
+  let loaded: ComponentType<Props> | null = null;
+
+  async function loadOnce(): Promise<ComponentType<Props>> {
+    if (loaded === null) {
+      await waitUntil?.();
+      loaded = await load();
+    }
+    return loaded;
+  }
+
+  function Lazy({ fallback = null, ...props }: Props & { readonly fallback?: ReactNode }): ReactNode {
+    const [Component, setComponent] = useState(() => loaded);
+    useLayoutEffect(() => {
+      if (Component !== null) return;
+      loadOnce().then(
+        (component) => setComponent(() => component),
+        (error: unknown) =>
+          setComponent(() => {
+            throw error;
+          }),
+      );
+    }, [Component]);
+    return Component === null ? fallback : <Component {...(props as Props)} />;
+  }
+
+  return Object.assign(Lazy, { preload: () => loadOnce().then(ignore, ignore) });
+}
+
+const ignore = (): void => undefined;
