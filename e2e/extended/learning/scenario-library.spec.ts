@@ -174,7 +174,7 @@ async function playAll(request: SimulationCall) {
   for (const { name, text } of files) {
     const played = await request({ type: 'playScenario', text });
     if (!played.ok || 'problems' in played.value) throw new Error(`${name} is not played: ${JSON.stringify(played)}`);
-    const { run, end, failures } = played.value.performance;
+    const { run, end, failures } = played.value.result;
     await request({ type: 'openRun', run, at: end.now, events: end.events });
     const hashed = await request({ type: 'getStateHash' });
     ends.push({ name, failures, digest: hashed.value ?? hashed.error });

@@ -1,4 +1,4 @@
-/** The experiments that there are, as data: what is tried stands in `laboratories.ts`, which only the worker needs. */
+/** The experiments that there are, as data: what is tried stands in `trial-runners.ts`, which only the worker needs. */
 import { TIMEOUT_RANGES } from './random-timeouts/settings.ts';
 import type { Experiment } from './types.ts';
 

@@ -51,13 +51,13 @@ export {
 export type { StoryStep, TextProblem } from '../../formats/scenario/index.ts';
 export type {
   ClientOperationState,
-  LogCell,
   LogWindow,
   MessageInFlight,
   NetworkState,
   ServerState,
 } from '../../workers/simulation/frame/types.ts';
 export type { EventDetail, FiringsQuery, MessageField, ScenarioPreview } from '../../workers/simulation/protocol.ts';
+export type { LogCell } from '../../sim/analysis/log-cell.ts';
 export type {
   BranchId,
   BranchInfo,

@@ -254,7 +254,7 @@ export interface EventsQuery {
 }
 
 export interface PlayedScenario extends ScenarioMetadata {
-  readonly performance: ScenarioResult;
+  readonly result: ScenarioResult;
   /** The failed expectations, with their positions in the text. */
   readonly unmet: readonly TextProblem[];
 }

@@ -11,7 +11,7 @@ const bytes = (): number => {
 
 const empty = bytes();
 const worker = simulateHours(5, MEMORY_RUN_HOURS);
-const { events } = shownHistory(worker.showing.branches).end;
+const { events } = shownHistory(worker.session.branches).end;
 const heap = bytes();
 const whole = loadRecentEvents(worker);
 const recent = (bytes() - heap) / whole;

@@ -18,7 +18,7 @@ import { CommandTracker, hashKeyframe } from './frame-hash.ts';
 
 /** All that the handler keeps. A page could not have opened a run with so many commands: they were given as it went. */
 export interface LongSession {
-  readonly showing: SimulationSession;
+  readonly session: SimulationSession;
   /** By place, what was seen there first. */
   readonly seen: ReadonlyMap<string, number>;
   readonly line: CommandTracker;
@@ -34,19 +34,19 @@ const NEVER = () => false;
 export function simulateHours(servers: number, hours: number): LongSession {
   const until = hours * HOUR;
   const history = createHistory(createFaultyRun(servers, until, FAULTS));
-  const showing = createSession(createBranches(history));
+  const session = createSession(createBranches(history));
   const line = new CommandTracker();
   const seen = new Map<string, number>();
   const pictureEvery = until / PICTURES;
   for (let to = 0, picture = pictureEvery; to <= until; to += FRAMES_EVERY) {
-    line.hear(shown(showing, advanceSession(showing, { to, stopOnKey: false, exhausted: NEVER })));
+    line.hear(shown(session, advanceSession(session, { to, stopOnKey: false, exhausted: NEVER })));
     if (to < picture) continue;
     picture += pictureEvery;
-    shown(showing, seekSession(showing, { kind: 'start' }));
-    const frame = shown(showing, seekSession(showing, { kind: 'end' }));
+    shown(session, seekSession(session, { kind: 'start' }));
+    const frame = shown(session, seekSession(session, { kind: 'end' }));
     seen.set(line.placeOf(frame), hashKeyframe(frame));
   }
-  return { showing, line, seen };
+  return { session, line, seen };
 }
 
 export interface ReachabilityResult {
@@ -59,40 +59,40 @@ export interface ReachabilityResult {
   readonly mismatches: number;
 }
 
-export function checkReachability({ showing, line, seen }: LongSession, events: number): ReachabilityResult {
-  const history = shownHistory(showing.branches);
+export function checkReachability({ session, line, seen }: LongSession, events: number): ReachabilityResult {
+  const history = shownHistory(session.branches);
   const die = createBenchRandom();
   let [missing, mismatches] = [0, 0];
   for (let i = 0; i < events; i++) {
     const event = die(history.end.events - 1);
-    const frame = shown(showing, seekSession(showing, { kind: 'after', event }));
+    const frame = shown(session, seekSession(session, { kind: 'after', event }));
     const found = eventById(history, event);
     if (frame.events !== event + 1 || found?.id !== event || found.at !== frame.now) missing++;
   }
   for (const [place, picture] of seen) {
     const [events, now] = place.split(' ').map(Number) as [number, number];
-    const frame = shown(showing, seekSession(showing, { kind: 'moment', moment: { events, now } }));
-    if (line.placeOf(frame) !== place || hashKeyframe(whole(showing, frame)) !== picture) mismatches++;
+    const frame = shown(session, seekSession(session, { kind: 'moment', moment: { events, now } }));
+    if (line.placeOf(frame) !== place || hashKeyframe(whole(session, frame)) !== picture) mismatches++;
   }
   return { events, missing, pictures: seen.size, mismatches };
 }
 
 /** Where nothing moved, the frame left out what was told. */
-function whole(showing: SimulationSession, frame: Frame): Frame {
+function whole(session: SimulationSession, frame: Frame): Frame {
   if (frame.keyframe) return frame;
   const { events, now } = frame;
-  shown(showing, seekSession(showing, { kind: 'start' }));
-  return shown(showing, seekSession(showing, { kind: 'moment', moment: { events, now } }));
+  shown(session, seekSession(session, { kind: 'start' }));
+  return shown(session, seekSession(session, { kind: 'moment', moment: { events, now } }));
 }
 
 /** Looks at so many stretches, which are then kept whole, and says how many events those hold. */
-export function loadRecentEvents({ showing }: LongSession): number {
-  const history = shownHistory(showing.branches);
+export function loadRecentEvents({ session }: LongSession): number {
+  const history = shownHistory(session.branches);
   for (let i = 1; i <= 12; i++) eventById(history, history.end.events - i * history.segmentSize - 1);
   return [...history.segmentCache.values()].reduce((sum, { length }) => sum + length, 0);
 }
 
-function shown(showing: SimulationSession, done: MoveResult): Frame {
+function shown(session: SimulationSession, done: MoveResult): Frame {
   if ('problem' in done) throw new Error(done.problem.message);
-  return buildSessionFrame(showing, BENCH_VIEWPORT, done);
+  return buildSessionFrame(session, BENCH_VIEWPORT, done);
 }

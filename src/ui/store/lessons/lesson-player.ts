@@ -132,7 +132,7 @@ export function createLessonPlayer({
     if (standing.step === step && standing.phase === phase && happening.kind !== 'goTo') return;
     become(open, standing);
     // What is passed over is not waited for.
-    if (phase === 'doing' && !getState().came) void control.watch(null);
+    if (phase === 'doing' && !getState().conditionMet) void control.watch(null);
     void follow(happening.kind === 'arrived');
   }
 
@@ -266,7 +266,7 @@ export function createLessonPlayer({
     const { scenario, branches } = getState();
     const before = branches.length > 1 ? capture.present() : null;
     const played = scenario && (await scenarios.played({ text: await textOf(scenario) }));
-    const lesson = played && lessonFromScenario(played, played.text, played.performance);
+    const lesson = played && lessonFromScenario(played, played.text, played.result);
     if (lesson === null) return notices.say('info', lessonText.noNotes(missingIn(scenario)));
     const told = Array.from({ length: getCurrentStep(getState()) + 1 }, (_, step) => stepMarker(step));
     // A step that the class watches past is no step.

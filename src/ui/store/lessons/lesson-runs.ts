@@ -23,12 +23,12 @@ export async function loadLessonRun(
   if ('run' in source) return fromGivenRun(source);
   const played = await scenarios.played(source);
   if (played === null) return null;
-  const { performance, title, text } = played;
-  const { scenario, ...stored } = toScenarioRun(performance, { name: '', title, text });
-  const places = new Map(Object.entries(performance.markers));
-  performance.story.forEach(({ moment }, i) => places.set(stepMarker(i), moment));
+  const { result, title, text } = played;
+  const { scenario, ...stored } = toScenarioRun(result, { name: '', title, text });
+  const places = new Map(Object.entries(result.markers));
+  result.story.forEach(({ moment }, i) => places.set(stepMarker(i), moment));
   places.set('start', { events: stored.events ?? 0, now: stored.at });
-  places.set('end', performance.end);
+  places.set('end', result.end);
   return {
     stored: { ...stored, scenario: scenario && { ...scenario, story: [] } },
     momentOf: (place) => places.get(place),

@@ -153,7 +153,7 @@ test('what the reader does is waited for', async () => {
   expect(await met(done)).toBe('waits');
   await vi.waitFor(async () => {
     await request(crash);
-    expect(state().came).toBe(true);
+    expect(state().conditionMet).toBe(true);
   });
   await vi.waitFor(async () => expect(await met(done)).toBe(true));
   const never = holding.watch({ name: 'serverRestarts', args: { server: 0 } });

@@ -86,7 +86,7 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
       const reply = await player.move({ type: 'watchCondition', condition });
       if (!reply?.ok || condition === null || mine !== watches) return false;
       return waitFor(
-        ({ came }) => came,
+        ({ conditionMet }) => conditionMet,
         () => false,
         (give) => (leaveWatch = give),
       );

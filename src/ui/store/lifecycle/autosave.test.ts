@@ -272,7 +272,7 @@ describe('what is said', () => {
     environment.worker.serve = async (request) => {
       const reply = await answer(request);
       if (request.type !== 'advance') return reply;
-      return { ok: true, value: { ...(reply.value as Frame), broke: true, violations: [violation] } };
+      return { ok: true, value: { ...(reply.value as Frame), hasNewViolation: true, violations: [violation] } };
     };
     await environment.picture();
     environment.worker.serve = answer;

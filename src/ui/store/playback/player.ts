@@ -184,7 +184,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     // A lesson decides for itself where playback stops.
     if (!live.playing || guided !== null) return;
     // Pause at a safety violation, and at the last recorded event under the manual clock.
-    if (frame.broke || (frame.manual && isManualClockIdle(store.getState()))) pause();
+    if (frame.hasNewViolation || (frame.manual && isManualClockIdle(store.getState()))) pause();
   });
 
   view.onViewportChange(clock.look);

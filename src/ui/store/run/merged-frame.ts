@@ -58,7 +58,7 @@ export function mergeFrame(before: MergedFrame, frame: Frame): MergedFrame {
     takenNow: frame.takenNow,
     end: sameMoment(before.end, frame.end) ? before.end : frame.end,
     hold: before.hold && frame.hold && sameMoment(before.hold, frame.hold) ? before.hold : frame.hold,
-    came: frame.came,
+    conditionMet: frame.conditionMet,
     branch: frame.branch,
     branches: frame.branches ?? before.branches,
     run: mergeRun(before.run, frame),

@@ -47,7 +47,7 @@ export interface RunState {
   /** Beyond this nobody may look yet: what is known further on is neither drawn nor gone to. Null: nothing is held. */
   readonly hold: Moment | null;
   /** What a lesson waits for has come true. */
-  readonly came: boolean;
+  readonly conditionMet: boolean;
   /** How far this branch is known: its last event and its time. We stand at the end where `events` is the same. */
   readonly end: Moment;
   /** Events taken at exactly `clock`, exact while paused. */
@@ -125,7 +125,7 @@ export const initialRunState: RunState = {
   unsafe: [],
   events: 0,
   hold: null,
-  came: false,
+  conditionMet: false,
   end: { events: 0, now: 0 },
   takenNow: 0,
   manual: false,

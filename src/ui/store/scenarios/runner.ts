@@ -53,11 +53,11 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
       const known = played.get(text);
       if (known !== undefined) return known;
       const fresh = await play(text);
-      if (!('performance' in fresh)) return null;
+      if (!('result' in fresh)) return null;
       played.set(text, fresh);
       return fresh;
     },
-    known: (text) => played.get(text)?.performance,
+    known: (text) => played.get(text)?.result,
     surprise: async (seed) => (await request({ type: 'createSurpriseRun', seed }))?.value ?? null,
     async preview(text) {
       const reply = await request({ type: 'previewScenario', text });

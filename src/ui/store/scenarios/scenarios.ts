@@ -83,7 +83,7 @@ export function createScenarios({
   }
   async function runNamed(name: string): Promise<StoredRun | null> {
     const whole = await played({ scenario: name });
-    return whole && toScenarioRun(whole.performance, { name, title: whole.title, text: whole.text });
+    return whole && toScenarioRun(whole.result, { name, title: whole.title, text: whole.text });
   }
 
   async function visit(stored: StoredRun, playing: boolean): Promise<boolean> {
@@ -95,11 +95,10 @@ export function createScenarios({
 
   async function surpriseMe(): Promise<void> {
     const seed = environment.freshSeed();
-    const performance = await runner.surprise(seed);
-    if (performance === null) return;
-    if (!(await visit(toScenarioRun(performance, { name: '', title: scenarioText.surprise(seed), text: '' }), true)))
-      return;
-    const { options, commands } = performance.run;
+    const result = await runner.surprise(seed);
+    if (result === null) return;
+    if (!(await visit(toScenarioRun(result, { name: '', title: scenarioText.surprise(seed), text: '' }), true))) return;
+    const { options, commands } = result.run;
     const faults = commands.filter(({ name, args }) => isFault(name, args)).length;
     const another = { label: scenarioText.another, run: () => void surpriseMe() };
     notices.say('info', scenarioText.surprised(options.servers, faults), 'surprise', another);
@@ -121,7 +120,7 @@ export function createScenarios({
     async openScenarioText(text) {
       const played = await runner.play(text);
       if ('problems' in played) return played.problems;
-      await visit(toScenarioRun(played.performance, { name: '', title: played.title, text }), false);
+      await visit(toScenarioRun(played.result, { name: '', title: played.title, text }), false);
       return [];
     },
     async fetchScenarioText(title) {
@@ -157,7 +156,7 @@ export function createScenarios({
   return {
     actions,
     runOf: runNamed,
-    performanceOf: async (name) => (await played({ scenario: name }))?.performance ?? null,
+    performanceOf: async (name) => (await played({ scenario: name }))?.result ?? null,
     played,
   };
 }

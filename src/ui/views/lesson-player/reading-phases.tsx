@@ -18,7 +18,7 @@ const PATIENCE = 20_000;
 
 export function ReadingPhase({ open, step: { text, task, why, page }, children }: LessonPhaseProps) {
   // One that was passed over has not come true.
-  const done = useStore((state) => state.came);
+  const done = useStore((state) => state.conditionMet);
   return (
     <>
       {task && done && <AnswerVerdict right label={lessonPlayerText.done} text={task.instruction} />}

@@ -42,7 +42,7 @@ interface FrameContext {
   readonly stoppedOn: number;
   readonly refusal: CommandRejection | null;
   readonly search: Frame['search'];
-  readonly came: boolean;
+  readonly conditionMet: boolean;
   readonly verdict: Frame['verdict'];
   readonly canUndo: Undoable | null;
   readonly canRedo: Undoable | null;
@@ -52,22 +52,22 @@ interface FrameContext {
 export function buildFrame(
   history: History,
   branches: readonly BranchInfo[],
-  told: SentState,
+  sent: SentState,
   occasion: FrameContext,
 ): Frame {
   const { world } = history;
   const { view, news, ...rest } = occasion;
   const { messages, leftOut } = selectMessagesInFlight(world, view);
-  const { keyframe } = told;
-  told.keyframe = false;
-  const revision = ++told.revision;
-  const misled = rest.verdict?.kind === 'notLinearizable' && rest.verdict.conflict.event >= told.events;
-  const broke = (misled || world.violations.length > told.violations) && !keyframe;
+  const { keyframe } = sent;
+  sent.keyframe = false;
+  const revision = ++sent.revision;
+  const isNewConflict = rest.verdict?.kind === 'notLinearizable' && rest.verdict.conflict.event >= sent.events;
+  const hasNewViolation = (isNewConflict || world.violations.length > sent.violations) && !keyframe;
   return {
     ...rest,
-    ...newsOf(told, history, news, keyframe),
+    ...newsOf(sent, history, news, keyframe),
     keyframe,
-    broke,
+    hasNewViolation,
     now: world.now,
     events: world.events,
     manual: world.manual,
@@ -75,20 +75,20 @@ export function buildFrame(
     takenNow: world.takenNow,
     end: endMoment(history),
     hold: history.closed ? endMoment(history) : null,
-    branches: newBranches(told, branches),
+    branches: newBranches(sent, branches),
     run: null,
     lost: [],
-    commands: newCommands(told, world),
-    servers: newServers(told, world, view, revision),
+    commands: newCommands(sent, world),
+    servers: newServers(sent, world, view, revision),
     timers: timersOf(world),
     messages,
     messagesLeftOut: leftOut,
-    network: newNetwork(told, world, revision),
-    members: newMembers(told, world),
-    logs: newLogs(told, world, view, revision),
-    clients: newClients(told, world),
-    violations: newViolations(told, world),
-    unsafe: newUnsafe(told, world),
+    network: newNetwork(sent, world, revision),
+    members: newMembers(sent, world),
+    logs: newLogs(sent, world, view, revision),
+    clients: newClients(sent, world),
+    violations: newViolations(sent, world),
+    unsafe: newUnsafe(sent, world),
   };
 }
 
@@ -102,14 +102,14 @@ const MOST_NEWS = 4;
 
 /** What has happened since the page was told; of a moment that it comes to anew, the event that made it. */
 function newsOf(
-  told: SentState,
+  sent: SentState,
   history: History,
   filter: EventFilter,
   keyframe: boolean,
 ): Pick<Frame, 'news' | 'skipped'> {
   const { events: now } = history.world;
-  const before = told.events;
-  told.events = now;
+  const before = sent.events;
+  sent.events = now;
   if (keyframe) return filter === 'all' ? { news: lastEvent(history), skipped: 0 } : NO_NEWS;
   const happened = filter === 'all' ? now - before : keyEventsBetween(history, before, now);
   if (happened === 0) return NO_NEWS;
@@ -134,17 +134,17 @@ function keyEventsBetween(history: History, from: EventId, before: EventId): num
 }
 const NO_NEWS: Pick<Frame, 'news' | 'skipped'> = { news: [], skipped: 0 };
 
-function newBranches(told: SentState, branches: readonly BranchInfo[]): Frame['branches'] {
-  if (told.branches === branches) return null;
-  told.branches = branches;
+function newBranches(sent: SentState, branches: readonly BranchInfo[]): Frame['branches'] {
+  if (sent.branches === branches) return null;
+  sent.branches = branches;
   return branches;
 }
 
-function newServers(told: SentState, world: World, { inspected }: FrameViewport, revision: number): Frame['servers'] {
+function newServers(sent: SentState, world: World, { inspected }: FrameViewport, revision: number): Frame['servers'] {
   // Whoever is inspected now may have been told with a part of its store.
-  if (told.inspected !== inspected) told.servers[inspected] = [];
-  told.inspected = inspected;
-  const nodes = takeChangedNodes(told, world);
+  if (sent.inspected !== inspected) sent.servers[inspected] = [];
+  sent.inspected = inspected;
+  const nodes = takeChangedNodes(sent, world);
   const store = createStoreSampler(nodes, inspected);
   const members = displayedConfiguration(world);
   return nodes.map((node) => {
@@ -156,12 +156,12 @@ function newServers(told: SentState, world: World, { inspected }: FrameViewport,
   });
 }
 
-function newCommands(told: SentState, { run: { commands } }: World): Frame['commands'] {
-  const before = told.commands;
+function newCommands(sent: SentState, { run: { commands } }: World): Frame['commands'] {
+  const before = sent.commands;
   if (commands === before) return null;
   const parted = commands.findIndex((command, i) => command !== before[i]);
   const keep = parted === -1 ? commands.length : parted;
-  told.commands = commands;
+  sent.commands = commands;
   return keep === before.length && keep === commands.length ? null : { keep, added: commands.slice(keep) };
 }
 
@@ -178,48 +178,48 @@ function timersOf({ nodes, now }: World): Float64Array {
   return timers;
 }
 
-function newNetwork(told: SentState, world: World, revision: number): Frame['network'] {
+function newNetwork(sent: SentState, world: World, revision: number): Frame['network'] {
   const parts = networkDependencies(world);
-  if (sameList(told.networkParts, parts)) return null;
-  told.networkParts = parts;
+  if (sameList(sent.networkParts, parts)) return null;
+  sent.networkParts = parts;
   return networkState(world, revision);
 }
 
-function newMembers(told: SentState, world: World): Frame['members'] {
+function newMembers(sent: SentState, world: World): Frame['members'] {
   const parts = membershipDependencies(world);
-  if (sameList(told.membersParts, parts)) return null;
-  told.membersParts = parts;
+  if (sameList(sent.membersParts, parts)) return null;
+  sent.membersParts = parts;
   return membershipState(world);
 }
 
-function newLogs(told: SentState, world: World, view: FrameViewport, revision: number): Frame['logs'] {
+function newLogs(sent: SentState, world: World, view: FrameViewport, revision: number): Frame['logs'] {
   const logs: (Log | undefined)[] = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
   // What is committed and on a majority may change without any of these logs.
   const committed = [world.ghost?.ledger.length, world.violations.length > 0];
   const truth = [...world.nodes.map(({ durable }) => durable.log), ...committed];
   const parts = [...logs, ...truth, view.logEnd, view.logColumns];
-  if (sameList(told.logParts, parts)) return null;
-  told.logParts = parts;
+  if (sameList(sent.logParts, parts)) return null;
+  sent.logParts = parts;
   return logWindow(logs, world, view, revision);
 }
 
-function newClients(told: SentState, world: World): Frame['clients'] {
+function newClients(sent: SentState, world: World): Frame['clients'] {
   const operations = newestOperations(world);
-  if (sameList(told.operations, operations)) return null;
-  told.operations = operations;
+  if (sameList(sent.operations, operations)) return null;
+  sent.operations = operations;
   return operations.map((operation) => clientOperation(world, operation));
 }
 
 /** A world shares the list with its forks, and gets another one when a rule is switched. */
-function newUnsafe(told: SentState, { unsafe }: World): Frame['unsafe'] {
-  if (told.unsafe === unsafe) return null;
-  told.unsafe = unsafe;
+function newUnsafe(sent: SentState, { unsafe }: World): Frame['unsafe'] {
+  if (sent.unsafe === unsafe) return null;
+  sent.unsafe = unsafe;
   return unsafe;
 }
 
-function newViolations(told: SentState, { violations }: World): Frame['violations'] {
-  if (told.violations === violations.length) return null;
-  told.violations = violations.length;
+function newViolations(sent: SentState, { violations }: World): Frame['violations'] {
+  if (sent.violations === violations.length) return null;
+  sent.violations = violations.length;
   const all = toArray(violations);
   return all.filter(({ check }, i) => i < MOST_VIOLATIONS || all.findIndex((other) => other.check === check) === i);
 }

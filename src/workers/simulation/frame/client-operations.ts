@@ -15,10 +15,10 @@ export function newestOperations({ clients }: World): readonly SimOperation[] {
     const operation = closed.items[i]!;
     if (!last.has(operation.client)) last.set(operation.client, operation);
   }
-  const told = new Set(last.values());
+  const sent = new Set(last.values());
   const others = [...closed.items.slice(Math.max(0, closed.length - NEWEST), closed.length), ...open].sort(byAge);
-  while (told.size < NEWEST && others.length > 0) told.add(others.pop()!);
-  return [...told].sort(byAge);
+  while (sent.size < NEWEST && others.length > 0) sent.add(others.pop()!);
+  return [...sent].sort(byAge);
 }
 
 const byAge = (a: SimOperation, b: SimOperation): number => a.id - b.id;

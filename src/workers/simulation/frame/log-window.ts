@@ -5,8 +5,8 @@
 import { type Entry, lastIndex, type Log } from '../../../raft/index.ts';
 import { sameEntry } from '../../../raft/core/log.ts';
 import { entryHeldAt, type World } from '../../../sim/index.ts';
-import { logCell } from '../../../sim/analysis/log-cell.ts';
-import type { LogCell, LogWindow, FrameViewport } from './types.ts';
+import { logCell, type LogCell } from '../../../sim/analysis/log-cell.ts';
+import type { LogWindow, FrameViewport } from './types.ts';
 
 /** `logs` by server id, slot 0 unused. */
 export function logWindow(

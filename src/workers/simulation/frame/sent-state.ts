@@ -56,13 +56,13 @@ export function resetSentState({ revision, commands, branches, unsafe }: SentSta
 }
 
 /** The nodes that look different from what was told, which are then told. */
-export function takeChangedNodes(told: SentState, world: World): SimNode[] {
+export function takeChangedNodes(sent: SentState, world: World): SimNode[] {
   const members = displayedConfiguration(world);
   return world.nodes.filter((node) => {
     const parts = serverDependencies(node, world.options, members);
-    const before = told.servers[node.id];
+    const before = sent.servers[node.id];
     if (before !== undefined && sameList(before, parts)) return false;
-    told.servers[node.id] = parts;
+    sent.servers[node.id] = parts;
     return true;
   });
 }

@@ -57,7 +57,7 @@ export interface Frame {
   /** Where it is held, which is its end then; null: nowhere. */
   readonly hold: Moment | null;
   /** The condition that is watched has come true. */
-  readonly came: boolean;
+  readonly conditionMet: boolean;
   /** True for the first frame after open, seek, step back, undo, redo or another branch: forget the state known before. */
   readonly keyframe: boolean;
   /**
@@ -94,7 +94,7 @@ export interface Frame {
   /** The rules that are off now; null = unchanged. */
   readonly unsafe: readonly MutantId[] | null;
   /** A property or linearizability broke on the way to this frame, which is why it may have stopped early. */
-  readonly broke: boolean;
+  readonly hasNewViolation: boolean;
   /**
    * For the narration, newest first: the key events since the last frame, after a step or a command every event; at
    * most 4, `skipped` more there were. In a keyframe at most the event that made the present.
@@ -190,7 +190,6 @@ export interface LogWindow {
    */
   readonly rows: readonly Int16Array[];
 }
-export type { LogCell };
 
 export interface MembershipState {
   /** Whom the leader of the newest term goes by. */

@@ -15,11 +15,11 @@ afterEach(() => client.close());
 describe('scenarios', () => {
   test('are played before any run is open', async () => {
     const answer = await client.value({ type: 'playScenario', text: FIGURE_8 });
-    assert('performance' in answer);
-    const { performance, title } = answer;
+    assert('result' in answer);
+    const { result, title } = answer;
     expect(title).not.toBe('');
-    expect(performance.failures).toEqual([]);
-    const { run, end } = performance;
+    expect(result.failures).toEqual([]);
+    const { run, end } = result;
     const frame = await client.frame({ type: 'openRun', run, at: end.now, events: end.events, known: end });
     expect(frame).toMatchObject({ now: end.now, events: end.events, end });
   });
@@ -48,8 +48,8 @@ describe('scenarios', () => {
     const text = JSON.stringify({ raftarium: 1, title: 'Long', steps: [{ after: 600_000 }, { after: 1 }] });
     const answer = await slow.value({ type: 'playScenario', text });
     slow.close();
-    assert('performance' in answer);
-    const { end, failures } = answer.performance;
+    assert('result' in answer);
+    const { end, failures } = answer.result;
     expect(failures.map(({ path, problem }) => [path, problem])).toEqual([
       [['steps', 0], expect.stringMatching(/after \d+ events: to play more of it would take too long/)],
     ]);

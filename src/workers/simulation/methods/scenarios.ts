@@ -21,7 +21,7 @@ export function createScenarioMethods({ historyOptions, startDeadline }: MethodC
       const read = readScenario(text);
       if (!read.ok) return { problems: read.problems };
       const { result } = runScenarioWithHistory(read.scenario, runOptions());
-      return { ...readMetadata(read.scenario), performance: result, unmet: locateFailure(text, result.failures) };
+      return { ...readMetadata(read.scenario), result, unmet: locateFailure(text, result.failures) };
     },
     previewScenario({ text }) {
       const read = readScenario(text);

@@ -88,8 +88,8 @@ const shortened = (data: string): string =>
 
 /** `6:3 x=4`: index, term, command. */
 function texts(entries: readonly Entry[]): readonly string[] {
-  const told = entries.slice(0, MOST_ENTRIES).map((entry) => {
+  const sent = entries.slice(0, MOST_ENTRIES).map((entry) => {
     return `${entry.index}:${entry.term} ${entryText(entry) || 'no-op'}`;
   });
-  return entries.length > MOST_ENTRIES ? [...told, `and ${entries.length - MOST_ENTRIES} more`] : told;
+  return entries.length > MOST_ENTRIES ? [...sent, `and ${entries.length - MOST_ENTRIES} more`] : sent;
 }

@@ -18,44 +18,44 @@ export const TOO_MANY_BRANCHES = 'There are as many branches as fit. Remove one,
 
 /** Acting where more is known already opens a branch. */
 export function runCommand(
-  showing: SimulationSession,
+  session: SimulationSession,
   raw: { readonly name: string; readonly args: CommandArgs },
 ): MoveResult {
   const parsed = parseCommand(raw);
   if (!parsed.ok) return problem('badRequest', parsed.problem);
   const { name, args } = parsed.command;
-  const refusal = commandRejection(currentHistory(showing).world, name, args);
+  const refusal = commandRejection(currentHistory(session).world, name, args);
   if (refusal !== null) return { news: 'all', refusal };
-  const before = currentHistory(showing);
-  if (!issueOnBranch(showing.branches, name, args).ok) return problem('tooManyBranches', TOO_MANY_BRANCHES);
-  if (currentHistory(showing) !== before) startNewEpoch(showing);
+  const before = currentHistory(session);
+  if (!issueOnBranch(session.branches, name, args).ok) return problem('tooManyBranches', TOO_MANY_BRANCHES);
+  if (currentHistory(session) !== before) startNewEpoch(session);
   return { news: 'all' };
 }
 
-export function undoCommand(showing: SimulationSession): MoveResult {
-  const { branches } = showing;
+export function undoCommand(session: SimulationSession): MoveResult {
+  const { branches } = session;
   if (!undo(branches))
     return canUndo(branches) === null ? problem('nothingToUndo') : problem('tooManyBranches', TOO_MANY_BRANCHES);
-  startNewEpoch(showing);
+  startNewEpoch(session);
   return { news: 'key' };
 }
 
-export function redoCommand(showing: SimulationSession): MoveResult {
-  const { branches } = showing;
+export function redoCommand(session: SimulationSession): MoveResult {
+  const { branches } = session;
   if (!redo(branches))
     return canRedo(branches) === null ? problem('nothingToRedo') : problem('tooManyBranches', TOO_MANY_BRANCHES);
-  startNewEpoch(showing);
+  startNewEpoch(session);
   return { news: 'key' };
 }
 
-export function changeBranch(showing: SimulationSession, change: BranchChange): MoveResult {
-  const { branches } = showing;
+export function changeBranch(session: SimulationSession, change: BranchChange): MoveResult {
+  const { branches } = session;
   const infos = branchInfos(branches);
   if (!infos.some(({ id }) => id === change.branch)) {
     const ids = infos.map(({ id }) => id).join(', ');
     return problem('badRequest', `There is no branch ${change.branch}. There is ${ids}.`);
   }
-  const before = currentHistory(showing);
+  const before = currentHistory(session);
   switch (change.op) {
     case 'show':
       showBranch(branches, change.branch);
@@ -64,11 +64,12 @@ export function changeBranch(showing: SimulationSession, change: BranchChange): 
       renameBranch(branches, change.branch, change.name);
       break;
     case 'remove':
-      if (!removeBranch(branches, change.branch)) return problem('badRequest', infos.length === 1 ? ONLY : ROOT);
+      if (!removeBranch(branches, change.branch))
+        return problem('badRequest', infos.length === 1 ? CANNOT_REMOVE_ONLY_BRANCH : CANNOT_REMOVE_ROOT_BRANCH);
   }
-  if (currentHistory(showing) !== before) startNewEpoch(showing);
+  if (currentHistory(session) !== before) startNewEpoch(session);
   return { news: 'key' };
 }
 
-const ONLY = 'This is the only branch, so it stays.';
-const ROOT = 'The other branches grow from it, so it stays.';
+const CANNOT_REMOVE_ONLY_BRANCH = 'This is the only branch, so it stays.';
+const CANNOT_REMOVE_ROOT_BRANCH = 'The other branches grow from it, so it stays.';

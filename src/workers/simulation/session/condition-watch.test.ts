@@ -23,11 +23,11 @@ beforeEach(async () => {
 
 test('an act, in the frame that shows it, and from then on', async () => {
   await command('crash', { server: 3 });
-  expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ came: false });
-  expect(await until(1.1 * SECOND)).toMatchObject({ came: false });
-  expect(await command('crash', { server: 2 })).toMatchObject({ came: true });
-  expect(await until(2 * SECOND)).toMatchObject({ came: true });
-  expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ came: false });
+  expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ conditionMet: false });
+  expect(await until(1.1 * SECOND)).toMatchObject({ conditionMet: false });
+  expect(await command('crash', { server: 2 })).toMatchObject({ conditionMet: true });
+  expect(await until(2 * SECOND)).toMatchObject({ conditionMet: true });
+  expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ conditionMet: false });
 });
 
 test('a condition that needs more than an act, while it plays', async () => {
@@ -37,26 +37,26 @@ test('a condition that needs more than an act, while it plays', async () => {
     query: { filter: 'key', server: 0, before: Infinity, limit: 24 },
   });
   const { server } = leader.rows.find(({ marks }) => (marks & 1) !== 0)!;
-  expect(await command('crash', { server })).toMatchObject({ came: false });
-  expect(await until(3 * SECOND)).toMatchObject({ came: true });
+  expect(await command('crash', { server })).toMatchObject({ conditionMet: false });
+  expect(await until(3 * SECOND)).toMatchObject({ conditionMet: true });
 });
 
 test('an act in the past counts, what was done there before it does not', async () => {
   await command('crash', { server: 3 });
   await until(2 * SECOND);
   await watch('serverCrashes');
-  expect(await seek(SECOND / 2)).toMatchObject({ came: false });
-  expect(await until(1.5 * SECOND)).toMatchObject({ came: false });
+  expect(await seek(SECOND / 2)).toMatchObject({ conditionMet: false });
+  expect(await until(1.5 * SECOND)).toMatchObject({ conditionMet: false });
   await seek(SECOND / 2);
-  expect(await command('restart', { server: 3 })).toMatchObject({ came: false });
-  expect(await command('crash', { server: 4 })).toMatchObject({ came: true, branch: 2 });
+  expect(await command('restart', { server: 3 })).toMatchObject({ conditionMet: false });
+  expect(await command('crash', { server: 4 })).toMatchObject({ conditionMet: true, branch: 2 });
 });
 
 test('also under a hold, and in a branch that parts from it', async () => {
   const { events, now } = await seek(SECOND / 2);
   await client.frame({ type: 'setHold', at: { events, now }, view: TEST_VIEWPORT });
   await watch('clientWrites');
-  expect(await command('write', { op: 'set', key: 'x', value: '1', target: 0 })).toMatchObject({ came: true });
+  expect(await command('write', { op: 'set', key: 'x', value: '1', target: 0 })).toMatchObject({ conditionMet: true });
 });
 
 test('what is no condition is told, and with none nothing comes', async () => {
@@ -67,7 +67,7 @@ test('what is no condition is told, and with none nothing comes', async () => {
     view: TEST_VIEWPORT,
   });
   expect(answer).toMatchObject({ error: { message: expect.stringMatching(/no condition “peace”/) } });
-  expect(await command('crash', { server: 3 })).toMatchObject({ came: false });
+  expect(await command('crash', { server: 3 })).toMatchObject({ conditionMet: false });
   await client.frame({ type: 'watchCondition', condition: null, view: TEST_VIEWPORT });
-  expect(await command('crash', { server: 4 })).toMatchObject({ came: false });
+  expect(await command('crash', { server: 4 })).toMatchObject({ conditionMet: false });
 });

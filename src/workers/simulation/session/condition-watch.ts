@@ -11,14 +11,14 @@ import { predicateFor } from '../../../sim/conditions/predicates/index.ts';
 import { takeEventDueBy } from '../../../sim/event-loop.ts';
 import { type MoveResult, currentHistory, problem, type SimulationSession, type ConditionWatch } from './session.ts';
 
-export function setConditionWatch(showing: SimulationSession, raw: unknown): MoveResult {
-  showing.watch = null;
+export function setConditionWatch(session: SimulationSession, raw: unknown): MoveResult {
+  session.watch = null;
   if (raw === null) return { news: 'key' };
   const parsed = parseCondition(raw);
   if (!parsed.ok) return problem('badRequest', parsed.problem);
   const { name, args } = parsed.condition;
   const holds = predicateFor(name);
-  showing.watch = createWatch(currentHistory(showing), (world, event) => holds(world, event, args));
+  session.watch = createWatch(currentHistory(session), (world, event) => holds(world, event, args));
   return { news: 'key' };
 }
 
@@ -27,14 +27,14 @@ type Meets = (world: History['world'], event: History['world']['draft']) => bool
 /** From the present on; in a line that has parted before it, from what was done there. */
 function createWatch(since: History, meets: Meets): ConditionWatch {
   const start = forkHistory(since);
-  let came = false;
+  let conditionMet = false;
   /** The line that was looked at, and its world up to where it was looked at. */
   let line: History | null = null;
   let world = start.world;
 
   return {
-    came(history) {
-      if (came) return true;
+    conditionMet(history) {
+      if (conditionMet) return true;
       // A search in vain makes a line shorter again.
       if (line !== history || history.end.events < world.events) {
         const first = Math.min(start.world.events, firstDivergentEvent(history, start));
@@ -42,9 +42,9 @@ function createWatch(since: History, meets: Meets): ConditionWatch {
         line = history;
       }
       world.run = history.end.run;
-      while (!came && world.events < history.world.events && takeEventDueBy(world, Infinity))
-        came = meets(world, world.draft);
-      return came;
+      while (!conditionMet && world.events < history.world.events && takeEventDueBy(world, Infinity))
+        conditionMet = meets(world, world.draft);
+      return conditionMet;
     },
   };
 }

@@ -28,36 +28,36 @@ export interface EventSearchLimits {
 }
 
 /** Events between two looks at the clock on the wall. */
-const PER_LOOK = 64;
+const EVENTS_PER_CLOCK_CHECK = 64;
 
 /** One slice. What a search in vain has seen beyond the end is forgotten, so that an act there still just goes on. */
-export function runSearchSlice(showing: SimulationSession, begins: boolean, slice: () => MoveResult): MoveResult {
-  const history = currentHistory(showing);
+export function runSearchSlice(session: SimulationSession, begins: boolean, slice: () => MoveResult): MoveResult {
+  const history = currentHistory(session);
   if (begins) {
     const { violations } = history.end;
-    showing.search = { history, from: currentMoment(history), end: endMoment(history), violations: violations.length };
+    session.search = { history, from: currentMoment(history), end: endMoment(history), violations: violations.length };
   }
   const done = slice();
-  if ('search' in done && done.search.over && !done.search.found) returnToSearchStart(showing);
+  if ('search' in done && done.search.over && !done.search.found) returnToSearchStart(session);
   return done;
 }
 
-function returnToSearchStart(showing: SimulationSession): void {
-  const { search } = showing;
-  const history = currentHistory(showing);
+function returnToSearchStart(session: SimulationSession): void {
+  const { search } = session;
+  const history = currentHistory(session);
   // What is held ends the way on, and there one waits.
   if (history.closed && history.world === history.end) return;
   // A property that broke on the way, or a wrong answer, is worth more than the way back.
   if (search?.history !== history || history.end.violations.length > search.violations) return;
-  const verdict = currentVerdict(showing);
+  const verdict = currentVerdict(session);
   if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= search.end.events) return;
   const { events, now } = currentMoment(history);
   const { from, end } = search;
   const known = endMoment(history);
   const isLonger = truncateHistory(history, end);
   seek(history, from);
-  if (isLonger && known.events > end.events) startNewEpoch(showing);
-  else if (from.events !== events || from.now !== now) requestKeyframe(showing);
+  if (isLonger && known.events > end.events) startNewEpoch(session);
+  else if (from.events !== events || from.now !== now) requestKeyframe(session);
 }
 
 /** To the next event for which `meets` is true, taking every event on the way. */
@@ -67,7 +67,7 @@ export function runUntilEvent(
   meets: (event: SimEvent) => boolean,
 ): MoveResult {
   do {
-    for (let taken = 0; taken < PER_LOOK; taken++) {
+    for (let taken = 0; taken < EVENTS_PER_CLOCK_CHECK; taken++) {
       if (nextEventTime(history.world) > until) return { news: 'key', search: { found: false, over: true } };
       const event = stepEvent(history);
       if (event === null) return { news: 'key', search: { found: false, over: true } };
@@ -78,69 +78,69 @@ export function runUntilEvent(
 }
 
 export function findEvent(
-  showing: SimulationSession,
+  session: SimulationSession,
   goal: EventSearchGoal,
   back: boolean,
   search: EventSearchLimits,
 ): MoveResult {
-  return back ? findBefore(showing, goal, search) : findAfter(showing, goal, search);
+  return back ? findBefore(session, goal, search) : findAfter(session, goal, search);
 }
 
-function findAfter(showing: SimulationSession, goal: EventSearchGoal, search: EventSearchLimits): MoveResult {
-  const history = currentHistory(showing);
+function findAfter(session: SimulationSession, goal: EventSearchGoal, search: EventSearchLimits): MoveResult {
+  const history = currentHistory(session);
   if (goal.kind === 'message') return runUntilEvent(history, search, endsMessage);
-  if (goal.kind === 'time') return runOn(showing, search);
+  if (goal.kind === 'time') return runOn(session, search);
   const { marks } = goal;
   const known = findNextEvent(history, history.world.events, marks);
-  if (known !== null) return stopAt(showing, known.id);
-  goToEnd(showing);
+  if (known !== null) return stopAt(session, known.id);
+  goToEnd(session);
   return runUntilEvent(history, search, (event) => (event.marks & marks) !== 0);
 }
 
-function goToEnd(showing: SimulationSession): void {
-  const history = currentHistory(showing);
+function goToEnd(session: SimulationSession): void {
+  const history = currentHistory(session);
   const end = endMoment(history);
   if (history.world.events >= end.events) return;
   seek(history, end);
-  requestKeyframe(showing);
+  requestKeyframe(session);
 }
 
 /** Past the end of what is known, to a time. */
-function runOn(showing: SimulationSession, { until, exhausted }: EventSearchLimits): MoveResult {
-  goToEnd(showing);
-  const history = currentHistory(showing);
+function runOn(session: SimulationSession, { until, exhausted }: EventSearchLimits): MoveResult {
+  goToEnd(session);
+  const history = currentHistory(session);
   do {
-    const { stopped } = advance(history, until, { maxEvents: PER_LOOK });
+    const { stopped } = advance(history, until, { maxEvents: EVENTS_PER_CLOCK_CHECK });
     if (stopped === 'time') return { news: 'key', search: { found: history.world.now >= until, over: true } };
   } while (!exhausted());
   return { news: 'key', search: { found: false, over: false } };
 }
 
 /** The event that made the present does not count: it was found last time. */
-function findBefore(showing: SimulationSession, goal: EventSearchGoal, { exhausted }: EventSearchLimits): MoveResult {
-  const history = currentHistory(showing);
+function findBefore(session: SimulationSession, goal: EventSearchGoal, { exhausted }: EventSearchLimits): MoveResult {
+  const history = currentHistory(session);
   const before = history.world.events - 1;
-  if (goal.kind === 'message') return findArrivalBefore(showing, before, exhausted);
+  if (goal.kind === 'message') return findArrivalBefore(session, before, exhausted);
   const known = goal.kind === 'marks' ? findLastEvent(history, before, goal.marks) : null;
-  return known === null ? { news: 'key', search: { found: false, over: true } } : stopAt(showing, known.id);
+  return known === null ? { news: 'key', search: { found: false, over: true } } : stopAt(session, known.id);
 }
 
-function stopAt(showing: SimulationSession, event: EventId): MoveResult {
-  const history = currentHistory(showing);
+function stopAt(session: SimulationSession, event: EventId): MoveResult {
+  const history = currentHistory(session);
   seek(history, momentAfter(history, event));
-  requestKeyframe(showing);
+  requestKeyframe(session);
   return { news: 'all', search: { found: true, over: true } };
 }
 
 /** No count tells where messages arrive, so every event is looked at: while all servers are down, that may take long. */
-function findArrivalBefore(showing: SimulationSession, before: EventId, exhausted: () => boolean): MoveResult {
-  const history = currentHistory(showing);
+function findArrivalBefore(session: SimulationSession, before: EventId, exhausted: () => boolean): MoveResult {
+  const history = currentHistory(session);
   let looked = 0;
   for (const event of eventsBackFrom(history, before - 1)) {
-    if (endsMessage(event)) return stopAt(showing, event.id);
-    if (++looked % PER_LOOK === 0 && exhausted()) {
+    if (endsMessage(event)) return stopAt(session, event.id);
+    if (++looked % EVENTS_PER_CLOCK_CHECK === 0 && exhausted()) {
       seek(history, momentAfter(history, event.id));
-      requestKeyframe(showing);
+      requestKeyframe(session);
       return { news: 'key', search: { found: false, over: false } };
     }
   }

@@ -21,19 +21,19 @@ import {
 import { latestReachableTime } from './stop-conditions.ts';
 
 /** Where the line is not known as far as that, it is lived on to there. */
-export function setHold(showing: SimulationSession, at: Moment | null, exhausted: () => boolean): MoveResult {
+export function setHold(session: SimulationSession, at: Moment | null, exhausted: () => boolean): MoveResult {
   if (at !== null && !isMoment(at)) return problem('badRequest', NO_MOMENT);
-  const before = endMoment(currentHistory(showing));
-  showing.hold?.lift();
-  showing.hold = null;
+  const before = endMoment(currentHistory(session));
+  session.hold?.lift();
+  session.hold = null;
   if (at !== null) {
-    simulateTo(currentHistory(showing), at, exhausted);
-    showing.hold = createHold(showing, at);
-    showing.hold.lay();
+    simulateTo(currentHistory(session), at, exhausted);
+    session.hold = createHold(session, at);
+    session.hold.apply();
   }
-  const after = endMoment(currentHistory(showing));
+  const after = endMoment(currentHistory(session));
   // Of the events that are known others may be told than before.
-  if (after.events !== before.events || after.now !== before.now) startNewEpoch(showing);
+  if (after.events !== before.events || after.now !== before.now) startNewEpoch(session);
   return { news: 'key' };
 }
 
@@ -58,34 +58,34 @@ function closed(history: History, at: Moment): History {
   return known;
 }
 
-function createHold(showing: SimulationSession, at: Moment): BranchHold {
-  const { branches: all } = showing;
+function createHold(session: SimulationSession, at: Moment): BranchHold {
+  const { branches: all } = session;
   /** What may be known of every line that has the future that is held: up to there they are the same. */
-  const known = closed(currentHistory(showing), at);
+  const known = closed(currentHistory(session), at);
   const moment = endMoment(known);
   const isHeld = (history: History) => firstDivergentEvent(history, known) > moment.events;
 
   return {
     all,
     lift() {
-      if (currentHistory(showing) === known) seek(shownBranch(all).history, currentMoment(known));
-      showing.branches = all;
+      if (currentHistory(session) === known) seek(shownBranch(all).history, currentMoment(known));
+      session.branches = all;
     },
-    lay() {
+    apply() {
       const shown = shownBranch(all);
       const { history } = shown;
       if (isHeld(history)) {
         const here = currentMoment(history);
         if (isBefore(moment, shown.fork)) all.shown = owningBranch(all, shown, moment).id;
         seek(known, here);
-        if (isBefore(moment, here)) startNewEpoch(showing);
+        if (isBefore(moment, here)) startNewEpoch(session);
       }
       // What parts from a line that is held, and later, is not known to be there.
       const list = all.list.flatMap((branch) => {
         if (!isHeld(branch.history)) return [branch];
         return isBefore(moment, branch.fork) ? [] : [{ ...branch, history: known }];
       });
-      showing.branches = { ...all, list };
+      session.branches = { ...all, list };
     },
   };
 }

@@ -27,11 +27,16 @@ const play = (client: TestClient): Promise<Frame> =>
 
 test('playing stops at the first wrong answer, once each time that it is passed', async () => {
   const client = await opened(0);
-  expect(await play(client)).toMatchObject({ ...wrong, end: wrong, broke: true, verdict: { kind: 'notLinearizable' } });
-  expect(await play(client)).toMatchObject({ now: LATER, broke: false, verdict: null });
+  expect(await play(client)).toMatchObject({
+    ...wrong,
+    end: wrong,
+    hasNewViolation: true,
+    verdict: { kind: 'notLinearizable' },
+  });
+  expect(await play(client)).toMatchObject({ now: LATER, hasNewViolation: false, verdict: null });
   const back = await client.frame({ type: 'seek', to: { kind: 'moment', moment: justBefore }, view });
   expect(back.verdict?.kind).toBe('linearizable');
-  expect(await play(client)).toMatchObject({ ...wrong, end: { now: LATER }, broke: true });
+  expect(await play(client)).toMatchObject({ ...wrong, end: { now: LATER }, hasNewViolation: true });
 });
 
 test('a line that is held tells nothing of the wrong answer behind the hold', async () => {

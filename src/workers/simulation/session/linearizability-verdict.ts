@@ -1,4 +1,4 @@
-/** The verdict on the clients' answers in frames. The checker itself comes later, with `client-history.ts`. */
+/** The verdict on the clients' answers in frames. The checker itself comes later, with `methods/client-history.ts`. */
 import { countClientsToCheck } from '../../../history/linearizability-check/client-count.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import { deepEqual } from '../../../sim/util/append-only-list.ts';
@@ -13,9 +13,9 @@ export function currentVerdict({ branches, check }: SimulationSession): ClientVe
 }
 
 /** Null if the page knows it. Changes what it has been told. */
-export function takeChangedVerdict(showing: SimulationSession): Frame['verdict'] {
-  const verdict = currentVerdict(showing);
-  if (deepEqual(showing.told.verdict, verdict)) return null;
-  showing.told.verdict = verdict;
+export function takeChangedVerdict(session: SimulationSession): Frame['verdict'] {
+  const verdict = currentVerdict(session);
+  if (deepEqual(session.sent.verdict, verdict)) return null;
+  session.sent.verdict = verdict;
   return verdict;
 }

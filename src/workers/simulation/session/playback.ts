@@ -19,42 +19,42 @@ import { type MoveResult, currentHistory, problem, type SimulationSession, reque
 import { advanceUntilStop, type StopConditions } from './stop-conditions.ts';
 import { currentVerdict } from './linearizability-verdict.ts';
 
-export function advanceSession(showing: SimulationSession, travelling: StopConditions): MoveResult {
-  const history = currentHistory(showing);
+export function advanceSession(session: SimulationSession, conditions: StopConditions): MoveResult {
+  const history = currentHistory(session);
   const { events } = history.world;
   const known = history.end.events;
-  advanceUntilStop(history, travelling);
+  advanceUntilStop(history, conditions);
   // Answers are checked together, afterwards. What came after the first wrong one is taken back before anybody sees it.
-  const verdict = currentVerdict(showing);
+  const verdict = currentVerdict(session);
   if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= events) {
     const wrong = momentAfter(history, verdict.conflict.event);
     if (wrong.events > known) truncateHistory(history, wrong);
     else seek(history, wrong);
   }
-  const { stopOnMarks = 0 } = travelling;
+  const { stopOnMarks = 0 } = conditions;
   const last = stopOnMarks !== 0 && history.world.events > events && eventById(history, history.world.events - 1);
   return { news: 'key', stoppedOn: last && (last.marks & stopOnMarks) !== 0 ? last.marks : 0 };
 }
 
-export function stepSession(showing: SimulationSession): MoveResult {
-  return stepEvent(currentHistory(showing)) === null ? problem('nothingHappensNext') : { news: 'all' };
+export function stepSession(session: SimulationSession): MoveResult {
+  return stepEvent(currentHistory(session)) === null ? problem('nothingHappensNext') : { news: 'all' };
 }
 
-export function stepSessionBack(showing: SimulationSession): MoveResult {
-  if (!stepBack(currentHistory(showing))) return problem('nothingBefore');
-  requestKeyframe(showing);
+export function stepSessionBack(session: SimulationSession): MoveResult {
+  if (!stepBack(currentHistory(session))) return problem('nothingBefore');
+  requestKeyframe(session);
   return { news: 'all' };
 }
 
-export function seekSession(showing: SimulationSession, to: SeekTarget): MoveResult {
-  const history = currentHistory(showing);
+export function seekSession(session: SimulationSession, to: SeekTarget): MoveResult {
+  const history = currentHistory(session);
   const wrong = problemOf(history, to);
   if (wrong !== '') return problem('badRequest', wrong);
   const before = currentMoment(history);
   if (to.kind === 'time') seekTime(history, to.at);
   else seek(history, momentOfTarget(history, to));
   const now = currentMoment(history);
-  if (now.events !== before.events || now.now < before.now) requestKeyframe(showing);
+  if (now.events !== before.events || now.now < before.now) requestKeyframe(session);
   // Who drags through time does not hear each event that passes by.
   return { news: to.kind === 'time' ? 'key' : 'all' };
 }

@@ -13,24 +13,24 @@ interface OpenedBranches {
 }
 
 /** So many sentences are told. */
-const MOST_TOLD = 3;
+const MAX_MESSAGES = 3;
 
 /** Where the branches are of no use, the one that was shown is opened from its run. `budget`: wall milliseconds. */
 export function openSavedBranches(
   run: Run,
   wanted: OpenPosition & { readonly branches: unknown },
-  within: StartDeadline,
+  startDeadline: StartDeadline,
   budget: number,
   options: HistoryOptions,
 ): OpenedBranches {
   const { kept, problems } = parseBranches(wanted.branches, run);
-  const all = kept === null ? null : restoreBranches(run, kept, within(budget), options);
+  const all = kept === null ? null : restoreBranches(run, kept, startDeadline(budget), options);
   if (all === null) {
-    const alone = createBranches(openHistoryAt(run, wanted, within(budget), options));
-    return { branches: alone, lost: told([...problems, 'Only the branch that was shown is there.']) };
+    const alone = createBranches(openHistoryAt(run, wanted, startDeadline(budget), options));
+    return { branches: alone, lost: limitMessages([...problems, 'Only the branch that was shown is there.']) };
   }
-  seekToOpenPosition(shownHistory(all.branches), wanted, within(budget));
-  return { branches: all.branches, lost: told([...problems, ...losses(all)]) };
+  seekToOpenPosition(shownHistory(all.branches), wanted, startDeadline(budget));
+  return { branches: all.branches, lost: limitMessages([...problems, ...losses(all)]) };
 }
 
 /** Of the branch that is shown everybody sees how far it is known. */
@@ -43,8 +43,8 @@ function losses({ branches, lost, shortened }: RestoredBranches): string[] {
   ];
 }
 
-function told(problems: readonly string[]): readonly string[] {
-  const others = problems.length - MOST_TOLD;
+function limitMessages(problems: readonly string[]): readonly string[] {
+  const others = problems.length - MAX_MESSAGES;
   if (others <= 0) return problems;
-  return [...problems.slice(0, MOST_TOLD), `${others} more ${others === 1 ? 'thing is' : 'things are'} missing.`];
+  return [...problems.slice(0, MAX_MESSAGES), `${others} more ${others === 1 ? 'thing is' : 'things are'} missing.`];
 }

@@ -24,7 +24,7 @@ export interface SimulationSession {
   watch: ConditionWatch | null;
   /** Judges the clients' answers. Loaded when the first run has any to judge. */
   check: ((history: History) => LinearizabilityResult) | null;
-  told: SentState;
+  sent: SentState;
   epoch: number;
   /** The search under way, or the last one. */
   search: EventSearchStart | null;
@@ -36,13 +36,13 @@ export interface BranchHold {
   readonly all: Branches;
   /** All may be known while something is done to them, and then no longer. */
   lift(): void;
-  lay(): void;
+  apply(): void;
 }
 
 /** A condition that somebody waits for. Loaded when the first one is watched. */
 export interface ConditionWatch {
   /** Whether it has come true on the way to the present. */
-  came(history: History): boolean;
+  conditionMet(history: History): boolean;
 }
 
 /** Where a search began, and what was known then. */
@@ -76,7 +76,7 @@ export function createSession(branches: Branches, previous: SimulationSession | 
     hold: null,
     watch: null,
     check: previous?.check ?? null,
-    told: previous === null ? createSentState() : { ...resetSentState(previous.told), branches: null },
+    sent: previous === null ? createSentState() : { ...resetSentState(previous.sent), branches: null },
     epoch: (previous?.epoch ?? 0) + 1,
     search: null,
   };
@@ -88,29 +88,29 @@ export const currentHistory = ({ branches }: SimulationSession): History => show
 export function withoutHold<T>({ hold }: SimulationSession, act: () => T): T {
   hold?.lift();
   const done = act();
-  hold?.lay();
+  hold?.apply();
   return done;
 }
 
 /** Another moment: the next frame tells the whole state. */
-export function requestKeyframe(showing: SimulationSession): void {
-  showing.told = resetSentState(showing.told);
+export function requestKeyframe(session: SimulationSession): void {
+  session.sent = resetSentState(session.sent);
 }
 
 /** Another line of events: what the page knows of events is void, and so are answers about them. */
-export function startNewEpoch(showing: SimulationSession): void {
-  showing.epoch++;
-  requestKeyframe(showing);
+export function startNewEpoch(session: SimulationSession): void {
+  session.epoch++;
+  requestKeyframe(session);
 }
 
 export function buildSessionFrame(
-  showing: SimulationSession,
+  session: SimulationSession,
   view: FrameViewport,
   { news, stoppedOn, refusal, search }: FrameCause,
 ): Frame {
-  const { branches, told, epoch, watch } = showing;
+  const { branches, sent, epoch, watch } = session;
   const history = shownHistory(branches);
-  return buildFrame(history, branchInfos(branches), told, {
+  return buildFrame(history, branchInfos(branches), sent, {
     epoch,
     branch: branches.shown,
     view,
@@ -118,8 +118,8 @@ export function buildSessionFrame(
     stoppedOn: stoppedOn ?? 0,
     refusal: refusal ?? null,
     search: search ?? null,
-    came: watch?.came(history) ?? false,
-    verdict: takeChangedVerdict(showing),
+    conditionMet: watch?.conditionMet(history) ?? false,
+    verdict: takeChangedVerdict(session),
     canUndo: canUndo(branches),
     canRedo: canRedo(branches),
   });

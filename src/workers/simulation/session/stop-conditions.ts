@@ -29,28 +29,32 @@ export interface StopConditions {
   readonly exhausted: () => boolean;
 }
 
-/** Where a run is opened, and how far it is known; see `Opening`. */
+/** Where a run is opened, and how far it is known; see `OpenRunOptions`. */
 export type OpenPosition = Omit<OpenRunOptions, 'run'>;
 
 /** Events between two looks at the clock on the wall. */
-const PER_LOOK = 64;
+const EVENTS_PER_CLOCK_CHECK = 64;
 
 /** Stops at a broken safety property in any case. */
-export function advanceUntilStop(history: History, travelling: StopConditions): void {
-  const { to, one = false, stop = NOWHERE } = travelling;
+export function advanceUntilStop(history: History, conditions: StopConditions): void {
+  const { to, one = false, stop = NOWHERE } = conditions;
   const until = { now: Math.min(to, latestReachableTime(history), stop.now), events: stop.events };
   if (one) advance(history, until.now, { maxEvents: eventsTo(history, until, 1) });
-  else goOn(history, until, travelling);
+  else advanceInBatches(history, until, conditions);
   // What is due at the very instant of the stop comes after it: there only time is left.
   if (history.world.events === stop.events && history.world.now < until.now) seek(history, until);
 }
 
-function goOn(history: History, until: Moment, { stopOnKey, stopOnMarks = 0, exhausted }: StopConditions): void {
+function advanceInBatches(
+  history: History,
+  until: Moment,
+  { stopOnKey, stopOnMarks = 0, exhausted }: StopConditions,
+): void {
   const stops = (event: SimEvent) =>
     (event.marks & stopOnMarks) !== 0 || (stopOnKey && sendsKeyMessage(history, event));
   const watches = stopOnKey || stopOnMarks !== 0;
   do {
-    if (watches ? !watch(history, until, stops) : !rush(history, until)) return;
+    if (watches ? !advanceBatchUntil(history, until, stops) : !advanceBatch(history, until)) return;
   } while (!exhausted());
 }
 const NOWHERE: Moment = { events: Infinity, now: Infinity };
@@ -64,15 +68,16 @@ export function latestReachableTime({ end }: History): Micros {
 }
 
 /** False when there is nothing left to do on the way to `to`; likewise below. */
-function rush(history: History, until: Moment): boolean {
-  const maxEvents = eventsTo(history, until, PER_LOOK);
+function advanceBatch(history: History, until: Moment): boolean {
+  const maxEvents = eventsTo(history, until, EVENTS_PER_CLOCK_CHECK);
   const { stopped } = advance(history, until.now, { maxEvents, stopOnViolation: true });
   return stopped === 'events' && history.world.events < until.events;
 }
 
-function watch(history: History, until: Moment, stops: (event: SimEvent) => boolean): boolean {
-  for (let taken = 0; taken < PER_LOOK; taken++) {
-    if (nextEventTime(history.world) > until.now || history.world.events >= until.events) return rush(history, until);
+function advanceBatchUntil(history: History, until: Moment, stops: (event: SimEvent) => boolean): boolean {
+  for (let taken = 0; taken < EVENTS_PER_CLOCK_CHECK; taken++) {
+    if (nextEventTime(history.world) > until.now || history.world.events >= until.events)
+      return advanceBatch(history, until);
     const { length } = history.world.violations;
     const event = stepEvent(history);
     if (event === null) return false;
