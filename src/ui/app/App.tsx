@@ -29,14 +29,16 @@ const pages = {
   lessons: lazyComponent(async () => (await import('../views/lesson-catalog/LessonCatalog.tsx')).LessonCatalog),
   quiz: lazyComponent(async () => (await import('../views/quiz/Quiz.tsx')).Quiz),
   experiment: lazyComponent(async () => (await import('../views/experiment/Experiment.tsx')).Experiment),
-  setLogs: lazyComponent(async () => (await import('../views/log-editor/LogEditor.tsx')).LogEditor),
-  asking: lazyComponent(async () => (await import('../views/model-checker/ModelCheckerPage.tsx')).ModelCheckerPage),
+  logEditor: lazyComponent(async () => (await import('../views/log-editor/LogEditor.tsx')).LogEditor),
+  modelChecker: lazyComponent(
+    async () => (await import('../views/model-checker/ModelCheckerPage.tsx')).ModelCheckerPage,
+  ),
   game: lazyComponent(async () => (await import('../views/model-checker/game/Game.tsx')).Game),
   editor: lazyComponent(async () => (await import('../views/editor/ScenarioEditor.tsx')).ScenarioEditor),
 };
 
 /** What a scenario tells a class is told in the presentation alone. */
-const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && !(presenting && lesson.ofScenario);
+const selectShowsLesson = ({ lesson, presenting }: State) => lesson !== null && !(presenting && lesson.fromScenario);
 
 export function App() {
   useEffect(trackPassiveFocus, []);
@@ -106,7 +108,7 @@ function useFirstFocus(): void {
     if (waiting && document.activeElement === document.body) focusPlay();
   }, [waiting]);
   // Whoever has started a run goes on with Space, not with the button that led to it.
-  const visits = useStore((state) => state.visits);
+  const visits = useStore((state) => state.runsOpened);
   const isFree = useStore((state) => state.page === 'run' && state.dialog === 'none');
   const visited = useRef(0);
   useEffect(() => {

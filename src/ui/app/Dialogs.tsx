@@ -28,15 +28,15 @@ const dialogs = {
   read: OperationDialog,
   goTo: GoToTimeDialog,
   runUntil: RunUntilDialog,
-  stops: KeyEventsDialog,
+  keyEvents: KeyEventsDialog,
   bookmarks: BookmarksDialog,
   branches: BranchesDialog,
   members: MembershipChangeDialog,
-  sixWays: ReadModesDialog,
-  stretch: IntervalCheckDialog,
+  readModes: ReadModesDialog,
+  intervalCheck: IntervalCheckDialog,
   history: HistoryDialog,
   share: ShareDialog,
-  code: QrCodeDialog,
+  qrCode: QrCodeDialog,
 };
 
 const mac = /Mac|iPhone|iPad/.test(navigator.userAgent);

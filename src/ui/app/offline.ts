@@ -27,11 +27,11 @@ async function watch(registration: ServiceWorkerRegistration): Promise<void> {
     const { installing } = registration;
     installing?.addEventListener('statechange', () => installing.state === 'installed' && offer(installing));
   });
-  await registration.update().catch(() => actions.say(words.notLookedFor));
+  await registration.update().catch(() => actions.showNotice(words.notLookedFor));
 }
 
 function offer(newer: ServiceWorker): void {
-  actions.say(words.newer, { label: words.takeOver, run: () => void takeOver(newer) });
+  actions.showNotice(words.newer, { label: words.takeOver, run: () => void takeOver(newer) });
 }
 
 /** The page comes back at the moment that it showed. */

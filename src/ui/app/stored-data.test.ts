@@ -24,9 +24,9 @@ type Check = (scene: TestStore, text: string, release: Release) => void | Promis
 
 const CHECKS: Readonly<Record<string, Check>> = {
   async run({ actions, state }, _, { shown: { digest, ...moment } }) {
-    actions.continueRun();
+    actions.continuePreviousRun();
     await vi.waitFor(() => expect(state()).toMatchObject(moment), 20_000);
-    expect(await actions.fetchDigest()).toBe(digest);
+    expect(await actions.fetchStateHash()).toBe(digest);
     expect(state().branches.map(({ name }) => name)).toEqual(['', 'With a cut link']);
     expect(state().bookmarks.map(({ note }) => note)).toEqual(['After the crash', 'After the cut']);
     expect(state().scenario?.story).toMatchObject([
@@ -47,16 +47,16 @@ const CHECKS: Readonly<Record<string, Check>> = {
     expect(playlists.map(({ id }) => id)).toContain(progress.plan);
   },
   async done({ state }, text) {
-    expect(state().done).toEqual(JSON.parse(text));
-    for (const name of state().done) expect(await loadScenarioText(name)).not.toBeNull();
+    expect(state().completedScenarios).toEqual(JSON.parse(text));
+    for (const name of state().completedScenarios) expect(await loadScenarioText(name)).not.toBeNull();
   },
   async scenarios({ actions }, text) {
-    const saved = await actions.fetchSaved();
+    const saved = await actions.fetchSavedScenarios();
     expect(saved).toEqual(JSON.parse(text));
-    for (const scenario of saved) expect(await actions.rehearse(scenario.text)).toEqual([]);
+    for (const scenario of saved) expect(await actions.testScenario(scenario.text)).toEqual([]);
   },
   draft: async ({ actions }, text) => expect(await actions.fetchDraft()).toBe(text),
-  address: ({ actions }) => expect(actions.addressForOthers()).toBe('https://example.org/class/'),
+  address: ({ actions }) => expect(actions.getShareBaseUrl()).toBe('https://example.org/class/'),
   async hintSeen({ actions, environment, state }) {
     actions.setSpeed(1);
     actions.play();
@@ -87,10 +87,10 @@ const CHECKS: Readonly<Record<string, Check>> = {
     };
     expect(fresh.browserPresentationEnvironment.presentationName()).toBe(text);
   },
-  talk: (_, text) => expect(parseTalkTimer(browserPresentationEnvironment.keptTalk())).toEqual(JSON.parse(text)),
+  talk: (_, text) => expect(parseTalkTimer(browserPresentationEnvironment.loadTalkTimer())).toEqual(JSON.parse(text)),
   place() {
     vi.spyOn(performance, 'getEntriesByType').mockReturnValue([]);
-    expect(readStoredRun(JSON.parse(browserPresentationEnvironment.takePlace()))?.run.commands).toMatchObject([
+    expect(readStoredRun(JSON.parse(browserPresentationEnvironment.takePosition()))?.run.commands).toMatchObject([
       { name: 'crash' },
     ]);
   },

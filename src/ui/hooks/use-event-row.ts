@@ -4,7 +4,7 @@ import { actions, useStore, type State } from '../store/index.ts';
 
 /** The row of an event: from the list if it is there, else asked for; null when it is not kept, undefined until known. */
 export function useEventRow(event: number): EventRow | null | undefined {
-  const select = useMemo(() => (state: State) => state.feed.rows.find((row) => row.id === event), [event]);
+  const select = useMemo(() => (state: State) => state.eventList.rows.find((row) => row.id === event), [event]);
   const listed = useStore(select);
   const epoch = useStore((state) => state.epoch);
   const [fetched, setFetched] = useState<{ event: number; epoch: number; row: EventRow | null } | null>(null);

@@ -206,7 +206,7 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
       else player.wake();
     });
     presentation.restore();
-    urlSync.begin();
+    urlSync.start();
   }
 
   return { store, live, actions, start, storage, session, player, runs };

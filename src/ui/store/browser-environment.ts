@@ -5,7 +5,7 @@ import type { StoreEnvironment } from './environment.ts';
 export const browserEnvironment: StoreEnvironment = {
   startWorker: takeSimulationWorker,
   storage: () => window.localStorage,
-  onNextPicture: (callback) => void requestAnimationFrame(callback),
+  onAnimationFrame: (callback) => void requestAnimationFrame(callback),
   after(milliseconds, callback) {
     const timer = setTimeout(callback, milliseconds);
     return () => clearTimeout(timer);
@@ -15,10 +15,10 @@ export const browserEnvironment: StoreEnvironment = {
   onVisibilityChange: (callback) => document.addEventListener('visibilitychange', callback),
   onLeave: (callback) => window.addEventListener('pagehide', callback),
   prefersReducedMotion: () => window.matchMedia('(prefers-reduced-motion: reduce)').matches,
-  freshSeed: () => crypto.getRandomValues(new Uint32Array(1))[0]!,
-  addressHash: () => window.location.hash.slice(1),
-  onAddressChange: (callback) => window.addEventListener('hashchange', callback),
-  setAddressHash(hash, entry) {
+  randomSeed: () => crypto.getRandomValues(new Uint32Array(1))[0]!,
+  getHash: () => window.location.hash.slice(1),
+  onHashChange: (callback) => window.addEventListener('hashchange', callback),
+  setHash(hash, entry) {
     const { pathname, search } = window.location;
     const to = hash === '' ? pathname + search : `#${hash}`;
     try {
@@ -28,9 +28,9 @@ export const browserEnvironment: StoreEnvironment = {
       // A file, a frame, or too often: the address stays as it is, and the link in Share is right.
     }
   },
-  address: () => window.location.href.replace(/[?#].*$/s, ''),
-  wholeAddress: () => window.location.href,
-  defaultAddress: () => (import.meta.env['VITE_ADDRESS'] as string | undefined) ?? '',
+  getPageUrl: () => window.location.href.replace(/[?#].*$/s, ''),
+  getFullUrl: () => window.location.href,
+  getDefaultBaseUrl: () => (import.meta.env['VITE_ADDRESS'] as string | undefined) ?? '',
   embedded: () => /[?&]embed\b/.test(window.location.search),
   copy,
 };

@@ -28,12 +28,12 @@ export interface CatalogSafetyCheck {
 
 export interface Catalog {
   readonly commands: readonly CatalogCommand[];
-  readonly dials: readonly SettingDefinition[];
+  readonly settings: readonly SettingDefinition[];
   /** What servers do beyond Figure 2, and what is known together. */
   readonly options: readonly OptionDefinition[];
   readonly presets: readonly OptionPreset[];
   /** How clients can read. */
-  readonly ways: readonly ReadModeDefinition[];
+  readonly readModes: readonly ReadModeDefinition[];
   /** In the order of the safety strip. */
   readonly checks: readonly CatalogSafetyCheck[];
 }
@@ -44,9 +44,9 @@ export { isEarlyCheck, isFault, mainViolation, needsCheckQuorum, presetOf, prote
 
 export const catalog: Catalog = {
   commands: COMMANDS,
-  dials: SETTINGS,
+  settings: SETTINGS,
   options: OPTIONS,
   presets: PRESETS,
-  ways: READ_MODES,
+  readModes: READ_MODES,
   checks: CHECKS,
 };

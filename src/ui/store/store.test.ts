@@ -7,7 +7,7 @@ import { FakeStorage, flushPromises } from './testing/environment.ts';
 describe('the first ten seconds', () => {
   test('it runs at once under Follow, asks for votes after about two seconds and has a leader after about four', async () => {
     const { state, until } = await startTestStore();
-    expect(state()).toMatchObject({ phase: 'ready', playing: true, pace: { kind: 'follow' }, size: 5 });
+    expect(state()).toMatchObject({ phase: 'ready', playing: true, speedMode: { kind: 'auto' }, size: 5 });
     const asks = await until(({ servers }) => servers.some((server) => server?.role === 'candidate'));
     const leads = asks + (await until((now) => findLeader(now) !== null));
     expect(asks).toBeGreaterThan(1000);
@@ -64,16 +64,16 @@ describe('pace', () => {
     await environment.pass(1000);
     expect((state().clock - before) / 1_000_000).toBeCloseTo(1, 0);
     actions.faster();
-    expect(state().pace).toEqual({ kind: 'fixed', speed: 2 });
+    expect(state().speedMode).toEqual({ kind: 'fixed', speed: 2 });
     actions.slower();
     actions.slower();
-    expect(state().pace).toEqual({ kind: 'fixed', speed: 0.5 });
+    expect(state().speedMode).toEqual({ kind: 'fixed', speed: 0.5 });
     actions.setSpeed(1e9);
     expect(state().speed).toBe(100);
     actions.faster();
     expect(state().speed).toBe(100);
-    actions.follow();
-    expect(state().pace).toEqual({ kind: 'follow' });
+    actions.setAutoSpeed();
+    expect(state().speedMode).toEqual({ kind: 'auto' });
   });
 
   test('a machine that is too slow tells the speed it reaches', async () => {
@@ -91,7 +91,7 @@ describe('pace', () => {
     expect(state().tooSlow).toBe(true);
     expect(state().speed).toBeLessThan(50);
     actions.slower();
-    expect(state().pace).toEqual({ kind: 'fixed', speed: 50 });
+    expect(state().speedMode).toEqual({ kind: 'fixed', speed: 50 });
     actions.faster();
     environment.worker.serve = answer;
     await environment.pass(3000);
@@ -108,17 +108,17 @@ describe('acting', () => {
     actions.pause();
     expect(state().servers[id]).toMatchObject({ status: 'down' });
     expect(state().run!.commands).toHaveLength(1);
-    expect(state().canUndo).toBe(`Undo crash S${id}`);
+    expect(state().undoLabel).toBe(`Undo crash S${id}`);
     const { at } = state().run!.commands[0]!;
     actions.undo();
     await flushPromises();
-    expect(state()).toMatchObject({ playing: false, clock: at, canUndo: '', canRedo: `Redo crash S${id}` });
+    expect(state()).toMatchObject({ playing: false, clock: at, undoLabel: '', redoLabel: `Redo crash S${id}` });
     expect(state().servers[id]).toMatchObject({ status: 'up', role: 'leader' });
     expect(state().run!.commands).toHaveLength(0);
     actions.redo();
     await flushPromises();
     expect(state().servers[id]).toMatchObject({ status: 'down' });
-    expect(state()).toMatchObject({ canRedo: '', clock: at });
+    expect(state()).toMatchObject({ redoLabel: '', clock: at });
   });
 
   test('of the selected server all is told, also while time stands still', async () => {
@@ -144,7 +144,7 @@ describe('acting', () => {
       await actions.command('write', { op: 'set', key: 'far too long a key', value: '1', target: 0 }),
       // @ts-expect-error The worker also rejects an unknown name at run time.
       await actions.command('fly', {}),
-      await actions.setDial('loss', 5000),
+      await actions.changeSetting('loss', 5000),
     ])
       expect(sentence).toMatch(/\.$/);
     expect(state()).toMatchObject({ phase: 'ready', playing: true });
@@ -153,9 +153,9 @@ describe('acting', () => {
 
   test('a dial that is let go where it stands has done nothing', async () => {
     const { state, actions } = await startTestStore();
-    expect(await actions.setDial('latency', state().network.dials.latency)).toBe('');
+    expect(await actions.changeSetting('latency', state().network.dials.latency)).toBe('');
     expect(state().run!.commands).toHaveLength(0);
-    expect(await actions.setDial('latency', 20_000)).toBe('');
+    expect(await actions.changeSetting('latency', 20_000)).toBe('');
     actions.pause();
     expect(state().network.dials.latency).toBe(20_000);
   });
@@ -166,7 +166,7 @@ describe('acting', () => {
     actions.step();
     await flushPromises();
     expect(state().events).toBe(events + 1);
-    await vi.waitFor(() => expect(state().narration.polite).not.toBe(''));
+    await vi.waitFor(() => expect(state().announcements.polite).not.toBe(''));
   });
 });
 
@@ -186,7 +186,7 @@ describe('runs', () => {
         .join(),
     ).toContain('unsafe');
     await environment.pass(500);
-    expect(state().canUndo).toBe('Undo new run');
+    expect(state().undoLabel).toBe('Undo new run');
     actions.undo();
     await flushPromises();
     expect(state()).toMatchObject({ size: 5, playing: false, clock });
@@ -198,13 +198,13 @@ describe('runs', () => {
     actions.newRun({ servers });
     await flushPromises();
     expect(state().size).toBe(5);
-    expect(state().notices.at(-1)).toMatchObject({ tone: 'problem', at: 'newRun' });
+    expect(state().notices.at(-1)).toMatchObject({ tone: 'problem', place: 'newRun' });
   });
 
   test('the same seed again begins as it began, a new seed keeps dials and options', async () => {
     const { state, actions, environment } = await startTestStore();
     const { seed, options } = state().run!;
-    await actions.setDial('latency', 20_000);
+    await actions.changeSetting('latency', 20_000);
     await actions.command('setOption', { option: 'preVote', state: 'on' });
     await environment.pass(500);
     actions.newSeed();

@@ -55,7 +55,7 @@ export function EmbedLayout() {
       setAsked(null);
     });
   }, [attributes]);
-  useEffect(() => problems.forEach((problem) => actions.say(problem)), [problems]);
+  useEffect(() => problems.forEach((problem) => actions.showNotice(problem)), [problems]);
 
   return (
     <>

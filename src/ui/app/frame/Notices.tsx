@@ -8,7 +8,7 @@ import { appText } from '../text.ts';
 
 /** What concerns the whole run stands under the headline until it is answered; it stops nothing. */
 export function NoticeBars() {
-  const continuable = useStore((state) => state.continuable);
+  const continuable = useStore((state) => state.previousRun);
   const stopped = useStore((state) => state.phase === 'stopped');
   const presenting = useStore((state) => state.presenting);
   if (stopped) return <Stopped />;
@@ -16,10 +16,10 @@ export function NoticeBars() {
   return (
     <section className={styles.bar} data-bar="" aria-label={appText.continueRegion}>
       <p>{appText.continueOffer(continuable.at, continuable.commands, continuable.notes ?? 0)}</p>
-      <Button look="primary" onClick={actions.continueRun}>
+      <Button look="primary" onClick={actions.continuePreviousRun}>
         {appText.continueRun}
       </Button>
-      <Button onClick={actions.declineContinue}>{appText.startNew}</Button>
+      <Button onClick={actions.discardPreviousRun}>{appText.startNew}</Button>
     </section>
   );
 }
@@ -62,24 +62,24 @@ export function Notices({ passing = false }: { readonly passing?: boolean }) {
   );
 }
 
-function Said({ notice: { id, tone, text, act }, passing }: { readonly notice: Notice; readonly passing: boolean }) {
+function Said({ notice: { id, tone, text, button }, passing }: { readonly notice: Notice; readonly passing: boolean }) {
   const [held, setHeld] = useState(false);
   useEffect(() => {
-    if (((tone === 'problem' || act) && !passing) || held) return undefined;
+    if (((tone === 'problem' || button) && !passing) || held) return undefined;
     const timer = window.setTimeout(() => actions.dismissNotice(id), READING);
     return () => clearTimeout(timer);
-  }, [id, tone, act, held, passing]);
+  }, [id, tone, button, held, passing]);
   return (
     <li
       data-tone={tone}
-      data-act={act ? '' : undefined}
+      data-act={button ? '' : undefined}
       onPointerEnter={() => setHeld(true)}
       onPointerLeave={() => setHeld(false)}
       onFocus={() => setHeld(true)}
       onBlur={() => setHeld(false)}
     >
       <p>{text}</p>
-      {act && <Button onClick={act.run}>{act.label}</Button>}
+      {button && <Button onClick={button.run}>{button.label}</Button>}
       <IconButton
         label={`${appText.dismiss}: ${text}`}
         tip={appText.dismiss}
@@ -97,10 +97,10 @@ export function LiveRegions() {
   return (
     <div className={styles.spoken}>
       <p role="status" className="visually-hidden">
-        {useStore((state) => state.narration.polite)}
+        {useStore((state) => state.announcements.polite)}
       </p>
       <p role="alert" className="visually-hidden">
-        {useStore((state) => state.narration.alert)}
+        {useStore((state) => state.announcements.alert)}
       </p>
     </div>
   );

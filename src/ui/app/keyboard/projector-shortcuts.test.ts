@@ -9,7 +9,7 @@ const question = {
   text: 'Who?',
   prompt: { kind: 'choice', answers: [{ text: 'S1' }, { text: 'S2' }] },
 } as const;
-const asking = { lesson: { steps: [{ question }] }, standing: { step: 0, phase: 'asking' }, hands: [0, 0] };
+const asking = { lesson: { steps: [{ question }] }, position: { step: 0, phase: 'asking' }, handCounts: [0, 0] };
 
 const show = (changes: Partial<State>) => showScene({ presenting: true, lesson: null, ...changes });
 const press = (chord: string) =>
@@ -50,9 +50,9 @@ describe('hands', () => {
     press('1');
     // There are two answers.
     press('3');
-    expect(useStore.getState().lesson?.hands).toEqual([1, 2]);
+    expect(useStore.getState().lesson?.handCounts).toEqual([1, 2]);
     press('U');
-    expect(useStore.getState().lesson?.hands).toEqual([0, 2]);
+    expect(useStore.getState().lesson?.handCounts).toEqual([0, 2]);
     expect(undo).not.toHaveBeenCalled();
   });
 
@@ -69,7 +69,7 @@ describe('hands', () => {
 
 test('to the start is no way without return while a question is open', () => {
   vi.spyOn(actions, 'goToStart').mockImplementation(() => {});
-  const say = vi.spyOn(actions, 'say').mockImplementation(() => {});
+  const say = vi.spyOn(actions, 'showNotice').mockImplementation(() => {});
   show({});
   press('Home');
   expect(say).not.toHaveBeenCalled();
@@ -121,10 +121,10 @@ test('Esc takes away one thing at a time, the presentation last', () => {
   vi.spyOn(actions, 'setPointer').mockImplementation(note('pointer', { pointer: null }));
   vi.spyOn(actions, 'setSpotlight').mockImplementation(note('spotlight', { spotlight: false }));
   vi.spyOn(actions, 'select').mockImplementation(note('selection', { selection: { kind: 'none' } }));
-  vi.spyOn(actions, 'leavePresenting').mockImplementation(note('presentation', { presenting: false }));
+  vi.spyOn(actions, 'leavePresentation').mockImplementation(note('presentation', { presenting: false }));
   show({
     blank: true,
-    dialog: 'code',
+    dialog: 'qrCode',
     pointer: 'held',
     spotlight: true,
     selection: { kind: 'server', server: 1 },

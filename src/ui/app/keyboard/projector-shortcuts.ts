@@ -9,7 +9,7 @@ import { expectSecondWindow } from '../../views/projector/screen.ts';
 const words = { returning: 'End leads back to the moment of the question.' } as const;
 
 const askedNow = ({ lesson }: State) =>
-  lesson?.standing.phase === 'asking' ? (lesson.lesson.steps[lesson.standing.step]?.question ?? null) : null;
+  lesson?.position.phase === 'asking' ? (lesson.lesson.steps[lesson.position.step]?.question ?? null) : null;
 
 /** Nothing lies over the picture, and nothing is selected. */
 const rests = ({ projectorWhy, pointer, spotlight, selection, search }: State): boolean =>
@@ -26,14 +26,14 @@ export function closeTopLayer(): void {
   else if (search) actions.cancelSearch();
   else if (tool !== 'select') actions.setTool('select');
   else if (selection.kind !== 'none') actions.select({ kind: 'none' });
-  else actions.leavePresenting();
+  else actions.leavePresentation();
 }
 
 /** The window with the notes; why it cannot be opened is said in the presentation. */
 export async function openNotesWindow(): Promise<void> {
   expectSecondWindow();
-  const problem = await actions.openSpeaker();
-  if (problem !== '') actions.say(problem);
+  const problem = await actions.openNotesWindow();
+  if (problem !== '') actions.showNotice(problem);
 }
 
 /** What the presentation has beside the page; the list of keys shows them. */
@@ -43,7 +43,7 @@ export const projectorOnlyShortcuts: readonly Shortcut[] = shortcutsInGroup('pre
   { chords: ['.', 'B'], does: 'blank', run: () => actions.setBlank(true) },
   { chords: ['Q'], does: 'laser', run: ({ state }) => actions.setPointer(state.pointer === null ? 'follows' : null) },
   { chords: ['Z'], does: 'spotlight', run: ({ state }) => actions.setSpotlight(!state.spotlight) },
-  { chords: ['A'], does: 'presentationCode', run: () => actions.openDialog('code') },
+  { chords: ['A'], does: 'presentationCode', run: () => actions.openDialog('qrCode') },
   { chords: ['G'], does: 'presentationLogs', run: toggleProjectorLogs },
   { chords: ['Y'], does: 'presentationWhy', run: ({ state }) => actions.setProjectorWhy(!state.projectorWhy) },
   {
@@ -54,14 +54,14 @@ export const projectorOnlyShortcuts: readonly Shortcut[] = shortcutsInGroup('pre
     },
   },
   { chords: ['V'], does: 'typeHands', run: ({ state }) => askedNow(state) && actions.setTypingHands(true) },
-  { chords: ['Enter'], does: 'reveal', run: ({ state }) => askedNow(state) && actions.reveal() },
+  { chords: ['Enter'], does: 'reveal', run: ({ state }) => askedNow(state) && actions.revealAnswer() },
   { chords: ['Shift+N'], does: 'notes', run: () => void openNotesWindow() },
   // Many clickers send it to begin: it must not load the page anew.
   { chords: ['F5', 'Shift+F5'], does: 'stay', run: ({ state }) => rests(state) || closeTopLayer() },
   {
     chords: ['F', 'Esc'],
     does: 'leavePresentation',
-    run: ({ chord }) => (chord === 'F' ? actions.leavePresenting() : closeTopLayer()),
+    run: ({ chord }) => (chord === 'F' ? actions.leavePresentation() : closeTopLayer()),
   },
 ]);
 
@@ -86,7 +86,7 @@ const ofThePage = shortcutsExcept(
   .map(
     overrideShortcut(['start'], (pressed, goToStart) => {
       goToStart(pressed);
-      if (askedNow(pressed.state) !== null) actions.say(words.returning);
+      if (askedNow(pressed.state) !== null) actions.showNotice(words.returning);
     }),
   );
 

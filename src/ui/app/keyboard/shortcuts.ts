@@ -55,8 +55,8 @@ const own: readonly Shortcut[] = [
     { chords: ['Space'], does: 'togglePlay', run: actions.togglePlay },
     { chords: ['ArrowRight'], does: 'step', repeats: true, run: actions.step },
     { chords: ['ArrowLeft'], does: 'stepBack', repeats: true, run: actions.stepBack },
-    { chords: ['Shift+ArrowRight'], does: 'nextKey', repeats: true, run: actions.nextKey },
-    { chords: ['Shift+ArrowLeft'], does: 'previousKey', repeats: true, run: actions.previousKey },
+    { chords: ['Shift+ArrowRight'], does: 'nextKey', repeats: true, run: actions.nextKeyEvent },
+    { chords: ['Shift+ArrowLeft'], does: 'previousKey', repeats: true, run: actions.previousKeyEvent },
     { chords: ['Alt+Shift+ArrowRight'], does: 'nextArrival', repeats: true, run: actions.nextMessage },
     { chords: ['Alt+Shift+ArrowLeft'], does: 'previousArrival', repeats: true, run: actions.previousMessage },
     { chords: ['Alt+ArrowRight'], does: 'forth', repeats: true, run: () => actions.nudge(MS) },
@@ -72,7 +72,7 @@ const own: readonly Shortcut[] = [
     { chords: ['+', '='], does: 'faster', repeats: true, run: actions.faster },
     { chords: ['-'], does: 'slower', repeats: true, run: actions.slower },
     { chords: ['0'], does: 'realTime', run: () => actions.setSpeed(1) },
-    { chords: ['A'], does: 'follow', run: actions.follow },
+    { chords: ['A'], does: 'follow', run: actions.setAutoSpeed },
     { chords: ['Mod+Z'], does: 'undo', run: actions.undo },
     { chords: ['Mod+Shift+Z'], does: 'redo', run: actions.redo },
   ]),
@@ -154,13 +154,13 @@ const own: readonly Shortcut[] = [
       run: ({ state }) => unfoldTime(state.dock),
     },
     { chords: ['S'], does: 'share', run: () => actions.openDialog('share') },
-    { chords: ['Shift+A'], does: 'code', run: () => actions.openDialog('code') },
+    { chords: ['Shift+A'], does: 'code', run: () => actions.openDialog('qrCode') },
     { chords: ['F'], does: 'present', run: actions.present },
     { chords: ['/', 'Mod+K'], does: 'search', run: () => actions.openDialog('search') },
     { chords: ['Shift+S'], does: 'scenarios', run: () => actions.setPage('library') },
     { chords: ['Shift+L'], does: 'lessons', run: () => actions.setPage('lessons') },
-    { chords: ['Shift+E'], does: 'setLogs', run: () => actions.setPage('setLogs') },
-    { chords: ['Shift+Q'], does: 'ask', run: () => actions.askAllRuns() },
+    { chords: ['Shift+E'], does: 'setLogs', run: () => actions.setPage('logEditor') },
+    { chords: ['Shift+Q'], does: 'ask', run: () => actions.openModelChecker() },
     { chords: ['Y'], does: 'why', run: () => actions.openPanel('why') },
     { chords: ['U'], does: 'rules', run: () => actions.openPanel('rules') },
     { chords: ['I'], does: 'inspect', run: () => actions.openPanel('inspect') },
@@ -170,7 +170,7 @@ const own: readonly Shortcut[] = [
     { chords: ['Q'], does: 'tell', run: () => actions.openPanel('notes') },
     { chords: ['Shift+Y'], does: 'events', run: () => actions.openPanel('events') },
     { chords: ['\\'], does: 'panel', run: ({ state }) => actions.setPanelOpen(!state.panelOpen) },
-    { chords: ['J'], does: 'say', run: actions.sayState },
+    { chords: ['J'], does: 'say', run: actions.announceState },
     { chords: ['?'], does: 'keys', run: () => actions.openDialog('keys') },
     { chords: ['Esc'], does: 'escape', run: leave },
   ]),
@@ -228,8 +228,11 @@ function openSelectionMenu(): void {
 }
 
 /** Along the reasons of what Why? tells; what it arrives at is shown and selected. */
-async function walk({ state: { question, selection }, enter }: ShortcutContext, to: 'cause' | 'effect'): Promise<void> {
-  const explanation = await loadExplanation(question ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT);
+async function walk(
+  { state: { explanationQuery, selection }, enter }: ShortcutContext,
+  to: 'cause' | 'effect',
+): Promise<void> {
+  const explanation = await loadExplanation(explanationQuery ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT);
   const event = explanation && (to === 'cause' ? previousCause(explanation) : firstEffect(explanation));
   if (event === null) enter({ kind: 'said', text: appText.modes.noMore[to] });
   else actions.seekEvent(event);
@@ -240,7 +243,7 @@ function leave({ state }: ShortcutContext): void {
   else if (state.tool !== 'select') actions.setTool('select');
   else if (state.selection.kind !== 'none') actions.select({ kind: 'none' });
   else if (state.viewAs !== 0) actions.setViewAs(0);
-  else if (state.comparing !== 0) actions.compareWith(0);
+  else if (state.comparedBranch !== 0) actions.compareWith(0);
 }
 
 function cut({ enter }: ShortcutContext, oneWay: boolean): void {

@@ -22,7 +22,7 @@ export function LessonLayout() {
   useLessonKeys();
   // It takes the place of the page, and with it of what had the focus.
   useEffect(() => {
-    if (useStore.getState().visits > 0 && document.activeElement === document.body) focusPlay();
+    if (useStore.getState().runsOpened > 0 && document.activeElement === document.body) focusPlay();
   }, []);
   const { layout, screen } = useLayout();
   const dock = useStore((state) => state.dock);
@@ -117,7 +117,7 @@ function Happened() {
   );
 }
 
-const hasJustSeen = (lesson: OpenLesson | null): boolean => lesson?.standing.observed.length === 0;
+const hasJustSeen = (lesson: OpenLesson | null): boolean => lesson?.position.observed.length === 0;
 
 /** What is the same twice in a row is said once. */
 const folded = (sentences: readonly string[]): readonly string[] =>

@@ -175,7 +175,7 @@ test('every entry and every action is there once', () => {
 
 test('a lesson that is open tells nothing beyond the step of its reader', () => {
   const syllabus = { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
-  const lesson = { lesson: LESSONS[1]!, standing: { step: 2 } } as unknown as Parameters<
+  const lesson = { lesson: LESSONS[1]!, position: { step: 2 } } as unknown as Parameters<
     typeof buildSearchEntries
   >[0]['lesson'];
   const told = buildSearchEntries({ syllabus, library: { packs: [], cards: [] }, acts: [], lesson });

@@ -29,7 +29,7 @@ const OF_THE_PANEL: readonly Shortcut['does'][] = [
 const STOOD_FOR: readonly CatalogCommand['id'][] = ['setDial', 'setOption', 'healOneWay'];
 
 const openDialog = (dialog: State['dialog']) => () => actions.openDialog(dialog);
-const ask = (what: State['ask']) => () => actions.askAllRuns(what);
+const ask = (what: State['modelCheckPreset']) => () => actions.openModelChecker(what);
 const openPage = (page: State['page']) => () => actions.setPage(page);
 
 /** Every one under one name. On a Mac, Mod is the command key. */
@@ -52,7 +52,7 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
     if (run === null || STOOD_FOR.includes(id)) return [];
     return [{ id, title: label, help, key: key && formatChord(key, mac), run }];
   });
-  const dials = catalog.dials.map(({ id, label, words: help }): SearchableAction => ({
+  const dials = catalog.settings.map(({ id, label, words: help }): SearchableAction => ({
     id,
     title: label,
     help,
@@ -67,7 +67,7 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
     key: '',
     run: group === 'clients' ? actions.openClientSettings : actions.openOptions,
   }));
-  const ways = catalog.ways.map(({ id, how, label, words: gives }): SearchableAction => ({
+  const ways = catalog.readModes.map(({ id, how, label, words: gives }): SearchableAction => ({
     id: `way/${id}`,
     title: `Let clients read ${how}`,
     help: `${label}: ${gives}.`,
@@ -80,7 +80,7 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
 /** What has neither a key nor a command. */
 const withoutKeys: readonly SearchableAction[] = [
   { id: 'newRun', title: dialogs.newRun.title, help: dialogs.newRun.serversNote, run: openDialog('newRun') },
-  { id: 'stops', title: dialogs.stops.title, help: appText.acts.stops, run: openDialog('stops') },
+  { id: 'stops', title: dialogs.stops.title, help: appText.acts.stops, run: openDialog('keyEvents') },
   { id: 'branches', title: dialogs.branches.title, help: appText.acts.branches, run: openDialog('branches') },
   { id: 'quiz', title: quiz.title, help: quiz.sentence, run: openPage('quiz') },
   { id: 'experiment', title: experiment.title, help: appText.acts.experiment, run: openPage('experiment') },

@@ -29,7 +29,7 @@ export function useClientBars(clients: readonly number[], left: () => Micros, sp
   useEffect(() => {
     const ask = async (stopped: () => boolean): Promise<void> => {
       const base = left();
-      const answer = await actions.fetchBars({ from: base, to: base + span }, clients);
+      const answer = await actions.fetchOperationBars({ from: base, to: base + span }, clients);
       const { clock: now, playing } = useStore.getState();
       if (answer !== null && !stopped()) setSeen({ bars: answer.bars, base, now, playing });
     };

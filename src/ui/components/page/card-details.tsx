@@ -27,7 +27,7 @@ export function asSentence(text: string): string {
 export function CopyLink({ to, name }: { readonly to: string; readonly name: string }) {
   const field = useRef<HTMLInputElement>(null);
   const { copied, copy } = useCopy(field);
-  const link = `${actions.addressForOthers()}#${to}`;
+  const link = `${actions.getShareBaseUrl()}#${to}`;
   const refused = copied === 'refused';
   return (
     <>

@@ -3,7 +3,7 @@ import { DEFAULT_WINDOW_STEP, MANUAL_WINDOW_STEP, windowStep } from '../../geome
 import { type State, useStore } from '../../store/index.ts';
 
 /** At Auto speed the axis keeps its default zoom, because the important events play slowly. */
-const selectSpeed = ({ pace }: State) => (pace.kind === 'follow' ? 0.1 : pace.speed);
+const selectSpeed = ({ speedMode }: State) => (speedMode.kind === 'auto' ? 0.1 : speedMode.speed);
 
 /** The zoom step for the playback speed. It doesn't change when the speed changes only a little. */
 export function useAutomaticStep(): number {

@@ -29,8 +29,8 @@ export function dismissTourOffer(): void {
 }
 
 /** Something other than the run of a bare address has been opened, or is there to be continued. */
-export const hasOpenedContent = ({ page, scenario, lesson, continuable, presenting }: State): boolean =>
-  page !== 'run' || scenario !== null || lesson !== null || continuable !== null || presenting;
+export const hasOpenedContent = ({ page, scenario, lesson, previousRun, presenting }: State): boolean =>
+  page !== 'run' || scenario !== null || lesson !== null || previousRun !== null || presenting;
 
 /** To open anything answers the offer too, wherever it stands by then. */
 export function dismissTourOfferOnOpen(): void {

@@ -26,8 +26,8 @@ async function forked(prepare: Parameters<typeof startTestStore>[0] = () => {}):
 describe('branches', () => {
   test('acting in the past opens one and says so; the old future can be shown again', async () => {
     const { state, actions } = await forked();
-    expect(state()).toMatchObject({ branch: 2, clock: SECOND, canUndo: 'Undo crash S2' });
-    await vi.waitFor(() => expect(state().narration.polite).toMatch(/New branch from 1\.000 s\..*crash/), 20_000);
+    expect(state()).toMatchObject({ branch: 2, clock: SECOND, undoLabel: 'Undo crash S2' });
+    await vi.waitFor(() => expect(state().announcements.polite).toMatch(/New branch from 1\.000 s\..*crash/), 20_000);
     expect(state().branches.map(({ id }) => id)).toEqual([1, 2]);
     expect(state().run!.commands).toHaveLength(1);
     actions.showBranch(1);
@@ -42,10 +42,10 @@ describe('branches', () => {
     const { state, actions } = await forked();
     actions.undo();
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 1, clock: SECOND, canRedo: 'Redo crash S2' });
+    expect(state()).toMatchObject({ branch: 1, clock: SECOND, redoLabel: 'Redo crash S2' });
     actions.redo();
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 2, clock: SECOND, canRedo: '' });
+    expect(state()).toMatchObject({ branch: 2, clock: SECOND, redoLabel: '' });
   });
 
   test('one is named, removed, and brought back', async () => {
@@ -55,7 +55,7 @@ describe('branches', () => {
     expect(state().branches[1]!.name).toBe('Without S2');
     actions.removeBranch(2);
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 1, canUndo: 'Undo remove branch 2' });
+    expect(state()).toMatchObject({ branch: 1, undoLabel: 'Undo remove branch 2' });
     expect(state().branches).toHaveLength(1);
     actions.undo();
     await flushPromises();
@@ -68,24 +68,24 @@ describe('branches', () => {
   test('two are compared until one of them is gone; looking at the other one keeps the comparison', async () => {
     const { state, actions } = await forked();
     actions.compareWith(1);
-    const comparison = await actions.fetchComparison(1);
+    const comparison = await actions.fetchBranchComparison(1);
     expect(comparison).toMatchObject({ a: 2, b: 1, at: SECOND });
     actions.showBranch(1);
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 1, comparing: 2 });
+    expect(state()).toMatchObject({ branch: 1, comparedBranch: 2 });
     actions.removeBranch(2);
     await flushPromises();
-    expect(state().comparing).toBe(0);
+    expect(state().comparedBranch).toBe(0);
   });
 
   test('an answer about another line of events is none', async () => {
     const { actions } = await forked();
-    const choices = actions.fetchChoices();
-    const rules = actions.fetchRules();
+    const choices = actions.fetchNextEventChoices();
+    const rules = actions.fetchRuleCounts();
     actions.showBranch(1);
     expect(await choices).toBeNull();
     expect(await rules).toBeNull();
-    expect(await actions.fetchChoices()).not.toBeNull();
+    expect(await actions.fetchNextEventChoices()).not.toBeNull();
   });
 
   test('an event of another future does not stay selected, one that both share does', async () => {
@@ -142,14 +142,14 @@ describe('bookmarks', () => {
     await flushPromises();
     first.actions.addBookmark('here');
     first.environment.leave();
-    const { end, events, clock, takenNow, branches, bookmarks, canUndo } = first.state();
+    const { end, events, clock, takenNow, branches, bookmarks, undoLabel } = first.state();
 
     const scene = await startTestStore((s) => (s.store = storage));
     const { state, actions } = scene;
-    actions.continueRun();
+    actions.continuePreviousRun();
     await made(scene, 2);
     const at = branches.find(({ id }) => id === 2)!;
-    expect(state()).toMatchObject({ clock, events, takenNow, end, branch: 2, bookmarks, canUndo });
+    expect(state()).toMatchObject({ clock, events, takenNow, end, branch: 2, bookmarks, undoLabel });
     expect(state().branches).toEqual(branches.map((one) => (one === at ? { ...one, end } : one)));
     expect(state().notices).toEqual([]);
     actions.newSeed();
@@ -166,9 +166,9 @@ describe('bookmarks', () => {
     const run = { ...defaultRun(1), commands: [{ at: SECOND, after: 0, name: 'crash', args: { server: 2 } }] };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: SECOND, known: 2 * SECOND, bookmarks }));
     const { state, actions } = await startTestStore((s) => (s.store = storage));
-    actions.continueRun();
+    actions.continuePreviousRun();
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 1, clock: SECOND, end: { now: 2 * SECOND }, canUndo: 'Undo crash S2' });
+    expect(state()).toMatchObject({ branch: 1, clock: SECOND, end: { now: 2 * SECOND }, undoLabel: 'Undo crash S2' });
     expect(state().bookmarks).toMatchObject([{ id: 1, branch: 1, note: 'old' }]);
   });
 
@@ -181,7 +181,7 @@ describe('bookmarks', () => {
     const list = kept.branches.list.slice(1);
     storage.setItem('raftarium.run', JSON.stringify({ ...kept, branches: { ...kept.branches, list } }));
     const { state, actions } = await startTestStore((s) => (s.store = storage));
-    actions.continueRun();
+    actions.continuePreviousRun();
     await vi.waitFor(() => expect(state().clock).toBe(SECOND));
     expect(state()).toMatchObject({ branch: 1, bookmarks: [{ branch: 1, note: 'here' }] });
     expect(state().servers[2]!.status).toBe('down');
@@ -197,7 +197,7 @@ describe('bookmarks', () => {
     const bookmarks = [null, 7, { note: 'x' }, { moment: { events: -1, now: 0 }, note: '' }, { moment: {}, note: 1 }];
     storage.setItem('raftarium.run', JSON.stringify({ ...kept, bookmarks }));
     const { state, actions } = await startTestStore((s) => (s.store = storage));
-    actions.continueRun();
+    actions.continuePreviousRun();
     await vi.waitFor(() => expect(state().clock).toBe(SECOND));
     expect(state()).toMatchObject({ phase: 'ready', bookmarks: [] });
   });

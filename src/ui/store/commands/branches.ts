@@ -22,7 +22,7 @@ export interface BranchActions {
   /** 0 ends the comparison. */
   compareWith(branch: BranchId): void;
   /** The manual clock's dice. */
-  randomChoice(): void;
+  takeRandomEvent(): void;
 }
 
 interface Dependencies {
@@ -37,17 +37,17 @@ interface Dependencies {
 export function createBranches({ store, notices, player, search, runs, policy }: Dependencies): BranchActions {
   const { getState, setState, subscribe } = store;
 
-  subscribe(({ branches, branch, comparing }, before) => {
-    if (comparing === 0 || (branches === before.branches && branch === before.branch)) return;
+  subscribe(({ branches, branch, comparedBranch }, before) => {
+    if (comparedBranch === 0 || (branches === before.branches && branch === before.branch)) return;
     // Who returns to the other one, by undo, has it before him.
-    if (branch === comparing || branches.every(({ id }) => id !== comparing)) setState({ comparing: 0 });
+    if (branch === comparedBranch || branches.every(({ id }) => id !== comparedBranch)) setState({ comparedBranch: 0 });
   });
 
   async function move(request: MoveRequest): Promise<boolean> {
     search.cancelSearch();
     const reply = await player.move(request);
     if (!reply?.error) return true;
-    if (reply.error.message !== '') notices.say('problem', reply.error.message, 'transport');
+    if (reply.error.message !== '') notices.show('problem', reply.error.message, 'transport');
     return false;
   }
   const change = (change: BranchChange) => move({ type: 'changeBranch', change });
@@ -58,18 +58,18 @@ export function createBranches({ store, notices, player, search, runs, policy }:
     if (!(await change({ op: 'remove', branch }))) return;
     const left = new Set(getState().branches.map(({ id }) => id));
     const gone = before.map(({ id }) => id).filter((id) => !left.has(id));
-    if (gone.length > 0) notices.say('info', branchesRemovedText(gone), 'branches');
+    if (gone.length > 0) notices.show('info', branchesRemovedText(gone), 'branches');
   }
 
   function compareWith(branch: BranchId): void {
-    const comparing = branch === getState().branch ? 0 : branch;
+    const comparedBranch = branch === getState().branch ? 0 : branch;
     // What differs is told there.
-    setState(comparing === 0 ? { comparing } : { comparing, panelTab: 'inspect', panelOpen: true });
+    setState(comparedBranch === 0 ? { comparedBranch } : { comparedBranch, panelTab: 'inspect', panelOpen: true });
   }
 
   /** Says what is refused. */
   function isRefused(refused: string): boolean {
-    if (refused !== '') notices.say('info', refused, 'transport');
+    if (refused !== '') notices.show('info', refused, 'transport');
     return refused !== '';
   }
 
@@ -79,9 +79,9 @@ export function createBranches({ store, notices, player, search, runs, policy }:
     },
     redo: () => void move({ type: 'redo' }),
     showBranch(branch) {
-      const { branch: before, comparing } = getState();
+      const { branch: before, comparedBranch } = getState();
       // Who looks at the other one of two that are compared still compares them.
-      if (branch === comparing) setState({ comparing: before });
+      if (branch === comparedBranch) setState({ comparedBranch: before });
       void change({ op: 'show', branch });
     },
     renameBranch: (branch, name) => void change({ op: 'rename', branch, name }),
@@ -92,6 +92,6 @@ export function createBranches({ store, notices, player, search, runs, policy }:
       if (isRefused(policy.whyNoCommand())) return;
       if ((await move({ type: 'replayWith', on })) && compare) compareWith(branch);
     },
-    randomChoice: () => void (isRefused(policy.whyNoCommand()) || move({ type: 'takeRandomChoice' })),
+    takeRandomEvent: () => void (isRefused(policy.whyNoCommand()) || move({ type: 'takeRandomChoice' })),
   };
 }

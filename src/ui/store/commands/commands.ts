@@ -19,7 +19,7 @@ import { reportRedirect } from './redirects.ts';
 export interface CommandActions {
   /** Carry out a command of the registry now; the answer is a sentence when it is refused, '' when done. */
   readonly command: CommandFunction<Promise<string>>;
-  setDial(dial: SettingId, value: number): Promise<string>;
+  changeSetting(dial: SettingId, value: number): Promise<string>;
 }
 
 /** Whoever does one of these has more to do, or to wait for. */
@@ -76,7 +76,7 @@ export function createCommands({
   return {
     command,
     // A slider that is let go where it was has done nothing.
-    setDial: async (dial, value) =>
+    changeSetting: async (dial, value) =>
       getState().network.dials[dial] === value ? '' : command('setDial', { dial, value }),
   };
 }

@@ -19,7 +19,7 @@ async function grown(prepare: Parameters<typeof startTestStore>[0] = () => {}): 
   await flushPromises();
   actions.select({ kind: 'server', server: 6 });
   await flushPromises();
-  expect(state()).toMatchObject({ size: 6, canUndo: 'Undo add a server' });
+  expect(state()).toMatchObject({ size: 6, undoLabel: 'Undo add a server' });
   return scene;
 }
 
@@ -69,14 +69,14 @@ describe('a server that was added', () => {
     await flushPromises();
     actions.compareWith(1);
     await flushPromises();
-    expect(state()).toMatchObject({ branch: 2, size: 5, comparing: 1 });
-    const { differences } = (await actions.fetchComparison(1))!;
+    expect(state()).toMatchObject({ branch: 2, size: 5, comparedBranch: 1 });
+    const { differences } = (await actions.fetchBranchComparison(1))!;
     expect(differences).toContainEqual({ what: 'members', servers: [], a: 'S1–5', b: 'S1–6' });
     expect(differences).toContainEqual({ what: 'status', servers: [6], a: 'not there', b: 'up' });
     actions.showBranch(1);
     await flushPromises();
     expect(state().branch).toBe(1);
-    expect(await actions.fetchComparison(2)).toMatchObject({ a: 1, b: 2 });
+    expect(await actions.fetchBranchComparison(2)).toMatchObject({ a: 1, b: 2 });
   });
 
   test('is there again where one left off; another run begins as small as this one did', async () => {
@@ -84,7 +84,7 @@ describe('a server that was added', () => {
     const first = await grown((environment) => (environment.store = storage));
     first.environment.leave();
     const { state, actions, until } = await startTestStore((environment) => (environment.store = storage));
-    actions.continueRun();
+    actions.continuePreviousRun();
     await until(({ size }) => size === 6);
     expect(state()).toMatchObject({ size: 6, clock: first.state().clock });
     expect(state().members).toEqual(first.state().members);

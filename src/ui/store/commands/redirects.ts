@@ -16,15 +16,16 @@ export function reportRedirect(
   if (!sent) return;
   const { request, target: asked } = sent;
   let seen = false;
-  const stop = store.subscribe(({ clients, visits }, before) => {
-    const now = visits === before.visits ? clients.find((operation) => operation.request === request) : undefined;
+  const stop = store.subscribe(({ clients, runsOpened }, before) => {
+    const now =
+      runsOpened === before.runsOpened ? clients.find((operation) => operation.request === request) : undefined;
     // While the run plays the page hears of it a little later; when it is gone again it was undone.
-    if (!now && !seen && visits === before.visits) return;
+    if (!now && !seen && runsOpened === before.runsOpened) return;
     seen = true;
     if (now?.outcome === 'pending' && now.target === asked) return;
     stop();
     // One that is sent again after a silence may well have been taken.
     if (!now || now.target === asked || now.state === 'repeats') return;
-    notices.say('info', storeText.redirected(asked, now.target, now.way ? 'read' : 'write'));
+    notices.show('info', storeText.redirected(asked, now.target, now.way ? 'read' : 'write'));
   });
 }

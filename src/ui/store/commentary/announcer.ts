@@ -14,7 +14,7 @@ import type * as Sayings from './announcement-text.ts';
 
 export interface AnnouncerActions {
   /** Announces the state of the cluster to screen readers. */
-  sayState(): void;
+  announceState(): void;
 }
 
 /** Wall milliseconds between two polite messages while playing. */
@@ -44,9 +44,9 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
     const state = getState();
     sayings ??= await import('./announcement-text.ts');
     const text = say(sayings, state);
-    const { narration } = getState();
+    const { announcements } = getState();
     // A live region stays silent when its text does not change, even where the same is asked for twice.
-    setState({ narration: { ...narration, polite: text === narration.polite ? `${text}\u00a0` : text } });
+    setState({ announcements: { ...announcements, polite: text === announcements.polite ? `${text}\u00a0` : text } });
   }
   function forget(frame: Frame): void {
     waiting = [];
@@ -54,20 +54,20 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
     spokenTo = frame.events;
   }
   function announceVerdict(verdict: Frame['verdict']): void {
-    const { narration, verdict: before } = getState();
+    const { announcements, verdict: before } = getState();
     if (verdict?.kind !== 'notLinearizable' || before.kind === 'notLinearizable') return;
-    setState({ narration: { ...narration, alert: conflictAlert(verdict.conflict) } });
+    setState({ announcements: { ...announcements, alert: conflictAlert(verdict.conflict) } });
   }
 
   frames.onVerdict(announceVerdict);
   frames.onBeforeFrame((frame) => {
     const wall = environment.wall();
     const { verbosity, playing, violations } = getState();
-    if (frame.keyframe) setState({ narration: { polite: '', alert: '' } });
+    if (frame.keyframe) setState({ announcements: { polite: '', alert: '' } });
     announceVerdict(frame.verdict);
     const first = mainViolation(frame.violations ?? []);
     if (first && first.check !== mainViolation(violations)?.check) {
-      setState({ narration: { ...getState().narration, alert: violationAlert(first) } });
+      setState({ announcements: { ...getState().announcements, alert: violationAlert(first) } });
     }
     if (frame.keyframe) {
       if (verbosity !== 'off' && frame.news.length > 0) void polite((words, state) => words.arrivalText(state, frame));
@@ -84,5 +84,5 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
     forget(frame);
   });
 
-  return { sayState: () => void polite((words, state) => words.stateText(state)) };
+  return { announceState: () => void polite((words, state) => words.stateText(state)) };
 }

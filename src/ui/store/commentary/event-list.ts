@@ -15,10 +15,10 @@ import type { ViewState } from '../view/state.ts';
 import type { CommentaryState, EventListState } from './state.ts';
 
 export interface EventListActions {
-  setFeedFilter(filter: EventListState['filter'], server: ServerId): void;
+  setEventFilter(filter: EventListState['filter'], server: ServerId): void;
   showOlderEvents(): void;
   showWaitingEvents(): void;
-  holdFeed(held: boolean): void;
+  freezeEventList(held: boolean): void;
 }
 
 export interface EventList {
@@ -55,13 +55,13 @@ export function createEventList({ store, live, session, frames, player }: Depend
   let shownMatching = 0;
   let epoch = -1;
 
-  const update = (changes: Partial<EventListState>) => setState({ feed: { ...getState().feed, ...changes } });
+  const update = (changes: Partial<EventListState>) => setState({ eventList: { ...getState().eventList, ...changes } });
 
   async function query(before: EventsQuery['before']) {
-    const { feed, epoch: askedIn } = getState();
-    const { filter, server } = feed;
+    const { eventList, epoch: askedIn } = getState();
+    const { filter, server } = eventList;
     const reply = await session.request({ type: 'getEvents', query: { filter, server, before, limit: PAGE } });
-    const { feed: now, epoch: current } = getState();
+    const { eventList: now, epoch: current } = getState();
     if (!reply?.ok || askedIn !== current) return null;
     return now.filter === filter && now.server === server ? reply.value : null;
   }
@@ -76,8 +76,8 @@ export function createEventList({ store, live, session, frames, player }: Depend
   }
 
   function showNewest({ rows: newest, matching, total }: EventPage, most: number): void {
-    const { feed, epoch: current } = getState();
-    const { rows: before } = feed;
+    const { eventList, epoch: current } = getState();
+    const { rows: before } = eventList;
     const top = before[0]?.id ?? -1;
     const wentBack = top >= total;
     const anew = current !== epoch || before.length === 0;
@@ -116,26 +116,26 @@ export function createEventList({ store, live, session, frames, player }: Depend
   player.onTick((wall) => {
     const state = getState();
     if (wall - lastRowAt < PER_ROW || asked !== answered || !isShown(state)) return;
-    if (state.events <= seen && state.feed.waiting === 0) return;
+    if (state.events <= seen && state.eventList.waiting === 0) return;
     lastRowAt = wall;
     void askNewest(held ? 0 : 1);
   });
 
   const actions: EventListActions = {
-    setFeedFilter(filter, server) {
+    setEventFilter(filter, server) {
       update({ filter, server, rows: [], waiting: 0 });
       refresh();
     },
     async showOlderEvents() {
-      const { rows } = getState().feed;
+      const { rows } = getState().eventList;
       const oldest = rows.at(-1);
       if (!oldest) return;
       const answer = await query(oldest.id);
-      const { rows: now } = getState().feed;
+      const { rows: now } = getState().eventList;
       if (answer !== null && now.at(-1) === oldest) update({ rows: [...now, ...answer.rows].slice(0, 2 * MOST_ROWS) });
     },
     showWaitingEvents: () => void askNewest(Infinity),
-    holdFeed(on) {
+    freezeEventList(on) {
       held = on;
     },
   };

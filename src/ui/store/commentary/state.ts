@@ -3,9 +3,9 @@ import type { EventRow } from '../../../history/describe/types.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 
 export interface CommentaryState {
-  readonly feed: EventListState;
+  readonly eventList: EventListState;
   /** The text of the two ARIA live regions. */
-  readonly narration: { readonly polite: string; readonly alert: string };
+  readonly announcements: { readonly polite: string; readonly alert: string };
   readonly hint: 'crashLeader' | 'none';
 }
 
@@ -22,7 +22,7 @@ export interface EventListState {
 }
 
 export const initialCommentaryState: CommentaryState = {
-  feed: { filter: 'key', server: 0, rows: [], matching: 0, total: 0, waiting: 0 },
-  narration: { polite: '', alert: '' },
+  eventList: { filter: 'key', server: 0, rows: [], matching: 0, total: 0, waiting: 0 },
+  announcements: { polite: '', alert: '' },
   hint: 'none',
 };

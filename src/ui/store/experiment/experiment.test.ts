@@ -35,7 +35,7 @@ function begin(settings = randomTimeouts.settings.slice(-2)) {
   );
   const counts = () => useExperiment.getState().lines.map(({ trials }) => trials.length);
   const lockIn = () => {
-    experimentActions.expect({ fastest: settings[0]!.id, longestTail: settings[1]!.id });
+    experimentActions.setPrediction({ fastest: settings[0]!.id, longestTail: settings[1]!.id });
     experimentActions.start();
   };
   return { ...experimentActions, state: useExperiment.getState, benches, counts, lockIn };
@@ -43,7 +43,7 @@ function begin(settings = randomTimeouts.settings.slice(-2)) {
 
 describe('an experiment', () => {
   test('starts when both questions have been answered, and not before', () => {
-    const { start, expect: expects, state, benches } = begin();
+    const { start, setPrediction: expects, state, benches } = begin();
     start();
     expects({ fastest: '150-200' });
     start();
@@ -82,14 +82,14 @@ describe('an experiment', () => {
   });
 
   test('tries more on top of what was tried', async () => {
-    const { lockIn, setWanted, state, benches } = begin();
+    const { lockIn, setTrialCount, state, benches } = begin();
     lockIn();
     await benches[0]!.answer(9);
     await benches[0]!.answer(9);
-    setWanted(8);
+    setTrialCount(8);
     expect(state().phase).toBe('stopped');
     expect(state().lines.map(({ wanted }) => wanted)).toEqual([8, 8]);
-    setWanted(3);
+    setTrialCount(3);
     expect(state().lines.map(({ wanted }) => wanted)).toEqual([5, 5]);
   });
 
@@ -114,10 +114,10 @@ describe('an experiment', () => {
   });
 
   test('can be asked anew from nothing', async () => {
-    const { lockIn, askAnew, state, benches, counts } = begin();
+    const { lockIn, reset, state, benches, counts } = begin();
     lockIn();
     await benches[0]!.answer(4);
-    askAnew();
+    reset();
     expect(state()).toMatchObject({ phase: 'asking', expected: { fastest: '', longestTail: '' } });
     expect([counts(), benches[0]!.terminated]).toEqual([[0, 0], true]);
   });

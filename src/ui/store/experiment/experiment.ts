@@ -18,13 +18,13 @@ export interface ExperimentState {
 }
 
 export interface ExperimentActions {
-  expect(changes: Partial<ExperimentState['expected']>): void;
-  setWanted(trials: number): void;
+  setPrediction(changes: Partial<ExperimentState['expected']>): void;
+  setTrialCount(trials: number): void;
   /** Locks in what is expected, and tries whatever is missing. */
   start(): void;
   stop(): void;
   /** Forgets what was expected and what came. */
-  askAnew(): void;
+  reset(): void;
   /** Stopped, with what has come; the worker ends. */
   leave(): void;
   /** A trial as a scenario; null when the worker died. */
@@ -87,10 +87,10 @@ export function createExperimentStore(
   return {
     useExperiment,
     experimentActions: {
-      expect(changes) {
+      setPrediction(changes) {
         if (getState().phase === 'asking') setState(({ expected }) => ({ expected: { ...expected, ...changes } }));
       },
-      setWanted(wanted) {
+      setTrialCount(wanted) {
         const { phase, lines } = getState();
         if (phase === 'running') return;
         const next = linesFor(wanted, lines);
@@ -108,7 +108,7 @@ export function createExperimentStore(
         setState({ phase: 'stopped' });
         client.close();
       },
-      askAnew() {
+      reset() {
         client.close();
         setState(({ wanted }) => ({ ...NOTHING, lines: linesFor(wanted, []) }));
       },

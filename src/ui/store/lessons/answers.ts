@@ -10,11 +10,11 @@ import type { LessonState, OpenLesson } from './state.ts';
 export interface AnswerActions {
   /** Not yet locked in. */
   draftAnswer(answer: LessonAnswer | null): void;
-  lockIn(): void;
+  submitAnswer(): void;
   /** Of an option of the question, from 0 on. */
-  setHands(option: number, count: number): void;
+  setHandCount(option: number, count: number): void;
   /** Locks the count in and lets the run go on. */
-  reveal(): void;
+  revealAnswer(): void;
 }
 
 /** No room holds more people. */
@@ -27,7 +27,7 @@ export function createAnswerActions(
 ): AnswerActions {
   const asking = (): OpenLesson | null => {
     const { lesson } = getState();
-    return lesson?.standing.phase === 'asking' ? lesson : null;
+    return lesson?.position.phase === 'asking' ? lesson : null;
   };
 
   return {
@@ -35,30 +35,32 @@ export function createAnswerActions(
       const open = asking();
       if (open !== null) setState({ lesson: { ...open, draft } });
     },
-    lockIn() {
+    submitAnswer() {
       const open = asking();
-      const step = open?.lesson.steps[open.standing.step];
+      const step = open?.lesson.steps[open.position.step];
       if (!open || !step?.question || !isCompleteAnswer(step.question.prompt, open.draft)) return;
       const answer = open.draft;
       tell({ kind: 'lock', answer });
-      const verdict = getState().lesson?.verdict;
-      if (open.ofScenario || !verdict) return;
-      progress.answered({
+      const verdict = getState().lesson?.grade;
+      if (open.fromScenario || !verdict) return;
+      progress.recordAnswer({
         question: `${open.lesson.id}/${step.id}`,
         right: verdict.right,
         given: answerText(step.question.prompt, answer),
         misconception: verdict.wrong?.misconception ?? '',
       });
     },
-    setHands(option, count) {
+    setHandCount(option, count) {
       const open = asking();
-      if (open?.hands[option] === undefined || !Number.isFinite(count)) return;
+      if (open?.handCounts[option] === undefined || !Number.isFinite(count)) return;
       const counted = Math.min(MOST_HANDS, Math.max(0, Math.round(count)));
-      setState({ lesson: { ...open, hands: open.hands.map((before, i) => (i === option ? counted : before)) } });
+      setState({
+        lesson: { ...open, handCounts: open.handCounts.map((before, i) => (i === option ? counted : before)) },
+      });
     },
-    reveal() {
+    revealAnswer() {
       const open = asking();
-      if (open !== null) tell({ kind: 'lock', answer: { kind: 'hands', hands: open.hands } });
+      if (open !== null) tell({ kind: 'lock', answer: { kind: 'hands', hands: open.handCounts } });
     },
   };
 }

@@ -15,9 +15,9 @@ export interface LessonDriver {
    * Leads the run to where it has to stand; `arrived` is called once it does. Gives up what was wanted before. The answer
    * is '' or why its run cannot be opened, which `open` does where it is another one than before.
    */
-  lead(stand: PlaybackTarget, line: LoadedLessonRun, open?: Open): Promise<string>;
+  driveTo(stand: PlaybackTarget, line: LoadedLessonRun, open?: Open): Promise<string>;
   /** Where this place lies, once the lesson's own line is shown again; null where there is none. */
-  returnFor(place: RunMarker): Promise<Moment | null>;
+  locateMarker(place: RunMarker): Promise<Moment | null>;
   /** What is looked at is no longer ours, or nobody's. */
   stop(): void;
 }
@@ -27,7 +27,7 @@ type Open = (line: LoadedLessonRun) => Promise<string>;
 interface Dependencies {
   readonly store: SliceStore<RunState>;
   readonly player: Pick<Player, 'move'>;
-  readonly runs: Pick<Runs, 'begin'>;
+  readonly runs: Pick<Runs, 'load'>;
   readonly control: RunControl;
 }
 
@@ -57,7 +57,7 @@ export function createLessonDriver(
     return branches.length < 2 || branch === getRootBranch(branches, branch);
   }
 
-  const again: Open = ({ stored }) => runs.begin(stored, false);
+  const again: Open = ({ stored }) => runs.load(stored, false);
 
   async function opened(its: LoadedLessonRun, open: Open): Promise<string> {
     opening++;
@@ -74,7 +74,7 @@ export function createLessonDriver(
     return containsLessonRun(its, getState()) ? '' : opened(its, again);
   }
 
-  async function lead(stand: PlaybackTarget, its: LoadedLessonRun, open: Open = again): Promise<string> {
+  async function driveTo(stand: PlaybackTarget, its: LoadedLessonRun, open: Open = again): Promise<string> {
     const mine = ++turn;
     const isWanted = () => mine === turn;
     const moment = momentIn(its, stand.to);
@@ -107,13 +107,13 @@ export function createLessonDriver(
     line = held = null;
   }
 
-  async function returnFor(place: RunMarker): Promise<Moment | null> {
+  async function locateMarker(place: RunMarker): Promise<Moment | null> {
     const its = line;
     if (its === null || (await returnTo(its)) !== '') return null;
     return momentIn(its, place);
   }
 
-  return { lead, returnFor, stop };
+  return { driveTo, locateMarker, stop };
 }
 
 const momentIn = (line: LoadedLessonRun, place: RunMarker | null): Moment | null =>

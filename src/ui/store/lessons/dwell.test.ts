@@ -44,14 +44,14 @@ async function waysOf(lesson: Lesson, reducedMotion: boolean): Promise<readonly 
   const ways: Way[] = [];
   await comeToWords(scene);
   for (;;) {
-    const { step, phase } = state().lesson!.standing;
+    const { step, phase } = state().lesson!.position;
     if (phase === 'ended') return ways;
     seen = [];
     const from = environment.now;
     if (phase === 'asking') {
       await actions.draftAnswer(rightAnswer(lesson.steps[step]!.question!.prompt));
-      await actions.lockIn();
-    } else if (phase === 'observing') await actions.observe(rightObservation(lesson.steps[step]!.question!));
+      await actions.submitAnswer();
+    } else if (phase === 'observing') await actions.submitObservation(rightObservation(lesson.steps[step]!.question!));
     else if (phase === 'doing') await actions.skipTask();
     else await actions.continueLesson();
     await comeToWords(scene);
@@ -62,12 +62,12 @@ async function waysOf(lesson: Lesson, reducedMotion: boolean): Promise<readonly 
 
 async function comeToWords({ state, environment }: TestStore): Promise<void> {
   for (let pictures = 0; pictures < 2000; pictures++) {
-    if (WAITS.has(state().lesson?.standing.phase ?? '')) return;
+    if (WAITS.has(state().lesson?.position.phase ?? '')) return;
     await environment.picture(PICTURE);
     // What is loaded late comes by itself.
     if (pictures % 10 === 0) await new Promise((resolve) => setTimeout(resolve, 0));
   }
-  throw new Error(`It stands in ${JSON.stringify(state().lesson?.standing)}.`);
+  throw new Error(`It stands in ${JSON.stringify(state().lesson?.position)}.`);
 }
 
 /** How long each event that matters was to be seen; of what comes again and again the first two, and the decisive one. */

@@ -56,7 +56,7 @@ export interface LessonActions extends AnswerActions {
   /** To the step before. */
   backInLesson(): void;
   goToLessonStep(step: number): void;
-  observe(option: number): void;
+  submitObservation(option: number): void;
   /** The task is passed over. */
   skipTask(): void;
   /** Selects the event that proves the answer, or disproves the one that was given, and goes there. */
@@ -68,29 +68,29 @@ export interface LessonPlayer {
   /** `step` '': where the reader stopped. The answer is '' or a sentence that says why not. */
   openAt(id: string, step: string, how: LessonOpenMode): Promise<string>;
   /** A question that somebody has sent; `link`: the address that asks it. Answers as `openAt`. */
-  openAsked(asked: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string>;
+  openLinkedQuestion(asked: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string>;
 }
 
-type Origin = Pick<OpenLesson, 'ofScenario' | 'told' | 'link'>;
-const SYLLABUS: Origin = { ofScenario: false };
+type Origin = Pick<OpenLesson, 'fromScenario' | 'sourceScenario' | 'link'>;
+const SYLLABUS: Origin = { fromScenario: false };
 
 /** What keeps a question from being asked; '' for nothing. */
 const missingIn = (scenario: OpenScenario | null): string =>
   scenario?.story.map(({ question }) => (question === null ? '' : whyQuestionIncomplete(question))).find(Boolean) ?? '';
 
-const nameOf = ({ lesson, standing }: Pick<OpenLesson, 'lesson' | 'standing'>) => `${lesson.id}/${standing.step}`;
+const nameOf = ({ lesson, position }: Pick<OpenLesson, 'lesson' | 'position'>) => `${lesson.id}/${position.step}`;
 
 type State = ViewState & RunState & LessonState;
 
 interface Dependencies {
   readonly store: SliceStore<State>;
   readonly notices: Notices;
-  readonly player: Pick<Player, 'move' | 'play' | 'release'>;
+  readonly player: Pick<Player, 'move' | 'play' | 'endGuidance'>;
   readonly seek: Pick<SeekActions, 'seekEvent'>;
-  readonly capture: Pick<RunCapture, 'present'>;
-  readonly runs: Pick<Runs, 'begin' | 'visit'>;
+  readonly capture: Pick<RunCapture, 'getCurrent'>;
+  readonly runs: Pick<Runs, 'load' | 'switchTo'>;
   readonly branchActions: Pick<BranchActions, 'compareWith' | 'replayWith'>;
-  readonly scenarios: Pick<Scenarios, 'played' | 'actions'>;
+  readonly scenarios: Pick<Scenarios, 'load' | 'actions'>;
   readonly progress: ProgressTracker;
 }
 
@@ -119,7 +119,7 @@ export function createLessonPlayer({
 
   // Whoever has acted wants to see what comes of it.
   subscribe((state, before) => {
-    if (state.lesson?.standing.phase !== 'doing' || state.run === before.run || state.playing) return;
+    if (state.lesson?.position.phase !== 'doing' || state.run === before.run || state.playing) return;
     const acted = state.run?.commands.at(-1);
     if (acted?.at === state.clock && !isManualClockIdle(state) && !state.reducedMotion) player.play();
   });
@@ -127,8 +127,8 @@ export function createLessonPlayer({
   function tell(happening: LessonEvent): void {
     const { lesson: open } = getState();
     if (open === null) return;
-    const { step, phase } = open.standing;
-    const standing = reduceLesson(open.lesson, open.standing, happening);
+    const { step, phase } = open.position;
+    const standing = reduceLesson(open.lesson, open.position, happening);
     if (standing.step === step && standing.phase === phase && happening.kind !== 'goTo') return;
     become(open, standing);
     // What is passed over is not waited for.
@@ -136,40 +136,43 @@ export function createLessonPlayer({
     void follow(happening.kind === 'arrived');
   }
 
-  function become({ lesson, ofScenario, told, link, hands }: OpenLesson, standing: LessonPosition): void {
-    const step = lesson.steps[standing.step]!;
-    const { phase } = standing;
+  function become(
+    { lesson, fromScenario, sourceScenario, link, handCounts }: OpenLesson,
+    position: LessonPosition,
+  ): void {
+    const step = lesson.steps[position.step]!;
+    const { phase } = position;
     const { prompt } = step.question ?? {};
     const { lesson: before, size } = getState();
-    if (before && before.hands.length > 0) counted.set(nameOf(before), before.hands);
-    const asked = () => counted.get(nameOf({ lesson, standing })) ?? createEmptyHandCounts(prompt, size);
-    const last = told?.story.find((_, i) => stepMarker(i) === lesson.steps[standing.step - 1]?.id);
+    if (before && before.handCounts.length > 0) counted.set(nameOf(before), before.handCounts);
+    const asked = () => counted.get(nameOf({ lesson, position })) ?? createEmptyHandCounts(prompt, size);
+    const last = sourceScenario?.story.find((_, i) => stepMarker(i) === lesson.steps[position.step - 1]?.id);
     setState({
       lesson: {
         lesson,
-        ofScenario,
+        fromScenario,
         ...(link !== undefined && { link }),
-        ...(told && { told }),
-        ...(last && { toldUntil: last.moment.now }),
-        standing,
+        ...(sourceScenario && { sourceScenario }),
+        ...(last && { previousStepTime: last.moment.now }),
+        position,
         draft: null,
-        verdict: gradeAnswer(step, standing.answer),
-        hands: phase === 'going' ? [] : phase === 'asking' ? asked() : hands,
+        grade: gradeAnswer(step, position.answer),
+        handCounts: phase === 'going' ? [] : phase === 'asking' ? asked() : handCounts,
       },
     });
-    if (phase === 'going') look(lesson, standing.step);
-    if (ofScenario) return;
+    if (phase === 'going') look(lesson, position.step);
+    if (fromScenario) return;
     const ends = phase === 'ended';
-    progress.reached(lesson.id, (ends ? lesson.steps[0]! : step).id, ends);
+    progress.recordStep(lesson.id, (ends ? lesson.steps[0]! : step).id, ends);
   }
 
   /** How the step is best seen. */
   function look({ steps }: Lesson, step: number): void {
-    const { dock, comparing } = getState();
+    const { dock, comparedBranch } = getState();
     dockBefore ??= dock;
     const shows = steps.slice(0, step + 1).findLast((one) => one.shows !== undefined)?.shows;
     setState({ dock: shows === 'spaceTime' ? 'spaceTime' : 'timeline' });
-    if (comparing !== 0) branchActions.compareWith(0);
+    if (comparedBranch !== 0) branchActions.compareWith(0);
   }
 
   function afterArriving({ steps }: Lesson, standing: LessonPosition): void {
@@ -181,7 +184,7 @@ export function createLessonPlayer({
   }
 
   async function awaitTask({ until: { condition: name, args } }: LessonTask, standing: LessonPosition): Promise<void> {
-    if ((await control.watch({ name, args })) && getState().lesson?.standing === standing) tell({ kind: 'done' });
+    if ((await control.watch({ name, args })) && getState().lesson?.position === standing) tell({ kind: 'done' });
   }
 
   /** `arrived`: the run stands where the step wants it, and what the step does there is begun. */
@@ -190,9 +193,9 @@ export function createLessonPlayer({
     const problem = await lead((stand) => stand);
     if (problem !== '') {
       close();
-      notices.say('problem', lessonText.refused(problem));
-    } else if (arrived && lesson !== null && getState().lesson?.standing === lesson.standing) {
-      afterArriving(lesson.lesson, lesson.standing);
+      notices.show('problem', lessonText.refused(problem));
+    } else if (arrived && lesson !== null && getState().lesson?.position === lesson.position) {
+      afterArriving(lesson.lesson, lesson.position);
     }
   }
 
@@ -203,11 +206,11 @@ export function createLessonPlayer({
   ): Promise<string> {
     const { lesson } = getState();
     if (lesson === null || lineNamed === null) return '';
-    const stand = playbackTargetFor(lesson.lesson, lesson.standing);
+    const stand = playbackTargetFor(lesson.lesson, lesson.position);
     const line = await lineNamed(stand.run);
     // Meanwhile something else may have happened in it, which has led the run itself.
-    if (getState().lesson?.standing !== lesson.standing) return '';
-    return line === null ? lessonText.notThere : driver.lead(how(stand), line, open);
+    if (getState().lesson?.position !== lesson.position) return '';
+    return line === null ? lessonText.notThere : driver.driveTo(how(stand), line, open);
   }
 
   function close(): void {
@@ -227,19 +230,21 @@ export function createLessonPlayer({
 
   async function start(lesson: Lesson, step: number, origin: Origin, how: LessonOpenMode): Promise<string> {
     const named = createLessonRunLoader(lesson, scenarios);
-    const standing = startLesson(lesson, step);
-    const stand = playbackTargetFor(lesson, standing);
+    const position = startLesson(lesson, step);
+    const stand = playbackTargetFor(lesson, position);
     const line = await named(stand.run);
     // Nothing changes where its run cannot be had.
     if (line === null) return lessonText.notThere;
     driver.stop();
     runBefore = null;
     lineNamed = named;
-    const problem = await driver.lead(stand, line, ({ stored }) => {
+    const problem = await driver.driveTo(stand, line, ({ stored }) => {
       const opening =
-        how === 'first' ? runs.begin(stored, false) : runs.visit(stored, { playing: false, entry: how === 'entry' });
+        how === 'first'
+          ? runs.load(stored, false)
+          : runs.switchTo(stored, { playing: false, addHistoryEntry: how === 'entry' });
       // What was left is remembered as it was; what comes has the address of the lesson.
-      become({ lesson, ...origin, standing, draft: null, verdict: null, hands: [] }, standing);
+      become({ lesson, ...origin, position, draft: null, grade: null, handCounts: [] }, position);
       setState({ page: 'run' });
       return opening;
     });
@@ -252,9 +257,9 @@ export function createLessonPlayer({
     if ('problem' in found) return found.problem;
     const { lesson } = found;
     if (stepId === '')
-      return start(lesson, findResumeStep(lesson, findStep(lesson, progress.stepOf(id)).at), SYLLABUS, how);
+      return start(lesson, findResumeStep(lesson, findStep(lesson, progress.getResumeStep(id)).at), SYLLABUS, how);
     const { at, problem } = findStep(lesson, stepId);
-    if (problem !== '') notices.say('info', problem);
+    if (problem !== '') notices.show('info', problem);
     return start(lesson, at, SYLLABUS, how);
   }
 
@@ -264,20 +269,20 @@ export function createLessonPlayer({
 
   async function openScenarioAsLesson(): Promise<void> {
     const { scenario, branches } = getState();
-    const before = branches.length > 1 ? capture.present() : null;
-    const played = scenario && (await scenarios.played({ text: await textOf(scenario) }));
+    const before = branches.length > 1 ? capture.getCurrent() : null;
+    const played = scenario && (await scenarios.load({ text: await textOf(scenario) }));
     const lesson = played && lessonFromScenario(played, played.text, played.result);
-    if (lesson === null) return notices.say('info', lessonText.noNotes(missingIn(scenario)));
+    if (lesson === null) return notices.show('info', lessonText.noNotes(missingIn(scenario)));
     const told = Array.from({ length: getCurrentStep(getState()) + 1 }, (_, step) => stepMarker(step));
     // A step that the class watches past is no step.
     const here = lesson.steps.findLastIndex(({ id }) => told.includes(id));
     const problem = await start(
       lesson,
       Math.max(here, 0),
-      { ofScenario: true, ...(scenario && { told: scenario }) },
+      { fromScenario: true, ...(scenario && { sourceScenario: scenario }) },
       'there',
     );
-    if (problem !== '') notices.say('problem', problem);
+    if (problem !== '') notices.show('problem', problem);
     else runBefore = before;
   }
 
@@ -287,17 +292,17 @@ export function createLessonPlayer({
     const { known } = before;
     const seen = events <= known.events ? { at: clock, events } : { at: known.now, events: known.events };
     const stored = deepEqual(before.run.commands, run?.commands) ? { ...before, ...seen } : before;
-    void runs.visit(stored, { playing: false, entry: false });
+    void runs.switchTo(stored, { playing: false, addHistoryEntry: false });
   }
 
-  function openAsked(asked: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string> {
+  function openLinkedQuestion(asked: LinkedQuestion, link: string, how: LessonOpenMode): Promise<string> {
     const lesson = lessonFromQuestion(asked);
-    return start(lesson, lesson.steps.length - 1, { ofScenario: true, link }, how);
+    return start(lesson, lesson.steps.length - 1, { fromScenario: true, link }, how);
   }
 
   function continueLesson(): void {
     const { lesson } = getState();
-    const phase = lesson?.standing.phase;
+    const phase = lesson?.position.phase;
     // Who does not want to wait is put there at once; who has stopped it to look goes on.
     if (phase === 'going') void lead((stand) => ({ ...stand, mode: 'jump' }));
     else if (phase === 'watching' || phase === 'replaying') void lead((stand) => ({ ...stand, from: null }));
@@ -306,11 +311,11 @@ export function createLessonPlayer({
 
   function showProof(which: 'right' | 'wrong'): void {
     const { lesson } = getState();
-    const step = lesson?.lesson.steps[lesson.standing.step];
-    if (!lesson || !step?.question || lesson.standing.phase !== 'explaining') return;
+    const step = lesson?.lesson.steps[lesson.position.step];
+    if (!lesson || !step?.question || lesson.position.phase !== 'explaining') return;
     const { proof, until } = step.question;
-    const place = (which === 'wrong' ? lesson.verdict?.wrong?.proof : proof) ?? until;
-    void driver.returnFor(place).then((moment) => {
+    const place = (which === 'wrong' ? lesson.grade?.wrong?.proof : proof) ?? until;
+    void driver.locateMarker(place).then((moment) => {
       if (moment !== null && moment.events > 0) seek.seekEvent(moment.events - 1);
     });
   }
@@ -320,7 +325,7 @@ export function createLessonPlayer({
     const { PLAYLISTS } = await import('../../../content/index.ts');
     const { lesson, progress: before } = getState();
     const plan = PLAYLISTS.find((one) => one.id === before.plan);
-    const isOver = lesson?.standing.phase === 'ended' && lesson.lesson.id === plan?.lessons.at(-1);
+    const isOver = lesson?.position.phase === 'ended' && lesson.lesson.id === plan?.lessons.at(-1);
     return plan?.lessons.includes(id) && !isOver ? plan.id : '';
   }
 
@@ -328,8 +333,8 @@ export function createLessonPlayer({
     async openLesson(id, step = '', given) {
       const plan = given ?? (await planWith(id));
       const problem = await openAt(id, step, 'entry');
-      if (problem !== '') notices.say('problem', problem);
-      else progress.follows(plan);
+      if (problem !== '') notices.show('problem', problem);
+      else progress.setPlan(plan);
     },
     openScenarioAsLesson,
     leaveLesson() {
@@ -338,22 +343,22 @@ export function createLessonPlayer({
       const before = runBefore;
       free();
       // Nothing waits any more.
-      notices.dismissAll(({ at }) => at === 'transport');
+      notices.dismissAll(({ place }) => place === 'transport');
       // Its run is what it was, and tells its notes again.
-      if (lesson.told) setState({ scenario: lesson.told });
+      if (lesson.sourceScenario) setState({ scenario: lesson.sourceScenario });
       if (before) goBackTo(before);
     },
     continueLesson,
     backInLesson() {
       const { lesson } = getState();
       if (lesson === null) return;
-      const { step, phase } = lesson.standing;
+      const { step, phase } = lesson.position;
       // From the end it leads to the last step again.
       tell({ kind: 'goTo', step: phase === 'ended' ? step : step - 1 });
     },
     goToLessonStep: (step) => tell({ kind: 'goTo', step }),
     ...createAnswerActions(store, progress, tell),
-    observe: (option) => tell({ kind: 'observe', option }),
+    submitObservation: (option) => tell({ kind: 'observe', option }),
     skipTask() {
       tell({ kind: 'done' });
       tell({ kind: 'continue' });
@@ -361,5 +366,5 @@ export function createLessonPlayer({
     showProof,
   };
 
-  return { actions, openAt, openAsked };
+  return { actions, openAt, openLinkedQuestion };
 }

@@ -93,7 +93,7 @@ test('every step of every lesson can be come to by its link', { tags: ['slow'] }
       await advanceToPhase(scene, 'reading', 'asking', 'doing');
       const { events, hold, end, lesson } = state();
       const name = `${id}/${step.id}`;
-      expect(lesson!.standing, name).toMatchObject({ step: i });
+      expect(lesson!.position, name).toMatchObject({ step: i });
       if (hold === null) continue;
       expect(events, name).toBeLessThanOrEqual(hold.events);
       expect(end.events, name).toBeLessThanOrEqual(hold.events);
@@ -113,11 +113,11 @@ test('two futures side by side: the run, and the same with its rule', async () =
   const { actions, state } = scene;
   await actions.openLesson('two-futures', 'both');
   await advanceToPhase(scene, 'reading');
-  await until(() => expect(state()).toMatchObject({ comparing: 1, unsafe: [] }));
+  await until(() => expect(state()).toMatchObject({ comparedBranch: 1, unsafe: [] }));
   expect(state().branches).toHaveLength(2);
   await actions.goToLessonStep(0);
   await advanceToPhase(scene, 'reading', 'asking');
-  expect(state()).toMatchObject({ comparing: 0, branch: 1 });
+  expect(state()).toMatchObject({ comparedBranch: 0, branch: 1 });
 });
 
 test('two futures side by side: what PreVote spares the others when a server comes back', async () => {
@@ -125,7 +125,7 @@ test('two futures side by side: what PreVote spares the others when a server com
   const { actions, state } = scene;
   await actions.openLesson('back-with-term-17', 'side-by-side');
   await advanceToPhase(scene, 'reading');
-  await until(() => expect(state()).toMatchObject({ comparing: 1, branch: 2 }));
+  await until(() => expect(state()).toMatchObject({ comparedBranch: 1, branch: 2 }));
   expect(
     state()
       .servers.slice(1)
@@ -136,7 +136,7 @@ test('two futures side by side: what PreVote spares the others when a server com
 describe('questions apart from lessons', () => {
   test('are due with the lesson that they belong to, and answered once for now', async () => {
     const { actions, state } = await startTestStore();
-    expect(await actions.fetchDue()).toEqual([]);
+    expect(await actions.fetchDueQuizItems()).toEqual([]);
     const lesson = LESSONS.find(({ quiz }) => quiz.length > 0)!;
     const progress = { lessons: { [lesson.id]: { step: lesson.steps[0]!.id, done: true } }, answers: [] };
     const [due] = await dueAfter(progress);
@@ -150,10 +150,10 @@ describe('questions apart from lessons', () => {
 
   test('are proven by a run, at the moment that proves it', async () => {
     const { actions, state } = await startTestStore();
-    await actions.openProof('q01');
+    await actions.openQuizProof('q01');
     await until(() => expect(state().selection.kind).toBe('event'));
     expect(state()).toMatchObject({ page: 'run', playing: false, selection: { event: state().events - 1 } });
-    await actions.openProof('q99');
+    await actions.openQuizProof('q99');
     expect(state().notices.at(-1)?.text).toBe('There is no question “q99”.');
   });
 });
@@ -163,7 +163,7 @@ async function dueAfter(progress: LessonProgress): Promise<readonly Due[]> {
   const store = new FakeStorage();
   store.setItem('raftarium.progress', JSON.stringify(progress));
   const { actions } = await startTestStore((environment) => (environment.store = store));
-  const due = await actions.fetchDue();
+  const due = await actions.fetchDueQuizItems();
   expect(due.length).toBeGreaterThan(0);
   return due;
 }

@@ -18,10 +18,10 @@ export interface LoadedLessonRun {
 
 export async function loadLessonRun(
   source: LessonRunSource | InlineLessonRun,
-  scenarios: Pick<Scenarios, 'played'>,
+  scenarios: Pick<Scenarios, 'load'>,
 ): Promise<LoadedLessonRun | null> {
   if ('run' in source) return fromGivenRun(source);
-  const played = await scenarios.played(source);
+  const played = await scenarios.load(source);
   if (played === null) return null;
   const { result, title, text } = played;
   const { scenario, ...stored } = toScenarioRun(result, { name: '', title, text });
@@ -48,7 +48,7 @@ function fromGivenRun({ title, run, markers }: InlineLessonRun): LoadedLessonRun
 /** Played when it is first needed. */
 export function createLessonRunLoader(
   { runs }: Lesson,
-  scenarios: Pick<Scenarios, 'played'>,
+  scenarios: Pick<Scenarios, 'load'>,
 ): (run: string) => Promise<LoadedLessonRun | null> {
   const lines = new Map<string, Promise<LoadedLessonRun | null>>();
   return (run) => {

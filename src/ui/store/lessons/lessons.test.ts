@@ -35,10 +35,10 @@ test('a lesson opens at its start, held before its first question, in an entry o
 test('the recorded answer and the exported results have both lines of the chosen option', async () => {
   const { actions, state } = await openTestLesson('s3-is-asked-twice');
   await actions.draftAnswer({ kind: 'choice', option: 0 });
-  await actions.lockIn();
+  await actions.submitAnswer();
   const given = 'No. It has given its vote of term 1.';
   expect(state().progress.answers).toMatchObject([{ given }]);
-  expect(await actions.fetchResults()).toContain(given);
+  expect(await actions.fetchResultsCsv()).toContain(given);
 });
 
 test('a question holds the run until it is answered, and a wrong look brings a slow replay', async () => {
@@ -53,29 +53,29 @@ test('a question holds the run until it is answered, and a wrong look brings a s
   await scene.environment.pass(500);
   expect(state().events).toBe(before);
 
-  actions.lockIn();
+  actions.submitAnswer();
   await scene.environment.pass(100);
   expect(standing(scene).phase, 'nothing was chosen').toBe('asking');
   const wrong = wrongAnswers(asked.prompt, 5).at(-1)!;
   await actions.draftAnswer(wrong);
   expect(state().lesson!.draft).toEqual(wrong);
-  await actions.lockIn();
+  await actions.submitAnswer();
   expect(standing(scene).phase).toBe('watching');
   await advanceToPhase(scene, 'observing');
   const after = state().events;
   expect(after).toBeGreaterThan(before);
-  await actions.observe(wrongObservation(asked));
+  await actions.submitObservation(wrongObservation(asked));
   expect(standing(scene).phase).toBe('replaying');
   await scene.until(({ events }) => events === before);
   await advanceToPhase(scene, 'observing');
   expect(state().events).toBe(after);
-  await actions.observe(rightObservation(asked));
+  await actions.submitObservation(rightObservation(asked));
   expect(standing(scene)).toMatchObject({
     phase: 'explaining',
     observed: [wrongObservation(asked), rightObservation(asked)],
   });
-  expect(state().lesson!.verdict).toMatchObject({ right: false });
-  expect(state().lesson!.verdict!.wrong!.misconception).not.toBe('');
+  expect(state().lesson!.grade).toMatchObject({ right: false });
+  expect(state().lesson!.grade!.wrong!.misconception).not.toBe('');
 
   await actions.showProof('right');
   await until(() => expect(state().selection).toEqual({ kind: 'event', event: after - 1 }));
@@ -87,16 +87,16 @@ async function goThrough(scene: TestStore): Promise<void> {
   for (;;) {
     await advanceToPhase(scene, 'reading', 'asking', 'observing', 'explaining', 'ended', 'doing');
     const { lesson } = scene.state();
-    const { question } = lesson!.lesson.steps[lesson!.standing.step]!;
-    switch (lesson!.standing.phase) {
+    const { question } = lesson!.lesson.steps[lesson!.position.step]!;
+    switch (lesson!.position.phase) {
       case 'ended':
         return;
       case 'asking':
         await scene.actions.draftAnswer(rightAnswer(question!.prompt));
-        await scene.actions.lockIn();
+        await scene.actions.submitAnswer();
         break;
       case 'observing':
-        await scene.actions.observe(rightObservation(question!));
+        await scene.actions.submitObservation(rightObservation(question!));
         break;
       case 'doing':
         await scene.actions.skipTask();
@@ -115,7 +115,7 @@ test('is gone through to its end, and the next time begins at its start', async 
   expect(progress.lessons[LESSON_ID]).toEqual({ step: LESSON.steps[0]!.id, done: true });
   const questions = LESSON.steps.filter(({ question }) => question !== undefined);
   expect(progress.answers.map(({ right }) => right)).toEqual(questions.map(() => true));
-  const table = (await scene.actions.fetchResults()).split('\r\n');
+  const table = (await scene.actions.fetchResultsCsv()).split('\r\n');
   expect(table[0]).toBe('when,question,given,right,misconception');
   expect(table).toHaveLength(questions.length + 2);
   expect(table[1]).toContain(`${LESSON_ID}/${questions[0]!.id}`);
@@ -269,8 +269,8 @@ test('a run that was presented has its other futures afterwards, and stands wher
   actions.stepBack();
   await until(() => expect(state().events).toBe(events));
   await actions.command('crash', { server: 1 });
-  await actions.tellHere('note');
-  actions.changeStep(0, { note: 'S1 is down.' });
+  await actions.addStoryStep('note');
+  actions.updateStoryStep(0, { note: 'S1 is down.' });
   const { branches, branch, scenario } = state();
   await actions.openScenarioAsLesson();
   await advanceToPhase(scene, 'reading');
@@ -291,21 +291,21 @@ test('a scenario is a lesson of its own notes and questions, of which nothing is
   await until(() => expect(state().events).toBe(story[1]!.moment.events));
   await actions.openScenarioAsLesson();
   await advanceToPhase(scene, 'reading', 'asking');
-  expect(state().lesson).toMatchObject({ ofScenario: true, lesson: { title: state().scenario!.title } });
+  expect(state().lesson).toMatchObject({ fromScenario: true, lesson: { title: state().scenario!.title } });
   expect(state().lesson!.lesson.steps).toHaveLength(story.length);
   expect(standing(scene).step, 'where one stands').toBe(1);
-  expect(state().lesson!.toldUntil, 'what is older than the step before is past').toBe(story[0]!.moment.now);
+  expect(state().lesson!.previousStepTime, 'what is older than the step before is past').toBe(story[0]!.moment.now);
   const asks = story.findIndex(({ question }) => question !== null);
   await actions.goToLessonStep(asks);
   await advanceToPhase(scene, 'asking');
   expect(state()).toMatchObject({ events: story[asks]!.moment.events, hold: story[asks]!.moment });
-  await actions.setHands(0, 7);
-  await actions.setHands(1, 3.4);
-  await actions.setHands(99, 1);
-  expect(state().lesson!.hands.slice(0, 2)).toEqual([7, 3]);
-  await actions.reveal();
+  await actions.setHandCount(0, 7);
+  await actions.setHandCount(1, 3.4);
+  await actions.setHandCount(99, 1);
+  expect(state().lesson!.handCounts.slice(0, 2)).toEqual([7, 3]);
+  await actions.revealAnswer();
   await advanceToPhase(scene, 'explaining');
-  expect(state().lesson).toMatchObject({ verdict: null, standing: { answer: { kind: 'hands' } } });
+  expect(state().lesson).toMatchObject({ grade: null, position: { answer: { kind: 'hands' } } });
   expect(state().events).toBe(story[asks + 1]!.moment.events);
   expect(state().progress).toEqual({ lessons: {}, answers: [] });
   // A step back by mistake costs no count.
@@ -313,7 +313,7 @@ test('a scenario is a lesson of its own notes and questions, of which nothing is
   await advanceToPhase(scene, 'reading', 'asking');
   await actions.goToLessonStep(asks);
   await advanceToPhase(scene, 'asking');
-  expect(state().lesson!.hands.slice(0, 2)).toEqual([7, 3]);
+  expect(state().lesson!.handCounts.slice(0, 2)).toEqual([7, 3]);
   await actions.leaveLesson();
   expect(state()).toMatchObject({ lesson: null, scenario });
 });

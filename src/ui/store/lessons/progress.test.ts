@@ -17,14 +17,14 @@ const answer = (question: string) => ({ question, right: true, given: 'S1', misc
 test('nothing that either tab has kept is lost', () => {
   const store = new FakeStorage();
   const [one, two] = [tab(store), tab(store)];
-  one.progress.follows('plan');
-  one.progress.reached('first', 'end', true);
-  one.progress.answered(answer('a'));
-  two.progress.reached('second', 'middle', false);
-  two.progress.answered(answer('b'));
-  one.progress.reached('third', 'start', false);
-  expect(two.progress.stepOf('third')).toBe('start');
-  two.progress.reached('first', 'start', false);
+  one.progress.setPlan('plan');
+  one.progress.recordStep('first', 'end', true);
+  one.progress.recordAnswer(answer('a'));
+  two.progress.recordStep('second', 'middle', false);
+  two.progress.recordAnswer(answer('b'));
+  one.progress.recordStep('third', 'start', false);
+  expect(two.progress.getResumeStep('third')).toBe('start');
+  two.progress.recordStep('first', 'start', false);
 
   const kept = JSON.parse(store.getItem('raftarium.progress')!) as unknown;
   expect(kept).toMatchObject({
@@ -44,20 +44,20 @@ test('nothing that either tab has kept is lost', () => {
 test('what was erased in one tab does not come back from the other', () => {
   const store = new FakeStorage();
   const [one, two] = [tab(store), tab(store)];
-  one.progress.answered(answer('a'));
-  two.progress.answered(answer('b'));
+  one.progress.recordAnswer(answer('a'));
+  two.progress.recordAnswer(answer('b'));
   one.progress.erase();
-  two.progress.answered(answer('c'));
+  two.progress.recordAnswer(answer('c'));
   expect(two.known().answers).toMatchObject([{ question: 'c' }]);
 });
 
 test('where storage fails the tab itself remembers, and keeps it as soon as it can', () => {
   const { progress, known, environment } = tab(null);
-  progress.answered(answer('a'));
-  progress.answered(answer('b'));
+  progress.recordAnswer(answer('a'));
+  progress.recordAnswer(answer('b'));
   expect(known().answers).toHaveLength(2);
   environment.store = new FakeStorage();
-  tab(environment.store as FakeStorage).progress.answered(answer('c'));
-  progress.answered(answer('d'));
+  tab(environment.store as FakeStorage).progress.recordAnswer(answer('c'));
+  progress.recordAnswer(answer('d'));
   expect(known().answers.map(({ question }) => question)).toEqual(['c', 'a', 'b', 'd']);
 });

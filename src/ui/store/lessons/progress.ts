@@ -15,11 +15,11 @@ export interface ProgressTracker {
   /** Reads the stored progress into the state. Another tab may have changed it since the last call. */
   load(): void;
   /** Where to go on in a lesson: the step's id; '' for its start. */
-  stepOf(lesson: string): string;
-  reached(lesson: string, step: string, done: boolean): void;
+  getResumeStep(lesson: string): string;
+  recordStep(lesson: string, step: string, done: boolean): void;
   /** '' for no plan. */
-  follows(plan: string): void;
-  answered(answer: Omit<GivenAnswer, 'when'>): void;
+  setPlan(plan: string): void;
+  recordAnswer(answer: Omit<GivenAnswer, 'when'>): void;
   erase(): void;
 }
 
@@ -47,28 +47,28 @@ export function createProgressTracker({ store, storage }: Dependencies): Progres
 
   return {
     load: () => setState({ progress: storage.load(KEY, readProgress) ?? getState().progress }),
-    stepOf: (lesson) => latest().lessons[lesson]?.step ?? '',
-    reached: (lesson, step, ends) =>
+    getResumeStep: (lesson) => latest().lessons[lesson]?.step ?? '',
+    recordStep: (lesson, step, ends) =>
       keep((progress) => {
         const before = progress.lessons[lesson];
         const done = ends || (before?.done ?? false);
         if (before?.step === step && before.done === done) return progress;
         return { ...progress, lessons: { ...progress.lessons, [lesson]: { step, done } } };
       }),
-    follows: (plan) =>
+    setPlan: (plan) =>
       keep((progress) => {
         const { plan: before = '', ...rest } = progress;
         if (before === plan) return progress;
         return plan === '' ? rest : { ...rest, plan };
       }),
-    answered(answer) {
+    recordAnswer(answer) {
       const given = { ...answer, when: new Date().toISOString() };
       keep((progress) => ({ ...progress, answers: [...progress.answers, given].slice(-MOST_ANSWERS) }));
     },
     erase() {
       unkept = [];
       setState({ progress: NOTHING });
-      storage.forget(KEY);
+      storage.remove(KEY);
     },
   };
 }

@@ -14,35 +14,35 @@ import { lessonText } from './text.ts';
 
 export interface QuizActions {
   /** What is due to be asked, of items already met and, with a part, of that part. */
-  fetchDue(): Promise<readonly Due[]>;
+  fetchDueQuizItems(): Promise<readonly Due[]>;
   /** Opens “Check yourself” at this question, in the guise of that number from 0 on. */
-  openQuestion(item: string, form: number): void;
+  openQuizItem(item: string, form: number): void;
   /** Keeps an answer to a quiz item. */
   answerQuiz(due: Due, option: number): void;
   /** The run that proves it, at the moment that proves it. */
-  openProof(item: string): Promise<void>;
+  openQuizProof(item: string): Promise<void>;
 }
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & LessonState>;
   readonly notices: Notices;
   readonly pages: Pick<PageActions, 'setPage'>;
-  readonly runs: Pick<Runs, 'visit'>;
-  readonly scenarios: Pick<Scenarios, 'played' | 'runOf'>;
-  readonly progress: Pick<ProgressTracker, 'answered'>;
+  readonly runs: Pick<Runs, 'switchTo'>;
+  readonly scenarios: Pick<Scenarios, 'load' | 'loadRun'>;
+  readonly progress: Pick<ProgressTracker, 'recordAnswer'>;
 }
 
 export function createQuiz({ store, notices, pages, runs, scenarios, progress }: Dependencies): QuizActions {
   return {
-    async fetchDue() {
+    async fetchDueQuizItems() {
       const { LESSONS, QUIZ } = await import('../../../content/index.ts');
       const { lessons, answers } = store.getState().progress;
       const done = Object.keys(lessons).filter((id) => lessons[id]!.done);
       return dueQuizItems(QUIZ, LESSONS, { done, answers });
     },
-    openQuestion(item, form) {
+    openQuizItem(item, form) {
       pages.setPage('quiz');
-      store.setState({ asked: { item, form } });
+      store.setState({ quizPreset: { item, form } });
     },
     answerQuiz({ item, form, asked }, option) {
       const chosen = asked.answers[option];
@@ -50,21 +50,21 @@ export function createQuiz({ store, notices, pages, runs, scenarios, progress }:
       const { right, wrong } = gradeOption(chosen);
       const given = optionText(chosen);
       const misconception = wrong?.misconception ?? '';
-      progress.answered({ question: quizVariantKey(item.id, form), right, given, misconception });
+      progress.recordAnswer({ question: quizVariantKey(item.id, form), right, given, misconception });
     },
-    async openProof(id) {
+    async openQuizProof(id) {
       const { QUIZ } = await import('../../../content/index.ts');
       const item = QUIZ.find((one) => one.id === id);
-      if (item === undefined) return notices.say('problem', lessonText.noItem(id));
+      if (item === undefined) return notices.show('problem', lessonText.noItem(id));
       const { run, at } = item.proof;
       const line = await loadLessonRun(run, scenarios);
       const moment = line?.momentOf(at);
-      if (line === null || moment === undefined) return notices.say('problem', lessonText.noProof);
+      if (line === null || moment === undefined) return notices.show('problem', lessonText.noProof);
       // A scenario of the library is opened as one: its notes tell more.
-      const stored = ('scenario' in run ? await scenarios.runOf(run.scenario) : null) ?? line.stored;
+      const stored = ('scenario' in run ? await scenarios.loadRun(run.scenario) : null) ?? line.stored;
       const standing = { ...stored, at: moment.now, events: moment.events };
-      const problem = await runs.visit(standing, { playing: false, entry: true });
-      if (problem !== '') return notices.say('problem', lessonText.refused(problem));
+      const problem = await runs.switchTo(standing, { playing: false, addHistoryEntry: true });
+      if (problem !== '') return notices.show('problem', lessonText.refused(problem));
       const event = moment.events - 1;
       store.setState({ page: 'run', ...(event >= 0 && { selection: { kind: 'event', event } }) });
     },

@@ -14,7 +14,7 @@ type State = ViewState & RunState & LessonState;
 const PREDICTING: readonly LessonPhase[] = ['asking', 'watching', 'observing', 'replaying'];
 
 export function whyNoCommand({ lesson, presenting }: State): string {
-  if (lesson === null || !PREDICTING.includes(lesson.standing.phase)) return '';
+  if (lesson === null || !PREDICTING.includes(lesson.position.phase)) return '';
   // In front of a class nothing is locked in.
   return presenting ? lessonText.revealFirst : lessonText.predictFirst;
 }
@@ -26,12 +26,12 @@ const whyNoUndo = ({ lesson, scenario, run }: State): string =>
     : '';
 
 const whyHeld = ({ lesson }: State): string =>
-  /asking|observing/.test(lesson?.standing.phase ?? '') ? storeText.waitsForAnswer : storeText.waitsForLesson;
+  /asking|observing/.test(lesson?.position.phase ?? '') ? storeText.waitsForAnswer : storeText.waitsForLesson;
 
 export const createLessonPolicy = (getState: () => State): LessonPolicy => ({
   isLessonOpen: () => getState().lesson !== null,
   whyNoCommand: () => whyNoCommand(getState()),
   whyNoUndo: () => whyNoUndo(getState()),
   whyHeld: () => whyHeld(getState()),
-  getPresentedScenario: () => getState().lesson?.told,
+  getPresentedScenario: () => getState().lesson?.sourceScenario,
 });

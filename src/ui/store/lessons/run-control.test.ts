@@ -15,7 +15,7 @@ const VIEW = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages
 /** Two seconds are known; the present stands at the start. */
 async function known(clock: 'auto' | 'manual' = 'auto') {
   const scene = await startTestStore();
-  await scene.runs.begin(toStoredRun({ ...defaultRun(1), clock }), false);
+  await scene.runs.load(toStoredRun({ ...defaultRun(1), clock }), false);
   const { request } = scene.session;
   const { state, environment } = scene;
   if (clock === 'auto') await request({ type: 'advance', to: 2 * SECOND, budgetMs: 1e9, stopOnKey: false, view: VIEW });
@@ -77,7 +77,7 @@ describe.each(['auto', 'manual'] as const)('under the clock %s', (clock) => {
     await untilPaused();
     expect(stands()).toEqual(half);
     const said = () => state().notices.map(({ text }) => text);
-    for (const press of [actions.play, actions.step, actions.goToEnd, actions.nextKey, actions.nextMessage]) {
+    for (const press of [actions.play, actions.step, actions.goToEnd, actions.nextKeyEvent, actions.nextMessage]) {
       press();
       await flushPromises();
       await flushPromises();
@@ -107,7 +107,7 @@ test('with a question open it is the answer that the run waits for', async () =>
   const { holding, store, half, actions, state } = await known();
   await holding.hold(half);
   await holding.jumpTo(half);
-  store.setState({ lesson: { standing: { phase: 'asking' } } as never });
+  store.setState({ lesson: { position: { phase: 'asking' } } as never });
   actions.play();
   expect(state().notices.map(({ text }) => text)).toEqual([storeText.waitsForAnswer]);
 });

@@ -26,7 +26,7 @@ export interface RunControl {
 
 interface Dependencies {
   readonly store: SliceStore<RunState>;
-  readonly player: Pick<Player, 'move' | 'play' | 'release'>;
+  readonly player: Pick<Player, 'move' | 'play' | 'endGuidance'>;
 }
 
 export function createRunControl({ store, player }: Dependencies): RunControl {
@@ -73,7 +73,7 @@ export function createRunControl({ store, player }: Dependencies): RunControl {
         (state) => state.epoch !== epoch,
         (give) => (leaveWay = give),
       );
-      player.release(way);
+      player.endGuidance(way);
       return came;
     },
     async jumpTo(moment) {

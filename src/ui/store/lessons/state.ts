@@ -19,20 +19,20 @@ export const initialLessonState: LessonState = {
 export interface OpenLesson {
   readonly lesson: Lesson;
   /** Made of a scenario's own notes and questions, for a class: nothing of it is kept. */
-  readonly ofScenario: boolean;
+  readonly fromScenario: boolean;
   /** The scenario that it is made of, which tells its notes again once the lesson is left; absent elsewhere. */
-  readonly told?: OpenScenario;
+  readonly sourceScenario?: OpenScenario;
   /** What the address says while a question is open that came by it; absent elsewhere. */
   readonly link?: string;
   /** When the step before this one was told, in a scenario; absent elsewhere. */
-  readonly toldUntil?: Micros;
-  readonly standing: LessonPosition;
+  readonly previousStepTime?: Micros;
+  readonly position: LessonPosition;
   /** What is being answered on the picture or by a field, before it is locked in. */
   readonly draft: LessonAnswer | null;
   /** Of what was locked in; null while asking, and for a class. */
-  readonly verdict: AnswerGrade | null;
+  readonly grade: AnswerGrade | null;
   /** Hands for each option of the question, typed or tapped; all 0 before. */
-  readonly hands: readonly number[];
+  readonly handCounts: readonly number[];
 }
 
 /** What is known of the reader, on this device alone. */

@@ -18,7 +18,7 @@ export interface Syllabus {
 export interface SyllabusActions {
   fetchSyllabus(): Promise<Syllabus>;
   /** The user's answers as CSV, with a header row. */
-  fetchResults(): Promise<string>;
+  fetchResultsCsv(): Promise<string>;
   eraseProgress(): void;
 }
 
@@ -34,10 +34,10 @@ export function createSyllabus({ store, notices, progress }: Dependencies): Syll
       const { SYLLABUS_PARTS, LESSONS, PLAYLISTS, QUIZ } = await import('../../../content/index.ts');
       return { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
     },
-    fetchResults: () => Promise.resolve(formatResultsCsv(store.getState().progress.answers)),
+    fetchResultsCsv: () => Promise.resolve(formatResultsCsv(store.getState().progress.answers)),
     eraseProgress() {
       progress.erase();
-      notices.say('info', lessonText.erased);
+      notices.show('info', lessonText.erased);
     },
   };
 }

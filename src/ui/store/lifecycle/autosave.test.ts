@@ -11,7 +11,7 @@ describe('what is kept', () => {
   test('a run of another version of the simulator opens, and says so', async () => {
     const { runs, state } = await startTestStore();
     const run = { ...defaultRun(7), simulatorVersion: 99 };
-    expect(await runs.visit(toStoredRun(run), { playing: false, entry: true })).toBe('');
+    expect(await runs.switchTo(toStoredRun(run), { playing: false, addHistoryEntry: true })).toBe('');
     expect(state().run!.seed).toBe(7);
     expect(state().notices.at(-1)!.text).toContain('simulator version 99');
   });
@@ -26,13 +26,13 @@ describe('what is kept', () => {
     const { clock } = first.state();
 
     const { state, actions, environment } = await startTestStore((s) => (s.store = storage));
-    expect(state().continuable).toEqual({ at: clock, commands: 1 });
+    expect(state().previousRun).toEqual({ at: clock, commands: 1 });
     // Watching the default run for a while does not push out the one that is still offered.
     await environment.pass(5000);
     environment.leave();
-    actions.continueRun();
+    actions.continuePreviousRun();
     await flushPromises();
-    expect(state()).toMatchObject({ playing: false, clock, continuable: null });
+    expect(state()).toMatchObject({ playing: false, clock, previousRun: null });
     expect(state().run!.commands).toHaveLength(1);
     expect(state().servers[2]).toMatchObject({ status: 'down' });
   });
@@ -48,7 +48,7 @@ describe('what is kept', () => {
     const run = { ...defaultRun(1, 3), clock: 'manual', initial };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: 0 }));
     const { state, actions } = await startTestStore((s) => (s.store = storage));
-    actions.continueRun();
+    actions.continuePreviousRun();
     await flushPromises();
     expect(
       state()
@@ -59,7 +59,7 @@ describe('what is kept', () => {
     actions.step();
     await flushPromises();
     expect(state().playing).toBe(false);
-    expect(state().notices).toMatchObject([{ tone: 'info', at: 'transport' }]);
+    expect(state().notices).toMatchObject([{ tone: 'info', place: 'transport' }]);
     expect(state().notices[0]!.text).toContain('manual');
 
     expect(await actions.command('timeout', { server: 1 })).toBe('');
@@ -83,7 +83,7 @@ describe('what is kept', () => {
     const scenario = { name: '', title: 'Mine', text: '{}', beats: [told], acts: [] };
     storage.setItem('raftarium.run', JSON.stringify({ run, at: 5, known: { events: 4, now: 5 }, scenario }));
     const { state, actions } = await startTestStore((s) => (s.store = storage));
-    actions.continueRun();
+    actions.continuePreviousRun();
     await flushPromises();
     const { step: index, ...rest } = told;
     expect(state().scenario).toMatchObject({ title: 'Mine', story: [{ index, ...rest }] });
@@ -95,10 +95,10 @@ describe('what is kept', () => {
     await first.actions.command('crash', { server: 2 });
     await first.environment.pass(3000);
     const second = await startTestStore((s) => (s.store = storage));
-    second.actions.declineContinue();
+    second.actions.discardPreviousRun();
     await second.environment.pass(3000);
     const third = await startTestStore((s) => (s.store = storage));
-    expect(third.state().continuable).toBe(null);
+    expect(third.state().previousRun).toBe(null);
   });
 
   test.each(['not JSON', '{"run":{"seed":-1},"at":0}', '{"run":null,"at":5}', '[]'])(
@@ -107,7 +107,7 @@ describe('what is kept', () => {
       const storage = new FakeStorage();
       storage.setItem('raftarium.run', text);
       const { state } = await startTestStore((s) => (s.store = storage));
-      expect(state()).toMatchObject({ phase: 'ready', continuable: null, playing: true });
+      expect(state()).toMatchObject({ phase: 'ready', previousRun: null, playing: true });
       expect(state().notices[0]!.text).toContain('raftarium.run.unreadable');
       expect([...storage.kept.values()]).toContain(text);
     },
@@ -182,50 +182,50 @@ describe('the list of events', () => {
   test('grows by at most four rows a second while playing, and tells how many wait', async () => {
     const { state, actions, environment } = await startTestStore();
     actions.setPanelTab('events');
-    actions.setFeedFilter('all', 0);
+    actions.setEventFilter('all', 0);
     await flushPromises();
     actions.setSpeed(1);
-    const before = state().feed.rows.length;
+    const before = state().eventList.rows.length;
     await environment.pass(3000);
-    const { rows, waiting, matching } = state().feed;
+    const { rows, waiting, matching } = state().eventList;
     expect(rows.length - before).toBeLessThanOrEqual(13);
     expect(waiting).toBeGreaterThan(0);
     expect(matching).toBeGreaterThan(rows.length);
     actions.pause();
     await environment.picture();
-    expect(state().feed.waiting).toBe(0);
-    const ids = state().feed.rows.map(({ id }) => id);
+    expect(state().eventList.waiting).toBe(0);
+    const ids = state().eventList.rows.map(({ id }) => id);
     expect(ids).toEqual([...ids].sort((a, b) => b - a));
   });
 
   test('stands still under a pointer, and goes on when asked', async () => {
     const { state, actions, environment, until } = await startTestStore();
     actions.setPanelTab('events');
-    await until(({ feed }) => feed.rows.length > 2);
-    actions.holdFeed(true);
-    const { rows } = state().feed;
-    await until(({ feed }) => feed.waiting > 2);
-    expect(state().feed.rows).toBe(rows);
+    await until(({ eventList }) => eventList.rows.length > 2);
+    actions.freezeEventList(true);
+    const { rows } = state().eventList;
+    await until(({ eventList }) => eventList.waiting > 2);
+    expect(state().eventList.rows).toBe(rows);
     actions.pause();
     await environment.picture();
-    expect(state().feed.rows).toBe(rows);
+    expect(state().eventList.rows).toBe(rows);
     actions.showWaitingEvents();
     await flushPromises();
-    expect(state().feed.waiting).toBe(0);
-    expect(state().feed.rows.length).toBeGreaterThan(rows.length);
+    expect(state().eventList.waiting).toBe(0);
+    expect(state().eventList.rows.length).toBeGreaterThan(rows.length);
   });
 
   test('older rows follow the oldest without a gap', async () => {
     const { state, actions, environment } = await startTestStore();
     actions.setSpeed(10);
     await environment.pass(3000);
-    actions.setFeedFilter('all', 0);
+    actions.setEventFilter('all', 0);
     actions.pause();
     await flushPromises();
-    const before = state().feed.rows.length;
+    const before = state().eventList.rows.length;
     actions.showOlderEvents();
     await flushPromises();
-    const ids = state().feed.rows.map(({ id }) => id);
+    const ids = state().eventList.rows.map(({ id }) => id);
     expect(ids.length).toBeGreaterThan(before);
     expect(ids).toEqual(ids.map((_, i) => ids[0]! - i));
   });
@@ -236,7 +236,7 @@ describe('what is said', () => {
     const { store, actions, environment } = await startTestStore();
     actions.setSpeed(1);
     let said = 0;
-    store.subscribe((now, before) => (said += Number(now.narration.polite !== before.narration.polite)));
+    store.subscribe((now, before) => (said += Number(now.announcements.polite !== before.announcements.polite)));
     await environment.pass(10_000);
     expect(said).toBeGreaterThan(0);
     expect(said).toBeLessThanOrEqual(5);
@@ -246,14 +246,14 @@ describe('what is said', () => {
     const { state, actions, environment } = await startTestStore();
     actions.setVerbosity('off');
     await environment.pass(5000);
-    expect(state().narration.polite).toBe('');
+    expect(state().announcements.polite).toBe('');
     actions.pause();
-    actions.sayState();
-    await vi.waitFor(() => expect(state().narration.polite).toMatch(/^Time .*paused/));
-    const { polite } = state().narration;
-    actions.sayState();
-    await vi.waitFor(() => expect(state().narration.polite).not.toBe(polite));
-    expect(state().narration.polite.trim()).toBe(polite);
+    actions.announceState();
+    await vi.waitFor(() => expect(state().announcements.polite).toMatch(/^Time .*paused/));
+    const { polite } = state().announcements;
+    actions.announceState();
+    await vi.waitFor(() => expect(state().announcements.polite).not.toBe(polite));
+    expect(state().announcements.polite.trim()).toBe(polite);
   });
 
   test('a broken property stops the clock, is told at once and stands in the headline; playing on is allowed', async () => {
@@ -277,7 +277,7 @@ describe('what is said', () => {
     await environment.picture();
     environment.worker.serve = answer;
     expect(state()).toMatchObject({ playing: false, headline: { broken: true }, selection: { kind: 'none' } });
-    await vi.waitFor(() => expect(state().narration.alert).toContain('Election safety is broken'));
+    await vi.waitFor(() => expect(state().announcements.alert).toContain('Election safety is broken'));
     actions.play();
     await environment.pass(1000);
     expect(state()).toMatchObject({ playing: true, headline: { broken: true } });

@@ -31,10 +31,10 @@ export function createAutosave({ store, environment, player, capture, previousRu
 
   function save(): void {
     cancel();
-    const stored = capture.present();
+    const stored = capture.getCurrent();
     if (stored === null || store.getState().phase === 'loading') return;
     // Saving before the worker has sent the other branches would lose them.
-    if (!capture.isWhole()) return;
+    if (!capture.hasAllBranches()) return;
     // A run that the user only watched must not replace the previous one.
     if (previousRun.get() !== null && runs.isUntouched(stored)) return;
     previousRun.overwrite(stored);

@@ -36,7 +36,7 @@ export function createCrashRecovery({
   let hasCrashed = false;
 
   function restartWorker(): void {
-    const current = capture.present();
+    const current = capture.getCurrent();
     // There is no current run if the worker crashed before its first frame.
     const stored = current ? { ...current, at: Math.floor(live.playhead) } : session.getLastOpened();
     if (stored !== null) void session.open(stored);
@@ -48,7 +48,7 @@ export function createCrashRecovery({
       store.setState({ phase: 'stopped' });
     } else {
       hasCrashed = true;
-      notices.say('info', storeText.restarted(formatClock(live.playhead), capture.isWhole()));
+      notices.show('info', storeText.restarted(formatClock(live.playhead), capture.hasAllBranches()));
       restartWorker();
     }
   });

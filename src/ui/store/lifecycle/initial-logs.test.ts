@@ -13,7 +13,7 @@ describe('a run that begins with logs', () => {
     const { seed } = state().run!;
     await actions.startWithLogs([up(2, 1, 2), { ...up(2, 1), down: true }, up(2, 1)]);
     await flushPromises();
-    expect(state()).toMatchObject({ size: 3, playing: false, clock: 0, canUndo: 'Undo new run' });
+    expect(state()).toMatchObject({ size: 3, playing: false, clock: 0, undoLabel: 'Undo new run' });
     const told = state().servers.flatMap((server) =>
       server ? [[server.status, server.role, server.currentTerm, server.votedFor, server.lastIndex]] : [],
     );
@@ -46,7 +46,7 @@ describe('a run that begins with logs', () => {
     actions.pause();
     await actions.command('crash', { server: 3 });
     await flushPromises();
-    expect(state().canUndo).toBe('Undo crash S3');
+    expect(state().undoLabel).toBe('Undo crash S3');
   });
 });
 
@@ -57,7 +57,9 @@ test('impossible logs are opened with a warning, which goes when another run is 
     { id: 2, currentTerm: 2, votedFor: 0, log: [2] },
     { id: 3, currentTerm: 2, votedFor: 0, log: [] },
   ];
-  expect(await runs.visit(toStoredRun({ ...defaultRun(1, 3), initial }), { playing: false, entry: true })).toBe('');
+  expect(
+    await runs.switchTo(toStoredRun({ ...defaultRun(1, 3), initial }), { playing: false, addHistoryEntry: true }),
+  ).toBe('');
   const warnings = () => state().notices.map(({ text }) => text);
   expect(warnings()).toEqual([
     'No run of Raft leads to these starting logs and terms. Term 2 would need two leaders: it begins at entry 2 of S1 and at entry 1 of S2.',

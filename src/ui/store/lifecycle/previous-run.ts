@@ -21,7 +21,7 @@ const KEY = 'run';
 
 interface Dependencies {
   readonly store: SliceStore<LifecycleState>;
-  readonly environment: Pick<StoreEnvironment, 'addressHash'>;
+  readonly environment: Pick<StoreEnvironment, 'getHash'>;
   readonly storage: DeviceStorage;
 }
 
@@ -31,17 +31,17 @@ export function createPreviousRun({ store, environment, storage }: Dependencies)
   function load(): void {
     previous = storage.load(KEY, readStoredRun);
     // A user who follows a link wants the link's run, so there is no offer.
-    if (previous === null || !isEmptyHash(environment.addressHash())) return;
+    if (previous === null || !isEmptyHash(environment.getHash())) return;
     const { scenario, run, at } = previous;
     // If the user wrote the scenario, all of its notes and commands count as the user's work.
     const notes = scenario?.name === '' && scenario.text === '' ? scenario.story.length : 0;
     const commands = countUserCommands(notes > 0 ? [] : (scenario?.acts ?? []), run.commands);
-    if (commands + notes > 0) store.setState({ continuable: { at, commands, ...(notes > 0 && { notes }) } });
+    if (commands + notes > 0) store.setState({ previousRun: { at, commands, ...(notes > 0 && { notes }) } });
   }
 
   function discard(): void {
     previous = null;
-    store.setState({ continuable: null });
+    store.setState({ previousRun: null });
   }
 
   function overwrite(stored: StoredRun): void {

@@ -11,11 +11,11 @@ import type { SliceStore } from '../slice.ts';
 
 export interface RunCapture {
   /** Null when there is no run yet. */
-  present(): StoredRun | null;
+  getCurrent(): StoredRun | null;
   /** Whether `present` has all branches. */
-  isWhole(): boolean;
+  hasAllBranches(): boolean;
   /** All of them, asked for where `present` does not have them; null where there is one alone. */
-  branches(): Promise<StoredBranches | null>;
+  fetchBranches(): Promise<StoredBranches | null>;
 }
 
 interface Dependencies {
@@ -38,16 +38,16 @@ export function createRunCapture({ store, session, policy }: Dependencies): RunC
     if (state.branches !== before.branches) void refresh();
   });
 
-  const isWhole = () => {
+  const hasAllBranches = () => {
     const { branches, branch } = getState();
     return branches.length < 2 || withShown(getState(), told)?.shown === branch;
   };
 
   return {
-    present: () => storedRun(getState(), told, policy.getPresentedScenario()),
-    isWhole,
-    async branches() {
-      if (!isWhole()) await refresh();
+    getCurrent: () => storedRun(getState(), told, policy.getPresentedScenario()),
+    hasAllBranches,
+    async fetchBranches() {
+      if (!hasAllBranches()) await refresh();
       return withShown(getState(), told);
     },
   };

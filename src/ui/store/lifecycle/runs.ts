@@ -26,18 +26,18 @@ export interface RunActions {
   newSeed(): void;
   /** A run whose servers, from S1 on, begin with these logs, paused. It resolves when the run is shown, or refused. */
   startWithLogs(servers: readonly StartingServer[]): Promise<void>;
-  continueRun(): void;
-  declineContinue(): void;
+  continuePreviousRun(): void;
+  discardPreviousRun(): void;
 }
 
 export interface Runs {
   readonly actions: RunActions;
   /** The run that the page begins with. The answer is '' or why it cannot be opened; likewise below. */
-  begin(stored: StoredRun, playing: boolean): Promise<string>;
+  load(stored: StoredRun, playing: boolean): Promise<string>;
   /** Another run; the present one can be had back. */
-  visit(stored: StoredRun, how: VisitOptions): Promise<string>;
+  switchTo(stored: StoredRun, how: VisitOptions): Promise<string>;
   /** The same, paused. One undo takes it back, together with the acts that it has from the start. */
-  visitWhole(stored: StoredRun): Promise<string>;
+  switchToPrepared(stored: StoredRun): Promise<string>;
   /** Whether nothing was done in it since it was opened. */
   isUntouched(stored: StoredRun): boolean;
   /** Back to the run before this one, as long as nothing was done in this one. */
@@ -52,7 +52,7 @@ type LeaveListener = (left: StoredRun | null, onOpened: (callback: () => void) =
 export interface VisitOptions {
   readonly playing: boolean;
   /** False where the browser has made the entry for it. */
-  readonly entry: boolean;
+  readonly addHistoryEntry: boolean;
 }
 
 /** What the page offers; an address may ask for up to 51. */
@@ -63,12 +63,12 @@ type State = ViewState & RunState & LifecycleState;
 
 interface Dependencies {
   readonly store: SliceStore<State>;
-  readonly environment: Pick<StoreEnvironment, 'freshSeed'>;
+  readonly environment: Pick<StoreEnvironment, 'randomSeed'>;
   readonly notices: Notices;
   readonly session: Pick<WorkerSession, 'open'>;
   readonly frames: Pick<FramePublisher, 'onPublish'>;
   readonly player: Pick<Player, 'play' | 'pause'>;
-  readonly capture: Pick<RunCapture, 'present'>;
+  readonly capture: Pick<RunCapture, 'getCurrent'>;
   readonly previousRun: PreviousRun;
   readonly policy: Pick<LessonPolicy, 'isLessonOpen'>;
 }
@@ -107,7 +107,7 @@ export function createRuns({
     }
     setState(VIEW_OF_NEW_RUN);
     warn(stored.run);
-    if (notice !== '') notices.say('info', notice);
+    if (notice !== '') notices.show('info', notice);
     // Who opens the next run before this one is there wants to see that one, as it opens.
     const { reducedMotion, embedded } = getState();
     // An embed plays when its page asks for it.
@@ -118,30 +118,30 @@ export function createRuns({
 
   /** It is shown all the same: somebody has made it, and may want to see what Raft does with it. */
   function warn(run: Run): void {
-    notices.dismissAll(({ at }) => at === LOGS);
+    notices.dismissAll(({ place }) => place === LOGS);
     const problem = impossibleStartWarning(run);
-    if (problem !== '') notices.say('problem', problem, LOGS);
+    if (problem !== '') notices.show('problem', problem, LOGS);
   }
 
-  async function visit(stored: StoredRun, { playing, entry }: VisitOptions): Promise<string> {
+  async function switchTo(stored: StoredRun, { playing, addHistoryEntry }: VisitOptions): Promise<string> {
     previousRun.discard();
     const last = before;
-    before = capture.present();
+    before = capture.getCurrent();
     const opening = createSliceEvent();
-    if (entry) leave.emit(before, opening.subscribe);
+    if (addHistoryEntry) leave.emit(before, opening.subscribe);
     const problem = await open(stored, playing);
     if (problem !== '') {
       before = last;
       return problem;
     }
-    setState({ visits: getState().visits + 1 });
+    setState({ runsOpened: getState().runsOpened + 1 });
     opening.emit();
     return '';
   }
 
   async function leaveFor(another: StoredRun, playing: boolean): Promise<void> {
-    const problem = await visit(another, { playing, entry: true });
-    if (problem !== '') notices.say('problem', storeText.runRefused(problem));
+    const problem = await switchTo(another, { playing, addHistoryEntry: true });
+    if (problem !== '') notices.show('problem', storeText.runRefused(problem));
   }
 
   /** A fresh start of the present run with changes. */
@@ -150,45 +150,45 @@ export function createRuns({
     if (run === null) return;
     const { seed = run.seed, servers = run.options.servers } = changes;
     const problem = problemOf(seed, servers, run.options.servers);
-    if (problem !== '') return void notices.say('problem', problem, 'newRun');
+    if (problem !== '') return void notices.show('problem', problem, 'newRun');
     if (whole !== null && opened === whole && seed === run.seed && servers === run.options.servers)
       return leaveFor(whole, true);
-    if (servers !== run.options.servers) notices.say('info', storeText.sizeStartsAnew);
+    if (servers !== run.options.servers) notices.show('info', storeText.sizeStartsAnew);
     await leaveFor(toStoredRun(fresh(run, seed, servers, network)), true);
   }
 
   // Undo returns to the previous run until the user gives a command in this one. A lesson has its own way to leave.
-  frames.onPublish(({ run, canUndo: commandLabel }) => {
+  frames.onPublish(({ run, undoLabel: commandLabel }) => {
     const canReturn = before !== null && !policy.isLessonOpen() && run?.commands.length === opened?.run.commands.length;
-    const canUndo = canReturn && (commandLabel === '' || opened === whole) ? storeText.undoNewRun : commandLabel;
-    if (canUndo !== getState().canUndo) setState({ canUndo });
+    const undoLabel = canReturn && (commandLabel === '' || opened === whole) ? storeText.undoNewRun : commandLabel;
+    if (undoLabel !== getState().undoLabel) setState({ undoLabel });
   });
 
   const actions: RunActions = {
-    newRun: (changes) => void startAnew({ seed: environment.freshSeed(), ...changes }),
+    newRun: (changes) => void startAnew({ seed: environment.randomSeed(), ...changes }),
     sameSeedAgain: () => void startAnew({}),
-    newSeed: () => void startAnew({ seed: environment.freshSeed() }),
+    newSeed: () => void startAnew({ seed: environment.randomSeed() }),
     async startWithLogs(servers) {
-      const { run, known } = createRunWithLogs(environment.freshSeed(), servers);
+      const { run, known } = createRunWithLogs(environment.randomSeed(), servers);
       whole = { ...toStoredRun(run), events: known.events, known };
       await leaveFor(whole, false);
     },
-    continueRun() {
+    continuePreviousRun() {
       const stored = previousRun.get();
       previousRun.discard();
       if (stored) void open(stored, false);
     },
-    declineContinue: previousRun.discard,
+    discardPreviousRun: previousRun.discard,
   };
 
   return {
     actions,
-    visit,
-    visitWhole(stored) {
+    switchTo,
+    switchToPrepared(stored) {
       whole = stored;
-      return visit(stored, { playing: false, entry: true });
+      return switchTo(stored, { playing: false, addHistoryEntry: true });
     },
-    begin: open,
+    load: open,
     isUntouched: ({ run, branches, bookmarks, scenario }) =>
       run.commands.length === opened?.run.commands.length &&
       bookmarks.length === opened.bookmarks.length &&
@@ -197,7 +197,7 @@ export function createRuns({
     onLeave: leave.subscribe,
     undoNewRun() {
       // What can be undone in the run itself comes first.
-      if (before === null || getState().canUndo !== storeText.undoNewRun) return false;
+      if (before === null || getState().undoLabel !== storeText.undoNewRun) return false;
       const stored = before;
       before = null;
       void open(stored, false);
@@ -213,8 +213,8 @@ const LOGS = 'initial';
 const VIEW_OF_NEW_RUN = {
   selection: { kind: 'none' },
   tool: 'select',
-  question: null,
-  comparing: 0,
+  explanationQuery: null,
+  comparedBranch: 0,
   viewAs: 0,
 } as const satisfies Partial<State>;
 

@@ -14,9 +14,9 @@ export interface BrokenLink {
 
 export interface BrokenLinkNotice {
   /** `told`: what is said; `shown`: the address of what is shown meanwhile. */
-  refuse(told: string, refused: BrokenLink, shown: () => Promise<string>): void;
+  show(told: string, refused: BrokenLink, shown: () => Promise<string>): void;
   /** Whether the address bar keeps what it says, though this is the address of what is shown. */
-  keeps(hash: string): Promise<boolean>;
+  shouldKeepUrl(hash: string): Promise<boolean>;
   /** Something else stands in the address bar. */
   end(): void;
 }
@@ -45,26 +45,26 @@ export function createBrokenLinkNotice(
 
   store.subscribe((state, before) => {
     if (untouched === null || state.notices === before.notices) return;
-    if (state.notices.some(({ at, tone }) => at === LINK_NOTICE_PLACE && tone === 'problem')) return;
+    if (state.notices.some(({ place, tone }) => place === LINK_NOTICE_PLACE && tone === 'problem')) return;
     untouched = null;
     dismissed();
   });
 
-  function refuse(told: string, refused: BrokenLink, shown: () => Promise<string>): void {
+  function show(told: string, refused: BrokenLink, shown: () => Promise<string>): void {
     const copy = async () => {
-      if (await environment.copy(refused.address)) return notices.say('info', linkText.copied, LINK_NOTICE_PLACE);
+      if (await environment.copy(refused.address)) return notices.show('info', linkText.copied, LINK_NOTICE_PLACE);
       // What was done meanwhile may have put another one there.
       restore(refused.hash);
-      refuse(linkText.copyRefused, refused, shown);
+      show(linkText.copyRefused, refused, shown);
     };
-    notices.say('problem', told, LINK_NOTICE_PLACE, { label: linkText.copy, run: () => void copy() });
+    notices.show('problem', told, LINK_NOTICE_PLACE, { label: linkText.copy, run: () => void copy() });
     // What cannot be written has no address that could take its place.
     untouched = shown().catch(() => '');
   }
 
   return {
-    refuse,
-    keeps: async (hash) => untouched !== null && (await untouched) === hash,
+    show,
+    shouldKeepUrl: async (hash) => untouched !== null && (await untouched) === hash,
     end: () => (untouched = null),
   };
 }

@@ -38,11 +38,11 @@ export type LinkTarget =
 
 interface Dependencies {
   readonly store: SliceStore<ViewState>;
-  readonly environment: Pick<StoreEnvironment, 'addressHash'>;
+  readonly environment: Pick<StoreEnvironment, 'getHash'>;
   readonly pages: Pick<PageActions, 'setPage'>;
   readonly previousRun: PreviousRun;
-  readonly scenarios: Pick<Scenarios, 'runOf'>;
-  readonly lessons: Pick<LessonPlayer, 'openAt' | 'openAsked'>;
+  readonly scenarios: Pick<Scenarios, 'loadRun'>;
+  readonly lessons: Pick<LessonPlayer, 'openAt' | 'openLinkedQuestion'>;
 }
 
 /** `first` is true for the link that the page was loaded with. `openDefault` opens the run of an empty link. */
@@ -65,8 +65,8 @@ export function createLinkResolver({
     const { simulatorVersion } = run;
     const asked = askedBy(shared);
     if (asked !== null && !store.getState().embedded) {
-      const link = environment.addressHash();
-      return { kind: 'lesson', open: (first) => lessons.openAsked(asked, link, first ? 'first' : 'there') };
+      const link = environment.getHash();
+      return { kind: 'lesson', open: (first) => lessons.openLinkedQuestion(asked, link, first ? 'first' : 'there') };
     }
     const stored: StoredRun = {
       // It is this simulator that plays it, and it says so.
@@ -135,7 +135,7 @@ async function scenarioOf(
   scenarios: Dependencies['scenarios'],
 ): Promise<OpenScenario | null> {
   if (typeof story === 'string') {
-    const known = (await scenarios.runOf(story))?.scenario;
+    const known = (await scenarios.loadRun(story))?.scenario;
     if (known) return known;
   } else if (story.length > 0) {
     const steps = story.map((step, index) => ({ ...step, index }));
@@ -150,7 +150,7 @@ async function readScenario(
   { name, place, look }: Extract<ParsedLink, { kind: 'scenario' }>,
   scenarios: Dependencies['scenarios'],
 ): Promise<LinkTarget> {
-  const stored = await scenarios.runOf(name);
+  const stored = await scenarios.loadRun(name);
   if (stored === null) {
     const { cards } = await loadLibrary();
     const names = cards.map((card) => card.name);

@@ -49,9 +49,9 @@ export function writePageHash({ page, lesson }: Pick<State, 'page' | 'lesson'>):
 
 /** The step of the lesson that is open; null for one that has no address. */
 function stepHash(lesson: State['lesson']): string | null {
-  if (lesson === null || lesson.ofScenario) return null;
+  if (lesson === null || lesson.fromScenario) return null;
   const { id, steps } = lesson.lesson;
-  return writeLessonLink(id, steps[lesson.standing.step]!.id);
+  return writeLessonLink(id, steps[lesson.position.step]!.id);
 }
 
 /** Returns the hash of a link to the run, without the `#`. */
@@ -59,7 +59,7 @@ export type RunHashWriter = (source: LinkSource) => Promise<string>;
 
 interface Dependencies {
   readonly queries: Pick<QueryActions, 'fetchEvent'>;
-  readonly scenarios: Pick<Scenarios, 'performanceOf'>;
+  readonly scenarios: Pick<Scenarios, 'loadResult'>;
 }
 
 export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHashWriter {
@@ -104,7 +104,7 @@ export function createRunHashWriter({ queries, scenarios }: Dependencies): RunHa
   /** Whether it is a scenario of the library to which nothing was done. */
   async function isScripted({ scenario, run }: State): Promise<boolean> {
     if (scenario === null || scenario.name === '') return false;
-    const performance = await scenarios.performanceOf(scenario.name);
+    const performance = await scenarios.loadResult(scenario.name);
     return performance !== null && deepEqual(performance.run, run);
   }
 

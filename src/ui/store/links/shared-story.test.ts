@@ -46,13 +46,13 @@ describe('a question for others', () => {
   test('is answered without a verdict, and then the run is the student’s own', async () => {
     const [hash, { moment }] = await sharedBy(await atQuestion('minority-partition'), 'question');
     const { actions, state, environment } = await open(hash);
-    await until(() => expect(state().lesson?.standing.phase).toBe('asking'));
+    await until(() => expect(state().lesson?.position.phase).toBe('asking'));
     expect(state()).toMatchObject({ events: moment.events, end: moment, hold: moment, playing: false });
     await environment.pass(1000);
     expect(environment.hash).toBe(hash.slice(1));
     actions.draftAnswer({ kind: 'choice', option: 1 });
-    actions.lockIn();
-    expect(state().lesson).toMatchObject({ standing: { phase: 'ended' }, verdict: null });
+    actions.submitAnswer();
+    expect(state().lesson).toMatchObject({ position: { phase: 'ended' }, grade: null });
     expect(state().progress.answers).toEqual([]);
     actions.leaveLesson();
     await until(() => expect(state()).toMatchObject({ lesson: null, hold: null }));
@@ -63,8 +63,8 @@ describe('a question for others', () => {
   test('is there for a class that is asked, too', async () => {
     const teacher = await atQuestion('minority-partition');
     await teacher.actions.openScenarioAsLesson();
-    await until(() => expect(teacher.state().lesson?.standing.phase).toBe('asking'));
-    const { question } = teacher.state().lesson!.lesson.steps[teacher.state().lesson!.standing.step]!;
+    await until(() => expect(teacher.state().lesson?.position.phase).toBe('asking'));
+    const { question } = teacher.state().lesson!.lesson.steps[teacher.state().lesson!.position.step]!;
     const [, shared] = await sharedBy(teacher, 'question');
     expect(shared.story).toMatchObject([{ moment: shared.end, question: { text: question!.text } }]);
     // What is kept of the run while it is presented tells its notes, too.

@@ -45,10 +45,10 @@ export function getStoryUpToQuestion(state: State): readonly SharedStep[] | null
 /** In front of a class its questions are those of a lesson. */
 function askedInLesson(
   { events, clock }: State,
-  { ofScenario, lesson, standing }: OpenLesson,
+  { fromScenario, lesson, position }: OpenLesson,
 ): readonly SharedStep[] | null {
-  const { text: note, question } = lesson.steps[standing.step]!;
-  if (!ofScenario || standing.phase !== 'asking' || question?.prompt.kind !== 'choice') return null;
+  const { text: note, question } = lesson.steps[position.step]!;
+  if (!fromScenario || position.phase !== 'asking' || question?.prompt.kind !== 'choice') return null;
   return [{ moment: { events, now: clock }, note, question: untold(question.text, question.prompt.answers) }];
 }
 

@@ -25,7 +25,7 @@ const picture = async ({ state, actions }: TestStore) => {
   // How far the shown branch is known, `end` says first.
   const forks = branches.map(({ id, fork, firstCommand, leader }) => ({ id, fork, firstCommand, leader }));
   const told = { clock, events, takenNow, messages, cuts: network.cuts, branch, forks, end, selection, dock };
-  return { ...told, servers: plain, rows, entries, digest: await actions.fetchDigest() };
+  return { ...told, servers: plain, rows, entries, digest: await actions.fetchStateHash() };
 };
 
 describe('a link', () => {
@@ -51,13 +51,13 @@ describe('a link', () => {
     await flushPromises();
     actions.setDock('spaceTime');
     actions.select({ kind: 'server', server: 2 });
-    const { hash, acts, branches } = (await actions.fetchLink('moment'))!;
-    expect([acts, branches]).toEqual([2, 1]);
+    const { hash, commands, branches } = (await actions.fetchLink('moment'))!;
+    expect([commands, branches]).toEqual([2, 1]);
     expect(hash).toMatch(/^#1/);
 
     const receiver = await open(hash);
     expect(await picture(receiver)).toEqual(await picture(sender));
-    expect(receiver.state()).toMatchObject({ playing: false, canUndo: expect.stringMatching(/^Undo/) as string });
+    expect(receiver.state()).toMatchObject({ playing: false, undoLabel: expect.stringMatching(/^Undo/) as string });
     const [notice] = receiver.state().notices;
     expect(notice!.text).toMatch(/^Shared run, 2 steps, paused at [\d.]+ s\.$/);
   });
@@ -69,7 +69,7 @@ describe('a link', () => {
     const start = await open((await actions.fetchLink('start'))!.hash);
     expect(start.state()).toMatchObject({ clock: 0, events: 5, end, playing: false });
     const blank = (await actions.fetchLink('blank'))!;
-    expect(blank).toMatchObject({ hash: '#cluster?seed=1&servers=5', acts: 0 });
+    expect(blank).toMatchObject({ hash: '#cluster?seed=1&servers=5', commands: 0 });
     const fresh = await open(blank.hash);
     expect(fresh.state()).toMatchObject({ playing: false, clock: 0, run: { commands: [] } });
   });
@@ -101,7 +101,7 @@ describe('a link', () => {
 
   test('that cannot be read can be copied', async () => {
     const { state, environment } = await open('1AAAA');
-    state().notices.at(-1)!.act!.run();
+    state().notices.at(-1)!.button!.run();
     expect(environment.copied).toBe('https://example.org/raft/#1AAAA');
     await until(() => expect(state().notices.at(-1)!.text).toBe('The address is copied.'));
   });
@@ -200,7 +200,7 @@ describe('the address', () => {
       s.store = store;
       s.hash = environment.hash;
     });
-    expect(again.state()).toMatchObject({ clock: state().clock, continuable: null, notices: [], playing: false });
+    expect(again.state()).toMatchObject({ clock: state().clock, previousRun: null, notices: [], playing: false });
     expect(again.state().bookmarks).toMatchObject([{ note: 'here' }]);
   });
 
@@ -217,10 +217,10 @@ describe('the address', () => {
       s.hash = hash.slice(1);
     });
     await linked.environment.pass(1000);
-    expect(linked.state()).toMatchObject({ continuable: null });
+    expect(linked.state()).toMatchObject({ previousRun: null });
     const { state, actions } = await startTestStore((s) => (s.store = store));
-    expect(state()).toMatchObject({ continuable: { commands: 1 } });
-    actions.continueRun();
+    expect(state()).toMatchObject({ previousRun: { commands: 1 } });
+    actions.continuePreviousRun();
     await until(() => expect(state().servers[2]).toMatchObject({ status: 'down' }));
   });
 });
@@ -250,7 +250,7 @@ describe('an address that cannot be read', () => {
     actions.select({ kind: 'server', server: 2 });
     await environment.pass(2000);
     await until(() => expect(environment.hash).toMatch(/^1/));
-    problems(scene)[0]!.act!.run();
+    problems(scene)[0]!.button!.run();
     expect(environment.copied).toBe(`https://example.org/raft/#${BAD}`);
   });
 
@@ -264,11 +264,11 @@ describe('an address that cannot be read', () => {
     actions.select({ kind: 'server', server: 2 });
     await environment.pass(2000);
     await until(() => expect(environment.hash).toMatch(/^1/));
-    problems(scene)[0]!.act!.run();
+    problems(scene)[0]!.button!.run();
     await until(() => expect(problems(scene)[0]!.text).toContain('stands in the address bar'));
     await environment.pass(2000);
     expect(environment.hash).toBe(BAD);
-    expect(problems(scene)[0]!.act).toBeDefined();
+    expect(problems(scene)[0]!.button).toBeDefined();
   });
 
   test('changes nothing, and neither does going back from it', async () => {
@@ -394,30 +394,30 @@ describe('giving away', () => {
       s.store = store;
       s.home = 'http://127.0.0.1:4173/';
     });
-    expect(actions.addressForOthers()).toBe('http://127.0.0.1:4173/');
+    expect(actions.getShareBaseUrl()).toBe('http://127.0.0.1:4173/');
     expect(await actions.fetchLink('moment')).toMatchObject({ local: true, tooLong: false });
     for (const bad of ['example.org', 'javascript:alert(1)', 'https://', 'file:///x'])
-      expect(actions.setAddressForOthers(bad)).toContain('https://');
+      expect(actions.setShareBaseUrl(bad)).toContain('https://');
     // Every link would carry the password; and a link has but one fragment.
-    expect(actions.setAddressForOthers('https://me:secret@example.org/')).toContain('password');
+    expect(actions.setShareBaseUrl('https://me:secret@example.org/')).toContain('password');
     for (const longer of ['https://example.org/?x=1', 'https://example.org/raft/#old'])
-      expect(actions.setAddressForOthers(longer)).toContain('? or #');
-    expect(actions.addressForOthers()).toBe('http://127.0.0.1:4173/');
-    expect(actions.setAddressForOthers(' https://example.org/raft/ ')).toBe('');
+      expect(actions.setShareBaseUrl(longer)).toContain('? or #');
+    expect(actions.getShareBaseUrl()).toBe('http://127.0.0.1:4173/');
+    expect(actions.setShareBaseUrl(' https://example.org/raft/ ')).toBe('');
     const { link, local } = (await actions.fetchLink('moment'))!;
     expect(link).toMatch(/^https:\/\/example\.org\/raft\/#1/);
     expect(local).toBe(false);
     const again = await startTestStore((s) => (s.store = store));
-    expect(again.actions.addressForOthers()).toBe('https://example.org/raft/');
-    again.actions.setAddressForOthers('');
-    expect(again.actions.addressForOthers()).toBe('https://example.org/raft/');
+    expect(again.actions.getShareBaseUrl()).toBe('https://example.org/raft/');
+    again.actions.setShareBaseUrl('');
+    expect(again.actions.getShareBaseUrl()).toBe('https://example.org/raft/');
   });
 
   test('a link is too long where it does not fit into a message of 2,000 characters', async () => {
     const { actions } = await startTestStore();
     const rest = 'https://example.org/#cluster?seed=1&servers=5';
     for (const length of [2000, 2001]) {
-      actions.setAddressForOthers(`https://example.org/${'a'.repeat(length - rest.length)}`);
+      actions.setShareBaseUrl(`https://example.org/${'a'.repeat(length - rest.length)}`);
       const { link, tooLong } = (await actions.fetchLink('blank'))!;
       expect([link.length, tooLong]).toEqual([length, length > 2000]);
     }
@@ -426,13 +426,13 @@ describe('giving away', () => {
   test('a table has a line for each event, a trace one more for the start and one for the run', async () => {
     const { actions, state } = await pausedWithLeader();
     const { events } = state().end;
-    const lines = (await actions.fetchTable())!.split('\r\n');
+    const lines = (await actions.fetchEventTable())!.split('\r\n');
     expect(lines).toHaveLength(events + 2);
     expect(lines[0]).toBe('time,n,kind,server,message,rules,sentence');
     expect(lines[1]).toMatch(/^0\.000000,1,boot,S1,,/);
     const trace = (await actions.fetchTrace(0))!;
     expect(trace.next).toBeNull();
     expect(trace.lines.trimEnd().split('\n')).toHaveLength(events + 2);
-    expect(await actions.fetchDigest()).toMatch(/^[0-9a-f]{8}$/);
+    expect(await actions.fetchStateHash()).toMatch(/^[0-9a-f]{8}$/);
   });
 });

@@ -28,7 +28,7 @@ type State = NoticeState & ViewState & RunState & LessonState;
 
 export interface UrlSync {
   /** Once, at load: opens what the address asks for, and listens to it from then on. */
-  begin(): void;
+  start(): void;
 }
 
 /** Wall milliseconds after which the address follows what was done. */
@@ -46,7 +46,7 @@ const LINKED_FIELDS = [
   'panelTab',
   'selection',
   'viewAs',
-  'rule',
+  'selectedRule',
   'playing',
   'page',
   'lesson',
@@ -68,7 +68,7 @@ interface Dependencies {
   readonly environment: StoreEnvironment;
   readonly notices: Notices;
   readonly capture: RunCapture;
-  readonly runs: Pick<Runs, 'begin' | 'visit' | 'onLeave'>;
+  readonly runs: Pick<Runs, 'load' | 'switchTo' | 'onLeave'>;
   readonly resolveLink: LinkResolver;
   readonly writeRunHash: RunHashWriter;
 }
@@ -112,8 +112,8 @@ export function createUrlSync({
       dismissed: () => void (getState().playing || write()),
     },
   );
-  const openDefault = () => runs.begin(toStoredRun(defaultRun(DEFAULT_SEED)), true);
-  const complain = () => notices.say('problem', storeText.partMissing);
+  const openDefault = () => runs.load(toStoredRun(defaultRun(DEFAULT_SEED)), true);
+  const complain = () => notices.show('problem', storeText.partMissing);
 
   let cancel = () => {};
   subscribe((state, before) => {
@@ -134,12 +134,12 @@ export function createUrlSync({
 
   function say(hash: string, entry: 'replace' | 'push'): void {
     here = hash;
-    environment.setAddressHash(hash, entry);
-    spelled = environment.addressHash();
+    environment.setHash(hash, entry);
+    spelled = environment.getHash();
   }
 
   /** A link that was pasted, or Back: the browser changes the address first, and tells of it a little later. */
-  const isAnotherComing = () => environment.addressHash() !== spelled;
+  const isAnotherComing = () => environment.getHash() !== spelled;
 
   function remember(stored: StoredRun | null, look: LinkViewState): void {
     if (stored === null || shown === null) return;
@@ -153,7 +153,7 @@ export function createUrlSync({
 
   const hashOfShown = async (): Promise<string> => {
     const state = getState();
-    return state.run ? addressOf(state, await capture.branches()) : '';
+    return state.run ? addressOf(state, await capture.fetchBranches()) : '';
   };
 
   /** A page that was opened without an address keeps none while nothing was done. */
@@ -169,8 +169,8 @@ export function createUrlSync({
       if (mine !== writes || state.embedded || state.phase !== 'ready') return;
       // While an address is read, what is shown is about to be left, or the address has to be kept.
       if (answered !== asked) return;
-      const hash = await hashNow(state, await capture.branches());
-      const keeps = await brokenLinkNotice.keeps(hash);
+      const hash = await hashNow(state, await capture.fetchBranches());
+      const keeps = await brokenLinkNotice.shouldKeepUrl(hash);
       if (!keeps && isWanted() && mine === writes) put(hash, 'replace');
     });
   }
@@ -197,7 +197,7 @@ export function createUrlSync({
   }
 
   async function open(first: boolean): Promise<void> {
-    const hash = environment.addressHash();
+    const hash = environment.getHash();
     spelled = hash;
     if (!first && hash === here) return;
     brokenLinkNotice.end();
@@ -219,9 +219,9 @@ export function createUrlSync({
   }
 
   async function openThat(hash: string, first: boolean, isWanted: () => boolean): Promise<void> {
-    const address = environment.wholeAddress();
-    if (!first && capture.isWhole() && writePageHash(getState()) === null)
-      remember(capture.present(), toViewParams(getState()));
+    const address = environment.getFullUrl();
+    if (!first && capture.hasAllBranches() && writePageHash(getState()) === null)
+      remember(capture.getCurrent(), toViewParams(getState()));
     const again = left.get(hash);
     const read = again ? asItWas(again) : await readThat(hash, first);
     if (!isWanted()) return;
@@ -236,33 +236,34 @@ export function createUrlSync({
     const { stored, look } = read;
     // What lies over the run belongs to the address that was left.
     const { page } = getState();
-    if (page === 'lessons' || page === 'experiment' || page === 'game' || page === 'asking') setState({ page: 'run' });
+    if (page === 'lessons' || page === 'experiment' || page === 'game' || page === 'modelChecker')
+      setState({ page: 'run' });
     // Whoever is sent an address sees what its sender saw, and plays it when ready.
     const problem = first
-      ? await runs.begin(stored, false)
-      : await runs.visit(stored, { playing: false, entry: false });
+      ? await runs.load(stored, false)
+      : await runs.switchTo(stored, { playing: false, addHistoryEntry: false });
     if (problem === '') shown = hash;
     if (!isWanted()) return;
     if (problem !== '') return refuse(linkText.notARun(problem), { hash, address }, first);
     if (look !== null) setState(fromViewParams(look, getState()));
     const says = getState().embedded ? read.warns : read.says(getState());
     // What was said of the address before is past.
-    notices.dismissAll(({ at }) => at === LINK_NOTICE_PLACE);
-    if (says !== '') notices.say('info', says, LINK_NOTICE_PLACE);
+    notices.dismissAll(({ place }) => place === LINK_NOTICE_PLACE);
+    if (says !== '') notices.show('info', says, LINK_NOTICE_PLACE);
   }
 
   function refuse(problem: string, refused: BrokenLink, first: boolean): void {
     const told = first ? linkText.showsDefault(problem) : linkText.changesNothing(problem);
     const opened = first ? openDefault() : Promise.resolve('');
-    brokenLinkNotice.refuse(told, refused, () => opened.then(hashOfShown));
+    brokenLinkNotice.show(told, refused, () => opened.then(hashOfShown));
   }
 
   return {
-    begin() {
-      here = spelled = environment.addressHash();
+    start() {
+      here = spelled = environment.getHash();
       if (isEmptyHash(here)) shown = here;
       // The next one may come before the first has shown anything.
-      environment.onAddressChange(() => void open(getState().phase === 'loading').catch(complain));
+      environment.onHashChange(() => void open(getState().phase === 'loading').catch(complain));
       if (isEmptyHash(here)) return void openDefault();
       void open(true).catch(() => {
         complain();

@@ -5,7 +5,7 @@ import type { PanelTab, Selection, ViewState } from '../view/state.ts';
 
 const TABS: readonly PanelTab[] = ['why', 'events', 'rules', 'inspect', 'safety', 'network'];
 
-export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, rule }: ViewState): LinkViewState {
+export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, selectedRule }: ViewState): LinkViewState {
   const view = dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : undefined;
   const selected = selectionText(selection);
   return {
@@ -14,7 +14,7 @@ export function toViewParams({ dock, phoneView, panelTab, selection, viewAs, rul
     ...(panelTab !== 'why' && panelTab !== 'notes' && { tab: panelTab }),
     ...(selected && { selection: selected }),
     ...(viewAs !== 0 && { as: viewAs }),
-    ...(rule !== '' && { rule }),
+    ...(selectedRule !== '' && { rule: selectedRule }),
   };
 }
 
@@ -27,7 +27,7 @@ export function fromViewParams(look: LinkViewState, state: RunState): Partial<Vi
     panelTab: TABS.find((known) => known === tab) ?? 'why',
     selection: readSelection(selection, state) ?? { kind: 'none' },
     viewAs: as <= state.size ? as : 0,
-    rule,
+    selectedRule: rule,
   };
 }
 

@@ -44,8 +44,8 @@ function storyOf({ start, steps }: RunDiagram, opening = '') {
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState>;
   readonly player: Pick<Player, 'move'>;
-  readonly runs: Pick<Runs, 'visitWhole'>;
-  readonly actions: Pick<Actions, 'addressForOthers' | 'play' | 'present' | 'select' | 'setPage' | 'setPhoneView'>;
+  readonly runs: Pick<Runs, 'switchToPrepared'>;
+  readonly actions: Pick<Actions, 'getShareBaseUrl' | 'play' | 'present' | 'select' | 'setPage' | 'setPhoneView'>;
 }
 
 export function createFoundRuns({ store, player, runs, actions }: Dependencies): FoundRunActions {
@@ -65,7 +65,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
   function open({ run: drawn, title }: TitledFoundRun, opening = ''): Promise<string> {
     const { run, start } = drawn;
     const scenario = { name: '', title: fitted(title), story: storyOf(drawn, opening), acts: run.commands, text: '' };
-    return runs.visitWhole({
+    return runs.switchToPrepared({
       ...toStoredRun(run),
       at: start.now,
       events: start.events,
@@ -109,7 +109,7 @@ export function createFoundRuns({ store, player, runs, actions }: Dependencies):
         title: fitted(title),
         story: storyOf(run),
       };
-      return actions.addressForOthers() + (await writeRunLink(shared));
+      return actions.getShareBaseUrl() + (await writeRunLink(shared));
     },
   };
 }

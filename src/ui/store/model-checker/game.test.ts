@@ -49,6 +49,6 @@ test('with all rules on the search tries in vain, and the reader has two steps m
     if (first) await game.take(first.choice);
   }
   expect([round().run.steps.length, round().isBroken]).toEqual([level.par + 2, false]);
-  await game.takeBack();
+  await game.undo();
   expect(round().run.steps).toHaveLength(level.par + 1);
 });

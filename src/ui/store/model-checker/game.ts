@@ -36,7 +36,7 @@ export interface GameActions {
   enter(): Promise<void>;
   begin(level: GameLevel, on?: boolean): Promise<void>;
   take(choice: ModelChoice): Promise<void>;
-  takeBack(): Promise<void>;
+  undo(): Promise<void>;
   hint(): void;
   leave(): void;
 }
@@ -111,7 +111,7 @@ export function createGame(storage: DeviceStorage, startWorker: () => WorkerLike
       if (round && !round.isBroken && getStepsLeft(round) > 0)
         await walk(round, [...choicesOf(round), choice]).catch(fail);
     },
-    async takeBack() {
+    async undo() {
       const { round } = getState();
       if (round) await walk(round, choicesOf(round).slice(0, -1)).catch(fail);
     },

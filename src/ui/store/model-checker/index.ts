@@ -17,8 +17,8 @@ export { getStepLimit, toRoundQuery, type GameRound, type GameScore, getStepsLef
 export type { ModelCheckState } from './search.ts';
 
 export const modelCheckResults = createModelCheckResults(startModelCheckerWorker);
-export const { useAnswers } = modelCheckResults;
-export const { useAsking, ...asking } = createQueryForm(
+export const { useModelCheckResults } = modelCheckResults;
+export const { useQueryForm, ...asking } = createQueryForm(
   appStore,
   createModelCheckerClient(startModelCheckerWorker),
   modelCheckResults,

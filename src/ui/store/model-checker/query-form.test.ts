@@ -14,7 +14,7 @@ async function open(hash = 'cluster?seed=1&servers=3') {
   const workers = createFakeModelCheckerWorkers();
   const answers = createModelCheckResults(workers.start);
   const asking = createQueryForm(scene, createModelCheckerClient(workers.start), answers);
-  const all = () => answers.useAnswers.getState().answers;
+  const all = () => answers.useModelCheckResults.getState().answers;
   const newest = () => all()[0]!;
   async function found() {
     await until(() => newest().phase !== 'searching');
@@ -30,12 +30,12 @@ async function open(hash = 'cluster?seed=1&servers=3') {
 
 test('a found run is a branch that ends as its picture does, and one undo takes it back', async () => {
   const page = await open('normal-election?at=0.4');
-  const before = await page.actions.fetchDigest();
+  const before = await page.actions.fetchStateHash();
   const { id } = page.state().servers.find((server) => server?.role === 'follower')!;
   await page.asking.ask({ question: { kind: 'wins', server: id } });
   const found = await page.found();
   expect(await page.play(found)).toBe('');
-  const { servers, branches, canUndo } = await page.toEnd();
+  const { servers, branches, undoLabel } = await page.toEnd();
   expect(servers[id]!.role).toBe('leader');
   expect(found.run.steps.at(-1)!.after.servers).toMatchObject(
     servers.slice(1).map(({ role, currentTerm }) => ({ role, term: currentTerm })),
@@ -44,9 +44,9 @@ test('a found run is a branch that ends as its picture does, and one undo takes 
     { kind: 'voteRequest', from: id },
     { kind: 'voteGranted', to: id },
   ]);
-  expect([branches[1]!.name, canUndo]).toEqual(['Can it?', 'Undo the found run']);
+  expect([branches[1]!.name, undoLabel]).toEqual(['Can it?', 'Undo the found run']);
   page.actions.undo();
-  expect(await page.actions.fetchDigest()).toBe(before);
+  expect(await page.actions.fetchStateHash()).toBe(before);
 });
 
 test('a rule that is off for the search is off in the link, and stays on in the run', async () => {
@@ -78,7 +78,7 @@ test('bounds that the reader has set stay when the question changes', async () =
   await asking.ask({});
   asking.setBounds({ steps: 3 });
   await asking.setQuestion({ kind: 'staleRead' });
-  const { bounds } = toModelCheckQuery(asking.useAsking.getState().form!);
+  const { bounds } = toModelCheckQuery(asking.useQueryForm.getState().form!);
   expect(bounds.steps).toBe(3);
   expect(bounds.reads).toBeGreaterThan(0);
 });
@@ -93,7 +93,7 @@ test('a search that is stopped goes on where it was, and no worker outlives the 
   const asked = worker.requests.length;
   await until(() => newest().progress.states > progress.states);
   expect([newest().phase, worker.requests.length]).toEqual(['stopped', asked]);
-  answers.goOn(id);
+  answers.resume(id);
   await until(() => worker.requests.length > asked + 1);
   await asking.leave();
   expect([newest().phase, workers.alive()]).toEqual(['released', []]);

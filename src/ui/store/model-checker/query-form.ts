@@ -47,7 +47,7 @@ interface ChosenPath {
 }
 
 export interface QueryFormActions {
-  readonly useAsking: UseBoundStore<StoreApi<QueryFormState>>;
+  readonly useQueryForm: UseBoundStore<StoreApi<QueryFormState>>;
   /** Fills in the form, and answers at once where the question is known. */
   ask(ask: ModelCheckPreset): Promise<void>;
   /** Without one, the present moment of the run. */
@@ -72,7 +72,7 @@ export const toModelCheckQuery = ({ start, question, bounds, own }: ModelCheckFo
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState>;
-  readonly actions: Pick<SharingActions, 'fetchDigest'>;
+  readonly actions: Pick<SharingActions, 'fetchStateHash'>;
 }
 
 export function createQueryForm(
@@ -80,8 +80,8 @@ export function createQueryForm(
   client: ModelCheckerClient,
   answers: ModelCheckResults,
 ): QueryFormActions {
-  const useAsking = create<QueryFormState>()(() => ({ form: null, shown: { kind: 'waiting' } }));
-  const { getState, setState } = useAsking;
+  const useQueryForm = create<QueryFormState>()(() => ({ form: null, shown: { kind: 'waiting' } }));
+  const { getState, setState } = useQueryForm;
   const show = (shown: ModelCheckOutput) => setState({ shown });
   const changeForm = (changes: Partial<ModelCheckForm>) =>
     setState(({ form }) => ({ form: form && { ...form, ...changes } }));
@@ -98,7 +98,7 @@ export function createQueryForm(
 
   async function present(): Promise<ModelCheckStart> {
     // The answer comes behind the last frame of a run that has just been paused.
-    await actions.fetchDigest();
+    await actions.fetchStateHash();
     const state = store.getState();
     if (whyNoCommand(state) !== '') throw new Error(whyNoCommand(state));
     const { run, events, clock } = state;
@@ -143,7 +143,7 @@ export function createQueryForm(
   }
 
   return {
-    useAsking,
+    useQueryForm,
     ask: (what) => inTurn(() => ask(what)),
     setStart: (start) => inTurn(async () => void (await fill(start ?? (await present()), null))),
     setRuleOff(off) {
@@ -177,7 +177,7 @@ export function createQueryForm(
       return inTurn(() => {
         client.close();
         answers.releaseAll();
-        setState(useAsking.getInitialState());
+        setState(useQueryForm.getInitialState());
       });
     },
   };

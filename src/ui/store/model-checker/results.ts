@@ -10,11 +10,11 @@ export interface ModelCheckEntry extends ModelCheckState {
 }
 
 export interface ModelCheckResults {
-  readonly useAnswers: UseBoundStore<StoreApi<{ readonly answers: readonly ModelCheckEntry[] }>>;
+  readonly useModelCheckResults: UseBoundStore<StoreApi<{ readonly answers: readonly ModelCheckEntry[] }>>;
   /** Takes the place of an earlier search for the same. The answer is its id. */
   search(query: ModelCheckRequest): number;
   stop(id: number): void;
-  goOn(id: number): void;
+  resume(id: number): void;
   /** False where none was running. */
   stopAll(): boolean;
   releaseAll(): void;
@@ -25,26 +25,28 @@ const MOST_KEPT = 10;
 const MOST_WORKERS = 2;
 
 export function createModelCheckResults(startWorker: () => WorkerLike): ModelCheckResults {
-  const useAnswers: ModelCheckResults['useAnswers'] = create(() => ({ answers: [] as readonly ModelCheckEntry[] }));
+  const useModelCheckResults: ModelCheckResults['useModelCheckResults'] = create(() => ({
+    answers: [] as readonly ModelCheckEntry[],
+  }));
   /** Those that have a worker, the oldest first. */
   const running = new Map<number, RunningModelCheck>();
   let lastId = 0;
 
   function put(answer: ModelCheckEntry): void {
     if (answer.phase !== 'searching' && answer.phase !== 'stopped') running.delete(answer.id);
-    useAnswers.setState(({ answers }) => ({
+    useModelCheckResults.setState(({ answers }) => ({
       answers: [answer, ...answers.filter(({ id }) => id !== answer.id)].sort((a, b) => b.id - a.id),
     }));
   }
   function forget(gone: number): void {
     running.get(gone)?.release();
-    useAnswers.setState(({ answers }) => ({ answers: answers.filter(({ id }) => id !== gone) }));
+    useModelCheckResults.setState(({ answers }) => ({ answers: answers.filter(({ id }) => id !== gone) }));
   }
 
   return {
-    useAnswers,
+    useModelCheckResults,
     search(query) {
-      for (const [i, answer] of useAnswers.getState().answers.entries())
+      for (const [i, answer] of useModelCheckResults.getState().answers.entries())
         if (i >= MOST_KEPT - 1 || deepEqual(answer.query, query)) forget(answer.id);
       for (const search of running.values()) if (running.size >= MOST_WORKERS) search.release();
       const id = ++lastId;
@@ -55,9 +57,9 @@ export function createModelCheckResults(startWorker: () => WorkerLike): ModelChe
       return id;
     },
     stop: (id) => running.get(id)?.stop(),
-    goOn: (id) => running.get(id)?.goOn(),
+    resume: (id) => running.get(id)?.resume(),
     stopAll() {
-      const isAny = useAnswers.getState().answers.some(({ phase }) => phase === 'searching');
+      const isAny = useModelCheckResults.getState().answers.some(({ phase }) => phase === 'searching');
       for (const search of running.values()) search.stop();
       return isAny;
     },

@@ -14,7 +14,7 @@ export interface ModelCheckState extends ModelCheckUpdate {
 
 export interface RunningModelCheck {
   stop(): void;
-  goOn(): void;
+  resume(): void;
   release(): void;
 }
 
@@ -54,12 +54,12 @@ export function startModelCheck(
     }
     isWorking = false;
   }
-  function goOn(): void {
+  function resume(): void {
     change({ phase: 'searching' });
     work().catch(fail);
   }
 
   client.request({ type: 'startCheck', ...query }).then((assumes) => change({ assumes }), fail);
-  goOn();
-  return { stop: () => change({ phase: 'stopped' }), goOn, release: () => change({ phase: 'released' }) };
+  resume();
+  return { stop: () => change({ phase: 'stopped' }), resume, release: () => change({ phase: 'released' }) };
 }

@@ -4,14 +4,14 @@ import type { Notice, NoticeState } from './state.ts';
 
 export interface NoticeActions {
   /** Shows an informational notice. A notice with a button stays until the user responds. */
-  say(text: string, act?: Notice['act']): void;
+  showNotice(text: string, button?: Notice['button']): void;
   dismissNotice(id: number): void;
 }
 
 export interface Notices {
   readonly actions: NoticeActions;
   /** Replaces the previous notice at the same place. A notice without a place replaces one with the same text. */
-  say(tone: Notice['tone'], text: string, at?: string, act?: Notice['act']): void;
+  show(tone: Notice['tone'], text: string, place?: string, button?: Notice['button']): void;
   dismissAll(matches: (notice: Notice) => boolean): void;
 }
 
@@ -20,9 +20,11 @@ const MAX_NOTICES = 4;
 export function createNotices({ getState, setState }: SliceStore<NoticeState>): Notices {
   let lastId = 0;
 
-  function say(tone: Notice['tone'], text: string, at = '', act?: Notice['act']): void {
-    const others = getState().notices.filter((notice) => notice.at !== at || (at === '' && notice.text !== text));
-    const notice = { id: ++lastId, tone, text, at, ...(act && { act }) };
+  function show(tone: Notice['tone'], text: string, place = '', button?: Notice['button']): void {
+    const others = getState().notices.filter(
+      (notice) => notice.place !== place || (place === '' && notice.text !== text),
+    );
+    const notice = { id: ++lastId, tone, text, place, ...(button && { button }) };
     setState({ notices: [...others, notice].slice(-MAX_NOTICES) });
   }
 
@@ -32,10 +34,10 @@ export function createNotices({ getState, setState }: SliceStore<NoticeState>): 
   }
 
   return {
-    say,
+    show,
     dismissAll,
     actions: {
-      say: (text, act) => say('info', text, '', act),
+      showNotice: (text, button) => show('info', text, '', button),
       dismissNotice: (id) => dismissAll((notice) => notice.id === id),
     },
   };

@@ -9,9 +9,9 @@ export interface Notice {
   readonly tone: 'info' | 'problem';
   readonly text: string;
   /** Where it was caused: a form field id, a server... '' = general. */
-  readonly at: string;
+  readonly place: string;
   /** A button beside it. */
-  readonly act?: { readonly label: string; run(): void };
+  readonly button?: { readonly label: string; run(): void };
 }
 
 export const initialNoticeState: NoticeState = { notices: [] };

@@ -10,24 +10,24 @@ function scene({ speed = 1, interval = 0, rests = (): boolean => false } = {}) {
   const live = createLiveState();
   const asked: number[] = [];
   const owed: number[] = [];
-  const ask = (to: number) => {
+  const requestFrame = (to: number) => {
     asked.push(to);
     owed.push(to);
   };
   const clock = createPlaybackClock({
     environment,
     live,
-    ask,
+    requestFrame,
     speed: () => speed,
     interval: () => interval,
-    rests,
-    ticked: () => {},
+    isDwelling: rests,
+    onTick: () => {},
   });
   /** Every request is answered before the next picture. */
   async function pass(milliseconds: number, nextAt = Infinity) {
     for (let passed = 0; passed < milliseconds; passed += 10) {
       await environment.picture(10);
-      for (const now of owed.splice(0)) clock.arrived(frame({ now, nextAt }), true);
+      for (const now of owed.splice(0)) clock.receiveFrame(frame({ now, nextAt }), true);
     }
   }
   return { environment, live, clock, asked, owed, pass };
@@ -54,7 +54,7 @@ describe('the clock', () => {
     clock.start();
     for (let i = 0; i < 5; i++) await environment.picture();
     expect(asked).toHaveLength(1);
-    clock.arrived(frame({ now: owed[0]! }), true);
+    clock.receiveFrame(frame({ now: owed[0]! }), true);
     await environment.picture();
     expect(asked).toHaveLength(2);
   });
@@ -76,9 +76,9 @@ describe('the clock', () => {
     const { clock, environment, live, asked } = scene();
     clock.start();
     await environment.picture(10);
-    clock.arrived(frame({ now: 0 }), true);
+    clock.receiveFrame(frame({ now: 0 }), true);
     await environment.picture(10);
-    clock.arrived(frame({ now: 4_000 }), true);
+    clock.receiveFrame(frame({ now: 4_000 }), true);
     expect(live.playhead).toBe(4_000);
     await environment.picture(10);
     expect(asked.at(-1)).toBe(14_000);
@@ -125,12 +125,12 @@ describe('the clock', () => {
 
   test('a look while paused asks for this very moment, again if the page looked elsewhere meanwhile', () => {
     const { clock, asked } = scene();
-    clock.look();
-    clock.look();
+    clock.refresh();
+    clock.refresh();
     expect(asked).toEqual([0]);
-    clock.arrived(frame({ now: 0 }), true);
+    clock.receiveFrame(frame({ now: 0 }), true);
     expect(asked).toEqual([0, 0]);
-    clock.arrived(frame({ now: 0 }), true);
+    clock.receiveFrame(frame({ now: 0 }), true);
     expect(asked).toEqual([0, 0]);
   });
 
@@ -138,7 +138,7 @@ describe('the clock', () => {
     const { clock, environment, asked } = scene();
     clock.start();
     await environment.picture();
-    clock.lost();
+    clock.dropRequest();
     await environment.picture();
     expect(asked).toHaveLength(2);
   });

@@ -10,15 +10,15 @@ interface ClockDependencies {
   readonly environment: StoreEnvironment;
   readonly live: WritableLiveState;
   /** Credit for one frame up to `to`; `arrived` gives it back. */
-  ask(to: number): void;
+  requestFrame(to: number): void;
   /** Simulated per wall time for the next frame, `elapsed` wall milliseconds long. */
   speed(elapsed: number, wall: number): number;
   /** Wall milliseconds between two frames at least: 0, or a step's length where motion is reduced. */
   interval(): number;
   /** Nothing is asked for: what came last is being looked at. */
-  rests(wall: number): boolean;
+  isDwelling(wall: number): boolean;
   /** After each picture. */
-  ticked(wall: number): void;
+  onTick(wall: number): void;
 }
 
 export interface PlaybackClock {
@@ -27,16 +27,16 @@ export interface PlaybackClock {
   /** The page can be seen again. */
   wake(): void;
   /** While paused: a frame of this very moment, because the page looks at another part of it. */
-  look(): void;
+  refresh(): void;
   /** A frame has come, `asked` when it answers the credit. */
-  arrived(frame: Frame, asked: boolean): void;
+  receiveFrame(frame: Frame, asked: boolean): void;
   /** The frame that was asked for will not come. */
-  lost(): void;
+  dropRequest(): void;
   /** Another request moves the present. Until it is answered no time is the right one to ask for. */
   hold(): void;
   release(): void;
   /** While paused: on to this time. */
-  reach(to: number): void;
+  advanceTo(to: number): void;
 }
 
 /** After a gap longer than this, in wall milliseconds, time is not made up for. */
@@ -58,7 +58,7 @@ export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
     if (looping || !live.playing || environment.hidden()) return;
     looping = true;
     lastPicture = lastAsk = NaN;
-    environment.onNextPicture(picture);
+    environment.onAnimationFrame(picture);
   }
 
   function picture(wall: number): void {
@@ -67,8 +67,8 @@ export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
     if (held === 0 && askedTo === null) askFor(wall);
     else if (player.interval() === 0) runOn(wall);
     lastPicture = wall;
-    player.ticked(wall);
-    environment.onNextPicture(picture);
+    player.onTick(wall);
+    environment.onAnimationFrame(picture);
   }
 
   function runOn(wall: number): void {
@@ -77,7 +77,7 @@ export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
   }
 
   function askFor(wall: number): void {
-    if (player.rests(wall) || wall - lastAsk < player.interval()) return;
+    if (player.isDwelling(wall) || wall - lastAsk < player.interval()) return;
     live.speed = player.speed(since(wall, lastAsk), wall);
     wanted += run(wall, lastAsk);
     lastAsk = wall;
@@ -85,9 +85,9 @@ export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
   }
   function spend(): void {
     askedTo = Math.floor(wanted);
-    player.ask(askedTo);
+    player.requestFrame(askedTo);
   }
-  function look(): void {
+  function refresh(): void {
     if (live.playing) return;
     lookAgain = askedTo !== null || held > 0;
     if (!lookAgain) spend();
@@ -107,16 +107,16 @@ export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
       live.playing = false;
     },
     wake: loop,
-    look,
-    arrived(frame, asked) {
+    refresh,
+    receiveFrame(frame, asked) {
       if (!asked || frame.now !== askedTo) wanted = frame.now;
       if (asked) askedTo = null;
       nextAt = frame.nextAt;
       live.playhead = Math.max(wanted, frame.now);
       live.timers = frame.timers;
-      if (asked && lookAgain) look();
+      if (asked && lookAgain) refresh();
     },
-    lost() {
+    dropRequest() {
       askedTo = null;
     },
     hold() {
@@ -124,11 +124,11 @@ export function createPlaybackClock(player: ClockDependencies): PlaybackClock {
     },
     release() {
       held--;
-      if (held === 0 && askedTo === null && lookAgain) look();
+      if (held === 0 && askedTo === null && lookAgain) refresh();
     },
-    reach(to) {
+    advanceTo(to) {
       wanted = to;
-      look();
+      refresh();
     },
   };
 }

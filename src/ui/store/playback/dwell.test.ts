@@ -14,8 +14,8 @@ function scene() {
   /** Wall milliseconds for which it is looked at. */
   const saw = (marks: number, decides = false): number => {
     wall += 10_000;
-    looking.saw(marks, decides, SERVERS);
-    return looking.left(wall);
+    looking.recordEvent(marks, decides, SERVERS);
+    return looking.getRemaining(wall);
   };
   return { looking, saw, begin: () => looking.begin(wall) };
 }

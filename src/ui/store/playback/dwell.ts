@@ -18,9 +18,9 @@ export interface Dwell {
   /** The run is led on from here. */
   begin(wall: number): void;
   /** An event with these marks has come, or 0; `decides`: it is what was waited for, however dull it looks. */
-  saw(marks: number, decides: boolean, cluster: number): void;
+  recordEvent(marks: number, decides: boolean, cluster: number): void;
   /** Wall milliseconds for which nothing more happens. */
-  left(wall: number): number;
+  getRemaining(wall: number): number;
 }
 
 /** `length`: of one look; `now` as the wall says. */
@@ -32,12 +32,12 @@ export function createDwell(now: () => number, length: () => number): Dwell {
       until = wall + INITIAL_DWELL_MS;
       seen = new Map();
     },
-    saw(marks, decides, cluster) {
+    recordEvent(marks, decides, cluster) {
       const kind = marks & DWELL_MARKS;
       const times = (seen.get(kind) ?? 0) + 1;
       seen.set(kind, times);
       if (decides || (kind !== 0 && times <= Math.max(FEWEST, cluster - 1))) until = now() + length();
     },
-    left: (wall) => Math.max(0, until - wall),
+    getRemaining: (wall) => Math.max(0, until - wall),
   };
 }

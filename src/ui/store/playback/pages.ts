@@ -7,7 +7,7 @@ import type { Player } from './player.ts';
 export interface PageActions {
   setPage(page: ViewState['page']): void;
   /** Opens the model checker's page. */
-  askAllRuns(preset?: ModelCheckPreset): void;
+  openModelChecker(preset?: ModelCheckPreset): void;
 }
 
 interface Dependencies {
@@ -28,15 +28,15 @@ export function createPages({ store, player }: Dependencies): PageActions {
       pausedAt = { epoch, jumps };
       player.pause();
     } else if (previous === 'run') pausedAt = null;
-    store.setState({ page, asked: null });
+    store.setState({ page, quizPreset: null });
   }
 
   return {
     setPage,
-    askAllRuns(preset = {}) {
+    openModelChecker(preset = {}) {
       // A new object makes an open page run the same query again.
-      store.setState({ ask: { ...preset } });
-      setPage('asking');
+      store.setState({ modelCheckPreset: { ...preset } });
+      setPage('modelChecker');
     },
   };
 }

@@ -90,23 +90,23 @@ describe('seeking', () => {
   test('the list of events ends at the present, also under the hand of whoever is at it', async () => {
     const { state, actions } = await paused();
     actions.setPanelTab('events');
-    actions.setFeedFilter('all', 0);
+    actions.setEventFilter('all', 0);
     await flushPromises();
     actions.showOlderEvents();
     await flushPromises();
-    const { rows } = state().feed;
-    actions.holdFeed(true);
+    const { rows } = state().eventList;
+    actions.freezeEventList(true);
     actions.seekEvent(rows[30]!.id);
     await flushPromises();
-    expect(state().feed.rows).toEqual(rows.slice(30));
-    expect(state().feed).toMatchObject({ total: state().events, waiting: 0 });
+    expect(state().eventList.rows).toEqual(rows.slice(30));
+    expect(state().eventList).toMatchObject({ total: state().events, waiting: 0 });
     actions.seek(SECOND);
     await flushPromises();
-    expect(state().feed.rows[0]!.id).toBe(state().events - 1);
-    actions.holdFeed(false);
+    expect(state().eventList.rows[0]!.id).toBe(state().events - 1);
+    actions.freezeEventList(false);
     actions.goToEnd();
     await flushPromises();
-    expect(state().feed.rows[0]!.id).toBe(rows[0]!.id);
+    expect(state().eventList.rows[0]!.id).toBe(rows[0]!.id);
   });
 });
 
@@ -121,7 +121,7 @@ describe('single steps', () => {
     expect(state()).toMatchObject({ events: 60, selection: { kind: 'event', event: 59 } });
     // The texts for the live region are loaded on first use.
     await vi.dynamicImportSettled();
-    expect(state().narration.polite).toMatch(/^Back to /);
+    expect(state().announcements.polite).toMatch(/^Back to /);
     actions.step();
     await flushPromises();
     expect(state()).toMatchObject({ events: 61, clock, selection: { kind: 'event', event: 60 }, messages });
@@ -150,7 +150,7 @@ describe('searching', () => {
     store.subscribe((now, before) => {
       if (now.search === null && before.search !== null) stops.push(now.events);
     });
-    for (const go of [actions.nextKey, actions.nextKey, actions.previousKey]) {
+    for (const go of [actions.nextKeyEvent, actions.nextKeyEvent, actions.previousKeyEvent]) {
       go();
       await flushPromises();
     }
@@ -158,7 +158,7 @@ describe('searching', () => {
     expect(stops[2]).toBe(stops[0]);
     expect(state().selection).toEqual({ kind: 'event', event: stops[0]! - 1 });
     expect((await actions.fetchEvent(stops[0]! - 1))!.marks & 1).toBe(1);
-    actions.previousKey();
+    actions.previousKeyEvent();
     await flushPromises();
     expect(state().notices.at(-1)!.text).toMatch(/happened before/);
     expect(state().events).toBe(stops[0]);
@@ -221,7 +221,7 @@ describe('searching', () => {
     };
     const { clock } = state();
     actions.setInterests(['violation']);
-    actions.nextKey();
+    actions.nextKeyEvent();
     await flushPromises();
     await flushPromises();
     expect(slices).toBe(3);
@@ -234,7 +234,7 @@ describe('searching', () => {
     const { state, actions, environment } = await paused();
     const { clock, events, end } = state();
     actions.setInterests(['violation']);
-    actions.nextKey();
+    actions.nextKeyEvent();
     await flushPromises();
     expect(state().notices.at(-1)!.text).toMatch(/^Within 60 s of simulated time nothing/);
     expect(state()).toMatchObject({ search: null, clock, events, end, selection: { kind: 'none' } });
@@ -275,7 +275,7 @@ describe('the manual clock', () => {
     actions.play();
     expect(state().playing).toBe(false);
     expect(state().notices.at(-1)!.text).toMatch(/manual/);
-    actions.randomChoice();
+    actions.takeRandomEvent();
     await vi.waitFor(() => expect(state().run!.commands).toHaveLength(2));
     actions.seek(SECOND);
     await flushPromises();
@@ -292,8 +292,8 @@ describe('the manual clock', () => {
     const { state, actions } = await paused();
     await actions.command('setClock', { clock: 'manual' });
     actions.setInterests(['violation']);
-    const searches = [actions.nextKey, actions.nextMessage, () => actions.runUntil('twoLeaders', {})];
-    for (const search of [...searches, () => (actions.seek(SECOND), actions.nextKey())]) {
+    const searches = [actions.nextKeyEvent, actions.nextMessage, () => actions.runUntil('twoLeaders', {})];
+    for (const search of [...searches, () => (actions.seek(SECOND), actions.nextKeyEvent())]) {
       const { notices } = state();
       search();
       await vi.waitFor(() => expect(state().notices).not.toBe(notices));
@@ -306,21 +306,21 @@ describe('the manual clock', () => {
     const { actions } = scene;
     await actions.command('setClock', { clock: 'manual' });
     const before = asked(scene, 'getNextEventChoices').length;
-    const [one, other] = await Promise.all([actions.fetchChoices(), actions.fetchChoices()]);
+    const [one, other] = await Promise.all([actions.fetchNextEventChoices(), actions.fetchNextEventChoices()]);
     expect(other).toBe(one);
-    expect(await actions.fetchChoices()).toBe(one);
+    expect(await actions.fetchNextEventChoices()).toBe(one);
     expect(asked(scene, 'getNextEventChoices')).toHaveLength(before + 1);
     await actions.command(one![0]!.acts[0]!.name, one![0]!.acts[0]!.args);
-    expect(await actions.fetchChoices()).not.toEqual(one);
+    expect(await actions.fetchNextEventChoices()).not.toEqual(one);
     actions.stepBack();
     await flushPromises();
-    expect(await actions.fetchChoices()).toEqual(one);
+    expect(await actions.fetchNextEventChoices()).toEqual(one);
   });
 
   test('says how many things can happen next, also to a server alone', async () => {
     const { state, actions } = await paused((s) => (s.hash = 'cluster?seed=1&servers=1'));
     await actions.command('setClock', { clock: 'manual' });
-    const { length } = (await actions.fetchChoices())!;
+    const { length } = (await actions.fetchNextEventChoices())!;
     expect(state().headline.text).toBe(length === 1 ? 'Your move: 1 thing can happen next' : `${length}`);
   });
 
@@ -336,9 +336,9 @@ describe('the manual clock', () => {
         if (i === 15) await actions.command('crash', { server: 4 });
         if (i === 20) await actions.command('pause', { server: 5 });
         const { length } = state().run!.commands;
-        actions.randomChoice();
+        actions.takeRandomEvent();
         await vi.waitFor(() => expect(state().run!.commands.length).toBeGreaterThan(length));
-        const { length: count } = (await actions.fetchChoices())!;
+        const { length: count } = (await actions.fetchNextEventChoices())!;
         expect(state().headline.text).toBe(`Your move: ${count} things can happen next`);
         counts.add(state().headline.text);
       }

@@ -10,10 +10,10 @@ export interface PlaybackActions {
   play(): void;
   pause(): void;
   togglePlay(): void;
-  follow(): void;
+  setAutoSpeed(): void;
   setSpeed(speed: number): void;
   /** One of `MANUAL_SPEEDS`. */
-  setHandPace(pace: number): void;
+  setManualSpeed(pace: number): void;
   faster(): void;
   slower(): void;
 }
@@ -33,23 +33,24 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
   function play(): void {
     search.cancelSearch();
     const still = player.whyCannotAdvance();
-    if (still !== '') notices.say('info', still, 'transport');
+    if (still !== '') notices.show('info', still, 'transport');
     else player.play();
   }
   function pause(): void {
     search.cancelSearch();
     player.pause();
   }
-  const setSpeed = (speed: number) => player.setPace({ kind: 'fixed', speed });
-  const setHandPace = (handPace: number) => setState({ handPace });
+  const setSpeed = (speed: number) => player.setSpeedMode({ kind: 'fixed', speed });
+  const setManualSpeed = (manualSpeed: number) => setState({ manualSpeed });
   /**
    * The named steps around the speed that is set, or around where Follow has taken it. What was reached under a set speed
    * says little: the machine may be slow, or the setting a moment old.
    */
   function shift(by: 1 | -1): void {
-    const { pace, speed: followed, manual, handPace } = getState();
-    if (manual) return setHandPace(MANUAL_SPEEDS[MANUAL_SPEEDS.findIndex((one) => one === handPace) + by] ?? handPace);
-    const speed = pace.kind === 'fixed' ? pace.speed : followed;
+    const { speedMode, speed: followed, manual, manualSpeed } = getState();
+    if (manual)
+      return setManualSpeed(MANUAL_SPEEDS[MANUAL_SPEEDS.findIndex((one) => one === manualSpeed) + by] ?? manualSpeed);
+    const speed = speedMode.kind === 'fixed' ? speedMode.speed : followed;
     const next =
       by === 1 ? SPEEDS.find((step) => step > speed * 1.001) : SPEEDS.findLast((step) => step < speed * 0.999);
     if (next !== undefined) setSpeed(next);
@@ -59,9 +60,9 @@ export function createPlayback({ store, notices, player, search }: Dependencies)
     play,
     pause,
     togglePlay: () => (getState().playing ? pause() : play()),
-    follow: () => (getState().manual ? setHandPace(1) : player.setPace({ kind: 'follow' })),
+    setAutoSpeed: () => (getState().manual ? setManualSpeed(1) : player.setSpeedMode({ kind: 'auto' })),
     setSpeed: (speed) => setSpeed(Math.min(Math.max(speed, SPEEDS[0]), SPEEDS.at(-1)!)),
-    setHandPace,
+    setManualSpeed,
     faster: () => shift(1),
     slower: () => shift(-1),
   };

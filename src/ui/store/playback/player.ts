@@ -25,14 +25,14 @@ export interface Player {
   /** `guided`: up to a moment, where it pauses; else as far as the reader lets it. */
   play(guided?: GuidedPlayback): void;
   pause(): void;
-  setPace(pace: SpeedMode): void;
+  setSpeedMode(pace: SpeedMode): void;
   wake(): void;
   /** Pauses, and asks for something that moves the present. */
   move(request: MoveRequest): Promise<SimulationReply<Frame> | null>;
   /** It is not led this way any more. */
-  release(way: GuidedPlayback): void;
+  endGuidance(way: GuidedPlayback): void;
   /** Pauses, and goes on to this time. */
-  reach(to: Micros): void;
+  advanceTo(to: Micros): void;
   /** Why time can't advance from the current moment; '' if it can. */
   whyCannotAdvance(): string;
   /** Fires on each animation frame while playing. */
@@ -85,30 +85,30 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   /** Under Follow, as it would be if nothing were looked at. */
   let followed = 0;
   const looking = createDwell(environment.wall, () => DWELL_MS / handPart());
-  const toLook = (wall: number): number => (guided === null ? 0 : looking.left(wall));
+  const toLook = (wall: number): number => (guided === null ? 0 : looking.getRemaining(wall));
 
   const clock = createPlaybackClock({
     environment,
     live,
-    ask: (to) => {
-      const { pace, reducedMotion } = store.getState();
-      const stopOnKey = reducedMotion || pace.kind === 'follow';
+    requestFrame: (to) => {
+      const { speedMode, reducedMotion } = store.getState();
+      const stopOnKey = reducedMotion || speedMode.kind === 'auto';
       const one = live.playing && byHand > 0;
       const request = { type: 'advance', to, budgetMs: BUDGET, stopOnKey, one, view: getViewport() } as const;
       const led = guided && { stop: guided.stop, stopOnMarks: DWELL_MARKS };
       void session.request({ ...request, ...led }).then((reply) => {
-        if (!reply?.ok) clock.lost();
+        if (!reply?.ok) clock.dropRequest();
         else if (live.playing && isOver(reply.value) && toLook(environment.wall()) === 0) pause();
       });
     },
     speed(elapsed, wall) {
-      const { pace, reducedMotion } = store.getState();
+      const { speedMode, reducedMotion } = store.getState();
       if (reducedMotion || byHand > 0) return STEP_SPEED;
       const part = guided?.slow === true ? SLOW : 1;
       const toNext = nextAt - live.playhead;
       // Messages creep on while something is looked at.
       const most = toLook(wall) === 0 ? Infinity : toNext / 1000 / toLook(wall);
-      if (pace.kind === 'fixed') return Math.min(part * pace.speed, most);
+      if (speedMode.kind === 'fixed') return Math.min(part * speedMode.speed, most);
       if (live.messages.some(isKeyMessage)) keyAt = wall;
       const { messages } = live;
       followed = getAutoSpeed({
@@ -121,9 +121,9 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       });
       return Math.min(part * followed, most);
     },
-    rests: (wall) => toLook(wall) > 0 && (byHand > 0 || store.getState().reducedMotion || nextAt <= live.playhead),
+    isDwelling: (wall) => toLook(wall) > 0 && (byHand > 0 || store.getState().reducedMotion || nextAt <= live.playhead),
     interval: () => Math.max(byHand, store.getState().reducedMotion ? STEP_LENGTH / handPart() : 0),
-    ticked(wall) {
+    onTick(wall) {
       tellSpeed(wall);
       frames.tick(wall);
       tick.emit(wall);
@@ -137,12 +137,12 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   const handPart = (): number => (guided?.slow === true ? SLOW_BY_HAND : 1);
 
   function tellSpeed(wall: number): void {
-    const { pace, tooSlow, reducedMotion } = store.getState();
+    const { speedMode, tooSlow, reducedMotion } = store.getState();
     const reached = speedometer.read(live.playhead, wall);
     const steps = reducedMotion || byHand > 0;
-    const slow = !steps && pace.kind === 'fixed' && reached !== null && reached < MIN_SPEED_FRACTION * live.speed;
+    const slow = !steps && speedMode.kind === 'fixed' && reached !== null && reached < MIN_SPEED_FRACTION * live.speed;
     if (slow !== tooSlow) store.setState({ tooSlow: slow });
-    live.toldSpeed = slow || steps ? (reached ?? live.speed) : live.speed;
+    live.reportedSpeed = slow || steps ? (reached ?? live.speed) : live.speed;
   }
 
   function lookingTime({ events, now, news }: Frame): number {
@@ -155,7 +155,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       note: [note, question?.text ?? ''].join(' ').trim(),
       marks: news.reduce((all, row) => all | row.marks, 0),
       lead: at < 0 ? (story[0]?.moment.events ?? 0) : 0,
-      pace: state.handPace * handPart(),
+      pace: state.manualSpeed * handPart(),
     });
   }
 
@@ -166,7 +166,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
   }
 
   frames.onBeforeFrame((frame, isClockFrame) => {
-    clock.arrived(frame, isClockFrame);
+    clock.receiveFrame(frame, isClockFrame);
     byHand = frame.manual ? lookingTime(frame) : 0;
     if (frame.nextAt !== nextAt) {
       nextAt = frame.nextAt;
@@ -174,7 +174,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     }
     if (isClockFrame && guided !== null && frame.events > eventsBefore) {
       const decides = guided.decides && frame.events >= guided.stop.events;
-      if (decides || frame.stoppedOn !== 0) looking.saw(frame.stoppedOn, decides, store.getState().size);
+      if (decides || frame.stoppedOn !== 0) looking.recordEvent(frame.stoppedOn, decides, store.getState().size);
     }
     eventsBefore = frame.events;
     if (frame.news.some((row) => (row.marks & KEY_EVENT_MARKS) !== 0)) keyAt = environment.wall();
@@ -187,7 +187,7 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     if (frame.hasNewViolation || (frame.manual && isManualClockIdle(store.getState()))) pause();
   });
 
-  view.onViewportChange(clock.look);
+  view.onViewportChange(clock.refresh);
 
   return {
     play(leading) {
@@ -200,13 +200,13 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       clock.start();
     },
     pause,
-    release(way) {
+    endGuidance(way) {
       if (guided === way) guided = null;
     },
-    setPace(pace) {
+    setSpeedMode(speedMode) {
       speedometer.reset();
-      if (pace.kind === 'fixed') live.toldSpeed = pace.speed;
-      store.setState({ pace, tooSlow: false, speed: live.toldSpeed });
+      if (speedMode.kind === 'fixed') live.reportedSpeed = speedMode.speed;
+      store.setState({ speedMode, tooSlow: false, speed: live.reportedSpeed });
     },
     wake: clock.wake,
     async move(request) {
@@ -216,9 +216,9 @@ export function createPlayer({ store, environment, live, view, session, frames, 
       clock.release();
       return reply;
     },
-    reach(to) {
+    advanceTo(to) {
       if (live.playing) pause();
-      clock.reach(to);
+      clock.advanceTo(to);
     },
     whyCannotAdvance() {
       const state = store.getState();

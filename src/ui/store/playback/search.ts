@@ -17,8 +17,8 @@ import type { KeyEventKind, PlaybackState, TimeSearch } from './state.ts';
 
 export interface SearchActions {
   /** To the next, or the last, event of the kinds in `interests`; the message step to the next that arrives. */
-  nextKey(): void;
-  previousKey(): void;
+  nextKeyEvent(): void;
+  previousKeyEvent(): void;
   nextMessage(): void;
   previousMessage(): void;
   /** Goes on until a condition of the registry holds; progress in `search`. */
@@ -65,7 +65,7 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
       begins = false;
       if (search !== mine) return null;
       if (reply?.error && reply.error.message !== '') {
-        notices.say('problem', reply.error.message, 'transport');
+        notices.show('problem', reply.error.message, 'transport');
       }
       const told = reply?.value?.search ?? null;
       if (told === null) break;
@@ -91,7 +91,7 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
   async function go(goal: EventSearchGoal, direction: 1 | -1, label: string, nothing: string): Promise<void> {
     const met = await find(label, { type: 'findEvent', goal, direction }, SOON);
     if (met === true) selectFound(false);
-    if (met === false) notices.say('info', direction === 1 ? ahead(nothing) : nothing, 'transport');
+    if (met === false) notices.show('info', direction === 1 ? ahead(nothing) : nothing, 'transport');
   }
   /** Where time does not pass by itself, or nobody may look further, nothing was looked for in vain but in what is known. */
   function ahead(nothing: string): string {
@@ -101,8 +101,8 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
   const marks = (): EventSearchGoal => ({ kind: 'marks', marks: marksOf(getState().interests) });
 
   return {
-    nextKey: () => void go(marks(), 1, storeText.lookingForKey, storeText.noKeyAhead),
-    previousKey: () => void go(marks(), -1, storeText.lookingForKey, storeText.noKeyBefore),
+    nextKeyEvent: () => void go(marks(), 1, storeText.lookingForKey, storeText.noKeyAhead),
+    previousKeyEvent: () => void go(marks(), -1, storeText.lookingForKey, storeText.noKeyBefore),
     nextMessage: () => void go({ kind: 'message' }, 1, storeText.lookingForMessage, storeText.noMessageAhead),
     previousMessage: () => void go({ kind: 'message' }, -1, storeText.lookingForMessage, storeText.noMessageBefore),
     async runUntil(condition, given) {
@@ -113,21 +113,21 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
         runUntilText,
       } = await import('../../../narration/navigation/run-until.ts');
       const parsed = parseCondition({ name: condition, args: given });
-      if (!parsed.ok) return notices.say('problem', parsed.problem, 'transport');
+      if (!parsed.ok) return notices.show('problem', parsed.problem, 'transport');
       const { name, args } = parsed.condition;
       const met = await find(runUntilText(name, args), { type: 'runUntil', name, args }, FURTHEST);
       if (met === true) selectFound(true);
-      if (met === false) notices.say('info', ahead(notFoundText(name, args, FURTHEST)), 'transport');
+      if (met === false) notices.show('info', ahead(notFoundText(name, args, FURTHEST)), 'transport');
     },
     runTo(at) {
       const { clock, end, manual } = getState();
-      if (manual) notices.say('info', storeText.nothingByItself, 'transport');
+      if (manual) notices.show('info', storeText.nothingByItself, 'transport');
       else
         void find(
           storeText.runningOn(formatClock(at)),
           { type: 'findEvent', goal: { kind: 'time' }, direction: 1 },
           at - Math.max(clock, end.now),
-        ).then((met) => met === false && notices.say('info', ahead(''), 'transport'));
+        ).then((met) => met === false && notices.show('info', ahead(''), 'transport'));
     },
     cancelSearch,
     setInterests: (interests) => setState({ interests }),

@@ -34,7 +34,7 @@ type State = ViewState & RunState;
 interface Dependencies {
   readonly store: SliceStore<State>;
   readonly notices: Notices;
-  readonly player: Pick<Player, 'move' | 'reach' | 'whyCannotAdvance'>;
+  readonly player: Pick<Player, 'move' | 'advanceTo' | 'whyCannotAdvance'>;
   readonly search: Pick<SearchActions, 'cancelSearch'>;
 }
 
@@ -61,9 +61,9 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
     search.cancelSearch();
     const reply = await player.move({ type });
     if (!reply?.error) return followSelection(store);
-    if (reply.error.kind === 'nothingBefore') notices.say('info', storeText.nothingBefore, 'transport');
+    if (reply.error.kind === 'nothingBefore') notices.show('info', storeText.nothingBefore, 'transport');
     if (reply.error.kind !== 'nothingHappensNext') return;
-    notices.say('info', player.whyCannotAdvance() || storeText.nothingHappensNext, 'transport');
+    notices.show('info', player.whyCannotAdvance() || storeText.nothingHappensNext, 'transport');
   }
 
   /** The time that is shown, or will be when all that was asked for has been answered. */
@@ -81,13 +81,13 @@ export function createSeek({ store, notices, player, search }: Dependencies): Se
       if (to <= end.now) return void seek({ kind: 'time', at: to });
       search.cancelSearch();
       const still = player.whyCannotAdvance();
-      if (still !== '') notices.say('info', still, 'transport');
-      else if (hold === null) player.reach(to);
+      if (still !== '') notices.show('info', still, 'transport');
+      else if (hold === null) player.advanceTo(to);
       else void seek({ kind: 'end' });
     },
     goToStart: () => void seek({ kind: 'start' }),
     goToEnd() {
-      if (isHeld(getState())) notices.say('info', player.whyCannotAdvance(), 'transport');
+      if (isHeld(getState())) notices.show('info', player.whyCannotAdvance(), 'transport');
       else void seek({ kind: 'end' });
     },
     seek: (at) => void (Number.isFinite(at) && seek({ kind: 'time', at: Math.max(0, Math.round(at)) })),

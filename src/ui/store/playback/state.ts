@@ -2,15 +2,15 @@
 import type { Micros } from '../../../sim/state/types.ts';
 
 export interface PlaybackState {
-  readonly pace: SpeedMode;
+  readonly speedMode: SpeedMode;
   /** Of `MANUAL_SPEEDS`, where the clock is manual. */
-  readonly handPace: number;
+  readonly manualSpeed: number;
   readonly tooSlow: boolean;
   readonly interests: readonly KeyEventKind[];
   readonly search: TimeSearch | null;
 }
 
-export type SpeedMode = { readonly kind: 'follow' } | { readonly kind: 'fixed'; readonly speed: number };
+export type SpeedMode = { readonly kind: 'auto' } | { readonly kind: 'fixed'; readonly speed: number };
 /** 0.001 to 100, the named steps of the speed control. */
 export const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100] as const;
 
@@ -29,8 +29,8 @@ export interface TimeSearch {
 }
 
 export const initialPlaybackState: PlaybackState = {
-  pace: { kind: 'follow' },
-  handPace: 1,
+  speedMode: { kind: 'auto' },
+  manualSpeed: 1,
   tooSlow: false,
   interests: ['role', 'vote', 'refusal', 'commit', 'client', 'fault', 'violation'],
   search: null,

@@ -1,7 +1,7 @@
 /** The line between the windows of one presentation: a channel that has the presentation's own name, so no other presentation hears it. */
 
 export interface PresentationChannel {
-  say(message: unknown): void;
+  send(message: unknown): void;
   listen(heard: (message: unknown) => void): void;
   close(): void;
 }
@@ -14,7 +14,7 @@ export function openPresentationChannel(name: string): PresentationChannel | nul
   if (typeof BroadcastChannel === 'undefined') return null;
   const channel = new BroadcastChannel(PREFIX + name);
   return {
-    say: (message) => channel.postMessage(message),
+    send: (message) => channel.postMessage(message),
     listen: (heard) => channel.addEventListener('message', (event) => heard(event.data)),
     close: () => channel.close(),
   };

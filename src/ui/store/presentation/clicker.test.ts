@@ -10,18 +10,18 @@ function press(direction: 1 | -1, phase: LessonPhase | null, playing = true): st
   const observation = { text: '', answers: [{ text: 'S2' }, { text: 'S1', right: true as const }] };
   const lesson = phase && {
     lesson: { steps: [{ id: 'a', text: '', question: { observation } }] },
-    standing: { step: 0, phase },
+    position: { step: 0, phase },
   };
   pressClicker(
     { lesson: lesson as unknown as OpenLesson | null, playing },
     {
-      nextKey: note('nextKey'),
-      previousKey: note('previousKey'),
+      nextKeyEvent: note('nextKey'),
+      previousKeyEvent: note('previousKey'),
       backInLesson: note('back'),
       continueLesson: note('continue'),
       skipTask: note('skip'),
-      reveal: note('reveal'),
-      observe: (option: number) => void did.push(`observe ${option}`),
+      revealAnswer: note('reveal'),
+      submitObservation: (option: number) => void did.push(`observe ${option}`),
       openFollowing: note('following'),
       goToLessonStep: (step: number) => void did.push(`step ${step}`),
     },

@@ -8,12 +8,12 @@ export type ClickerLessonAction =
   | 'backInLesson'
   | 'continueLesson'
   | 'goToLessonStep'
-  | 'observe'
-  | 'reveal'
+  | 'submitObservation'
+  | 'revealAnswer'
   | 'skipTask';
 
 type ClickerActions = Pick<LessonActions, ClickerLessonAction> &
-  Pick<SearchActions, 'nextKey' | 'previousKey'> & {
+  Pick<SearchActions, 'nextKeyEvent' | 'previousKeyEvent'> & {
     /** The lesson that comes after this one. */
     openFollowing(lesson: OpenLesson): void;
   };
@@ -23,29 +23,29 @@ export function pressClicker(
   actions: ClickerActions,
   direction: 1 | -1,
 ): void {
-  if (lesson === null) return direction === 1 ? actions.nextKey() : actions.previousKey();
+  if (lesson === null) return direction === 1 ? actions.nextKeyEvent() : actions.previousKeyEvent();
   if (direction === -1) return actions.backInLesson();
   forward(lesson, playing, actions);
 }
 
 function forward(open: OpenLesson, playing: boolean, actions: ClickerActions): void {
-  const { lesson, standing } = open;
-  switch (standing.phase) {
+  const { lesson, position } = open;
+  switch (position.phase) {
     case 'reading':
     case 'explaining':
       return actions.continueLesson();
     case 'doing':
       return actions.skipTask();
     case 'asking':
-      return actions.reveal();
+      return actions.revealAnswer();
     case 'observing': {
       // The class has seen it: whoever speaks says what it was.
-      const options = lesson.steps[standing.step]?.question?.observation?.answers ?? [];
-      return actions.observe(options.findIndex(({ right }) => right === true));
+      const options = lesson.steps[position.step]?.question?.observation?.answers ?? [];
+      return actions.submitObservation(options.findIndex(({ right }) => right === true));
     }
     // A second press on the way arrives at once.
     case 'going':
-      return actions.goToLessonStep(standing.step);
+      return actions.goToLessonStep(position.step);
     case 'ended':
       return actions.openFollowing(open);
     // What decides is watched; who has stopped it to look goes on.

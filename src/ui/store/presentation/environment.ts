@@ -3,15 +3,15 @@ import { isPresentationName, openPresentationChannel, type PresentationChannel }
 
 export interface PresentationEnvironment {
   /** Null where the browser has no such line. */
-  openLine(name: string): PresentationChannel | null;
+  openChannel(name: string): PresentationChannel | null;
   /** The same through a reload, so that a window that is open already finds the presentation again. */
   presentationName(): string;
   /** The clock of the talk as it was kept with that name; '' for none. */
-  keptTalk(): string;
-  keepTalk(talk: string): void;
+  loadTalkTimer(): string;
+  saveTalkTimer(talk: string): void;
   /** Where a presentation stood when its page was loaded anew; '' for none. It is told once. */
-  takePlace(): string;
-  keepPlace(place: string): void;
+  takePosition(): string;
+  savePosition(place: string): void;
   /** Sixteen letters and digits, different each time. */
   token(): string;
   /** Milliseconds of this device's time. */
@@ -29,7 +29,7 @@ const PLACE = 'raftarium.place';
 let named = '';
 
 export const browserPresentationEnvironment: PresentationEnvironment = {
-  openLine: openPresentationChannel,
+  openChannel: openPresentationChannel,
   presentationName() {
     if (named !== '') return named;
     try {
@@ -41,21 +41,21 @@ export const browserPresentationEnvironment: PresentationEnvironment = {
     }
     return named;
   },
-  keptTalk() {
+  loadTalkTimer() {
     try {
       return sessionStorage.getItem(TALK) ?? '';
     } catch {
       return '';
     }
   },
-  keepTalk(talk) {
+  saveTalkTimer(talk) {
     try {
       sessionStorage.setItem(TALK, talk);
     } catch {
       // It lasts as long as the page.
     }
   },
-  takePlace() {
+  takePosition() {
     try {
       const place = sessionStorage.getItem(PLACE) ?? '';
       sessionStorage.removeItem(PLACE);
@@ -66,7 +66,7 @@ export const browserPresentationEnvironment: PresentationEnvironment = {
       return '';
     }
   },
-  keepPlace(place) {
+  savePosition(place) {
     try {
       sessionStorage.setItem(PLACE, place);
     } catch {

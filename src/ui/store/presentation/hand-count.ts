@@ -17,25 +17,25 @@ export interface HandCountActions {
 
 export function createHandCount(
   { getState, setState }: SliceStore<LessonState & PresentationState>,
-  { setHands }: Pick<LessonActions, 'setHands'>,
+  { setHandCount }: Pick<LessonActions, 'setHandCount'>,
 ): HandCountActions {
-  const getTotal = (option: number): number => getState().lesson?.hands[option] ?? 0;
+  const getTotal = (option: number): number => getState().lesson?.handCounts[option] ?? 0;
 
   return {
     countHand(option) {
-      setHands(option, getTotal(option) + 1);
+      setHandCount(option, getTotal(option) + 1);
       setState({ countedHands: [...getState().countedHands, option] });
     },
     undoLastHand() {
       const { countedHands } = getState();
       const option = countedHands.at(-1);
       if (option === undefined || getTotal(option) === 0) return false;
-      setHands(option, getTotal(option) - 1);
+      setHandCount(option, getTotal(option) - 1);
       setState({ countedHands: countedHands.slice(0, -1) });
       return true;
     },
     enterHandCount(option, count) {
-      setHands(option, count);
+      setHandCount(option, count);
       const others = getState().countedHands.filter((other) => other !== option);
       setState({ countedHands: [...others, ...Array<number>(count).fill(option)] });
     },

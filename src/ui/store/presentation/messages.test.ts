@@ -46,17 +46,17 @@ const lesson: Lesson = {
   ],
   quiz: [],
 };
-const taught = (hands: readonly number[] = [0, 0]): State => ({
+const taught = (handCounts: readonly number[] = [0, 0]): State => ({
   ...scene,
   presenting: true,
   blank: false,
   lesson: {
     lesson,
-    ofScenario: false,
-    standing: { step: 0, phase: 'asking', jumped: false, answer: null, observed: [] },
+    fromScenario: false,
+    position: { step: 0, phase: 'asking', jumped: false, answer: null, observed: [] },
     draft: null,
-    verdict: null,
-    hands,
+    grade: null,
+    handCounts,
   } as NonNullable<State['lesson']>,
 });
 
@@ -66,7 +66,7 @@ function channel(): () => PresentationChannel {
   return () => {
     let own = (_: unknown) => {};
     return {
-      say(message) {
+      send(message) {
         for (const hear of ends) if (hear !== own) hear(structuredClone(message));
       },
       listen(heard) {
@@ -86,7 +86,7 @@ function presentationOn(line: PresentationChannel, presentation: string, state: 
   const end = createProjectorConnection({
     line,
     presentation,
-    state: () => ({ ...state(), speaker: true }),
+    state: () => ({ ...state(), notesWindowOpen: true }),
     onChange: (changed) => {
       listeners.add(changed);
       return () => void listeners.delete(changed);
@@ -131,7 +131,7 @@ describe('what the speaker is told', () => {
   test('tells what comes after the last step, and at the end which lesson', () => {
     const at = (phase: 'explaining' | 'ended'): State => {
       const { lesson: open, ...rest } = taught();
-      return { ...rest, lesson: { ...open!, standing: { ...open!.standing, step: 1, phase } } };
+      return { ...rest, lesson: { ...open!, position: { ...open!.position, step: 1, phase } } };
     };
     expect(buildSpeakerNotes(at('explaining'), talk, 'Nobody wins').next).toBe(
       'This is the last step. Then: Nobody wins',
@@ -189,10 +189,10 @@ describe('the line between presentation and speaker', () => {
     let hands = [0, 0];
     const presentation = presentationOn(join(), 'w', () => taught(hands));
     const speaking = createNotesConnection(join(), () => 0);
-    expect(speaking.heard()).toMatchObject({ presentation: 'open', note: { title: 'A vote' } });
+    expect(speaking.getState()).toMatchObject({ presentation: 'open', note: { title: 'A vote' } });
     hands = [4, 0];
     presentation.changed();
-    expect(speaking.heard().note?.question?.hands).toEqual([4, 0]);
+    expect(speaking.getState().note?.question?.hands).toEqual([4, 0]);
   });
 
   test('says a thing once while nothing changes', () => {
@@ -210,8 +210,8 @@ describe('the line between presentation and speaker', () => {
     const join = channel();
     const presentation = presentationOn(join(), 'w');
     const speaking = createNotesConnection(join(), () => 0);
-    speaking.act('next');
-    speaking.setHands(1, 12);
+    speaking.sendCommand('next');
+    speaking.setHandCount(1, 12);
     expect(presentation.did).toEqual(['speaker', 'speaker', 'next', 'speaker', 'hands 1 12']);
   });
 
@@ -222,8 +222,8 @@ describe('the line between presentation and speaker', () => {
     const second = presentationOn(join(), 'second', () => ({ ...taught(), lesson: null }));
     second.changed();
     speaking.tick();
-    speaking.act('next');
-    expect(speaking.heard().note?.title).toBe('A vote');
+    speaking.sendCommand('next');
+    expect(speaking.getState().note?.title).toBe('A vote');
     expect(first.did).toContain('next');
     expect(second.did).not.toContain('next');
   });
@@ -233,10 +233,10 @@ describe('the line between presentation and speaker', () => {
     const presentation = presentationOn(join(), 'w');
     const speaking = createNotesConnection(join(), () => 0);
     presentation.close();
-    expect(speaking.heard()).toMatchObject({ presentation: 'closed', note: { title: 'A vote' } });
+    expect(speaking.getState()).toMatchObject({ presentation: 'closed', note: { title: 'A vote' } });
     presentationOn(join(), 'another');
     speaking.tick();
-    expect(speaking.heard().presentation).toBe('open');
+    expect(speaking.getState().presentation).toBe('open');
   });
 
   test('is lost when nobody answers any more', () => {
@@ -248,7 +248,7 @@ describe('the line between presentation and speaker', () => {
     line.close();
     time = 10_000;
     speaking.tick();
-    expect(speaking.heard().presentation).toBe('closed');
+    expect(speaking.getState().presentation).toBe('closed');
   });
 
   test('tells the presentation when nobody speaks any more', () => {
@@ -267,13 +267,13 @@ describe('the line between presentation and speaker', () => {
     const join = channel();
     const presentation = presentationOn(join(), 'w');
     const speaking = createNotesConnection(join(), () => 0);
-    speaking.act('start');
+    speaking.sendCommand('start');
     presentation.pass(60_000);
-    speaking.act('stop');
+    speaking.sendCommand('stop');
     speaking.leave();
     const again = createNotesConnection(join(), () => 0);
-    expect(again.heard().note?.talk).toEqual({ since: null, before: 60_000 });
-    again.act('reset');
-    expect(again.heard().note?.talk).toEqual({ since: null, before: 0 });
+    expect(again.getState().note?.talk).toEqual({ since: null, before: 60_000 });
+    again.sendCommand('reset');
+    expect(again.getState().note?.talk).toEqual({ since: null, before: 0 });
   });
 });

@@ -14,13 +14,13 @@ export interface NotesConnectionState {
 }
 
 export interface NotesConnection {
-  heard(): NotesConnectionState;
+  getState(): NotesConnectionState;
   /** Calls back when it has changed; the answer ends it. */
   onChange(changed: () => void): () => void;
   /** Every second, by a timer. */
   tick(): void;
-  act(act: NotesCommand): void;
-  setHands(option: number, count: number): void;
+  sendCommand(act: NotesCommand): void;
+  setHandCount(option: number, count: number): void;
   /** The window is closed; one that comes back goes on asking. */
   leave(): void;
 }
@@ -32,7 +32,7 @@ export function createNotesConnection(line: PresentationChannel, time: () => num
   let now: NotesConnectionState = { presentation: 'waiting', note: null };
   const listeners = new Set<() => void>();
 
-  const say = (message: NotesWindowMessage) => line.say(message);
+  const say = (message: NotesWindowMessage) => line.send(message);
   function set(next: NotesConnectionState): void {
     now = next;
     for (const listener of listeners) listener();
@@ -56,14 +56,14 @@ export function createNotesConnection(line: PresentationChannel, time: () => num
   tick();
 
   return {
-    heard: () => now,
+    getState: () => now,
     onChange(changed) {
       listeners.add(changed);
       return () => void listeners.delete(changed);
     },
     tick,
-    act: (act) => followed !== '' && say({ kind: 'act', presentation: followed, act }),
-    setHands: (option, count) => followed !== '' && say({ kind: 'hands', presentation: followed, option, count }),
+    sendCommand: (act) => followed !== '' && say({ kind: 'act', presentation: followed, act }),
+    setHandCount: (option, count) => followed !== '' && say({ kind: 'hands', presentation: followed, option, count }),
     leave: () => followed !== '' && say({ kind: 'gone', presentation: followed }),
   };
 }

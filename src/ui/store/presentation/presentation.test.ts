@@ -23,16 +23,16 @@ function start(changes: Partial<State> = {}, opens = true) {
   let kept = '';
   let later = () => {};
   const around: PresentationEnvironment = {
-    openLine: () => ({
-      say: (it) => said.push(it as ProjectorMessage),
+    openChannel: () => ({
+      send: (it) => said.push(it as ProjectorMessage),
       listen: (heard) => (hear = heard),
       close: () => {},
     }),
     presentationName: () => 'thewall',
-    keptTalk: () => kept,
-    keepTalk: (talk) => (kept = talk),
-    takePlace: () => '',
-    keepPlace: () => {},
+    loadTalkTimer: () => kept,
+    saveTalkTimer: (talk) => (kept = talk),
+    takePosition: () => '',
+    savePosition: () => {},
     token: () => 'me',
     time: () => 0,
     openWindow: (address) => (opened.push(address), opens),
@@ -40,17 +40,17 @@ function start(changes: Partial<State> = {}, opens = true) {
     onShow: () => {},
   };
   const actions = {
-    nextKey: vi.fn(),
-    previousKey: vi.fn(),
-    reveal: vi.fn(),
+    nextKeyEvent: vi.fn(),
+    previousKeyEvent: vi.fn(),
+    revealAnswer: vi.fn(),
     backInLesson: vi.fn(),
-    setHands: vi.fn(),
+    setHandCount: vi.fn(),
     leaveLesson: vi.fn(),
     openScenarioAsLesson: vi.fn(() => Promise.resolve()),
     openLesson: vi.fn(() => Promise.resolve()),
     continueLesson: vi.fn(),
     goToLessonStep: vi.fn(),
-    observe: vi.fn(),
+    submitObservation: vi.fn(),
     skipTask: vi.fn(),
   };
   const presentation = createPresentation(
@@ -58,8 +58,8 @@ function start(changes: Partial<State> = {}, opens = true) {
       store,
       environment: { after: (_, callback) => ((later = callback), () => {}) },
       search: actions,
-      capture: { present: () => null },
-      runs: { begin: () => Promise.resolve('') },
+      capture: { getCurrent: () => null },
+      runs: { load: () => Promise.resolve('') },
       lessonActions: actions,
       syllabusActions: { fetchSyllabus: () => Promise.resolve(SYLLABUS) },
     },
@@ -79,12 +79,12 @@ function start(changes: Partial<State> = {}, opens = true) {
 
 test('a scenario with something to tell becomes a lesson in the presentation, and is left with it', () => {
   const scenario = { title: 'A', story: [{ note: '' }] } as unknown as State['scenario'];
-  const { present, leavePresenting, actions, store } = start({ scenario });
+  const { present, leavePresentation, actions, store } = start({ scenario });
   present();
   expect(store.getState().presenting).toBe(true);
   expect(actions.openScenarioAsLesson).toHaveBeenCalledOnce();
-  store.setState({ lesson: { ofScenario: true, standing: { phase: 'reading' } } as unknown as State['lesson'] });
-  leavePresenting();
+  store.setState({ lesson: { fromScenario: true, position: { phase: 'reading' } } as unknown as State['lesson'] });
+  leavePresentation();
   expect(store.getState().presenting).toBe(false);
   expect(actions.leaveLesson).toHaveBeenCalledOnce();
 });
@@ -93,28 +93,28 @@ test('a plain run, and a lesson that is open, are presented as they are', () => 
   const plain = start();
   plain.present();
   expect(plain.actions.openScenarioAsLesson).not.toHaveBeenCalled();
-  plain.leavePresenting();
+  plain.leavePresentation();
   expect(plain.actions.leaveLesson).not.toHaveBeenCalled();
 });
 
 test('leaving puts away all that lay in the presentation', () => {
-  const { present, setBlank, setPointer, setSpotlight, leavePresenting, store } = start();
+  const { present, setBlank, setPointer, setSpotlight, leavePresentation, store } = start();
   present();
   setBlank(true);
   setPointer('held');
   setSpotlight(true);
-  leavePresenting();
+  leavePresentation();
   expect(store.getState()).toMatchObject({ presenting: false, blank: false, pointer: null, spotlight: false });
 });
 
 test('the second window belongs to this presentation; one that is refused is told', async () => {
-  const { present, openSpeaker, opened } = start();
+  const { present, openNotesWindow, opened } = start();
   present();
-  expect(await openSpeaker()).toBe('');
+  expect(await openNotesWindow()).toBe('');
   expect(opened).toEqual(['?speaker=thewall']);
   const blocked = start({}, false);
   blocked.present();
-  expect(await blocked.openSpeaker()).toMatch(/blocked/);
+  expect(await blocked.openNotesWindow()).toMatch(/blocked/);
 });
 
 test('the second window steers the presentation, and hears when the page goes away', () => {
@@ -125,21 +125,21 @@ test('the second window steers the presentation, and hears when the page goes aw
   act('previous');
   act('blank');
   act('code');
-  expect(actions.nextKey).toHaveBeenCalledOnce();
-  expect(actions.previousKey).toHaveBeenCalledOnce();
-  expect(store.getState()).toMatchObject({ blank: true, dialog: 'code', speaker: true });
+  expect(actions.nextKeyEvent).toHaveBeenCalledOnce();
+  expect(actions.previousKeyEvent).toHaveBeenCalledOnce();
+  expect(store.getState()).toMatchObject({ blank: true, dialog: 'qrCode', notesWindowOpen: true });
   // Nothing goes on unseen.
   act('next');
   expect(store.getState().blank).toBe(false);
-  expect(actions.nextKey).toHaveBeenCalledOnce();
+  expect(actions.nextKeyEvent).toHaveBeenCalledOnce();
   act('code');
   expect(store.getState()).toMatchObject({ blank: false, dialog: 'none' });
   hear({ kind: 'hands', presentation: 'me', option: 1, count: 9 });
-  expect(actions.setHands).toHaveBeenCalledWith(1, 9);
+  expect(actions.setHandCount).toHaveBeenCalledWith(1, 9);
   // Meant for another presentation, or no message at all.
   hear({ kind: 'act', presentation: 'another', act: 'next' });
   hear('next');
-  expect(actions.nextKey).toHaveBeenCalledOnce();
+  expect(actions.nextKeyEvent).toHaveBeenCalledOnce();
   hide();
   expect(said.at(-1)).toEqual({ kind: 'closed', presentation: 'me' });
 });
@@ -147,7 +147,7 @@ test('the second window steers the presentation, and hears when the page goes aw
 test('after its last step a press opens the next lesson at its start, of the plan that is followed; after the last lesson nothing', async () => {
   const { present, presentNext, store, actions } = start();
   const end = (lesson: unknown) =>
-    store.setState({ lesson: { lesson, standing: { step: 0, phase: 'ended' } } as never });
+    store.setState({ lesson: { lesson, position: { step: 0, phase: 'ended' } } as never });
   end(LESSONS[0]);
   present();
   presentNext();
@@ -163,10 +163,10 @@ test('after its last step a press opens the next lesson at its start, of the pla
 });
 
 test('the clock of the talk goes on when the presentation is left and comes again', () => {
-  const { present, leavePresenting, hear, said } = start();
+  const { present, leavePresentation, hear, said } = start();
   present();
   hear({ kind: 'act', presentation: 'me', act: 'start' });
-  leavePresenting();
+  leavePresentation();
   present();
   hear({ kind: 'ask', presentation: 'me' });
   expect(said.at(-1)).toMatchObject({ kind: 'note', note: { talk: { since: 0, before: 0 } } });
@@ -175,15 +175,15 @@ test('the clock of the talk goes on when the presentation is left and comes agai
 test('a press that was meant for the way to a question does not reveal its answer', () => {
   const { present, presentNext, presentPrevious, store, actions, later } = start();
   const stand = (phase: string) =>
-    store.setState({ lesson: { lesson: LESSONS[0], standing: { step: 0, phase } } as never });
+    store.setState({ lesson: { lesson: LESSONS[0], position: { step: 0, phase } } as never });
   present();
   stand('going');
   stand('asking');
   presentNext();
-  expect(actions.reveal).not.toHaveBeenCalled();
+  expect(actions.revealAnswer).not.toHaveBeenCalled();
   presentPrevious();
   expect(actions.backInLesson).toHaveBeenCalledOnce();
   later();
   presentNext();
-  expect(actions.reveal).toHaveBeenCalledOnce();
+  expect(actions.revealAnswer).toHaveBeenCalledOnce();
 });

@@ -21,7 +21,7 @@ import { presentationText } from './text.ts';
 export interface PresentationActions {
   /** Full screen where the browser allows it. A scenario with questions is presented as a lesson. */
   present(): void;
-  leavePresenting(): void;
+  leavePresentation(): void;
   /** The clicker: the next step of a lesson or, without one, the next key event; likewise back. */
   presentNext(): void;
   presentPrevious(): void;
@@ -31,7 +31,7 @@ export interface PresentationActions {
   setProjectorWhy(shown: boolean): void;
   setProjectorLogs(shown: boolean): void;
   /** A window of its own for whoever speaks; the answer is '' or why it cannot be opened. */
-  openSpeaker(): string;
+  openNotesWindow(): string;
 }
 
 export interface Presentation {
@@ -48,12 +48,12 @@ const OFF = { presenting: false, blank: false, pointer: null, spotlight: false }
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState & PresentationState>;
   readonly environment: Pick<StoreEnvironment, 'after'>;
-  readonly search: Pick<SearchActions, 'nextKey' | 'previousKey'>;
-  readonly capture: Pick<RunCapture, 'present'>;
-  readonly runs: Pick<Runs, 'begin'>;
+  readonly search: Pick<SearchActions, 'nextKeyEvent' | 'previousKeyEvent'>;
+  readonly capture: Pick<RunCapture, 'getCurrent'>;
+  readonly runs: Pick<Runs, 'load'>;
   readonly lessonActions: Pick<
     LessonActions,
-    ClickerLessonAction | 'openLesson' | 'openScenarioAsLesson' | 'leaveLesson' | 'setHands'
+    ClickerLessonAction | 'openLesson' | 'openScenarioAsLesson' | 'leaveLesson' | 'setHandCount'
   >;
   readonly syllabusActions: Pick<SyllabusActions, 'fetchSyllabus'>;
 }
@@ -80,7 +80,7 @@ export function createPresentation(
     if (next) await lessonActions.openLesson(next.id, next.steps[0]?.id);
   }
   function go(direction: 1 | -1): void {
-    if (direction === 1 && getState().justAsked) return;
+    if (direction === 1 && getState().questionJustOpened) return;
     pressClicker(
       getState(),
       { ...search, ...lessonActions, openFollowing: (open) => void openFollowing(open) },
@@ -88,10 +88,10 @@ export function createPresentation(
     );
   }
   store.subscribe(({ lesson, presenting }, before) => {
-    const comes = lesson?.standing.phase === 'asking' && before.lesson?.standing.phase === 'going';
+    const comes = lesson?.position.phase === 'asking' && before.lesson?.position.phase === 'going';
     if (!presenting || !comes) return;
-    setState({ justAsked: true });
-    environment.after(MEANT, () => setState({ justAsked: false }));
+    setState({ questionJustOpened: true });
+    environment.after(MEANT, () => setState({ questionJustOpened: false }));
   });
 
   function act(asked: Exclude<NotesCommand, 'start' | 'stop' | 'reset'>): void {
@@ -106,13 +106,13 @@ export function createPresentation(
       case 'blank':
         return setState({ blank: true });
       case 'code':
-        return setState({ dialog: dialog === 'code' ? 'none' : 'code' });
+        return setState({ dialog: dialog === 'qrCode' ? 'none' : 'qrCode' });
       case 'reveal':
-        return lessonActions.reveal();
+        return lessonActions.revealAnswer();
     }
   }
   function join(): void {
-    const line = presentation === null ? around.openLine(around.presentationName()) : null;
+    const line = presentation === null ? around.openChannel(around.presentationName()) : null;
     if (line === null) return;
     presentation = createProjectorConnection({
       line,
@@ -122,14 +122,17 @@ export function createPresentation(
       time: around.time,
       after: environment.after,
       act,
-      setHands: lessonActions.setHands,
-      talk: { load: () => parseTalkTimer(around.keptTalk()), save: (talk) => around.keepTalk(JSON.stringify(talk)) },
+      setHands: lessonActions.setHandCount,
+      talk: {
+        load: () => parseTalkTimer(around.loadTalkTimer()),
+        save: (talk) => around.saveTalkTimer(JSON.stringify(talk)),
+      },
       following() {
         const { lesson } = getState();
         if (lesson !== null && syllabus === null) void learn();
         return (lesson && after(lesson)?.title) ?? '';
       },
-      setSpeaker: (speaker) => getState().speaker !== speaker && setState({ speaker }),
+      setSpeaker: (notesWindowOpen) => getState().notesWindowOpen !== notesWindowOpen && setState({ notesWindowOpen }),
     });
   }
   function part(): void {
@@ -140,7 +143,7 @@ export function createPresentation(
   let followPage = () => {
     followPage = () => {};
     around.onHide(() => {
-      reload.keep();
+      reload.save();
       part();
     });
     around.onShow(() => getState().presenting && join());
@@ -159,11 +162,11 @@ export function createPresentation(
 
   const actions: PresentationActions = {
     present,
-    leavePresenting() {
+    leavePresentation() {
       part();
       setState(OFF);
       const { lesson } = getState();
-      if (lesson?.ofScenario && lesson.link === undefined) lessonActions.leaveLesson();
+      if (lesson?.fromScenario && lesson.link === undefined) lessonActions.leaveLesson();
     },
     presentNext: () => go(1),
     presentPrevious: () => go(-1),
@@ -172,12 +175,12 @@ export function createPresentation(
     setSpotlight: (spotlight) => setState({ spotlight }),
     setProjectorWhy: (projectorWhy) => setState({ projectorWhy }),
     setProjectorLogs: (projectorLogs) => setState({ projectorLogs }),
-    openSpeaker() {
+    openNotesWindow() {
       const name = around.presentationName();
       if (presentation === null) return presentationText.noLine;
       return around.openWindow(`?speaker=${name}`, `speaker-${name}`) ? '' : presentationText.blocked;
     },
   };
 
-  return { actions, restore: reload.comeBack };
+  return { actions, restore: reload.restore };
 }

@@ -42,7 +42,7 @@ export function createProjectorConnection(dependencies: ProjectorDependencies): 
   let told = '';
   let forget = () => {};
 
-  const say = (message: ProjectorMessage) => line.say(message);
+  const say = (message: ProjectorMessage) => line.send(message);
   function tell(always: boolean): void {
     const note = buildSpeakerNotes(state(), talk, dependencies.following());
     const text = JSON.stringify(note);
@@ -75,7 +75,7 @@ export function createProjectorConnection(dependencies: ProjectorDependencies): 
     if (heard.act === 'start' || heard.act === 'stop' || heard.act === 'reset') return keepTime(heard.act);
     act(heard.act);
   });
-  const leave = onChange(() => state().speaker && tell(false));
+  const leave = onChange(() => state().notesWindowOpen && tell(false));
 
   return {
     close() {

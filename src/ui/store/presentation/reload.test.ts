@@ -11,53 +11,53 @@ const stored = { ...toStoredRun(run), at: 1234 };
 /** Two pages after each other in one tab. */
 function page(kept: { place: string }, changes: Partial<State> = {}) {
   const store = create<State>()(() => ({ ...initialState, ...changes }));
-  const begin = vi.fn(() => Promise.resolve(''));
+  const load = vi.fn(() => Promise.resolve(''));
   const present = vi.fn();
-  const dependencies = { store, runs: { begin }, capture: { present: () => stored } };
+  const dependencies = { store, runs: { load }, capture: { getCurrent: () => stored } };
   const around = {
-    keepPlace: (place: string) => void (kept.place = place),
-    takePlace: () => {
+    savePosition: (place: string) => void (kept.place = place),
+    takePosition: () => {
       const { place } = kept;
       kept.place = '';
       return place;
     },
   };
-  return { ...createPresentationReload(dependencies, around, present), store, begin, present };
+  return { ...createPresentationReload(dependencies, around, present), store, load, present };
 }
 
 test('a run comes back into the presentation at its moment, once it can', async () => {
   const kept = { place: '' };
-  page(kept, { presenting: true }).keep();
+  page(kept, { presenting: true }).save();
   const after = page(kept);
-  after.comeBack();
+  after.restore();
   expect(after.present).not.toHaveBeenCalled();
   after.store.setState({ phase: 'ready', run });
   await vi.waitFor(() => expect(after.present).toHaveBeenCalledOnce());
-  expect(after.begin).toHaveBeenCalledWith(expect.objectContaining({ at: 1234 }), false);
+  expect(after.load).toHaveBeenCalledWith(expect.objectContaining({ at: 1234 }), false);
   // The next page begins as any other.
   const next = page(kept);
-  next.comeBack();
+  next.restore();
   next.store.setState({ phase: 'ready', run });
   expect(next.present).not.toHaveBeenCalled();
 });
 
 test('a lesson comes back by its address alone, and a page that presents nothing keeps nothing', async () => {
   const kept = { place: '' };
-  page(kept).keep();
+  page(kept).save();
   expect(kept.place).toBe('');
   const lesson = {} as unknown as State['lesson'];
-  page(kept, { presenting: true, lesson }).keep();
+  page(kept, { presenting: true, lesson }).save();
   const after = page(kept);
-  after.comeBack();
+  after.restore();
   after.store.setState({ phase: 'ready', run, lesson });
   await vi.waitFor(() => expect(after.present).toHaveBeenCalledOnce());
-  expect(after.begin).not.toHaveBeenCalled();
+  expect(after.load).not.toHaveBeenCalled();
 });
 
 test('a place that cannot be read still leads into the presentation', async () => {
   const after = page({ place: '{' });
-  after.comeBack();
+  after.restore();
   after.store.setState({ phase: 'ready', run });
   await vi.waitFor(() => expect(after.present).toHaveBeenCalledOnce());
-  expect(after.begin).not.toHaveBeenCalled();
+  expect(after.load).not.toHaveBeenCalled();
 });

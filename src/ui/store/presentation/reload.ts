@@ -11,38 +11,38 @@ import type { PresentationEnvironment } from './environment.ts';
 
 export interface PresentationReload {
   /** The page is being left. */
-  keep(): void;
+  save(): void;
   /** Once, at load. */
-  comeBack(): void;
+  restore(): void;
 }
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState>;
-  readonly capture: Pick<RunCapture, 'present'>;
-  readonly runs: Pick<Runs, 'begin'>;
+  readonly capture: Pick<RunCapture, 'getCurrent'>;
+  readonly runs: Pick<Runs, 'load'>;
 }
 
 export function createPresentationReload(
   { store, capture, runs }: Dependencies,
-  around: Pick<PresentationEnvironment, 'takePlace' | 'keepPlace'>,
+  around: Pick<PresentationEnvironment, 'takePosition' | 'savePosition'>,
   present: () => void,
 ): PresentationReload {
   const { getState, subscribe } = store;
 
   async function goThere(place: string): Promise<void> {
     const stored = readStoredRun(tryParseJson(place));
-    if (stored !== null && getState().lesson === null) await runs.begin(stored, false);
+    if (stored !== null && getState().lesson === null) await runs.load(stored, false);
     present();
   }
 
   return {
-    keep() {
+    save() {
       const { presenting, lesson } = getState();
       // The step of a lesson is in the address.
-      if (presenting) around.keepPlace(JSON.stringify(lesson === null ? capture.present() : null));
+      if (presenting) around.savePosition(JSON.stringify(lesson === null ? capture.getCurrent() : null));
     },
-    comeBack() {
-      const place = around.takePlace();
+    restore() {
+      const place = around.takePosition();
       if (place === '') return;
       // What the address leads to comes first: it may be a lesson.
       const stop = subscribe(({ phase, run }) => {

@@ -33,8 +33,8 @@ export function buildSpeakerNotes(state: State, talk: TalkTimer, following: stri
 }
 
 function ofLesson(open: OpenLesson, size: number, following: string): Told {
-  const { lesson, standing } = open;
-  const { step: at, phase } = standing;
+  const { lesson, position } = open;
+  const { step: at, phase } = position;
   const step = lesson.steps[at];
   const next = phase === 'ended' ? undefined : lesson.steps[at + 1];
   const { question } = step ?? {};
@@ -64,11 +64,11 @@ const textOf = (step: LessonStep | undefined, explains: boolean): string =>
 
 function asked(
   { text, prompt }: LessonQuestion,
-  { hands }: OpenLesson,
+  { handCounts }: OpenLesson,
   size: number,
 ): NonNullable<SpeakerNotes['question']> {
   const options = notedOptions(pollChoicesFor(prompt, size));
-  return { ask: text, options, hands: options.map((_, i) => hands[i] ?? 0) };
+  return { ask: text, options, hands: options.map((_, i) => handCounts[i] ?? 0) };
 }
 
 const notedOptions = (answers: readonly AnswerOption[]) => answers.map(({ text, right = false }) => ({ text, right }));

@@ -6,9 +6,9 @@ export interface PresentationState {
   /** All but the selection is dimmed. */
   readonly spotlight: boolean;
   /** The question has only just come: nobody can have read it, and a press was still meant for the way to it. */
-  readonly justAsked: boolean;
+  readonly questionJustOpened: boolean;
   /** A second window tells the notes. */
-  readonly speaker: boolean;
+  readonly notesWindowOpen: boolean;
   /** The "Why?" explanation covers the projector view. */
   readonly projectorWhy: boolean;
   /** Whether the presenter has turned the logs on or off; null lets the projector view decide. */
@@ -23,8 +23,8 @@ export const initialPresentationState: PresentationState = {
   blank: false,
   pointer: null,
   spotlight: false,
-  justAsked: false,
-  speaker: false,
+  questionJustOpened: false,
+  notesWindowOpen: false,
   projectorWhy: false,
   projectorLogs: null,
   typingHands: false,

@@ -70,7 +70,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
   /** Has the worker load the checker. Later verdicts come with the frames. */
   async function fetchVerdict(): Promise<void> {
     const reply = await session.request({ type: 'startLinearizabilityCheck' });
-    if (reply?.error) notices.say('problem', storeText.noChecker);
+    if (reply?.error) notices.show('problem', storeText.noChecker);
     if (!reply?.value) return;
     verdictArrival.emit(reply.value);
     merged = { ...merged, verdict: reply.value };
@@ -97,7 +97,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
     if (merged === emptyMergedFrame) return;
     publishedAt = wall;
     published = merged;
-    const { now: _, nextAt: __, canUndo: ___, ...seen } = merged;
+    const { now: _, nextAt: __, undoLabel: ___, ...seen } = merged;
     const state = getState();
     const size = merged.servers.length - 1;
     const news = {
@@ -116,7 +116,7 @@ export function createFramePublisher({ store, environment, live, notices, sessio
   function clock(wall: number): Pick<RunState, 'clock' | 'speed'> {
     clockAt = wall;
     // While paused the frame's own time is exact; while playing the playhead may carry a fraction.
-    return { clock: live.playing ? Math.floor(live.playhead) : merged.now, speed: live.toldSpeed };
+    return { clock: live.playing ? Math.floor(live.playhead) : merged.now, speed: live.reportedSpeed };
   }
 
   function tick(wall: number): void {

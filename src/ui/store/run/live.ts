@@ -13,14 +13,14 @@ export interface LiveState {
 }
 export type WritableLiveState = { -readonly [K in keyof LiveState]: LiveState[K] } & {
   /** The speed that is told: the one of this instant, or the measured one where the machine does not keep up. */
-  toldSpeed: number;
+  reportedSpeed: number;
 };
 
 export const createLiveState = (): WritableLiveState => ({
   playhead: 0,
   playing: false,
   speed: 0,
-  toldSpeed: 0,
+  reportedSpeed: 0,
   messages: [],
   timers: new Float64Array(0),
 });

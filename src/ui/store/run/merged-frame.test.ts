@@ -102,8 +102,8 @@ async function frameOf(handle: SimulationCall, request: FrameRequest): Promise<F
 
 /** Without what depends on the way here. */
 function told({ servers, network, logs, run, ...rest }: MergedFrame) {
-  const { epoch, canRedo, branch, branches, ...state } = rest;
-  void [epoch, canRedo, branch, branches];
+  const { epoch, redoLabel, branch, branches, ...state } = rest;
+  void [epoch, redoLabel, branch, branches];
   return {
     ...state,
     run,

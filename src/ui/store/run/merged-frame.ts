@@ -35,7 +35,7 @@ export interface MergedFrame extends Omit<
   readonly network: NetworkState | null;
   readonly logs: LogWindow | null;
   /** The label for undoing the last command; '' if there is none. */
-  readonly canUndo: string;
+  readonly undoLabel: string;
 }
 
 export const emptyMergedFrame: MergedFrame = {
@@ -44,7 +44,7 @@ export const emptyMergedFrame: MergedFrame = {
   nextAt: Infinity,
   network: null,
   logs: null,
-  canUndo: '',
+  undoLabel: '',
 };
 
 export function mergeFrame(before: MergedFrame, frame: Frame): MergedFrame {
@@ -72,8 +72,8 @@ export function mergeFrame(before: MergedFrame, frame: Frame): MergedFrame {
     violations: frame.violations ?? base.violations,
     verdict: frame.verdict === null || deepEqual(frame.verdict, before.verdict) ? before.verdict : frame.verdict,
     unsafe: frame.unsafe ?? before.unsafe,
-    canUndo: undoText('Undo', frame.canUndo),
-    canRedo: undoText('Redo', frame.canRedo),
+    undoLabel: undoText('Undo', frame.canUndo),
+    redoLabel: undoText('Redo', frame.canRedo),
   };
 }
 

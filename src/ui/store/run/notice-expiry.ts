@@ -6,6 +6,6 @@ import type { RunState } from './state.ts';
 export function expireNoticesOnJump(store: SliceStore<RunState>, notices: Notices): void {
   store.subscribe(({ jumps, run }, previous) => {
     if (jumps === previous.jumps && run?.commands.length === previous.run?.commands.length) return;
-    notices.dismissAll(({ tone, at }) => tone === 'info' && at !== '');
+    notices.dismissAll(({ tone, place }) => tone === 'info' && place !== '');
   });
 }

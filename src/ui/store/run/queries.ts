@@ -40,21 +40,21 @@ export interface QueryActions {
   /** What a message in flight says, field by field. */
   fetchMessage(message: MessageId): Promise<readonly MessageField[] | null>;
   fetchExplanation(question: ExplanationQuery): Promise<Explanation | null>;
-  fetchDetail(event: EventId): Promise<EventDetail | null>;
-  fetchRules(): Promise<readonly RuleCount[] | null>;
-  fetchFirings(query: FiringsQuery): Promise<readonly EventRow[] | null>;
-  fetchChoices(): Promise<readonly NextEventChoice[] | null>;
-  fetchKnowledge(server: ServerId): Promise<ServerKnowledge | null>;
-  fetchComparison(branch: BranchId): Promise<BranchComparisonResult | null>;
+  fetchEventDetail(event: EventId): Promise<EventDetail | null>;
+  fetchRuleCounts(): Promise<readonly RuleCount[] | null>;
+  fetchRuleFirings(query: FiringsQuery): Promise<readonly EventRow[] | null>;
+  fetchNextEventChoices(): Promise<readonly NextEventChoice[] | null>;
+  fetchServerKnowledge(server: ServerId): Promise<ServerKnowledge | null>;
+  fetchBranchComparison(branch: BranchId): Promise<BranchComparisonResult | null>;
   /** What these clients asked and were told in a stretch of time; `bars` is null if they are too many to draw. */
-  fetchBars(
+  fetchOperationBars(
     stretch: CheckedTimeRange,
     clients: readonly number[],
   ): Promise<{ readonly bars: readonly OperationBar[] | null } | null>;
-  fetchOrder(): Promise<LinearizationTail | null>;
-  fetchFinding(stretch: CheckedTimeRange): Promise<LinearizabilityResult | null>;
+  fetchLinearization(): Promise<LinearizationTail | null>;
+  fetchLinearizabilityResult(stretch: CheckedTimeRange): Promise<LinearizabilityResult | null>;
   /** The run with each way of reading; `compared` is null if it is too long for that. */
-  fetchSixWays(): Promise<{ readonly compared: ReadModeComparison | null } | null>;
+  fetchReadModeComparison(): Promise<{ readonly compared: ReadModeComparison | null } | null>;
   /** The clients' history as `raftarium history` reads it. */
   fetchHistoryFile(): Promise<string | null>;
   /** A stretch of the timeline; an empty one where it could not be had. */
@@ -80,7 +80,7 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
 
   /** The same moment has the same choices, whoever asks. */
   let asked: { readonly at: RunState; readonly choices: Promise<readonly NextEventChoice[] | null> } | null = null;
-  function fetchChoices(): Promise<readonly NextEventChoice[] | null> {
+  function fetchNextEventChoices(): Promise<readonly NextEventChoice[] | null> {
     const at = getState();
     if (asked !== null && isSameMoment(asked.at, at)) return asked.choices;
     const choices = query({ type: 'getNextEventChoices' });
@@ -101,18 +101,18 @@ export function createQueries({ store, session }: Dependencies): QueryActions {
     },
     fetchMessage: (message) => query({ type: 'getMessageFields', message }),
     fetchExplanation: (question) => query({ type: 'explain', question }),
-    fetchDetail: (event) => query({ type: 'getEventDetail', event }),
-    fetchRules: () => query({ type: 'getRuleCounts' }),
-    fetchFirings: (firings) => query({ type: 'getRuleFirings', query: firings }),
-    fetchChoices,
-    fetchKnowledge: (server) => query({ type: 'getServerKnowledge', server }),
-    fetchBars: (stretch, clients) => query({ type: 'getOperationBars', stretch, clients }),
-    fetchOrder: () => query({ type: 'getLinearizationTail' }),
-    fetchFinding: (stretch) => query({ type: 'getLinearizabilityResult', stretch }),
-    fetchSixWays: () => query({ type: 'compareReadModes' }),
+    fetchEventDetail: (event) => query({ type: 'getEventDetail', event }),
+    fetchRuleCounts: () => query({ type: 'getRuleCounts' }),
+    fetchRuleFirings: (firings) => query({ type: 'getRuleFirings', query: firings }),
+    fetchNextEventChoices,
+    fetchServerKnowledge: (server) => query({ type: 'getServerKnowledge', server }),
+    fetchOperationBars: (stretch, clients) => query({ type: 'getOperationBars', stretch, clients }),
+    fetchLinearization: () => query({ type: 'getLinearizationTail' }),
+    fetchLinearizabilityResult: (stretch) => query({ type: 'getLinearizabilityResult', stretch }),
+    fetchReadModeComparison: () => query({ type: 'compareReadModes' }),
     fetchHistoryFile: () => query({ type: 'exportClientHistory' }),
     fetchTimeline: createTimelineCache({ store, session }),
-    fetchComparison: (branch) => query({ type: 'compareBranches', with: branch }),
+    fetchBranchComparison: (branch) => query({ type: 'compareBranches', with: branch }),
   };
 }
 

@@ -72,8 +72,8 @@ export function createWorkerSession({ store, environment, notices }: Dependencie
     return reply?.error?.kind === 'badRun' ? reply.error.message : '';
   }
   function tellLosses({ now, lost }: Frame, at: Micros): void {
-    if (now < at) notices.say('info', storeText.openedEarlier(formatClock(now), formatClock(at)));
-    if (lost.length > 0) notices.say('problem', storeText.branchesLost(lost));
+    if (now < at) notices.show('info', storeText.openedEarlier(formatClock(now), formatClock(at)));
+    if (lost.length > 0) notices.show('problem', storeText.branchesLost(lost));
   }
 
   return {

@@ -58,7 +58,7 @@ export interface RunState {
   readonly branch: BranchId;
   readonly branches: readonly BranchInfo[];
   readonly bookmarks: readonly Bookmark[];
-  readonly canRedo: string;
+  readonly redoLabel: string;
   /** The scenario that the run started as; null for a new cluster. */
   readonly scenario: OpenScenario | null;
 }
@@ -132,6 +132,6 @@ export const initialRunState: RunState = {
   branch: 0,
   branches: [],
   bookmarks: [],
-  canRedo: '',
+  redoLabel: '',
   scenario: null,
 };

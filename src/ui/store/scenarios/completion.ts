@@ -13,7 +13,7 @@ interface Dependencies {
 const KEY = 'done';
 
 export const loadCompletedScenarios = ({ store, storage }: Dependencies): void =>
-  store.setState({ done: storage.load(KEY, readNames) ?? [] });
+  store.setState({ completedScenarios: storage.load(KEY, readNames) ?? [] });
 
 /** `known`: what a text is when it is played, where it has been played. */
 export function trackCompletion(
@@ -21,15 +21,21 @@ export function trackCompletion(
   known: (text: string) => ScenarioResult | undefined,
 ): void {
   const { getState, setState, subscribe } = store;
-  subscribe(({ scenario, events, branch, branches, run, done }, before) => {
-    if (events === before.events || scenario === null || scenario.name === '' || done.includes(scenario.name)) return;
+  subscribe(({ scenario, events, branch, branches, run, completedScenarios }, before) => {
+    if (
+      events === before.events ||
+      scenario === null ||
+      scenario.name === '' ||
+      completedScenarios.includes(scenario.name)
+    )
+      return;
     const performance = known(scenario.text);
     if (performance === undefined || events < performance.end.events) return;
     // Of another future the end is another one.
     const isIts = branch === branches[0]?.id && (run?.commands.length ?? 0) >= performance.run.commands.length;
     if (!isIts) return;
-    setState({ done: [...getState().done, scenario.name] });
-    storage.save(KEY, getState().done);
+    setState({ completedScenarios: [...getState().completedScenarios, scenario.name] });
+    storage.save(KEY, getState().completedScenarios);
   });
 }
 

@@ -21,10 +21,10 @@ export interface ScenarioRunner {
   check(text: string): Promise<Problems>;
   play(text: string): Promise<ScenarioOutcome>;
   /** The same each time; of ours, which are tested. Null without a worker. */
-  playOurs(text: string): Promise<PlayedScenario | null>;
+  playCached(text: string): Promise<PlayedScenario | null>;
   /** Of a text that has been played already. */
-  known(text: string): ScenarioResult | undefined;
-  surprise(seed: number): Promise<ScenarioResult | null>;
+  getCached(text: string): ScenarioResult | undefined;
+  playRandom(seed: number): Promise<ScenarioResult | null>;
   /** Null when it could not be made. */
   preview(text: string): Promise<ScenarioPreview | null>;
 }
@@ -49,7 +49,7 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
       return reply?.value ?? failureAsProblems(reply);
     },
     play,
-    async playOurs(text) {
+    async playCached(text) {
       const known = played.get(text);
       if (known !== undefined) return known;
       const fresh = await play(text);
@@ -57,8 +57,8 @@ export function createScenarioRunner(session: Pick<WorkerSession, 'request' | 'c
       played.set(text, fresh);
       return fresh;
     },
-    known: (text) => played.get(text)?.result,
-    surprise: async (seed) => (await request({ type: 'createSurpriseRun', seed }))?.value ?? null,
+    getCached: (text) => played.get(text)?.result,
+    playRandom: async (seed) => (await request({ type: 'createSurpriseRun', seed }))?.value ?? null,
     async preview(text) {
       const reply = await request({ type: 'previewScenario', text });
       if (!reply?.ok || 'problems' in reply.value) return null;

@@ -29,7 +29,7 @@ describe('a scenario of the library', () => {
     expect(state().end.events).toBeGreaterThan(state().events);
     await until(() => expect(environment.hash).toBe('figure-8'));
     expect(environment.entries).toHaveLength(1);
-    expect(state().canUndo).toBe('Undo new run');
+    expect(state().undoLabel).toBe('Undo new run');
     actions.undo();
     await until(() => expect(state()).toMatchObject({ run: run!, scenario: null }));
   });
@@ -48,10 +48,10 @@ describe('a scenario of the library', () => {
     expect(wall / (end.events - events)).toBeGreaterThan(200);
     expect(wall / (end.events - events)).toBeLessThan(1000);
     await flushPromises();
-    expect(state()).toMatchObject({ playing: false, clock: end.now, done: ['figure-8'] });
+    expect(state()).toMatchObject({ playing: false, clock: end.now, completedScenarios: ['figure-8'] });
     const again = await startTestStore((s) => (s.store = storage));
     await again.actions.fetchLibrary();
-    expect(again.state().done).toEqual(['figure-8']);
+    expect(again.state().completedScenarios).toEqual(['figure-8']);
   });
 
   test('keeps its name in the address while nothing was done to it, and no longer', async () => {
@@ -64,7 +64,7 @@ describe('a scenario of the library', () => {
     const there = await startTestStore((s) => (s.hash = environment.hash));
     const { clock, events, takenNow } = state();
     expect(there.state()).toMatchObject({ clock, events, takenNow, scenario: { name: 'figure-8' }, playing: false });
-    expect(await there.actions.fetchDigest()).toBe(await actions.fetchDigest());
+    expect(await there.actions.fetchStateHash()).toBe(await actions.fetchStateHash());
     await actions.command('crash', { server: 2 });
     await environment.pass(600);
     await until(() => expect(environment.hash).toMatch(/^1/));
@@ -105,7 +105,7 @@ describe('a text', () => {
     expect(problems).toEqual(await actions.checkScenario(text));
     expect(problems[0]).toMatchObject({ line: 4, path: 'steps[0].do' });
     expect(state().run).toBe(run);
-    expect(await actions.rehearse(text)).toEqual(problems);
+    expect(await actions.testScenario(text)).toEqual(problems);
   });
 
   test('that the page has written of a run opens as that run', async () => {
@@ -117,14 +117,14 @@ describe('a text', () => {
     actions.goToEnd();
     await flushPromises();
     actions.addBookmark('the end');
-    const [digest, { end }] = [await actions.fetchDigest(), state()];
+    const [digest, { end }] = [await actions.fetchStateHash(), state()];
     const text = await actions.fetchScenarioText('By hand');
     expect(await actions.openScenarioText(text)).toEqual([]);
     expect(state()).toMatchObject({ end, clock: 0, scenario: { title: 'By hand', name: '', text } });
     expect(state().scenario!.story).toMatchObject([{ note: 'the end', moment: end }]);
     actions.goToEnd();
     await until(() => expect(state().events).toBe(end.events));
-    expect(await actions.fetchDigest()).toBe(digest);
+    expect(await actions.fetchStateHash()).toBe(digest);
   });
 
   test('that is written of a scenario keeps what it says and asks', async () => {
@@ -146,19 +146,19 @@ describe('a text', () => {
 
 test('a surprise is the same for the same seed: something goes wrong, and it can be played', async () => {
   const [one, other] = [await startTestStore(), await startTestStore()];
-  one.actions.surpriseMe();
-  other.actions.surpriseMe();
+  one.actions.openRandomScenario();
+  other.actions.openRandomScenario();
   for (const { state } of [one, other]) await until(() => expect(state().scenario?.title).toBe('Surprise 4242'));
   const { run, end } = one.state();
   expect(other.state()).toMatchObject({ run: run!, end });
   expect(run!.commands.length).toBeGreaterThan(5);
   expect(one.state().playing).toBe(true);
-  const said = () => one.state().notices.filter(({ at }) => at === 'surprise');
+  const said = () => one.state().notices.filter(({ place }) => place === 'surprise');
   expect(said()).toMatchObject([
     { text: expect.stringMatching(/^Surprise: [357] servers, (\d|no) faults? to come\.$/) },
   ]);
   const { jumps } = one.state();
-  said()[0]!.act!.run();
+  said()[0]!.button!.run();
   await until(() => expect(one.state().jumps).toBeGreaterThan(jumps));
   await until(() => expect(said()).toHaveLength(1));
 });

@@ -28,7 +28,7 @@ export interface ScenarioActions {
   /** Of the library, from its start. The run before it can be had back by undo. */
   openScenario(name: string, how: { readonly playing: boolean }): Promise<void>;
   /** Any seed will do. */
-  surpriseMe(): void;
+  openRandomScenario(): void;
   /** What is wrong with it; nothing changes. */
   checkScenario(text: string): Promise<readonly TextProblem[]>;
   /** Opens the scenario that a text describes, from its start; with problems it does not, and nothing changes. */
@@ -36,17 +36,17 @@ export interface ScenarioActions {
   /** The run that is shown, up to the end of what is known, as the text of a scenario file, with its notes and questions. */
   fetchScenarioText(title: string): Promise<string>;
   /** What failed of the scenario that is open, played anew: steps and expectations, in sentences. */
-  rehearse(text: string): Promise<readonly TextProblem[]>;
+  testScenario(text: string): Promise<readonly TextProblem[]>;
 }
 
 export interface Scenarios {
   readonly actions: ScenarioActions;
   /** A scenario of the library as a run, from its start; null for a name that is none, or without a worker. */
-  runOf(name: string): Promise<StoredRun | null>;
+  loadRun(name: string): Promise<StoredRun | null>;
   /** What a scenario of the library is when it is played; null likewise. */
-  performanceOf(name: string): Promise<ScenarioResult | null>;
+  loadResult(name: string): Promise<ScenarioResult | null>;
   /** Of the library, or by its text: how it is called, what it is when it is played; null likewise. */
-  played(source: Source): Promise<Sourced | null>;
+  load(source: Source): Promise<Sourced | null>;
 }
 
 type Source = { readonly scenario: string } | { readonly text: string };
@@ -56,11 +56,11 @@ interface Sourced extends PlayedScenario {
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & ScenarioState>;
-  readonly environment: Pick<StoreEnvironment, 'freshSeed'>;
+  readonly environment: Pick<StoreEnvironment, 'randomSeed'>;
   readonly notices: Notices;
   readonly storage: DeviceStorage;
   readonly session: Pick<WorkerSession, 'request' | 'connect'>;
-  readonly runs: Pick<Runs, 'visit'>;
+  readonly runs: Pick<Runs, 'switchTo'>;
   readonly policy: Pick<LessonPolicy, 'isLessonOpen'>;
 }
 
@@ -74,34 +74,34 @@ export function createScenarios({
   policy,
 }: Dependencies): Scenarios {
   const runner = createScenarioRunner(session);
-  trackCompletion({ store, storage }, runner.known);
+  trackCompletion({ store, storage }, runner.getCached);
 
-  async function played(source: Source): Promise<Sourced | null> {
+  async function load(source: Source): Promise<Sourced | null> {
     const text = 'text' in source ? source.text : await loadScenarioText(source.scenario);
-    const whole = text === null ? null : await runner.playOurs(text);
+    const whole = text === null ? null : await runner.playCached(text);
     return text !== null && whole !== null ? { ...whole, text } : null;
   }
   async function runNamed(name: string): Promise<StoredRun | null> {
-    const whole = await played({ scenario: name });
+    const whole = await load({ scenario: name });
     return whole && toScenarioRun(whole.result, { name, title: whole.title, text: whole.text });
   }
 
   async function visit(stored: StoredRun, playing: boolean): Promise<boolean> {
-    const problem = await runs.visit(stored, { playing, entry: true });
+    const problem = await runs.switchTo(stored, { playing, addHistoryEntry: true });
     if (problem === '') store.setState({ page: 'run' });
-    else notices.say('problem', scenarioText.refused(problem));
+    else notices.show('problem', scenarioText.refused(problem));
     return problem === '';
   }
 
-  async function surpriseMe(): Promise<void> {
-    const seed = environment.freshSeed();
-    const result = await runner.surprise(seed);
+  async function openRandomScenario(): Promise<void> {
+    const seed = environment.randomSeed();
+    const result = await runner.playRandom(seed);
     if (result === null) return;
     if (!(await visit(toScenarioRun(result, { name: '', title: scenarioText.surprise(seed), text: '' }), true))) return;
     const { options, commands } = result.run;
     const faults = commands.filter(({ name, args }) => isFault(name, args)).length;
-    const another = { label: scenarioText.another, run: () => void surpriseMe() };
-    notices.say('info', scenarioText.surprised(options.servers, faults), 'surprise', another);
+    const another = { label: scenarioText.another, run: () => void openRandomScenario() };
+    notices.show('info', scenarioText.surprised(options.servers, faults), 'surprise', another);
   }
 
   const actions: ScenarioActions = {
@@ -112,10 +112,10 @@ export function createScenarios({
     },
     async openScenario(name, { playing }) {
       const stored = await runNamed(name);
-      if (stored === null) notices.say('problem', scenarioText.notThere(name));
+      if (stored === null) notices.show('problem', scenarioText.notThere(name));
       else await visit(stored, playing);
     },
-    surpriseMe,
+    openRandomScenario,
     checkScenario: runner.check,
     async openScenarioText(text) {
       const played = await runner.play(text);
@@ -147,7 +147,7 @@ export function createScenarios({
       const reply = await session.request({ type: 'exportScenario', title, notes });
       return reply?.value ?? '';
     },
-    async rehearse(text) {
+    async testScenario(text) {
       const played = await runner.play(text);
       return 'problems' in played ? played.problems : played.unmet;
     },
@@ -155,9 +155,9 @@ export function createScenarios({
 
   return {
     actions,
-    runOf: runNamed,
-    performanceOf: async (name) => (await played({ scenario: name }))?.result ?? null,
-    played,
+    loadRun: runNamed,
+    loadResult: async (name) => (await load({ scenario: name }))?.result ?? null,
+    load,
   };
 }
 

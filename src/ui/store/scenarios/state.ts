@@ -3,10 +3,10 @@ import type { ScenarioMetadata } from '../../../formats/scenario/metadata.ts';
 
 export interface ScenarioState {
   /** Names of library scenarios that the reader has seen to their end. */
-  readonly done: readonly string[];
+  readonly completedScenarios: readonly string[];
 }
 
-export const initialScenarioState: ScenarioState = { done: [] };
+export const initialScenarioState: ScenarioState = { completedScenarios: [] };
 
 /** A scenario of the library as a card shows it. */
 export interface LibraryCard extends ScenarioMetadata {

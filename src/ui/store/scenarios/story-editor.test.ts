@@ -10,29 +10,29 @@ test('notes and questions stand in the order of the run, and what is removed can
   const first = { events: state().events, now: state().clock };
   actions.step();
   await until(({ events }) => events > first.events);
-  await actions.tellHere('question');
-  actions.changeStep(0, { note: 'later' });
+  await actions.addStoryStep('question');
+  actions.updateStoryStep(0, { note: 'later' });
   actions.seekMoment(first);
   await until(({ events }) => events === first.events);
-  await actions.tellHere('note');
-  actions.changeStep(0, { note: 'first' });
+  await actions.addStoryStep('note');
+  actions.updateStoryStep(0, { note: 'first' });
   expect(told()).toEqual([
     ['first', false],
     ['later', true],
   ]);
 
   // One moment has one step: a question joins the note that is there.
-  await actions.tellHere('question');
+  await actions.addStoryStep('question');
   expect(told()).toEqual([
     ['first', true],
     ['later', true],
   ]);
 
-  actions.removeStep(1);
+  actions.removeStoryStep(1);
   expect(told()).toEqual([['first', true]]);
-  const { text, act } = state().notices.at(-1)!;
+  const { text, button } = state().notices.at(-1)!;
   expect(text).toBe('The question is removed.');
-  act!.run();
+  button!.run();
   expect(told()).toHaveLength(2);
 });
 
@@ -43,7 +43,7 @@ async function beforeItsQuestion() {
   const { events } = state();
   actions.step();
   await until((shown) => shown.events > events);
-  await actions.tellHere('question');
+  await actions.addStoryStep('question');
   const written = state().scenario;
   actions.stepBack();
   await until((shown) => shown.events === events);
@@ -53,18 +53,18 @@ async function beforeItsQuestion() {
 
 test('what was written for another future can be had back', async () => {
   const { actions, state, written } = await beforeItsQuestion();
-  await actions.tellHere('note');
+  await actions.addStoryStep('note');
   expect(state().scenario!.story).toMatchObject([{ question: null }]);
-  const { text, act } = state().notices.at(-1)!;
+  const { text, button } = state().notices.at(-1)!;
   expect(text).toBe('What you wrote for another future is not in this one.');
-  act!.run();
+  button!.run();
   expect(state().scenario).toBe(written);
 });
 
 test('a note is written in any future, stays in it, and travels with it', async () => {
   const { actions, state, environment, storage } = await beforeItsQuestion();
-  await actions.tellHere('note');
-  for (const note of ['S', 'S1', 'S1 is down']) actions.changeStep(0, { note });
+  await actions.addStoryStep('note');
+  for (const note of ['S', 'S1', 'S1 is down']) actions.updateStoryStep(0, { note });
   const { branch, events } = state();
   expect(state().scenario).toMatchObject({ branch, story: [{ note: 'S1 is down', moment: { events } }] });
   expect([getCurrentStep(state()), countEventsSharedWithScenario(state())]).toEqual([0, Infinity]);

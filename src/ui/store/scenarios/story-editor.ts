@@ -10,11 +10,11 @@ import { scenarioText } from './text.ts';
 
 export interface StoryEditorActions {
   /** A note at the present moment, or a question; what is told there already goes on. */
-  tellHere(kind: 'note' | 'question'): Promise<void>;
+  addStoryStep(kind: 'note' | 'question'): Promise<void>;
   /** By its position in the story. */
-  changeStep(at: number, changes: Partial<Pick<StoryStep, 'note' | 'question'>>): void;
-  removeStep(at: number): void;
-  nameScenario(title: string): void;
+  updateStoryStep(at: number, changes: Partial<Pick<StoryStep, 'note' | 'question'>>): void;
+  removeStoryStep(at: number): void;
+  setScenarioTitle(title: string): void;
 }
 
 const ANSWER = { text: '', right: false, because: '' } as const;
@@ -52,7 +52,7 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
 
   /** Nothing that somebody has written is gone for good. */
   function offer(text: string, scenario: OpenScenario | null): void {
-    notices.say('info', text, 'story', { label: scenarioText.restore, run: () => setState({ scenario }) });
+    notices.show('info', text, 'story', { label: scenarioText.restore, run: () => setState({ scenario }) });
   }
 
   /** Until the last picture has come the clock runs on a little. */
@@ -69,7 +69,7 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
   }
 
   return {
-    async tellHere(kind) {
+    async addStoryStep(kind) {
       await stand();
       const { events, clock } = getState();
       const question = kind === 'question' ? EMPTY : null;
@@ -80,14 +80,15 @@ export function createStoryEditor({ store, notices, playback }: Dependencies): S
         return story.map((step) => (step === there ? { ...step, question: step.question ?? question } : step));
       });
     },
-    changeStep: (at, changes) => tell((story) => story.map((step, i) => (i === at ? { ...step, ...changes } : step))),
-    removeStep(at) {
+    updateStoryStep: (at, changes) =>
+      tell((story) => story.map((step, i) => (i === at ? { ...step, ...changes } : step))),
+    removeStoryStep(at) {
       const { scenario } = getState();
       const kind = scenario?.story[at]?.question ? 'question' : 'note';
       tell((story) => story.filter((_, i) => i !== at));
       offer(scenarioText.removed[kind], scenario);
     },
-    nameScenario: (title) => tell((story) => story, title),
+    setScenarioTitle: (title) => tell((story) => story, title),
   };
 }
 

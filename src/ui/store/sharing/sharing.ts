@@ -16,7 +16,7 @@ export interface ShareLink {
   /** The part from `#` on, with it. */
   readonly hash: string;
   /** Commands of the run that travel in it. */
-  readonly acts: number;
+  readonly commands: number;
   readonly servers: number;
   /** Branches that travel beside the shown one. */
   readonly branches: number;
@@ -30,15 +30,15 @@ export interface SharingActions {
   /** Null when there is no run yet. */
   fetchLink(opensAt: LinkStart): Promise<ShareLink | null>;
   /** Where others find this page: '' for where it is. Remembered on this device. The answer is '' or what is wrong. */
-  setAddressForOthers(address: string): string;
+  setShareBaseUrl(address: string): string;
   /** As it is set; the default of the build, or where the page is. */
-  addressForOthers(): string;
+  getShareBaseUrl(): string;
   /** Lines of the trace; `next` goes on from there and is null after the last. */
   fetchTrace(from: number): Promise<{ readonly lines: string; readonly next: number | null } | null>;
   /** All events up to the end of what is known, as CSV. */
-  fetchTable(): Promise<string | null>;
+  fetchEventTable(): Promise<string | null>;
   /** The hash of the state that is shown: equal states have equal hashes, here and everywhere. */
-  fetchDigest(): Promise<string | null>;
+  fetchStateHash(): Promise<string | null>;
 }
 
 /** Under which the address for others is stored. */
@@ -50,10 +50,10 @@ const TRACE_PART = 400_000;
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState>;
-  readonly environment: Pick<StoreEnvironment, 'address' | 'defaultAddress'>;
+  readonly environment: Pick<StoreEnvironment, 'getPageUrl' | 'getDefaultBaseUrl'>;
   readonly storage: DeviceStorage;
   readonly session: Pick<WorkerSession, 'request'>;
-  readonly capture: Pick<RunCapture, 'branches'>;
+  readonly capture: Pick<RunCapture, 'fetchBranches'>;
   readonly writeRunHash: RunHashWriter;
 }
 
@@ -68,14 +68,14 @@ export function createSharing({
   const { getState } = store;
   let given: string | null = null;
 
-  function addressForOthers(): string {
+  function getShareBaseUrl(): string {
     given ??= storage.load(KEY, (value) => (typeof value === 'string' && problemOf(value) === '' ? value : '')) ?? '';
-    return given || environment.defaultAddress() || environment.address();
+    return given || environment.getDefaultBaseUrl() || environment.getPageUrl();
   }
 
   return {
-    addressForOthers,
-    setAddressForOthers(typed) {
+    getShareBaseUrl,
+    setShareBaseUrl(typed) {
       const to = typed.trim().replace(/^https?:/i, (scheme) => scheme.toLowerCase());
       const problem = problemOf(to);
       if (problem !== '') return problem;
@@ -87,13 +87,13 @@ export function createSharing({
       const state = getState();
       const { run, branches } = state;
       if (run === null) return null;
-      const hash = `#${await writeRunHash({ state, branches: await capture.branches(), opensAt })}`;
-      const link = addressForOthers() + hash;
+      const hash = `#${await writeRunHash({ state, branches: await capture.fetchBranches(), opensAt })}`;
+      const link = getShareBaseUrl() + hash;
       const isBare = opensAt === 'blank' || opensAt === 'step';
       return {
         link,
         hash,
-        acts: isBare ? 0 : run.commands.length,
+        commands: isBare ? 0 : run.commands.length,
         servers: run.options.servers,
         branches: isBare ? 0 : branches.length - 1,
         tooLong: link.length > LONGEST,
@@ -104,8 +104,8 @@ export function createSharing({
       const reply = await session.request({ type: 'exportTrace', from, limit: TRACE_PART });
       return reply?.value ?? null;
     },
-    fetchTable: () => import('./event-table.ts').then(({ fetchEventTable }) => fetchEventTable(session)),
-    async fetchDigest() {
+    fetchEventTable: () => import('./event-table.ts').then(({ fetchEventTable }) => fetchEventTable(session)),
+    async fetchStateHash() {
       const reply = await session.request({ type: 'getStateHash' });
       return reply?.ok ? (reply.value >>> 0).toString(16).padStart(8, '0') : null;
     },

@@ -9,7 +9,7 @@ function scene() {
   const said: string[] = [];
   const device = createDeviceStorage({
     environment,
-    notices: { say: (_, text) => said.push(text) },
+    notices: { show: (_, text) => said.push(text) },
   });
   return { environment, storage: environment.store as FakeStorage, said, device };
 }
@@ -20,7 +20,7 @@ describe('the storage of this device', () => {
     expect(device.load('a', isText)).toBeNull();
     device.save('a', 'text');
     expect(device.load('a', isText)).toBe('text');
-    device.forget('a');
+    device.remove('a');
     expect(device.load('a', isText)).toBeNull();
     expect(said).toEqual([]);
   });
@@ -48,7 +48,7 @@ describe('the storage of this device', () => {
     environment.store = null;
     expect(device.load('a', isText)).toBeNull();
     expect(device.save('a', 1)).toBe(false);
-    device.forget('a');
+    device.remove('a');
     expect(said).toHaveLength(1);
   });
 });

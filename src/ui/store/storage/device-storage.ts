@@ -8,7 +8,7 @@ export interface DeviceStorage {
   load<T>(key: string, read: (value: unknown) => T | null): T | null;
   /** False where it could not be kept. A list only grows: what another tab has added to it stays. */
   save(key: string, value: unknown): boolean;
-  forget(key: string): void;
+  remove(key: string): void;
 }
 
 const PREFIX = 'raftarium.';
@@ -16,11 +16,11 @@ export const UNREADABLE_SUFFIX = '.unreadable';
 
 interface Dependencies {
   readonly environment: Pick<StoreEnvironment, 'embedded' | 'storage'>;
-  readonly notices: Pick<Notices, 'say'>;
+  readonly notices: Pick<Notices, 'show'>;
 }
 
 export function createDeviceStorage({ environment, notices }: Dependencies): DeviceStorage {
-  const say = (text: string) => notices.say('problem', text);
+  const say = (text: string) => notices.show('problem', text);
   let complained = false;
   function guarded<T>(act: (storage: StorageLike) => T, otherwise: T): T {
     try {
@@ -54,7 +54,7 @@ export function createDeviceStorage({ environment, notices }: Dependencies): Dev
         storage.setItem(PREFIX + key, JSON.stringify(whole));
         return true;
       }, false),
-    forget: (key) => guarded((storage) => storage.removeItem(PREFIX + key), undefined),
+    remove: (key) => guarded((storage) => storage.removeItem(PREFIX + key), undefined),
   };
 }
 

@@ -14,26 +14,26 @@ const forbidden = createSavedScenarios(() => {
 });
 
 test('scenarios are kept by name, and changed by name', async () => {
-  const { saveScenario, fetchSaved, renameSaved, removeSaved } = saving();
+  const { saveScenario, fetchSavedScenarios, renameSavedScenario, removeSavedScenario } = saving();
   expect(await saveScenario(' B ', 'b')).toBe('');
   expect(await saveScenario('A', 'a')).toBe('');
   expect(await saveScenario('B', 'b2')).toBe('');
-  expect(await fetchSaved()).toEqual([
+  expect(await fetchSavedScenarios()).toEqual([
     { name: 'A', text: 'a' },
     { name: 'B', text: 'b2' },
   ]);
-  expect(await renameSaved('A', 'B')).toBe('There is a saved scenario “B” already.');
-  expect(await renameSaved('A', 'C')).toBe('');
-  expect(await renameSaved('A', 'D')).toBe('There is no saved scenario “A” any more.');
-  expect(await removeSaved('B')).toBe('');
-  expect(await fetchSaved()).toEqual([{ name: 'C', text: 'a' }]);
+  expect(await renameSavedScenario('A', 'B')).toBe('There is a saved scenario “B” already.');
+  expect(await renameSavedScenario('A', 'C')).toBe('');
+  expect(await renameSavedScenario('A', 'D')).toBe('There is no saved scenario “A” any more.');
+  expect(await removeSavedScenario('B')).toBe('');
+  expect(await fetchSavedScenarios()).toEqual([{ name: 'C', text: 'a' }]);
 });
 
 test('a scenario that is added takes the place of none', async () => {
-  const { addScenario, fetchSaved } = saving();
+  const { addScenario, fetchSavedScenarios } = saving();
   const long = 'x'.repeat(80);
   for (const title of ['Figure 8', 'Figure 8', 'Figure 8', long, long]) await addScenario(title, title);
-  expect((await fetchSaved()).map(({ name }) => name)).toEqual([
+  expect((await fetchSavedScenarios()).map(({ name }) => name)).toEqual([
     'Figure 8',
     'Figure 8 (2)',
     'Figure 8 (3)',
@@ -47,11 +47,11 @@ test('what another tab has saved under a name since stays beside it', async () =
   const kept = new Map<string, string>();
   const [here, there] = [saving(kept), saving(kept)];
   await here.saveScenario('A', 'old');
-  await there.fetchSaved();
+  await there.fetchSavedScenarios();
   await there.saveScenario('A', 'there');
   await there.saveScenario('B', 'b');
   await here.saveScenario('A', 'here');
-  expect(await there.fetchSaved()).toEqual([
+  expect(await there.fetchSavedScenarios()).toEqual([
     { name: 'A', text: 'here' },
     { name: 'A (2)', text: 'there' },
     { name: 'B', text: 'b' },
@@ -64,26 +64,26 @@ test('a name is neither empty nor endless', async () => {
 });
 
 test('a draft lasts until it is empty', async () => {
-  const { keepDraft, fetchDraft } = saving();
-  expect(await keepDraft('{')).toBe('');
+  const { saveDraft, fetchDraft } = saving();
+  expect(await saveDraft('{')).toBe('');
   expect(await fetchDraft()).toBe('{');
-  await keepDraft('');
+  await saveDraft('');
   expect(await fetchDraft()).toBe('');
 });
 
 test('storage that fails is said, and nothing is thrown', async () => {
   const sentence = 'This browser keeps nothing more for the page. Download the file to keep it.';
   expect(await forbidden.saveScenario('A', 'a')).toBe(sentence);
-  expect(await forbidden.keepDraft('a')).toBe(sentence);
-  expect(await forbidden.fetchSaved()).toEqual([]);
+  expect(await forbidden.saveDraft('a')).toBe(sentence);
+  expect(await forbidden.fetchSavedScenarios()).toEqual([]);
   expect(await forbidden.fetchDraft()).toBe('');
 });
 
 test.each(['{', '{}', '[1]', '[{"name":1}]'])('what cannot be read is put aside: %s', async (text) => {
   const kept = new Map([['raftarium.scenarios', text]]);
-  const { fetchSaved, saveScenario } = saving(kept);
-  expect(await fetchSaved()).toEqual([]);
+  const { fetchSavedScenarios, saveScenario } = saving(kept);
+  expect(await fetchSavedScenarios()).toEqual([]);
   await saveScenario('A', 'a');
-  expect(await fetchSaved()).toEqual([{ name: 'A', text: 'a' }]);
+  expect(await fetchSavedScenarios()).toEqual([{ name: 'A', text: 'a' }]);
   expect(kept.get('raftarium.scenarios.unreadable')).toBe(text);
 });

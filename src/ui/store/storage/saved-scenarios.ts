@@ -11,7 +11,7 @@ export interface SavedScenario {
 /** What the reader writes. Answers are '' where it was kept, else a sentence: nothing is lost silently. */
 export interface SavedScenarioActions {
   /** By name; empty where there are none or none can be read. */
-  fetchSaved(): Promise<readonly SavedScenario[]>;
+  fetchSavedScenarios(): Promise<readonly SavedScenario[]>;
   /**
    * In place of the one that has this name, if there is one. What another tab has kept under it since the last look gets
    * a number instead.
@@ -19,11 +19,11 @@ export interface SavedScenarioActions {
   saveScenario(name: string, text: string): Promise<string>;
   /** Beside all others: where the title is taken, the name gets a number. */
   addScenario(title: string, text: string): Promise<{ readonly name: string; readonly problem: string }>;
-  renameSaved(name: string, to: string): Promise<string>;
-  removeSaved(name: string): Promise<string>;
+  renameSavedScenario(name: string, to: string): Promise<string>;
+  removeSavedScenario(name: string): Promise<string>;
   /** What is being written, through a reload; '' for nothing. */
   fetchDraft(): Promise<string>;
-  keepDraft(text: string): Promise<string>;
+  saveDraft(text: string): Promise<string>;
 }
 
 const SAVED = 'raftarium.scenarios';
@@ -60,7 +60,7 @@ export function createSavedScenarios(storage: () => StorageLike): SavedScenarioA
   const isSeen = ({ name, text }: SavedScenario) => seen.some((one) => one.name === name && one.text === text);
 
   return {
-    fetchSaved: () => Promise.resolve((seen = saved())),
+    fetchSavedScenarios: () => Promise.resolve((seen = saved())),
     saveScenario: (raw, text) => {
       const name = raw.trim();
       const list = saved();
@@ -75,16 +75,16 @@ export function createSavedScenarios(storage: () => StorageLike): SavedScenarioA
       const name = freeName(title, new Set(list.map((one) => one.name)));
       return Promise.resolve({ name, problem: keep([...list, { name, text }]) });
     },
-    renameSaved: (name, raw) => {
+    renameSavedScenario: (name, raw) => {
       const to = raw.trim();
       const one = saved().find((scenario) => scenario.name === name);
       if (one === undefined) return Promise.resolve(words.gone(name));
       if (to !== name && saved().some((scenario) => scenario.name === to)) return Promise.resolve(words.taken(to));
       return Promise.resolve(nameProblem(to) || keep([...without(name), { name: to, text: one.text }]));
     },
-    removeSaved: (name) => Promise.resolve(keep(without(name))),
+    removeSavedScenario: (name) => Promise.resolve(keep(without(name))),
     fetchDraft: () => Promise.resolve(guarded(() => storage().getItem(DRAFT) ?? '', '')),
-    keepDraft: (text) =>
+    saveDraft: (text) =>
       Promise.resolve(
         guarded(() => {
           if (text === '') storage().removeItem(DRAFT);

@@ -45,7 +45,7 @@ export class FakeEnvironment implements StoreEnvironment {
     if (this.store === null) throw new Error('forbidden');
     return this.store;
   };
-  onNextPicture = (callback: (wall: number) => void): void => void this.pictures.push(callback);
+  onAnimationFrame = (callback: (wall: number) => void): void => void this.pictures.push(callback);
   after = (milliseconds: number, callback: () => void): (() => void) => {
     const timer = { at: this.now + milliseconds, callback };
     this.timers.push(timer);
@@ -56,9 +56,9 @@ export class FakeEnvironment implements StoreEnvironment {
   onVisibilityChange = (callback: () => void): void => void this.visibility.push(callback);
   onLeave = (callback: () => void): void => void this.leaving.push(callback);
   prefersReducedMotion = (): boolean => this.reducedMotion;
-  freshSeed = (): number => 4242;
-  addressHash = (): string => this.hash;
-  onAddressChange = (callback: () => void): void => void this.visiting.push(callback);
+  randomSeed = (): number => 4242;
+  getHash = (): string => this.hash;
+  onHashChange = (callback: () => void): void => void this.visiting.push(callback);
 
   /** The worker that was started last. */
   get worker(): FakeWorker<SimulationApi> {
@@ -89,13 +89,13 @@ export class FakeEnvironment implements StoreEnvironment {
   }
   /** The entries that Back leads through, without the present one. */
   readonly entries: string[] = [];
-  setAddressHash = (hash: string, entry: 'replace' | 'push'): void => {
+  setHash = (hash: string, entry: 'replace' | 'push'): void => {
     if (entry === 'push') this.entries.push(this.hash);
     this.hash = hash;
   };
-  address = (): string => this.home;
-  wholeAddress = (): string => `${this.home}#${this.hash}`;
-  defaultAddress = (): string => '';
+  getPageUrl = (): string => this.home;
+  getFullUrl = (): string => `${this.home}#${this.hash}`;
+  getDefaultBaseUrl = (): string => '';
   embedded = (): boolean => this.isEmbedded;
   copy = (text: string): Promise<boolean> => {
     this.copied = text;

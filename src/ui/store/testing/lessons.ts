@@ -10,18 +10,18 @@ export const LESSON: Lesson = LESSONS.find(({ id }) => id === 'one-leader-per-te
 export const LESSON_ID = LESSON.id;
 export const questionAt = (step: string): LessonQuestion => LESSON.steps.find(({ id }) => id === step)!.question!;
 
-export const standing = ({ state }: TestStore): LessonPosition => state().lesson!.standing;
+export const standing = ({ state }: TestStore): LessonPosition => state().lesson!.position;
 export const stepOf = (scene: TestStore): string => LESSON.steps[standing(scene).step]!.id;
 
 /** Pictures pass until the lesson stands in one of these phases. */
 export async function advanceToPhase(scene: TestStore, ...phases: readonly string[]): Promise<void> {
   for (let wall = 0; wall < 120_000; wall += 50) {
-    if (phases.includes(scene.state().lesson?.standing.phase ?? 'closed')) return;
+    if (phases.includes(scene.state().lesson?.position.phase ?? 'closed')) return;
     await scene.environment.picture(50);
     // What is loaded late comes by itself.
     await new Promise((resolve) => setTimeout(resolve, 0));
   }
-  throw new Error(`It stands in ${JSON.stringify(scene.state().lesson?.standing)}, not in ${phases.join(' or ')}.`);
+  throw new Error(`It stands in ${JSON.stringify(scene.state().lesson?.position)}, not in ${phases.join(' or ')}.`);
 }
 
 export async function openTestLesson(step = '', prepare?: Parameters<typeof startTestStore>[0]): Promise<TestStore> {

@@ -38,7 +38,7 @@ export function createSettingsNavigation(
     openClientSettings,
     openSetting(requestedSetting) {
       setState({ requestedSetting });
-      if (catalog.dials.find(({ id }) => id === requestedSetting)?.of) openClientSettings();
+      if (catalog.settings.find(({ id }) => id === requestedSetting)?.of) openClientSettings();
       else openPanel('network');
     },
     clearRequestedSetting: () => setState({ requestedSetting: null }),

@@ -8,23 +8,32 @@ import type { ModelCheckRequest, ModelCheckStart } from '../../../workers/model-
 
 export interface ViewState {
   /** What lies over the run, which is kept below it as it is. */
-  readonly page: 'run' | 'library' | 'editor' | 'lessons' | 'quiz' | 'experiment' | 'setLogs' | 'asking' | 'game';
+  readonly page:
+    | 'run'
+    | 'library'
+    | 'editor'
+    | 'lessons'
+    | 'quiz'
+    | 'experiment'
+    | 'logEditor'
+    | 'modelChecker'
+    | 'game';
   /** What "Can this happen?" opens with. */
-  readonly ask: ModelCheckPreset;
+  readonly modelCheckPreset: ModelCheckPreset;
   /** The quiz item and variant that “Check yourself” opens with; null for whatever is due. */
-  readonly asked: { readonly item: string; readonly form: number } | null;
+  readonly quizPreset: { readonly item: string; readonly form: number } | null;
   /** The whole window shows the projector view. */
   readonly presenting: boolean;
   /** A compact picture within somebody else's page; see the README of `app`. */
   readonly embedded: boolean;
   /** For how many servers "Set the logs" has room: the number chosen last, there or for a new run. */
-  readonly logsToSet: number;
+  readonly logEditorSize: number;
   readonly selection: Selection;
   readonly tool: StageTool;
   /** The server through whose eyes we look; 0 = nobody's. */
   readonly viewAs: ServerId;
   /** The branch that the current branch is compared with; 0 for none. */
-  readonly comparing: BranchId;
+  readonly comparedBranch: BranchId;
   /** The timeline, or the same rows large, as the space-time diagram. */
   readonly dock: 'timeline' | 'spaceTime';
   /** In a short window the timeline is a single strip of leaders until the user unfolds it. */
@@ -39,7 +48,7 @@ export interface ViewState {
   readonly panelTab: PanelTab;
   readonly panelOpen: boolean;
   /** The rule that the Rules panel has open; '' = none. */
-  readonly rule: RuleId | '';
+  readonly selectedRule: RuleId | '';
   /** Whether the Rules panel shows the run's options. */
   readonly optionsExpanded: boolean;
   /** Increases with each request to show the options, so that the panel scrolls to them even if they are expanded. */
@@ -47,7 +56,7 @@ export interface ViewState {
   /** A setting that its panel should scroll to and focus. */
   readonly requestedSetting: SettingId | null;
   /** Asked in so many words, "why is there no leader?"; null: Why? follows the selection. */
-  readonly question: ExplanationQuery | null;
+  readonly explanationQuery: ExplanationQuery | null;
   /** Phones show one view at a time. */
   readonly phoneView: 'stage' | 'logs' | 'events' | 'more';
   readonly theme: 'system' | 'light' | 'dark';
@@ -63,15 +72,15 @@ export interface ViewState {
     | 'read'
     | 'goTo'
     | 'runUntil'
-    | 'stops'
+    | 'keyEvents'
     | 'bookmarks'
     | 'branches'
     | 'share'
-    | 'code'
+    | 'qrCode'
     | 'members'
-    | 'sixWays'
+    | 'readModes'
     | 'history'
-    | 'stretch';
+    | 'intervalCheck';
 }
 
 /** A question about all runs. Without a start it is about the present moment; `next`: what could come next? */
@@ -94,26 +103,26 @@ export type PanelTab = 'why' | 'events' | 'rules' | 'inspect' | 'safety' | 'netw
 
 export const initialViewState: ViewState = {
   page: 'run',
-  ask: {},
-  asked: null,
+  modelCheckPreset: {},
+  quizPreset: null,
   presenting: false,
   embedded: false,
-  logsToSet: 5,
+  logEditorSize: 5,
   selection: { kind: 'none' },
   tool: 'select',
   viewAs: 0,
-  comparing: 0,
+  comparedBranch: 0,
   dock: 'timeline',
   timelineUnfolded: false,
   firstServerRow: 0,
   pinnedClient: { client: 0, conflictEvent: -1 },
   panelTab: 'why',
   panelOpen: true,
-  rule: '',
+  selectedRule: '',
   optionsExpanded: false,
   optionsRequests: 0,
   requestedSetting: null,
-  question: null,
+  explanationQuery: null,
   phoneView: 'stage',
   theme: 'system',
   reducedMotion: false,

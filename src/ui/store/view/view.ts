@@ -7,7 +7,7 @@ import { createSliceEvent, type SliceStore } from '../slice.ts';
 import type { PanelTab, Selection, StageTool, ViewState } from './state.ts';
 
 export interface ViewActions {
-  setLogsToSet(servers: number): void;
+  setLogEditorSize(servers: number): void;
   select(selection: Selection): void;
   setTool(tool: StageTool): void;
   setPanelTab(tab: PanelTab): void;
@@ -59,10 +59,10 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
   }
 
   const actions: ViewActions = {
-    setLogsToSet: (logsToSet) => setState({ logsToSet }),
+    setLogEditorSize: (logEditorSize) => setState({ logEditorSize }),
     // A new selection answers for itself: Why? turns to it.
     select(selection) {
-      setState({ selection, question: null });
+      setState({ selection, explanationQuery: null });
       if (selection.kind === 'server') viewportChange.emit();
     },
     setTool: (tool) => setState({ tool }),
@@ -76,10 +76,18 @@ export function createView({ getState, setState }: SliceStore<ViewState>): ViewS
       setState({ firstServerRow: Math.max(0, Math.min(hidden, getState().firstServerRow + by)) }),
     pinClient: (client, conflictEvent) => setState({ pinnedClient: { client, conflictEvent } }),
     setViewAs: (viewAs) => setState({ viewAs }),
-    openRule: (rule) =>
-      setState(rule === '' ? { rule } : { rule, panelTab: 'rules', panelOpen: true, phoneView: 'more' }),
-    askWhy: (question) =>
-      setState(question === null ? { question } : { question, panelTab: 'why', panelOpen: true, phoneView: 'more' }),
+    openRule: (selectedRule) =>
+      setState(
+        selectedRule === ''
+          ? { selectedRule }
+          : { selectedRule, panelTab: 'rules', panelOpen: true, phoneView: 'more' },
+      ),
+    askWhy: (explanationQuery) =>
+      setState(
+        explanationQuery === null
+          ? { explanationQuery }
+          : { explanationQuery, panelTab: 'why', panelOpen: true, phoneView: 'more' },
+      ),
     setPhoneView: (phoneView) => setState({ phoneView }),
     setTheme: (theme) => setState({ theme }),
     setReducedMotion: (reducedMotion) => setState({ reducedMotion }),

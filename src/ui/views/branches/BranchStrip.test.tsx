@@ -47,7 +47,7 @@ describe('the strip of branches', () => {
   test('compares any other with the shown one, and says with which it does', () => {
     expect(strip()).toContain(branchStripText.compareWith(2));
     expect(strip()).not.toContain('aria-pressed="true"');
-    expect(strip({ comparing: 2 }).match(/aria-pressed="true"/g)).toHaveLength(1);
+    expect(strip({ comparedBranch: 2 }).match(/aria-pressed="true"/g)).toHaveLength(1);
   });
 });
 

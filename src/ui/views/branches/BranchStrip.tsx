@@ -31,7 +31,7 @@ const COLUMNS = 3;
 export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout: RowLayout; time: TimelineScale }) {
   const branches = useStore((state) => state.branches);
   const shown = useStore((state) => state.branch);
-  const comparing = useStore((state) => state.comparing);
+  const comparing = useStore((state) => state.comparedBranch);
   const { gridProps, cellProps } = useRovingGrid(branches.length, () => COLUMNS);
   const remove = useBranchRemoval(gridProps.ref);
   const height = branchesHeight(branches.length, layout.screen);

@@ -13,7 +13,7 @@ const w = dialogText.branches;
 export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
   const branches = useStore((state) => state.branches);
   const shown = useStore((state) => state.branch);
-  const comparing = useStore((state) => state.comparing);
+  const comparing = useStore((state) => state.comparedBranch);
   const [edited, setEdited] = useState(0);
   const list = useRef<HTMLUListElement>(null);
   const remove = useBranchRemoval(list);

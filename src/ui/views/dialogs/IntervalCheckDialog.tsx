@@ -55,7 +55,10 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
     setProblems(found);
     setChecked(null);
     if (found.from || found.to) return;
-    setChecked({ times, finding: await actions.fetchFinding({ ...times, to: times.to + REST_OF_MILLISECOND }) });
+    setChecked({
+      times,
+      finding: await actions.fetchLinearizabilityResult({ ...times, to: times.to + REST_OF_MILLISECOND }),
+    });
   };
   const finding = checked?.finding;
   return (

@@ -23,7 +23,7 @@ export function NewRunDialog({ onClose }: { readonly onClose: () => void }) {
   /** What is chosen here holds for logs that are set as well. */
   const thenWithSize = (act: () => void) =>
     then(() => {
-      actions.setLogsToSet(Number(servers));
+      actions.setLogEditorSize(Number(servers));
       act();
     });
   const start = () => {
@@ -55,7 +55,7 @@ export function NewRunDialog({ onClose }: { readonly onClose: () => void }) {
           }}
         />
         <div className={styles.foot}>
-          <Button onClick={thenWithSize(() => actions.setPage('setLogs'))}>{dialogText.newRun.setLogs}</Button>
+          <Button onClick={thenWithSize(() => actions.setPage('logEditor'))}>{dialogText.newRun.setLogs}</Button>
           <Button onClick={then(actions.sameSeedAgain)}>{dialogText.newRun.sameSeed}</Button>
           <Button onClick={then(actions.newSeed)}>{dialogText.newRun.newSeed}</Button>
           <Button look="primary" ref={markInitialFocus} onClick={start}>

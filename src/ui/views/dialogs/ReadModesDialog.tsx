@@ -34,7 +34,7 @@ const words = {
 export function ReadModesDialog({ onClose }: { readonly onClose: () => void }) {
   // Each new moment would be played six times.
   useEffect(() => actions.pause(), []);
-  const answer = useWorkerQuery(actions.fetchSixWays, true);
+  const answer = useWorkerQuery(actions.fetchReadModeComparison, true);
   const compared = answer?.compared;
   return (
     <Dialog title={words.title} closeLabel={shared.close} onClose={onClose} className={styles.dialog}>
@@ -59,7 +59,7 @@ function Table({ compared: { read, ways }, onClose }: { readonly compared: Compa
         <tbody>
           {ways.map((outcome) => {
             const { way, verdict, isShown } = outcome;
-            const { label, how, words: gives } = catalog.ways.find(({ id }) => id === way)!;
+            const { label, how, words: gives } = catalog.readModes.find(({ id }) => id === way)!;
             const replay = () => {
               onClose();
               actions.replayWith(way);

@@ -29,7 +29,7 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
   const run = (condition: OfferedCondition, args: CommandArgs) => {
     onClose();
     if (scope === 'this') actions.runUntil(condition.id, args);
-    else actions.askAllRuns({ question: questionOf(condition, args) });
+    else actions.openModelChecker({ question: questionOf(condition, args) });
   };
   return (
     <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>

@@ -75,7 +75,7 @@ function Rehearsal({ text, isSound, onJump }: Pick<Props, 'text' | 'isSound' | '
     setPlaying(true);
     setFailures(null);
     const notLoaded = { line: 0, column: 0, path: '', problem: editorText.failedToLoad };
-    setFailures(await actions.rehearse(text).catch(() => [notLoaded]));
+    setFailures(await actions.testScenario(text).catch(() => [notLoaded]));
     setPlaying(false);
   };
   return (

@@ -24,7 +24,7 @@ export function useDraft(): EditorDraft {
   const unsaved = useRef<string | null>(null);
   const store = useCallback(() => {
     if (unsaved.current === null) return;
-    const kept = actions.keepDraft(unsaved.current);
+    const kept = actions.saveDraft(unsaved.current);
     unsaved.current = null;
     kept.then(setProblem, () => undefined);
   }, []);

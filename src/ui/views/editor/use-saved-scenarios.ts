@@ -12,7 +12,7 @@ export interface SavedScenarioList {
 /** What the reader keeps on this device, and the ways to change it. */
 export function useSavedScenarios(): SavedScenarioList {
   const [saved, setSaved] = useState<readonly SavedScenario[]>([]);
-  const look = () => actions.fetchSaved().then(setSaved, () => undefined);
+  const look = () => actions.fetchSavedScenarios().then(setSaved, () => undefined);
   useEffect(() => {
     void look();
   }, []);
@@ -24,7 +24,7 @@ export function useSavedScenarios(): SavedScenarioList {
   return {
     saved,
     save: (name, text) => after(actions.saveScenario(name, text)),
-    rename: (name, to) => after(actions.renameSaved(name, to)),
-    remove: (name) => after(actions.removeSaved(name)),
+    rename: (name, to) => after(actions.renameSavedScenario(name, to)),
+    remove: (name) => after(actions.removeSavedScenario(name)),
   };
 }

@@ -33,7 +33,7 @@ export function Prediction() {
       label={experimentText[asked]}
       choices={choices}
       value={expected[asked]}
-      onChange={(range) => experimentActions.expect({ [asked]: range })}
+      onChange={(range) => experimentActions.setPrediction({ [asked]: range })}
       className={styles.ranges}
     />
   );

@@ -21,12 +21,12 @@ export function ExperimentControls() {
   const done = useExperiment(selectDone);
   const of = useExperiment(selectOf);
   const running = phase === 'running';
-  const { start, stop, askAnew } = experimentActions;
+  const { start, stop, reset } = experimentActions;
   const { said, ...act } = {
     asking: { said: '' },
     running: { said: experimentText.running(done, of), children: experimentText.stop, onClick: stop },
     stopped: { said: experimentText.stopped(done, of), children: experimentText.goOn, onClick: start },
-    done: { said: experimentText.done(of), children: experimentText.askAnew, onClick: askAnew },
+    done: { said: experimentText.done(of), children: experimentText.askAnew, onClick: reset },
     failed: { said: experimentText.failed, children: experimentText.tryAgain, onClick: start },
   }[phase];
   return (
@@ -49,7 +49,7 @@ export function TrialCountField() {
       label={experimentText.howMany}
       choices={CHOICES}
       value={String(useExperiment(selectWanted))}
-      onChange={(n) => experimentActions.setWanted(Number(n))}
+      onChange={(n) => experimentActions.setTrialCount(Number(n))}
     />
   );
 }

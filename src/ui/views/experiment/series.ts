@@ -12,9 +12,9 @@ export const SERIES_DASHES = ['1.5 4', '11 3 2 3 2 3', '11 3 2 3', '4 3', '9 4',
 export async function openTrial({ id, label }: TrialSeries['setting'], seed: number): Promise<void> {
   const trial = await experimentActions.fetchTrial(id, seed);
   const problems = trial === null ? null : await actions.openScenarioText(trial.text);
-  if (trial === null || problems === null || problems.length > 0) return actions.say(experimentText.notOpened);
+  if (trial === null || problems === null || problems.length > 0) return actions.showNotice(experimentText.notOpened);
   actions.seekMoment(trial.from);
-  actions.say(experimentText.opened(label, seed), {
+  actions.showNotice(experimentText.opened(label, seed), {
     label: experimentText.back,
     run: () => actions.setPage('experiment'),
   });

@@ -40,7 +40,7 @@ export function HeadlineBar() {
 
 /** While the page looks through one server's eyes the headline tells nothing that it cannot know. */
 function SeenHeadline({ viewAs, otherwise }: { readonly viewAs: number; readonly otherwise: ReactNode }) {
-  const knowledge = useWorkerQuery(actions.fetchKnowledge, viewAs);
+  const knowledge = useWorkerQuery(actions.fetchServerKnowledge, viewAs);
   const self = useStore(({ servers }) => servers[viewAs]);
   const clock = useStore(({ clock }) => clock);
   if (!self || !knowledge) return otherwise;

@@ -19,7 +19,7 @@ import styles from './LessonPanel.module.css';
 export function ExplanationPhase({ open, step: { question }, children }: LessonPhaseProps) {
   const [proof, setProof] = useState<'right' | 'wrong' | null>(null);
   const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
-  const { verdict } = open;
+  const { grade } = open;
   if (!question) return null;
   const show = (which: 'right' | 'wrong') => {
     setProof(which);
@@ -29,7 +29,7 @@ export function ExplanationPhase({ open, step: { question }, children }: LessonP
     <>
       <Outcome open={open} question={question} />
       <Seen open={open} question={question} />
-      {verdict?.wrong && <MisconceptionNote wrong={verdict.wrong} />}
+      {grade?.wrong && <MisconceptionNote wrong={grade.wrong} />}
       <p className={styles.text}>
         <Prose text={question.because} />
       </p>
@@ -37,7 +37,7 @@ export function ExplanationPhase({ open, step: { question }, children }: LessonP
         <Button aria-pressed={proof === 'right'} onClick={() => show('right')}>
           {lessonPlayerText.proves}
         </Button>
-        {verdict?.wrong && (
+        {grade?.wrong && (
           <Button aria-pressed={proof === 'wrong'} onClick={() => show('wrong')}>
             {lessonPlayerText.disproves}
           </Button>
@@ -56,8 +56,8 @@ interface AnsweredProps {
 }
 
 /** "You said S3. It was S1", or how the hands of a class fell. */
-function Outcome({ open: { standing, verdict }, question }: AnsweredProps) {
-  const { answer } = standing;
+function Outcome({ open: { position, grade }, question }: AnsweredProps) {
+  const { answer } = position;
   const { prompt } = question;
   if (answer === null) return null;
   const itWas = <AnswerVerdict right strong label={lessonPlayerText.itWas} text={correctAnswerText(prompt)} />;
@@ -69,7 +69,7 @@ function Outcome({ open: { standing, verdict }, question }: AnsweredProps) {
         {itWas}
       </>
     );
-  const right = verdict?.right ?? false;
+  const right = grade?.right ?? false;
   return (
     <>
       <h3 className={styles.ask}>{right ? asking.right : asking.wrong}</h3>
@@ -82,7 +82,7 @@ function Outcome({ open: { standing, verdict }, question }: AnsweredProps) {
 
 /** What was twice seen wrongly. */
 function Seen({ open, question }: AnsweredProps) {
-  const { observed } = open.standing;
+  const { observed } = open.position;
   const options = question.observation?.answers ?? [];
   const right = options.find((option) => option.right);
   if (right === undefined || observed.length < 2 || options[observed.at(-1)!] === right) return null;

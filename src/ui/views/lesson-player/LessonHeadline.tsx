@@ -20,23 +20,23 @@ export function LessonHeadline() {
 }
 
 function Opened({ open }: { readonly open: OpenLesson }) {
-  const { lesson, standing, ofScenario } = open;
+  const { lesson, position, fromScenario } = open;
   const syllabus = useSyllabus();
   const number = (syllabus?.lessons.findIndex(({ id }) => id === lesson.id) ?? -1) + 1;
   const menu = useRef<HTMLDivElement>(null);
   const acts = (
     <>
-      {!ofScenario && <LinkToStep lesson={lesson.id} step={lesson.steps[standing.step]!.id} />}
+      {!fromScenario && <LinkToStep lesson={lesson.id} step={lesson.steps[position.step]!.id} />}
       <Button look="headline" onClick={actions.present}>
         {lessonPlayerText.present}
       </Button>
-      {!ofScenario && (
+      {!fromScenario && (
         <Button look="headline" onClick={openLessons}>
           {lessonPlayerText.lessons}
         </Button>
       )}
       <Button look="headline" onClick={actions.leaveLesson}>
-        {ofScenario ? lessonPlayerText.leaveQuestion : lessonPlayerText.leave}
+        {fromScenario ? lessonPlayerText.leaveQuestion : lessonPlayerText.leave}
       </Button>
     </>
   );
@@ -47,7 +47,7 @@ function Opened({ open }: { readonly open: OpenLesson }) {
       </span>
       <div className={styles.text}>
         <h1 title={lesson.title}>{lessonPlayerText.title(number, lesson.title)}</h1>
-        {lesson.steps.length > 1 && <p>{lessonPlayerText.count(standing.step + 1, lesson.steps.length)}</p>}
+        {lesson.steps.length > 1 && <p>{lessonPlayerText.count(position.step + 1, lesson.steps.length)}</p>}
       </div>
       {lesson.steps.length > 1 && <StepBoxes open={open} />}
       <nav className={styles.acts} aria-label={lessonPlayerText.menu}>
@@ -72,17 +72,17 @@ function Opened({ open }: { readonly open: OpenLesson }) {
 }
 
 /** A box for each step; those that were seen lead back to it, and no further: questions keep their outcome. */
-function StepBoxes({ open: { lesson, standing } }: { readonly open: OpenLesson }) {
+function StepBoxes({ open: { lesson, position } }: { readonly open: OpenLesson }) {
   const progress = useStore((state) => state.progress.lessons)[lesson.id];
   const kept = progress?.done ? lesson.steps.length - 1 : lesson.steps.findIndex(({ id }) => id === progress?.step);
   const [reached, setReached] = useState({ lesson: lesson.id, step: 0 });
-  const seen = Math.max(kept, standing.step, reached.lesson === lesson.id ? reached.step : 0);
+  const seen = Math.max(kept, position.step, reached.lesson === lesson.id ? reached.step : 0);
   if (reached.lesson !== lesson.id || reached.step < seen) setReached({ lesson: lesson.id, step: seen });
   return (
     <ol className={styles.boxes} aria-label={lessonPlayerText.steps}>
       {lesson.steps.map(({ id }, i) => (
         <li key={id}>
-          <Box step={i} here={i === standing.step} seen={i <= seen} />
+          <Box step={i} here={i === position.step} seen={i <= seen} />
         </li>
       ))}
     </ol>
@@ -118,7 +118,7 @@ function Box({ step, here, seen }: { readonly step: number; readonly here: boole
 function LinkToStep({ lesson, step }: { readonly lesson: string; readonly step: string }) {
   const field = useRef<HTMLInputElement>(null);
   const { copied, copy } = useCopy(field);
-  const link = `${actions.addressForOthers()}#lesson/${lesson}/${step}`;
+  const link = `${actions.getShareBaseUrl()}#lesson/${lesson}/${step}`;
   const refused = copied === 'refused';
   return (
     <span className={styles.link}>

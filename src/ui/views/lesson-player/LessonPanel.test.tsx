@@ -43,7 +43,7 @@ const lesson: Lesson = {
 
 /** Led to a phase, with an answer where one was given. */
 function opened(phase: LessonPhase, answer: LessonAnswer = { kind: 'choice', option: 1 }): OpenLesson {
-  let standing = startLesson(lesson);
+  let position = startLesson(lesson);
   const happenings = [
     { kind: 'arrived' },
     { kind: 'lock', answer },
@@ -52,12 +52,12 @@ function opened(phase: LessonPhase, answer: LessonAnswer = { kind: 'choice', opt
     { kind: 'continue' },
   ] as const;
   for (const happening of happenings) {
-    if (standing.phase === phase) break;
-    standing = reduceLesson(lesson, standing, happening);
+    if (position.phase === phase) break;
+    position = reduceLesson(lesson, position, happening);
   }
-  expect(standing.phase).toBe(phase);
-  const verdict = gradeAnswer(lesson.steps[0]!, standing.answer);
-  return { lesson, ofScenario: false, standing, draft: null, verdict, hands: [0, 0] };
+  expect(position.phase).toBe(phase);
+  const grade = gradeAnswer(lesson.steps[0]!, position.answer);
+  return { lesson, fromScenario: false, position, draft: null, grade, handCounts: [0, 0] };
 }
 
 function panel(open: OpenLesson): string {

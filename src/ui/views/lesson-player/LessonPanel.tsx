@@ -37,15 +37,15 @@ export function LessonPanel() {
 }
 
 function Opened({ open }: { readonly open: OpenLesson }) {
-  const { lesson, standing } = open;
-  const { phase } = standing;
-  const other = useStore((state) => state.comparing);
+  const { lesson, position } = open;
+  const { phase } = position;
+  const other = useStore((state) => state.comparedBranch);
   const scroller = useRef<HTMLDivElement>(null);
   const heading = useRef<HTMLHeadingElement>(null);
-  const here = `${lesson.id} ${standing.step} ${phase}`;
+  const here = `${lesson.id} ${position.step} ${phase}`;
   useEffect(() => {
     scroller.current?.scrollTo(0, 0);
-    if (useStore.getState().rule !== '') actions.openRule('');
+    if (useStore.getState().selectedRule !== '') actions.openRule('');
     if (takePanelFocusRequest()) heading.current?.focus({ preventScroll: true });
   }, [here]);
   const step = currentLessonStep(open);
@@ -73,7 +73,7 @@ function Opened({ open }: { readonly open: OpenLesson }) {
 
 /** What somebody has sent is asked, not taught. */
 function kickerOf(open: OpenLesson): string {
-  const { phase } = open.standing;
+  const { phase } = open.position;
   const isSent = currentLessonStep(open).question?.ungraded;
   return isSent && phase === 'asking'
     ? lessonPlayerText.question
@@ -92,7 +92,7 @@ const close = () => actions.openRule('');
 
 /** The rule whose id was pressed, in one sentence, with its section. */
 function RuleCard() {
-  const id = useStore((state) => state.rule);
+  const id = useStore((state) => state.selectedRule);
   const rule = id === '' ? undefined : RULES.get(id);
   if (!rule) return null;
   return (
@@ -123,11 +123,11 @@ const listed = (options: readonly { readonly text: string; readonly detail?: str
 const withPeriod = (text: string): string => (text.endsWith('.') ? text : `${text}.`);
 
 export function lessonAnnouncement(open: OpenLesson): string {
-  const { lesson, standing, verdict, draft } = open;
+  const { lesson, position, grade, draft } = open;
   const step = currentLessonStep(open);
   const { question, task } = step;
   const kicker = `${kickerOf(open)}.`;
-  switch (standing.phase) {
+  switch (position.phase) {
     case 'going':
       return '';
     case 'reading':
@@ -149,11 +149,11 @@ export function lessonAnnouncement(open: OpenLesson): string {
     case 'observing':
       return question?.observation ? `${question.observation.text} ${listed(question.observation.answers)}` : '';
     case 'explaining': {
-      if (!question || standing.answer === null) return question?.because ?? '';
-      const { wrong = null } = verdict ?? {};
-      const said = `${lessonPlayerText.youSaid}: ${withPeriod(answerText(standing.answer, question))}`;
+      if (!question || position.answer === null) return question?.because ?? '';
+      const { wrong = null } = grade ?? {};
+      const said = `${lessonPlayerText.youSaid}: ${withPeriod(answerText(position.answer, question))}`;
       const was = `${lessonPlayerText.itWas}: ${withPeriod(correctAnswerText(question.prompt))}`;
-      if (verdict === null) return `${was} ${question.because}`;
+      if (grade === null) return `${was} ${question.because}`;
       return wrong === null
         ? `${asking.right}. ${question.because}`
         : `${asking.wrong}. ${said} ${was} ${asking.behind} ${wrong.misconception} ${wrong.because} ${question.because}`;

@@ -18,7 +18,7 @@ const MOST = 2;
 const openLessons = () => actions.setPage('lessons');
 
 /** What is asked again, what was learnt, and what comes next. */
-export function LessonSummary({ open: { lesson, ofScenario }, children }: LessonPhaseProps) {
+export function LessonSummary({ open: { lesson, fromScenario }, children }: LessonPhaseProps) {
   const syllabus = useSyllabus();
   const answers = useStore((state) => state.progress.answers);
   const followed = useStore((state) => state.progress.plan ?? '');
@@ -31,7 +31,7 @@ export function LessonSummary({ open: { lesson, ofScenario }, children }: Lesson
   return (
     <>
       {/* First, so that all its answers are in sight on the screen of a laptop. */}
-      {!ofScenario && <AskedAgain own={lesson.quiz} />}
+      {!fromScenario && <AskedAgain own={lesson.quiz} />}
       {lesson.goal !== '' && (
         <p className={styles.text}>
           <b>{lessonPlayerText.goal}</b> <Prose text={lesson.goal} />
@@ -55,7 +55,7 @@ export function LessonSummary({ open: { lesson, ofScenario }, children }: Lesson
 
 /** Of what is due: this lesson's own first. Asked once, so that an answer does not take its question away. */
 function AskedAgain({ own }: { readonly own: readonly string[] }) {
-  const [due] = useLoaded(actions.fetchDue);
+  const [due] = useLoaded(actions.fetchDueQuizItems);
   const rank = ({ item }: Due) => (own.includes(item.id) ? 0 : 1);
   const [at, setAt] = useState(0);
   const first = [...(due ?? [])].sort((a, b) => rank(a) - rank(b)).slice(0, MOST);
@@ -112,7 +112,7 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
       {chosen && (
         <div className={styles.proofs}>
           {onGoOn && <Button onClick={onGoOn}>{lessonPlayerText.another}</Button>}
-          <Button onClick={() => void actions.openProof(due.item.id)}>{lessonPlayerText.proves}</Button>
+          <Button onClick={() => void actions.openQuizProof(due.item.id)}>{lessonPlayerText.proves}</Button>
         </div>
       )}
     </section>

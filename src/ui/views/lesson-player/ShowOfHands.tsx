@@ -41,7 +41,7 @@ function useRaised(prompt: AnswerPrompt): readonly Raised[] {
 /** For whoever asks a class: hands for each answer, seen by nobody else until they are revealed. */
 export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
   const [open, setOpen] = useState(false);
-  const hands = useStore((state) => state.lesson?.hands ?? NONE);
+  const hands = useStore((state) => state.lesson?.handCounts ?? NONE);
   const options = useRaised(prompt).map(({ name }) => name);
   const total = sum(hands);
   if (!open && total === 0)
@@ -54,10 +54,10 @@ export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
     );
   const reveal = () => {
     requestPanelFocus();
-    actions.reveal();
+    actions.revealAnswer();
   };
   const clear = () => {
-    options.forEach((_, i) => actions.setHands(i, 0));
+    options.forEach((_, i) => actions.setHandCount(i, 0));
     setOpen(false);
   };
   return (
@@ -65,7 +65,7 @@ export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
       <h3>
         {lessonPlayerText.hands.title} <small>{lessonPlayerText.hands.how}</small>
       </h3>
-      <VoteSteppers options={options} hands={hands} onSet={actions.setHands} />
+      <VoteSteppers options={options} hands={hands} onSet={actions.setHandCount} />
       <p className={styles.foot}>
         <Button look="primary" unavailable={total === 0} onClick={reveal}>
           {lessonPlayerText.hands.reveal}

@@ -16,7 +16,7 @@ export function StepClaims({ ids }: { readonly ids: readonly ClaimId[] }) {
               <p id={`claim-${id}`}>{claim.statement}</p>
               <Button
                 aria-describedby={`claim-${id}`}
-                onClick={() => actions.askAllRuns({ start: { kind: 'claim', claim: id } })}
+                onClick={() => actions.openModelChecker({ start: { kind: 'claim', claim: id } })}
               >
                 {claim.kind === 'can' ? 'Find such a run' : 'Look for a counterexample'}
               </Button>

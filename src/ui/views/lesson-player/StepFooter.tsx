@@ -28,10 +28,10 @@ export function StepFooter({ first = false, children }: { readonly first?: boole
 }
 
 /** On from what is read or explained. */
-export function ContinueButton({ open: { lesson, standing } }: Pick<LessonPhaseProps, 'open'>) {
-  const last = standing.step === lesson.steps.length - 1;
+export function ContinueButton({ open: { lesson, position } }: Pick<LessonPhaseProps, 'open'>) {
+  const last = position.step === lesson.steps.length - 1;
   return (
-    <StepFooter first={standing.step === 0}>
+    <StepFooter first={position.step === 0}>
       <Button look="primary" onClick={actions.continueLesson}>
         {last ? lessonPlayerText.finish : lessonPlayerText.next}
       </Button>

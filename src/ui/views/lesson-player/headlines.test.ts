@@ -39,14 +39,14 @@ function stateAt(step: number, phase: LessonPhase | null, broken = false): State
     network: sides([1, 2], [3, 4, 5]),
     ...(broken && { violations: [{ check: 'electionSafety', term: 2, servers: [1, 4] } as never] }),
   });
-  const standing = { ...startLesson(lesson, step), phase: phase ?? 'going' } as const;
+  const position = { ...startLesson(lesson, step), phase: phase ?? 'going' } as const;
   return {
     ...view,
     manual: true,
     branches: [],
     branch: 1,
     end: { now: view.clock + 9000, events: 9 },
-    lesson: phase === null ? null : { lesson, ofScenario: false, standing, draft: null, verdict: null, hands: [] },
+    lesson: phase === null ? null : { lesson, fromScenario: false, position, draft: null, grade: null, handCounts: [] },
   } as unknown as State;
 }
 

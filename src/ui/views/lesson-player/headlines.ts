@@ -23,7 +23,7 @@ export function spoilerFreeHeadline(state: State): HeadlineText {
   const { lesson } = state;
   if (lesson === null || selectShowsVerdicts(state)) return runStatusHeadline(state);
   const { steps, title } = lesson.lesson;
-  const { step } = lesson.standing;
+  const { step } = lesson.position;
   const term = Math.max(0, ...state.servers.slice(1).map(({ currentTerm }) => currentTerm));
   return { term, text: title, support: lessonPlayerText.count(step + 1, steps.length), broken: false };
 }

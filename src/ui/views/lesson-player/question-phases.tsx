@@ -16,7 +16,7 @@ import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
 /** The question stands before its decisive event, and nothing goes on before it is answered. */
-export function QuestionPhase({ open: { standing, draft }, step: { text, question }, children }: LessonPhaseProps) {
+export function QuestionPhase({ open: { position, draft }, step: { text, question }, children }: LessonPhaseProps) {
   const [hinted, setHinted] = useState(false);
   if (!question) return null;
   const { text: ask, prompt, hint, ungraded = false } = question;
@@ -37,12 +37,12 @@ export function QuestionPhase({ open: { standing, draft }, step: { text, questio
       <p className={styles.note}>{ungraded ? lessonPlayerText.staysHere : lessonPlayerText.notGraded}</p>
       {!ungraded && <ShowOfHands prompt={prompt} />}
       {children}
-      <StepFooter first={standing.step === 0}>
+      <StepFooter first={position.step === 0}>
         <Button
           look="primary"
           unavailable={!isCompleteAnswer(prompt, draft)}
           {...(draft === null && { title: lessonPlayerText.answerFirst })}
-          onClick={actions.lockIn}
+          onClick={actions.submitAnswer}
         >
           {ungraded ? lessonPlayerText.lockInOnly : lessonPlayerText.lockIn}
         </Button>
@@ -53,8 +53,8 @@ export function QuestionPhase({ open: { standing, draft }, step: { text, questio
 }
 
 /** What somebody sent has been answered: nobody here knows what is right, but the run may be tried. */
-export function AnsweredPhase({ open: { standing }, step: { question } }: LessonPhaseProps) {
-  if (!question || standing.answer === null) return null;
+export function AnsweredPhase({ open: { position }, step: { question } }: LessonPhaseProps) {
+  if (!question || position.answer === null) return null;
   return (
     <>
       <div className={styles.said}>
@@ -62,12 +62,12 @@ export function AnsweredPhase({ open: { standing }, step: { question } }: Lesson
           <Prose text={question.text} />
         </p>
         <p>
-          {lessonPlayerText.youSaid}: <b>{answerText(standing.answer, question)}</b>
+          {lessonPlayerText.youSaid}: <b>{answerText(position.answer, question)}</b>
         </p>
       </div>
       <p className={styles.text}>{lessonPlayerText.notTold}</p>
       <p className={styles.text}>{lessonPlayerText.tryIt}</p>
-      <StepFooter first={standing.step === 0}>
+      <StepFooter first={position.step === 0}>
         <Button look="primary" onClick={playOn}>
           {lessonPlayerText.playOn}
         </Button>
@@ -85,12 +85,12 @@ function playOn(): void {
 const selectText = (state: State) => {
   const { text, broken } = runStatusHeadline(state);
   if (selectShowsVerdicts(state)) return text;
-  return broken || state.lesson?.standing.phase === 'going' ? '' : text;
+  return broken || state.lesson?.position.phase === 'going' ? '' : text;
 };
 
 /** The run is on its way: what happens now is told as the headline would, for the lesson stands in the headline's place. */
-export function PlayingPhase({ open: { standing }, step: { question }, children }: LessonPhaseProps) {
-  const { phase, answer } = standing;
+export function PlayingPhase({ open: { position }, step: { question }, children }: LessonPhaseProps) {
+  const { phase, answer } = position;
   const text = useStore(selectText);
   const playing = useStore((state) => state.playing);
   const comes = phase === 'going';
@@ -122,16 +122,16 @@ export function PlayingPhase({ open: { standing }, step: { question }, children 
 
 const choose = (option: number) => {
   requestPanelFocus();
-  actions.observe(option);
+  actions.submitObservation(option);
 };
 
 /** What was seen, before anything is explained. */
-export function ObservationPhase({ open: { standing }, step: { question }, children }: LessonPhaseProps) {
+export function ObservationPhase({ open: { position }, step: { question }, children }: LessonPhaseProps) {
   if (!question?.observation) return null;
   const { text, answers } = question.observation;
   return (
     <>
-      {standing.observed.length > 0 && <p className={styles.note}>{lessonPlayerText.lookAgain}</p>}
+      {position.observed.length > 0 && <p className={styles.note}>{lessonPlayerText.lookAgain}</p>}
       <h3 className={styles.ask}>
         <Prose text={text} />
       </h3>

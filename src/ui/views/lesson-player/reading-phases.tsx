@@ -53,7 +53,7 @@ function LastStory() {
 }
 
 /** The run is the reader's: something is to be done on the picture, and done it goes on by itself. */
-export function TaskPhase({ open: { standing }, step: { text, task }, children }: LessonPhaseProps) {
+export function TaskPhase({ open: { position }, step: { text, task }, children }: LessonPhaseProps) {
   const [hinted, setHinted] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setHinted(true), PATIENCE);
@@ -77,7 +77,7 @@ export function TaskPhase({ open: { standing }, step: { text, task }, children }
         )}
       </div>
       {children}
-      <StepFooter first={standing.step === 0}>
+      <StepFooter first={position.step === 0}>
         {!hinted && <Button onClick={() => setHinted(true)}>{lessonPlayerText.showHint}</Button>}
         <Button onClick={actions.skipTask}>{lessonPlayerText.skip}</Button>
       </StepFooter>
@@ -89,7 +89,7 @@ export function TaskPhase({ open: { standing }, step: { text, task }, children }
 function TaskDials({ ids }: { readonly ids: readonly SettingId[] }) {
   const dials = useStore((state) => state.network.dials);
   const said = settingVerdicts(dials);
-  return catalog.dials
+  return catalog.settings
     .filter(({ id }) => ids.includes(id))
     .map((dial) => <SettingRow key={dial.id} dial={dial} value={dials[dial.id]} verdict={said[dial.id] ?? ''} />);
 }

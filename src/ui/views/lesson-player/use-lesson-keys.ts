@@ -37,18 +37,18 @@ export function useLessonKeys(): void {
 }
 
 function goOn(lesson: OpenLesson): boolean {
-  const { phase } = lesson.standing;
+  const { phase } = lesson.position;
   if (phase === 'ended' || phase === 'doing' || phase === 'observing') return false;
   const { question } = currentLessonStep(lesson);
   if (phase === 'asking' && !(question && isCompleteAnswer(question.prompt, lesson.draft))) return false;
   requestPanelFocus();
-  if (phase === 'asking') actions.lockIn();
+  if (phase === 'asking') actions.submitAnswer();
   else actions.continueLesson();
   return true;
 }
 
-function goBack({ standing }: OpenLesson): boolean {
-  if (standing.step === 0 && standing.phase !== 'ended') return false;
+function goBack({ position }: OpenLesson): boolean {
+  if (position.step === 0 && position.phase !== 'ended') return false;
   requestPanelFocus();
   actions.backInLesson();
   return true;
@@ -56,7 +56,7 @@ function goBack({ standing }: OpenLesson): boolean {
 
 /** Of servers that are asked for, the number selects one, as always. */
 function choose(lesson: OpenLesson, option: number): boolean {
-  const { phase } = lesson.standing;
+  const { phase } = lesson.position;
   const { question } = currentLessonStep(lesson);
   if (phase === 'asking' && question?.prompt.kind === 'choice') {
     if (option < question.prompt.answers.length) actions.draftAnswer({ kind: 'choice', option });
@@ -65,7 +65,7 @@ function choose(lesson: OpenLesson, option: number): boolean {
   if (phase !== 'observing' || !question?.observation) return false;
   if (option < question.observation.answers.length) {
     requestPanelFocus();
-    actions.observe(option);
+    actions.submitObservation(option);
   }
   return true;
 }

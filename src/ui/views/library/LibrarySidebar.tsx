@@ -105,8 +105,8 @@ export function LibrarySidebar(props: {
       ))}
 
       <div className={styles.others}>
-        <Button onClick={actions.surpriseMe}>{libraryText.surprise}</Button>
-        <Button onClick={() => actions.askAllRuns()}>{libraryText.ask}</Button>
+        <Button onClick={actions.openRandomScenario}>{libraryText.surprise}</Button>
+        <Button onClick={() => actions.openModelChecker()}>{libraryText.ask}</Button>
         <FileButton label={libraryText.openFile} />
         <Button onClick={bringEmpty}>{libraryText.empty}</Button>
       </div>

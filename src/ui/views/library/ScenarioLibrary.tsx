@@ -58,7 +58,7 @@ function Shelves({ library }: { readonly library: Content }) {
   /** The first hit is shown instead of what the reader has opened. */
   const [showsFirst, setShowsFirst] = useState(false);
   const [isPage, setIsPage] = useState(false);
-  const done = useStore((state) => state.done);
+  const done = useStore((state) => state.completedScenarios);
   const { saved } = useSavedScenarios();
   const narrow = useNarrow();
   const field = useRef<HTMLInputElement>(null);

@@ -30,7 +30,7 @@ export function LogAnalysis(props: {
           {answer.stretches.length > 0 && (
             <Button
               className={styles.comeAbout}
-              onClick={() => actions.askAllRuns({ start: { kind: 'logs', logs: holders.map(({ log }) => log) } })}
+              onClick={() => actions.openModelChecker({ start: { kind: 'logs', logs: holders.map(({ log }) => log) } })}
             >
               {logEditorText.comeAbout}
             </Button>

@@ -34,7 +34,7 @@ const CHOICES = Array.from({ length: DRAFT_SIZES.most - DRAFT_SIZES.least + 1 },
 
 /** The logs of a figure, typed; the question of the exam, answered; and a run that goes on from there. */
 export function LogEditor() {
-  const [form, setForm] = useState(() => loadEditorForm(useStore.getState().logsToSet));
+  const [form, setForm] = useState(() => loadEditorForm(useStore.getState().logEditorSize));
   const { draft, firstIndex } = form;
   const [lastPaste, setLastPaste] = useState<PastedLogs | null>(null);
   const judgement = useMemo(() => analyzeDraft(draft, firstIndex), [draft, firstIndex]);
@@ -45,7 +45,7 @@ export function LogEditor() {
   const typed = draft.findLastIndex(({ text }) => text.trim() !== '') + 1;
   const change = (next: LogEditorForm, paste: PastedLogs | null = null) => {
     setForm(saveEditorForm(next));
-    actions.setLogsToSet(next.draft.length);
+    actions.setLogEditorSize(next.draft.length);
     setLastPaste(paste);
   };
   const pasteAt = (at: number, text: string, replacesField: boolean): boolean => {

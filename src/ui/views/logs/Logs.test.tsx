@@ -114,7 +114,7 @@ describe('the logs', () => {
   test('mark an entry for removal where another one is committed, only there, and not while a question is open', () => {
     const withRival = (committed: boolean, phase?: 'asking' | 'explaining') =>
       showScene({
-        lesson: phase ? ({ lesson: { steps: [{}] }, standing: { step: 0, phase }, draft: null } as never) : null,
+        lesson: phase ? ({ lesson: { steps: [{}] }, position: { step: 0, phase }, draft: null } as never) : null,
         servers: sceneServers.map((one, id) =>
           id === 4
             ? makeServer(4, { role: 'leader', currentTerm: 4 })

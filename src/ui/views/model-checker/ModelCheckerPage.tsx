@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { OverlayPage } from '../../components/page/OverlayPage.tsx';
 import { Button } from '../../kit/controls/index.ts';
-import { modelCheckResults, asking, type ModelCheckOutput, useAsking } from '../../store/model-checker/index.ts';
+import { modelCheckResults, asking, type ModelCheckOutput, useQueryForm } from '../../store/model-checker/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { PreviousSearches } from './PreviousSearches.tsx';
 import { QueryForm } from './form/QueryForm.tsx';
@@ -14,12 +14,12 @@ import styles from './model-checker.module.css';
 
 /** A question about all runs, its bounds, and the answer as a run. */
 export function ModelCheckerPage() {
-  const ask = useStore((state) => state.ask);
+  const ask = useStore((state) => state.modelCheckPreset);
   useEffect(() => {
     void asking.ask(ask);
     return () => void asking.leave();
   }, [ask]);
-  const { form, shown } = useAsking();
+  const { form, shown } = useQueryForm();
   const id = shown.kind === 'answer' ? shown.id : 0;
   const page = useRef<HTMLDivElement>(null);
   const answer = useRef<HTMLElement>(null);

@@ -1,6 +1,6 @@
 import { Button } from '../../kit/controls/index.ts';
 import { boundsText } from '../../../model-checker/bounds.ts';
-import { type ModelCheckEntry, asking, useAnswers } from '../../store/model-checker/index.ts';
+import { type ModelCheckEntry, asking, useModelCheckResults } from '../../store/model-checker/index.ts';
 import { DepthProgress } from './Coverage.tsx';
 import { followUpsFor } from './follow-ups.ts';
 import { describeOutcome, requestText, startText, modelCheckerText } from './text.ts';
@@ -15,7 +15,7 @@ const MARKS = {
 
 /** The other searches of this visit, a card each. One that runs goes on meanwhile. */
 export function PreviousSearches({ except }: { readonly except: number }) {
-  const others = useAnswers((state) => state.answers).filter(({ id }) => id !== except);
+  const others = useModelCheckResults((state) => state.answers).filter(({ id }) => id !== except);
   if (others.length === 0) return null;
   return (
     <div className={styles.part}>

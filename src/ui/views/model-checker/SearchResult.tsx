@@ -5,8 +5,8 @@ import {
   asking,
   deepEqual,
   toModelCheckQuery,
-  useAnswers,
-  useAsking,
+  useModelCheckResults,
+  useQueryForm,
 } from '../../store/model-checker/index.ts';
 import { Coverage, DepthProgress } from './Coverage.tsx';
 import { ResultHeading } from './ResultHeading.tsx';
@@ -17,12 +17,12 @@ import { countsText, describeOutcome, requestText, modelCheckerText } from './te
 import styles from './model-checker.module.css';
 
 const useAnswer = (id: number): ModelCheckEntry | undefined =>
-  useAnswers(({ answers }) => answers.find((answer) => answer.id === id));
+  useModelCheckResults(({ answers }) => answers.find((answer) => answer.id === id));
 
 /** A search while it runs, and how it has ended. */
 export function SearchResult({ id }: { readonly id: number }) {
   const answer = useAnswer(id);
-  const form = useAsking((state) => state.form);
+  const form = useQueryForm((state) => state.form);
   if (answer === undefined) return null;
   const { query, found, phase } = answer;
   const { start } = query;

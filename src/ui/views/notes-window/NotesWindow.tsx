@@ -29,7 +29,7 @@ export function connectNotesWindow(presentation: string): ReactNode {
 
 /** What the lecturer sees and the presentation does not: notes, the next step, clocks, the hands; and the presentation's remote control. */
 function NotesWindow({ speaking }: { readonly speaking: NotesConnection }) {
-  const { presentation, note } = useSyncExternalStore(speaking.onChange, speaking.heard);
+  const { presentation, note } = useSyncExternalStore(speaking.onChange, speaking.getState);
   useEffect(() => {
     document.title = notesWindowText.documentTitle(note?.title ?? '');
   }, [note?.title]);
@@ -112,20 +112,20 @@ function Notes({ note, speaking, open }: Props) {
         </div>
       </div>
       <nav className={styles.remote} aria-label={notesWindowText.remote}>
-        <Button unavailable={!open} onClick={() => speaking.act('previous')}>
+        <Button unavailable={!open} onClick={() => speaking.sendCommand('previous')}>
           {phase === 'free' ? notesWindowText.previousKey : notesWindowText.previous}
         </Button>
-        <Button look="primary" unavailable={!open} onClick={() => speaking.act('next')}>
+        <Button look="primary" unavailable={!open} onClick={() => speaking.sendCommand('next')}>
           {phase === 'free'
             ? notesWindowText.nextKey
             : phase === 'ended'
               ? notesWindowText.nextLesson
               : notesWindowText.forward}
         </Button>
-        <Button aria-pressed={blank} unavailable={!open} onClick={() => speaking.act('blank')}>
+        <Button aria-pressed={blank} unavailable={!open} onClick={() => speaking.sendCommand('blank')}>
           {blank ? notesWindowText.show : notesWindowText.hide}
         </Button>
-        <Button unavailable={!open} onClick={() => speaking.act('code')}>
+        <Button unavailable={!open} onClick={() => speaking.sendCommand('code')}>
           {notesWindowText.code}
         </Button>
       </nav>
@@ -146,10 +146,14 @@ function Clocks({ note: { talk }, speaking, open }: Props) {
       <p>
         {notesWindowText.talk} <b>{notesWindowText.elapsed(before + (since === null ? 0 : now - since))}</b>
       </p>
-      <Button look={next === 'start' ? 'primary' : 'plain'} unavailable={!open} onClick={() => speaking.act(next)}>
+      <Button
+        look={next === 'start' ? 'primary' : 'plain'}
+        unavailable={!open}
+        onClick={() => speaking.sendCommand(next)}
+      >
         {notesWindowText[next]}
       </Button>
-      <Button unavailable={!open} onClick={() => speaking.act('reset')}>
+      <Button unavailable={!open} onClick={() => speaking.sendCommand('reset')}>
         {notesWindowText.reset}
       </Button>
     </section>
@@ -180,7 +184,7 @@ function useClicker(speaking: NotesConnection): void {
       if (act === undefined || event.repeat || (event.target instanceof Element && event.target.closest('input')))
         return;
       event.preventDefault();
-      speaking.act(act);
+      speaking.sendCommand(act);
     };
     window.addEventListener('keydown', press);
     return () => window.removeEventListener('keydown', press);

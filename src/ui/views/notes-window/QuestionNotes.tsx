@@ -31,9 +31,9 @@ export function QuestionNotes({ question: { ask, options, hands }, seen, phase, 
       <List options={options} names={names} hands={counts || sum(hands) === 0 ? null : hands} />
       {counts && (
         <>
-          <VoteSteppers options={names} hands={hands} onSet={speaking.setHands} />
+          <VoteSteppers options={names} hands={hands} onSet={speaking.setHandCount} />
           <p className={styles.row}>
-            <Button look="primary" onClick={() => speaking.act('reveal')}>
+            <Button look="primary" onClick={() => speaking.sendCommand('reveal')}>
               {notesWindowText.reveal}
             </Button>
             {options.length > 0 && <span role="status">{notesWindowText.total(sum(hands))}</span>}

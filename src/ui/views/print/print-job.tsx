@@ -48,7 +48,7 @@ const NO_LINK: HandoutLink = { link: '', opens: 'start' };
 
 async function linkToStart(): Promise<HandoutLink> {
   const { scenario, lesson } = useStore.getState();
-  if (lesson && !lesson.ofScenario) return linkToLesson(lesson);
+  if (lesson && !lesson.fromScenario) return linkToLesson(lesson);
   const opens = scenario ? 'start' : 'moment';
   const link = await actions.fetchLink(opens);
   return link && !link.local ? { link: link.link, opens } : NO_LINK;
@@ -56,7 +56,7 @@ async function linkToStart(): Promise<HandoutLink> {
 
 /** No moment of a scenario that asks: what is shown now may be the answer. */
 function linkAtOnce({ scenario, lesson }: State): HandoutLink {
-  if (lesson) return lesson.ofScenario ? NO_LINK : linkToLesson(lesson);
+  if (lesson) return lesson.fromScenario ? NO_LINK : linkToLesson(lesson);
   if (scenario?.name) return forOthers(`#${scenario.name}`, 'start');
   return scenario?.story.some(({ question }) => question) ? NO_LINK : forOthers(location.hash, 'moment');
 }
@@ -65,7 +65,7 @@ const linkToLesson = ({ lesson }: OpenLesson): HandoutLink =>
   forOthers(`#lesson/${lesson.id}/${lesson.steps[0]!.id}`, 'lesson');
 
 function forOthers(hash: string, opens: HandoutLink['opens']): HandoutLink {
-  const link = actions.addressForOthers() + hash;
+  const link = actions.getShareBaseUrl() + hash;
   return isLocalUrl(link) ? NO_LINK : { link, opens };
 }
 

@@ -31,16 +31,16 @@ test('in another future than the one that is told there is no such moment', () =
 
 test('a lesson is held at its first question until that is answered', () => {
   const lesson = LESSONS.find(({ id }) => id === 'losing-a-leader')!;
-  const at = (step: number, phase: OpenLesson['standing']['phase']): State => ({
+  const at = (step: number, phase: OpenLesson['position']['phase']): State => ({
     ...scene,
     hold: asked,
     lesson: {
       lesson,
-      ofScenario: false,
-      standing: { ...startLesson(lesson, step), phase },
+      fromScenario: false,
+      position: { ...startLesson(lesson, step), phase },
       draft: null,
-      verdict: null,
-      hands: [],
+      grade: null,
+      handCounts: [],
     },
   });
   expect(firstQuestionMoment(at(0, 'reading'))).toEqual(asked);

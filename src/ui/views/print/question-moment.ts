@@ -21,7 +21,7 @@ export function firstQuestionMoment(state: State): Moment | null {
 }
 
 /** Whether what is held back begins with the first question of the lesson. */
-function isToCome({ lesson, standing: { step, phase } }: OpenLesson): boolean {
+function isToCome({ lesson, position: { step, phase } }: OpenLesson): boolean {
   const first = lesson.steps.findIndex(({ question }) => question !== undefined);
   return (
     step <= first &&

@@ -15,7 +15,7 @@ export function ClickerButtons() {
       <Button look="headline" aria-label={projectorText.back} onMouseDown={keepFocus} onClick={actions.presentPrevious}>
         <icons.Left />
       </Button>
-      {open?.standing.phase === 'ended' ? <NextLesson open={open} /> : <NextStep open={open} />}
+      {open?.position.phase === 'ended' ? <NextLesson open={open} /> : <NextStep open={open} />}
     </span>
   );
 }
@@ -40,7 +40,7 @@ function Next({ unavailable = false, children }: { readonly unavailable?: boolea
 
 function NextStep({ open }: { readonly open: OpenLesson | null }) {
   const stopped = useStopped();
-  const justAsked = useStore((state) => state.justAsked);
+  const justAsked = useStore((state) => state.questionJustOpened);
   const { does, plays, waits } = nextProjectorAction(open, stopped);
   return (
     <Next unavailable={waits || justAsked}>

@@ -19,10 +19,10 @@ const isLong = (text: string): boolean => text.length > LINE;
 
 /** '' where nothing is said, or the question's own place says it. A note of a scenario tells what is true at its end. */
 function selectCaption({ lesson }: State): string {
-  if (lesson === null || (lesson.ofScenario && lesson.standing.phase === 'going')) return '';
+  if (lesson === null || (lesson.fromScenario && lesson.position.phase === 'going')) return '';
   const step = currentLessonStep(lesson);
   if (step.question !== undefined) return '';
-  return step.task !== undefined && lesson.standing.phase === 'doing'
+  return step.task !== undefined && lesson.position.phase === 'doing'
     ? `${step.text} ${step.task.instruction}`
     : step.text;
 }
@@ -49,11 +49,11 @@ export function ProjectorHeadline({ onNotes }: { readonly onNotes: () => void })
           <Button look="headline" className={styles.notes} onClick={onNotes}>
             {projectorText.notes}
           </Button>
-          <Button look="headline" onClick={actions.leavePresenting}>
+          <Button look="headline" onClick={actions.leavePresentation}>
             {projectorText.leave}
           </Button>
         </span>
-        <Button look="headline" aria-label={projectorText.showCode} onClick={() => actions.openDialog('code')}>
+        <Button look="headline" aria-label={projectorText.showCode} onClick={() => actions.openDialog('qrCode')}>
           <CodeGlyph />
           <kbd className={styles.key}>A</kbd>
         </Button>

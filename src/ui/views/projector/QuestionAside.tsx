@@ -19,7 +19,7 @@ export function QuestionAside() {
   const question = lesson && currentLessonStep(lesson).question;
   const id = lesson ? `${lesson.lesson.id}/${currentLessonStep(lesson).id}` : '';
   useEffect(() => actions.resetHandCount(), [id]);
-  useEnterToReveal(lesson?.standing.phase === 'asking');
+  useEnterToReveal(lesson?.position.phase === 'asking');
   if (!lesson || !question) return null;
   return (
     <aside className={styles.aside} aria-label={projectorText.aside}>
@@ -37,7 +37,7 @@ function useEnterToReveal(asking: boolean): void {
       if (!isPlain || !(event.target instanceof Element && event.target.closest('[data-thing]'))) return;
       event.preventDefault();
       event.stopImmediatePropagation();
-      actions.reveal();
+      actions.revealAnswer();
     };
     window.addEventListener('keydown', listen, { capture: true });
     return () => window.removeEventListener('keydown', listen, { capture: true });
@@ -46,17 +46,17 @@ function useEnterToReveal(asking: boolean): void {
 
 function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly question: LessonQuestion }) {
   const size = useStore((state) => state.size);
-  const { standing, hands } = lesson;
+  const { position, handCounts } = lesson;
   const { text } = currentLessonStep(lesson);
   const choices = pollChoicesFor(question.prompt, size);
   // Of a question that somebody has sent the answer is not known here.
-  const revealed = !question.ungraded && (standing.phase === 'explaining' || standing.phase === 'ended');
+  const revealed = !question.ungraded && (position.phase === 'explaining' || position.phase === 'ended');
   // Whether the outcome is known or not, nobody sees more of the hands than how many there are.
-  const counted: readonly number[] = standing.answer?.kind === 'hands' ? standing.answer.hands : hands;
+  const counted: readonly number[] = position.answer?.kind === 'hands' ? position.answer.hands : handCounts;
   const missed = mostPopularWrongChoice(choices, counted);
   const feedback = missed && gradeOption(missed).wrong;
   // A note of a scenario tells what is true at its end.
-  const isTold = standing.phase === 'asking' || (standing.phase === 'going' && !lesson.ofScenario);
+  const isTold = position.phase === 'asking' || (position.phase === 'going' && !lesson.fromScenario);
   return (
     <>
       {isTold && text !== '' && text !== question.text && (
@@ -66,14 +66,14 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
       )}
       <h2>
         <Prose
-          text={standing.phase === 'observing' ? (question.observation?.text ?? projectorText.whatSeen) : question.text}
+          text={position.phase === 'observing' ? (question.observation?.text ?? projectorText.whatSeen) : question.text}
           plain
         />
       </h2>
-      {standing.phase === 'asking' && question.prompt.kind === 'server' && allowsSeveralServers(question.prompt) && (
+      {position.phase === 'asking' && question.prompt.kind === 'server' && allowsSeveralServers(question.prompt) && (
         <p>{projectorText.several}</p>
       )}
-      {standing.phase === 'observing' ? (
+      {position.phase === 'observing' ? (
         <Seen question={question} />
       ) : revealed ? (
         <>
@@ -96,8 +96,8 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
       ) : (
         // On the way to the question there is nothing yet to raise a hand for.
         <Counting
-          choices={standing.phase === 'going' ? [] : choices}
-          open={standing.phase === 'asking'}
+          choices={position.phase === 'going' ? [] : choices}
+          open={position.phase === 'asking'}
           total={sum(counted)}
         />
       )}
@@ -165,7 +165,7 @@ function Counting({ choices, open, total }: CountingProps) {
       <p className={styles.foot}>
         {open ? (
           <>
-            <Button look="primary" onClick={actions.reveal}>
+            <Button look="primary" onClick={actions.revealAnswer}>
               {projectorText.reveal}
             </Button>
             {/* The sum after the first answer would be its count. */}

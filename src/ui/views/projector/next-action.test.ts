@@ -4,7 +4,7 @@ import type { OpenLesson } from '../../store/index.ts';
 import { nextProjectorAction } from './next-action.ts';
 
 const at = (phase: LessonPhase, step = 0) =>
-  ({ lesson: { steps: [{}, {}] }, standing: { step, phase } }) as unknown as OpenLesson;
+  ({ lesson: { steps: [{}, {}] }, position: { step, phase } }) as unknown as OpenLesson;
 
 test.each<[LessonPhase, string]>([
   ['reading', 'Next step'],

@@ -14,11 +14,11 @@ interface Next {
 export function nextProjectorAction(open: OpenLesson | null, stopped: boolean): Next {
   const rests = (does: string): Next => ({ does, plays: false, waits: false });
   if (open === null) return rests(projectorText.next.event);
-  const { lesson, standing } = open;
-  switch (standing.phase) {
+  const { lesson, position } = open;
+  switch (position.phase) {
     case 'reading':
     case 'explaining':
-      return rests(standing.step === lesson.steps.length - 1 ? projectorText.next.finish : projectorText.next.step);
+      return rests(position.step === lesson.steps.length - 1 ? projectorText.next.finish : projectorText.next.step);
     case 'doing':
       return rests(projectorText.next.skipTask);
     case 'asking':

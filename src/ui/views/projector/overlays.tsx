@@ -33,7 +33,7 @@ export function ProjectorWhy() {
 /** After the last step, over the picture: what comes next, and how it is opened. */
 export function ProjectorEnding() {
   const open = useStore(selectLesson);
-  return open?.standing.phase === 'ended' ? <Card id={open.lesson.id} title={open.lesson.title} /> : null;
+  return open?.position.phase === 'ended' ? <Card id={open.lesson.id} title={open.lesson.title} /> : null;
 }
 
 function Card({ id, title }: { readonly id: string; readonly title: string }) {

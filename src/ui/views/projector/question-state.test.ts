@@ -4,7 +4,7 @@ import type { State } from '../../store/index.ts';
 import { selectShowsQuestion } from './question-state.ts';
 
 const at = (step: number, phase: LessonPhase): State =>
-  ({ lesson: { lesson: { steps: [{}, { question: {} }] }, standing: { step, phase } } }) as unknown as State;
+  ({ lesson: { lesson: { steps: [{}, { question: {} }] }, position: { step, phase } } }) as unknown as State;
 
 test('the pictures make room for a question on the way to it already', () => {
   expect([at(1, 'going'), at(1, 'asking'), at(1, 'explaining')].map(selectShowsQuestion)).toEqual([true, true, true]);

@@ -27,7 +27,7 @@ interface Content {
 }
 
 async function fetchContent(): Promise<Content> {
-  const [syllabus, due] = await Promise.all([actions.fetchSyllabus(), actions.fetchDue()]);
+  const [syllabus, due] = await Promise.all([actions.fetchSyllabus(), actions.fetchDueQuizItems()]);
   return { syllabus, due };
 }
 
@@ -39,7 +39,7 @@ const ALL = 'all';
 /** Questions apart from lessons, and what was answered so far; over the run. */
 export function Quiz() {
   const [content, again] = useLoaded(fetchContent);
-  const wanted = useStore((state) => state.asked);
+  const wanted = useStore((state) => state.quizPreset);
   useEffect(dismissReturnNotice, []);
   const others = (
     <Button look="headline" className={page.roomy} onClick={toLessons}>
@@ -62,7 +62,7 @@ export function Quiz() {
 }
 
 /** Where the reader stands who comes to the page. */
-function begin({ syllabus, due }: Content, wanted: State['asked']): QuizViewState {
+function begin({ syllabus, due }: Content, wanted: State['quizPreset']): QuizViewState {
   const before = takeSavedQuizView();
   if (before) return before;
   const place = wanted ? positionOfQuestion(quizSections(syllabus, due), wanted.item, wanted.form) : null;
@@ -71,7 +71,7 @@ function begin({ syllabus, due }: Content, wanted: State['asked']): QuizViewStat
 }
 
 /** What to ask at the left, one question, and what was answered at the right. */
-function Questions({ wanted, ...content }: Content & { readonly wanted: State['asked'] }) {
+function Questions({ wanted, ...content }: Content & { readonly wanted: State['quizPreset'] }) {
   const { syllabus } = content;
   const progress = useStore((state) => state.progress);
   const [standing, setStanding] = useState(() => begin(content, wanted));

@@ -52,7 +52,7 @@ export function QuestionList({ title, asked, place, progress, onGo }: ListProps)
 }
 
 async function exportResults(): Promise<void> {
-  const table = await actions.fetchResults();
+  const table = await actions.fetchResultsCsv();
   // Spreadsheets take a file without a mark for another encoding.
   saveFile(new Blob(['\uFEFF', table], { type: 'text/csv;charset=utf-8' }), quizText.fileName);
 }

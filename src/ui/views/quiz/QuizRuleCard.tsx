@@ -9,7 +9,7 @@ const close = () => actions.openRule('');
 
 /** The rule whose id was pressed in an explanation, in one sentence, with its section. */
 export function QuizRuleCard() {
-  const id = useStore((state) => state.rule);
+  const id = useStore((state) => state.selectedRule);
   const rule = ruleText(id);
   // One that is open in the panel of the run was not asked for here.
   useEffect(close, []);

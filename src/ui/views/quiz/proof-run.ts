@@ -20,7 +20,7 @@ export interface QuizViewState {
 let left: QuizViewState | null = null;
 
 export async function openProofRun({ item }: Due, standing: QuizViewState): Promise<void> {
-  await actions.openProof(item.id);
+  await actions.openQuizProof(item.id);
   // Where it cannot be opened the page stays, and the reason is said.
   if (useStore.getState().page !== 'run') return;
   actions.setPhoneView('stage');
@@ -29,7 +29,7 @@ export async function openProofRun({ item }: Due, standing: QuizViewState): Prom
     left = standing;
     actions.setPage('quiz');
   };
-  actions.say(PROOF_CAPTIONS[item.id]!, { label: quizText.wayBack, run });
+  actions.showNotice(PROOF_CAPTIONS[item.id]!, { label: quizText.wayBack, run });
 }
 
 /** For whoever comes back from such a run, once. */
@@ -42,5 +42,5 @@ export function takeSavedQuizView(): QuizViewState | null {
 /** Whoever is at the questions has found the way back. */
 export function dismissReturnNotice(): void {
   const { notices } = useStore.getState();
-  for (const { id, act } of notices) if (act?.label === quizText.wayBack) actions.dismissNotice(id);
+  for (const { id, button } of notices) if (button?.label === quizText.wayBack) actions.dismissNotice(id);
 }

@@ -20,7 +20,7 @@ import { scenarioStripText } from './text.ts';
  */
 export function ScenarioStrip() {
   const story = useScenarioStory();
-  const answers = useAnswers(story);
+  const answers = useModelCheckResults(story);
   return (
     <section className={styles.region} aria-label={scenarioStripText.region} onKeyDown={answers.onKeyDown}>
       <div className={styles.place}>
@@ -47,7 +47,7 @@ export function ScenarioStrip() {
 /** The same on a phone, in the sheet below the timeline. */
 export function ScenarioSheet() {
   const story = useScenarioStory();
-  const answers = useAnswers(story);
+  const answers = useModelCheckResults(story);
   const tells = story.steps.length > 0;
   return (
     <section className={styles.sheet} aria-label={scenarioStripText.region} onKeyDown={answers.onKeyDown}>
@@ -143,10 +143,10 @@ function Spoken({ step, left }: ScenarioStoryPosition) {
   );
 }
 
-type Answering = ReturnType<typeof useAnswers>;
+type Answering = ReturnType<typeof useModelCheckResults>;
 
 /** Whether the question that stands is answered on the page; the next question is not. */
-function useAnswers({ step, left }: ScenarioStoryPosition) {
+function useModelCheckResults({ step, left }: ScenarioStoryPosition) {
   const id = useId();
   const [answered, setAnswered] = useState<number | null>(null);
   const question = left ? null : (step?.question ?? null);

@@ -40,7 +40,7 @@ interface Content {
 }
 
 export const buildSearchEntries = ({ syllabus, library, acts, lesson }: Content): readonly SearchEntry[] => [
-  ...syllabus.lessons.flatMap((one) => ofLesson(one, lesson?.lesson.id === one.id ? lesson.standing.step : Infinity)),
+  ...syllabus.lessons.flatMap((one) => ofLesson(one, lesson?.lesson.id === one.id ? lesson.position.step : Infinity)),
   ...library.cards.map(ofScenario),
   ...syllabus.quiz.flatMap(ofQuestion),
   ...rulesByBox().flatMap(({ box, rules }) =>
@@ -108,7 +108,7 @@ const ofQuestion = ({ id, variants }: QuizItem): readonly SearchEntry[] =>
     aside: '',
     texts: [],
     of: id,
-    open: () => actions.openQuestion(id, form),
+    open: () => actions.openQuizItem(id, form),
   }));
 
 const sentencesOf = (text: string): readonly string[] => text.split(/(?<=[.?!]) (?=[\p{Lu}(])/u);

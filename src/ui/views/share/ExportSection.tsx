@@ -102,7 +102,7 @@ const saveScenario = (): Promise<string> =>
 
 const saveTable = (): Promise<string> =>
   save('csv', async () => {
-    const table = await actions.fetchTable();
+    const table = await actions.fetchEventTable();
     return table === null ? null : [table];
   });
 

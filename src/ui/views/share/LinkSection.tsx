@@ -99,13 +99,13 @@ export function BaseUrlSection({
     if (edits) field.current?.select();
   }, [edits]);
   const keep = () => {
-    const wrong = actions.setAddressForOthers((draft ?? '').trim());
+    const wrong = actions.setShareBaseUrl((draft ?? '').trim());
     setProblem(wrong);
     if (wrong !== '') return field.current?.focus();
     setDraft(null);
     onChanged();
   };
-  const page = link ? link.link.slice(0, link.link.indexOf('#')) : actions.addressForOthers();
+  const page = link ? link.link.slice(0, link.link.indexOf('#')) : actions.getShareBaseUrl();
   const onDisk = link?.link.startsWith('file:');
   const warning = link?.local && !edits ? (onDisk ? shareText.file : shareText.local(link.link)) : '';
   return (
@@ -114,7 +114,7 @@ export function BaseUrlSection({
       onSubmit={(event) => {
         event.preventDefault();
         if (edits) keep();
-        else setDraft(actions.addressForOthers() || page);
+        else setDraft(actions.getShareBaseUrl() || page);
       }}
       onKeyDown={(event) => {
         if (event.key !== 'Escape' || !edits) return;

@@ -48,7 +48,7 @@ export function QrCodeSection({ link, opensAt }: { readonly link: string; readon
 
 function showLarge(opensAt: LinkStart): void {
   setProjectedTarget(opensAt);
-  actions.openDialog('code');
+  actions.openDialog('qrCode');
 }
 
 /** The code for a whole room: as high as 70 % of the screen, the address below it, and what it opens. */

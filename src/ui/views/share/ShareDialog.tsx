@@ -21,7 +21,7 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const text = linked.link?.link ?? '';
   const name = opensAt === 'blank' ? clusterTitle(size) : title;
   // Nobody else's phone or page reaches a file on this disk.
-  const reaches = !actions.addressForOthers().startsWith('file:');
+  const reaches = !actions.getShareBaseUrl().startsWith('file:');
   return (
     <Dialog title={shareText.title} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>
       <div className={styles.columns}>
@@ -49,7 +49,7 @@ function useDigest(): string {
   useEffect(() => {
     if (moment === '') return;
     let wanted = true;
-    actions.fetchDigest().then(
+    actions.fetchStateHash().then(
       (hash) => wanted && setDigest(hash ?? ''),
       () => undefined,
     );

@@ -10,7 +10,7 @@ const ASKED_FIRST: readonly LinkStart[] = ['question', 'moment', 'start', 'blank
 /** Of a lesson its step comes first: whoever opens that answers for themselves. */
 export function linkTargetsIn(shown: State): readonly LinkStart[] {
   const { lesson, scenario, run } = shown;
-  if (lesson !== null && !lesson.ofScenario) return IN_LESSON;
+  if (lesson !== null && !lesson.fromScenario) return IN_LESSON;
   if (!hasShareableQuestion(shown)) return ELSEWHERE;
   // The link to the question would leave out what a student has done since.
   const hasActed = countUserCommands(scenario?.acts ?? [], run?.commands ?? []) > 0;

@@ -16,7 +16,7 @@ const linkOf = (length: number) => `https://example.org/#1${'aB3_'.repeat(length
 const shared = (link: string, changes: Partial<ShareLink> = {}): ShareLink => ({
   link,
   hash: link.slice(link.indexOf('#')),
-  acts: 14,
+  commands: 14,
   servers: 5,
   branches: 0,
   tooLong: false,
@@ -32,16 +32,16 @@ const linkPart = (link: ShareLink | null, waits = false) => {
 
 test('what is in the link is counted', () => {
   expect(linkPart(shared(linkOf(412)))).toContain('5 servers, 14 actions, 412 characters.');
-  expect(linkPart(shared(linkOf(412), { acts: 1, branches: 2 }))).toContain('1 action, 2 more branches');
+  expect(linkPart(shared(linkOf(412), { commands: 1, branches: 2 }))).toContain('1 action, 2 more branches');
   expect(linkPart(shared('https://example.org/#figure-8?at=1.288'))).toContain('a scenario of the library');
 });
 
 test('of a lesson its step comes first, and the bare moment second', () => {
-  const standing = { phase: 'reading', step: 0 };
-  const open = { ofScenario: false, standing, lesson: { steps: [{ text: '' }] } } as unknown as OpenLesson;
+  const position = { phase: 'reading', step: 0 };
+  const open = { fromScenario: false, position, lesson: { steps: [{ text: '' }] } } as unknown as OpenLesson;
   const shown = (lesson: OpenLesson | null) => ({ ...scene, lesson });
   expect(linkTargetsIn(shown(open))).toEqual(['step', 'moment']);
-  expect(linkTargetsIn(shown({ ...open, ofScenario: true }))).not.toContain('step');
+  expect(linkTargetsIn(shown({ ...open, fromScenario: true }))).not.toContain('step');
   expect(projectedTarget(shown(open))).toBe('step');
   expect(projectedTarget(shown(null))).toBe('moment');
 });

@@ -28,7 +28,7 @@ export const shareText = {
   making: 'Making the link…',
   noLink: 'There is no run yet.',
   /** What is in the link, and that nobody else has it. */
-  inLink: ({ link, hash, servers, acts, branches, tooLong }: ShareLink, opensAt: LinkStart) => {
+  inLink: ({ link, hash, servers, commands, branches, tooLong }: ShareLink, opensAt: LinkStart) => {
     const length = counted(link.length, 'character', 'characters');
     if (tooLong) return `With ${length} the link is too long for some chat programs. Send the scenario file.`;
     if (opensAt === 'question')
@@ -37,7 +37,7 @@ export const shareText = {
     const named = !hash.startsWith('#1');
     const what = [
       counted(servers, 'server', 'servers'),
-      ...(named ? [] : [counted(acts, 'action', 'actions')]),
+      ...(named ? [] : [counted(commands, 'action', 'actions')]),
       ...(branches > 0 ? [counted(branches, 'more branch', 'more branches')] : []),
       length,
     ].join(', ');

@@ -45,12 +45,12 @@ describe('Events', () => {
     expect(text()).not.toContain('Only S');
   });
   test('let what is newer wait on top', () =>
-    expect(text({ feed: { ...scene.feed, waiting: 1200 } })).toContain('1,200 newer'));
+    expect(text({ eventList: { ...scene.eventList, waiting: 1200 } })).toContain('1,200 newer'));
   test('say so when there is nothing, and offer all', () => {
-    const empty = { ...scene.feed, rows: [], matching: 0 };
-    expect(text({ feed: { ...empty, total: 0 } })).toContain('Nothing has happened yet.');
-    expect(text({ feed: { ...empty, filter: 'faults' } })).toMatch(/No faults in this run\. Show all/);
-    expect(text({ feed: { ...empty, server: 3 } })).toMatch(/Nothing of this kind at S3\. Show all/);
+    const empty = { ...scene.eventList, rows: [], matching: 0 };
+    expect(text({ eventList: { ...empty, total: 0 } })).toContain('Nothing has happened yet.');
+    expect(text({ eventList: { ...empty, filter: 'faults' } })).toMatch(/No faults in this run\. Show all/);
+    expect(text({ eventList: { ...empty, server: 3 } })).toMatch(/Nothing of this kind at S3\. Show all/);
   });
 });
 
@@ -260,10 +260,10 @@ describe('a client’s card', () => {
 
   test('has the six ways, and the dials and options that Network and Rules leave out', () => {
     const settings = [
-      ...catalog.dials.filter(({ of }) => of),
+      ...catalog.settings.filter(({ of }) => of),
       ...catalog.options.filter(({ group }) => group === 'clients').map(({ label, help }) => ({ label, words: help })),
     ];
-    for (const { words } of [...catalog.ways, ...settings]) expect(card()).toContain(words);
+    for (const { words } of [...catalog.readModes, ...settings]) expect(card()).toContain(words);
   });
   test('warns of retries without sessions, also where one client alone retries', () => {
     const clients = [{}, { dials: { retries: 2 } }];

@@ -102,7 +102,7 @@ const tile = (from: number, to: number): TimelineData => ({
 });
 const diagram = diagramOf([tile(1250, 1270), tile(1270, 1290)]);
 const layout = diagramLayout(5, 640, false);
-const [votes, timeout] = scene.feed.rows;
+const [votes, timeout] = scene.eventList.rows;
 const explanation: Explanation = {
   query: { about: 'event', event: 140 },
   event: votes!,

@@ -217,7 +217,7 @@ function useSelectedRing(
   chain: ReturnType<typeof useSelectedEventChain>,
 ) {
   const selection = useStore((state) => state.selection);
-  const feed = useStore((state) => state.feed.rows);
+  const feed = useStore((state) => state.eventList.rows);
   const hasBars = useStore((state) => state.verdict.clients > 0);
   return useMemo((): TimelineRing | null => {
     if (selection.kind !== 'event') return null;

@@ -93,10 +93,10 @@ export const TimelineRings = memo(function TimelineRings({ rings, base, scale, r
 });
 
 /** Where the two branches that are compared part; -1 when none are, or neither forks from the other. */
-const selectFork = ({ branch, branches, comparing }: State): Micros => {
-  if (comparing === 0) return -1;
-  const [shown, other] = [branch, comparing].map((id) => branches.find((it) => it.id === id));
-  if (shown?.parent === comparing) return shown.fork.now;
+const selectFork = ({ branch, branches, comparedBranch }: State): Micros => {
+  if (comparedBranch === 0) return -1;
+  const [shown, other] = [branch, comparedBranch].map((id) => branches.find((it) => it.id === id));
+  if (shown?.parent === comparedBranch) return shown.fork.now;
   return other?.parent === branch ? other.fork.now : -1;
 };
 

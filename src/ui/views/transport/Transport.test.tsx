@@ -25,16 +25,16 @@ describe('the transport', () => {
 
   test('names what undo takes back, and says when there is nothing', () => {
     expect(html()).toContain('aria-label="partition"');
-    showScene({ canUndo: '' });
+    showScene({ undoLabel: '' });
     expect(html()).toContain(`aria-label="${transportText.nothingToUndo}"`);
   });
 
   test('says how fast it really goes only while that is not what was set', () => {
-    showScene({ playing: true, pace: { kind: 'follow' }, speed: 0.0512 });
+    showScene({ playing: true, speedMode: { kind: 'auto' }, speed: 0.0512 });
     expect(html()).toContain('0.051×</output>');
-    showScene({ playing: true, pace: { kind: 'fixed', speed: 1 }, speed: 1 });
+    showScene({ playing: true, speedMode: { kind: 'fixed', speed: 1 }, speed: 1 });
     expect(html()).not.toContain('×</output>');
-    showScene({ playing: true, pace: { kind: 'fixed', speed: 100 }, speed: 19.8, tooSlow: true });
+    showScene({ playing: true, speedMode: { kind: 'fixed', speed: 100 }, speed: 19.8, tooSlow: true });
     expect(html()).toContain('20× of 100×');
   });
 

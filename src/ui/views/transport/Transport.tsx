@@ -58,7 +58,7 @@ function PlayButton() {
 
 /** The state names the act whole: "Undo crash S1". */
 function UndoButton() {
-  const act = useStore((state) => state.canUndo);
+  const act = useStore((state) => state.undoLabel);
   const name = act || transportText.nothingToUndo;
   return (
     <Button className={styles.act} unavailable={act === ''} aria-label={name} tip={name} onClick={actions.undo}>
@@ -69,7 +69,7 @@ function UndoButton() {
 }
 
 function RedoButton() {
-  const act = useStore((state) => state.canRedo);
+  const act = useStore((state) => state.redoLabel);
   const name = act || transportText.nothingToRedo;
   return (
     <Button className={styles.redo} unavailable={act === ''} aria-label={name} tip={name} onClick={actions.redo}>

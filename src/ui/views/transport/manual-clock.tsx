@@ -9,7 +9,7 @@ const ALL = 'all';
 
 /** The manual clock's face: nothing happens unless chosen. `retold`: what follows is known, and playing it comes first. */
 export function ManualClockControls({ retold }: { readonly retold: boolean }) {
-  const undo = useStore((state) => state.canUndo);
+  const undo = useStore((state) => state.undoLabel);
   const choice = useSelectedChoice();
   const act = choice?.acts[0];
   const label = catalog.commands.find(({ id }) => id === act?.name)?.label;
@@ -39,7 +39,7 @@ export function ManualClockControls({ retold }: { readonly retold: boolean }) {
         <span className={styles.takeBack}>{transportText.takeBack}</span>
       </Button>
       {!retold && (
-        <Button className={styles.random} onClick={actions.randomChoice}>
+        <Button className={styles.random} onClick={actions.takeRandomEvent}>
           {transportText.randomChoice}
         </Button>
       )}
@@ -68,7 +68,7 @@ const showChoices = () => actions.openPanel('events');
 
 /** Of what can happen next, that which is selected. */
 function useSelectedChoice(): NextEventChoice | undefined {
-  const choices = useWorkerQuery(actions.fetchChoices, ALL);
+  const choices = useWorkerQuery(actions.fetchNextEventChoices, ALL);
   const selection = useStore((state) => state.selection);
   return choices?.find(({ what }) =>
     what.kind === 'message'

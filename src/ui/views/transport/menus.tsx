@@ -56,7 +56,7 @@ function MenuButton(props: {
 /** On to what matters, and beside it whatever else leads through time. */
 export const NextKeyEventButton = () => (
   <span className={styles.nextKey}>
-    <Button aria-label={transportText.nextKey} tip={transportText.nextKey} onClick={actions.nextKey}>
+    <Button aria-label={transportText.nextKey} tip={transportText.nextKey} onClick={actions.nextKeyEvent}>
       <icons.NextKeyEvent />
       <span className={styles.nextKeyName}>{transportText.nextKey}</span>
     </Button>
@@ -82,24 +82,24 @@ export const MoreButton = () => (
 
 /** Other ways through time than the buttons in sight. */
 export const timeMenuItems = (): readonly Offer[] => [
-  offer('previousKey', 'Shift + ←', actions.previousKey),
+  offer('previousKey', 'Shift + ←', actions.previousKeyEvent),
   offer('nextMessage', 'Alt + Shift + →', actions.nextMessage),
   offer('previousMessage', 'Alt + Shift + ←', actions.previousMessage),
   offer('runUntil', 'Shift + G', () => actions.openDialog('runUntil')),
   offer('goTo', 'G', () => actions.openDialog('goTo')),
-  offer('stops', '', () => actions.openDialog('stops')),
+  offer('stops', '', () => actions.openDialog('keyEvents')),
 ];
 
 /** What is too rarely wanted, or too wide for this window, to have a button. `narrow`: its steps alone have buttons. */
 export function moreMenuItems(state: State, narrow: boolean): readonly Offer[] {
-  const { branches, bookmarks, manual, dock, canRedo } = state;
+  const { branches, bookmarks, manual, dock, redoLabel } = state;
   return [
     ...(narrow ? timeMenuItems() : []),
-    ...(narrow && manual ? [offer('random', '', actions.randomChoice)] : []),
+    ...(narrow && manual ? [offer('random', '', actions.takeRandomEvent)] : []),
     {
       ...offer('redo', 'Ctrl + Shift + Z', actions.redo),
-      label: canRedo || transportText.offers.redo,
-      unavailable: canRedo === '' ? transportText.nothingToRedo : '',
+      label: redoLabel || transportText.offers.redo,
+      unavailable: redoLabel === '' ? transportText.nothingToRedo : '',
     },
     dock === 'timeline'
       ? offer('spaceTime', 'E', () => actions.setDock('spaceTime'))
@@ -117,9 +117,9 @@ export function moreMenuItems(state: State, narrow: boolean): readonly Offer[] {
     manual
       ? offer('auto', '', () => void actions.command('setClock', { clock: 'auto' }))
       : offer('manual', '', takeTheClock),
-    offer('ask', 'Shift + Q', () => actions.askAllRuns()),
-    offer('lost', '', () => actions.askAllRuns({ question: { kind: 'committedLost' } })),
-    offer('setLogs', 'Shift + E', () => actions.setPage('setLogs')),
+    offer('ask', 'Shift + Q', () => actions.openModelChecker()),
+    offer('lost', '', () => actions.openModelChecker({ question: { kind: 'committedLost' } })),
+    offer('setLogs', 'Shift + E', () => actions.setPage('logEditor')),
     offer('sameSeed', '', actions.sameSeedAgain),
     offer('newSeed', '', actions.newSeed),
   ];

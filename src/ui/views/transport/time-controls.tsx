@@ -8,8 +8,8 @@ import { transportText } from './text.ts';
 const selectSpeedNow = (state: State) => {
   // What was chosen by hand has no speed.
   if (!state.playing || state.manual) return '';
-  if (state.pace.kind === 'follow') return transportText.now(state.speed, null);
-  return state.tooSlow ? transportText.now(state.speed, state.pace.speed) : '';
+  if (state.speedMode.kind === 'auto') return transportText.now(state.speed, null);
+  return state.tooSlow ? transportText.now(state.speed, state.speedMode.speed) : '';
 };
 
 /** Simulated time of the picture; below it, where that is not what the speed beside it says, how fast it goes. */
@@ -27,9 +27,9 @@ const FOLLOW = 'follow';
 /** The speed in named steps; Follow, the first of them, finds its own. What was chosen by hand is slowed or hastened. */
 export function SpeedControl() {
   const manual = useStore((state) => state.manual);
-  const pace = useStore((state) => state.pace);
-  const handPace = useStore((state) => state.handPace);
-  const fixed = pace.kind === 'follow' ? FOLLOW : pace.speed;
+  const pace = useStore((state) => state.speedMode);
+  const handPace = useStore((state) => state.manualSpeed);
+  const fixed = pace.kind === 'auto' ? FOLLOW : pace.speed;
   const byHand = handPace === 1 ? FOLLOW : handPace;
   return (
     <select
@@ -37,7 +37,7 @@ export function SpeedControl() {
       aria-label={transportText.speed}
       value={manual ? byHand : fixed}
       onChange={({ currentTarget: { value } }) =>
-        value === FOLLOW ? actions.follow() : (manual ? actions.setHandPace : actions.setSpeed)(Number(value))
+        value === FOLLOW ? actions.setAutoSpeed() : (manual ? actions.setManualSpeed : actions.setSpeed)(Number(value))
       }
     >
       <option value={FOLLOW}>{transportText.follow}</option>

@@ -14,7 +14,7 @@ import { CustomQuery } from './CustomQuery.tsx';
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
-const WAYS = catalog.ways.filter(({ id }) => whyUnsupported({ kind: 'staleRead', way: id }) === null);
+const WAYS = catalog.readModes.filter(({ id }) => whyUnsupported({ kind: 'staleRead', way: id }) === null);
 
 const isAboutEntry = (question: ModelCheckQuery): question is EntryQuery => question.kind in queryFormText.outcomes;
 

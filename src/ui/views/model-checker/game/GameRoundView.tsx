@@ -60,7 +60,7 @@ export function GameRoundView({ round }: { readonly round: GameRound }) {
           <Button onClick={() => void game.begin(nextLevel)}>{gameText.nextLevel}</Button>
         )}
         {goesOn && !on && <Button onClick={game.hint}>{gameText.hint}</Button>}
-        <Button unavailable={run.steps.length === 0} onClick={() => void game.takeBack()}>
+        <Button unavailable={run.steps.length === 0} onClick={() => void game.undo()}>
           <icons.Undo />
           {gameText.takeBack}
         </Button>

@@ -16,8 +16,8 @@ const words = {
   promises: 'What they can rely on',
 } as const;
 
-const OF_EACH = catalog.dials.filter(({ of }) => of === 'eachClient');
-const [NUMBER, ...OF_ALL] = catalog.dials.filter(({ of }) => of === 'clients');
+const OF_EACH = catalog.settings.filter(({ of }) => of === 'eachClient');
+const [NUMBER, ...OF_ALL] = catalog.settings.filter(({ of }) => of === 'clients');
 const OPTIONS = catalog.options.filter(({ group }) => group === 'clients');
 
 /** The dials and options of clients: those of all, or one client's own. */

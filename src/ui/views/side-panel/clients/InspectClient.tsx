@@ -72,7 +72,7 @@ function Reading() {
   const reads = useStore(({ network }) => network.reads);
   const [chosen, setChosen] = useState<ReadModeId | null>(null);
   const { run, problem } = useCommand();
-  const way = catalog.ways.find(({ id }) => id === (chosen ?? reads))!;
+  const way = catalog.readModes.find(({ id }) => id === (chosen ?? reads))!;
   return (
     <form
       onSubmit={(event) => {

@@ -22,7 +22,7 @@ export function ReadModePicker({
   return (
     <fieldset className={styles.ways}>
       <legend>{words.title}</legend>
-      {catalog.ways.map(({ id, label, words: gives, isSafe }) => (
+      {catalog.readModes.map(({ id, label, words: gives, isSafe }) => (
         <label key={id}>
           <input type="radio" name={group} checked={id === value} onChange={() => onChange(id)} />
           <b>{label}</b> <span data-unsafe={!isSafe || undefined}>{gives}</span>

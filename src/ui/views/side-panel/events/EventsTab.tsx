@@ -24,7 +24,7 @@ const words = {
 
 /** What happened, newest first. It never moves under a pointer or a focus: what is newer waits on top. */
 export function EventsTab() {
-  const feed = useStore((state) => state.feed);
+  const feed = useStore((state) => state.eventList);
   const chosen = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
   return (
     <>
@@ -32,11 +32,11 @@ export function EventsTab() {
       <Filters feed={feed} />
       <div
         className={styles.holder}
-        onPointerEnter={(event) => event.pointerType === 'mouse' && actions.holdFeed(true)}
-        onPointerLeave={(event) => actions.holdFeed(event.currentTarget.contains(document.activeElement))}
-        onFocus={() => actions.holdFeed(true)}
+        onPointerEnter={(event) => event.pointerType === 'mouse' && actions.freezeEventList(true)}
+        onPointerLeave={(event) => actions.freezeEventList(event.currentTarget.contains(document.activeElement))}
+        onFocus={() => actions.freezeEventList(true)}
         onBlur={(event) => {
-          if (!event.currentTarget.contains(event.relatedTarget)) actions.holdFeed(false);
+          if (!event.currentTarget.contains(event.relatedTarget)) actions.freezeEventList(false);
         }}
       >
         {feed.waiting > 0 && (
@@ -53,7 +53,11 @@ export function EventsTab() {
 const FILTERS = Object.keys(words.filter) as EventListState['filter'][];
 /** Both a selected server and the one that the list is narrowed to can be pressed. */
 const selectServer = (state: State) =>
-  state.feed.server !== 0 ? state.feed.server : state.selection.kind === 'server' ? state.selection.server : 0;
+  state.eventList.server !== 0
+    ? state.eventList.server
+    : state.selection.kind === 'server'
+      ? state.selection.server
+      : 0;
 
 function Filters({ feed }: { feed: EventListState }) {
   const server = useStore(selectServer);
@@ -65,7 +69,7 @@ function Filters({ feed }: { feed: EventListState }) {
           key={filter}
           className={styles.filter}
           aria-pressed={feed.filter === filter}
-          onClick={() => actions.setFeedFilter(filter, feed.server)}
+          onClick={() => actions.setEventFilter(filter, feed.server)}
         >
           {words.filter[filter]}
         </Button>
@@ -74,7 +78,7 @@ function Filters({ feed }: { feed: EventListState }) {
         <Button
           className={styles.filter}
           aria-pressed={isOn}
-          onClick={() => actions.setFeedFilter(feed.filter, isOn ? 0 : server)}
+          onClick={() => actions.setEventFilter(feed.filter, isOn ? 0 : server)}
         >
           {words.only(server)}
         </Button>
@@ -90,7 +94,7 @@ function Empty({ feed }: { feed: EventListState }) {
   return (
     <div className={styles.empty}>
       <p>{feed.server === 0 ? words.none[feed.filter] : words.noneAt(feed.server)}</p>
-      {isFiltered && <Button onClick={() => actions.setFeedFilter('all', 0)}>{words.showAll}</Button>}
+      {isFiltered && <Button onClick={() => actions.setEventFilter('all', 0)}>{words.showAll}</Button>}
     </div>
   );
 }

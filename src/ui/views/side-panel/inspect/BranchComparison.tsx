@@ -39,7 +39,7 @@ const words = {
 
 /** Two futures beside each other: what differs now, most telling first. */
 export function BranchComparison({ other }: { other: number }) {
-  const comparison = useWorkerQuery(actions.fetchComparison, other);
+  const comparison = useWorkerQuery(actions.fetchBranchComparison, other);
   const branches = useStore((state) => state.branches);
   const shown = useStore((state) => state.branch);
   // The other one is about to be shown.

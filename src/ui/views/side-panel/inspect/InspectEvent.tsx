@@ -33,7 +33,7 @@ const selectClock = (state: State) => state.clock;
 /** What happened, what it changed, why, what it led to, and what can be done about it. */
 export function InspectEvent({ id }: { id: EventId }) {
   const row = useEventRow(id);
-  const detail = useWorkerQuery(actions.fetchDetail, id);
+  const detail = useWorkerQuery(actions.fetchEventDetail, id);
   const question = useMemo(() => ({ about: 'event', event: id }) as const, [id]);
   const story = useWorkerQuery(actions.fetchExplanation, question);
   const ahead = id >= useStore(selectEvents);

@@ -158,7 +158,7 @@ function Actions({ server }: { server: ServerState }) {
     {
       label: words.canWin,
       help: words.canWinHelp,
-      act: () => actions.askAllRuns({ question: { kind: 'wins', server: id } }),
+      act: () => actions.openModelChecker({ question: { kind: 'wins', server: id } }),
     },
   ];
   return (
@@ -301,7 +301,7 @@ function Disk({ server }: { server: ServerState }) {
 
 const fetchLast = (): Promise<EventDetail | null> => {
   const last = useStore.getState().events - 1;
-  return last < 0 ? Promise.resolve(null) : actions.fetchDetail(last);
+  return last < 0 ? Promise.resolve(null) : actions.fetchEventDetail(last);
 };
 
 /**

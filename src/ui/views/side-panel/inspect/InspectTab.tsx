@@ -32,7 +32,7 @@ const words = {
 export function InspectTab() {
   const selection = useStore((state) => state.selection);
   const size = useStore((state) => state.size);
-  const comparing = useStore((state) => state.comparing);
+  const comparing = useStore((state) => state.comparedBranch);
   return (
     <TabScrollArea className={styles.scroll}>
       {comparing !== 0 && <BranchComparison other={comparing} />}

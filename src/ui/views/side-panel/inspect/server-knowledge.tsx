@@ -29,7 +29,7 @@ export function ViewAsButton({ id }: { id: number }) {
 }
 
 function Asked({ id }: { id: number }) {
-  const known = useWorkerQuery(actions.fetchKnowledge, id);
+  const known = useWorkerQuery(actions.fetchServerKnowledge, id);
   return known ? <KnowledgeList known={known} /> : null;
 }
 

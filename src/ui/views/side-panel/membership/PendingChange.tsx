@@ -18,7 +18,7 @@ const words = {
 /** What the leader has been asked for, and what that waits for. */
 export function PendingChange() {
   const change = useStore((state) => state.members.change);
-  const firings = useWorkerQuery(actions.fetchFirings, CATCH_UP_QUERY);
+  const firings = useWorkerQuery(actions.fetchRuleFirings, CATCH_UP_QUERY);
   const { rounds, givenUp } = useMemo(() => lastCatchUp(firings ?? []), [firings]);
   if (change === null) {
     return (

@@ -37,7 +37,7 @@ export function NetworkTab() {
   return (
     <TabScrollArea className={styles.panel}>
       <PanelSection title={words.dials}>
-        {catalog.dials
+        {catalog.settings
           .filter(({ of }) => !of)
           .map((dial) => (
             <SettingRow key={dial.id} dial={dial} value={dials[dial.id]} verdict={said[dial.id] ?? ''} />

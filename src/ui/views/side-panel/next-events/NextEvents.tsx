@@ -34,7 +34,7 @@ export function NextEvents() {
     setUnfolded(!open);
     savePreference('choicesOpen', String(!open));
   };
-  const choices = useWorkerQuery(actions.fetchChoices, open && !playing ? 'now' : null);
+  const choices = useWorkerQuery(actions.fetchNextEventChoices, open && !playing ? 'now' : null);
   return (
     <section
       className={styles.next}
@@ -126,7 +126,7 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
         ))}
       </Group>
       <footer className={styles.foot}>
-        {!manual && <Button onClick={actions.randomChoice}>{words.random}</Button>}
+        {!manual && <Button onClick={actions.takeRandomEvent}>{words.random}</Button>}
         <span>{words.keys}</span>
       </footer>
     </div>

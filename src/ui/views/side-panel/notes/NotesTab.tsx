@@ -20,8 +20,8 @@ export function NotesTab() {
     <TabScrollArea className={styles.notes}>
       <PanelSection title={notesText.title} note={notesText.at(clock)}>
         <div className={styles.row}>
-          <Button onClick={() => void actions.tellHere('question')}>{notesText.questionHere}</Button>
-          <Button onClick={() => void actions.tellHere('note')}>{notesText.noteHere}</Button>
+          <Button onClick={() => void actions.addStoryStep('question')}>{notesText.questionHere}</Button>
+          <Button onClick={() => void actions.addStoryStep('note')}>{notesText.noteHere}</Button>
         </div>
         {steps.length === 0 && <PanelNote size="body">{notesText.none}</PanelNote>}
       </PanelSection>
@@ -51,7 +51,7 @@ export function NotesTab() {
             label={notesText.name}
             value={scenario.title}
             longest={STORY_LIMITS.title}
-            onChange={actions.nameScenario}
+            onChange={actions.setScenarioTitle}
           />
           <div className={styles.row}>
             <Button onClick={actions.present}>{notesText.present}</Button>

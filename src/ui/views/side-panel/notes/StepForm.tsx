@@ -14,7 +14,7 @@ import { notesText } from './text.ts';
 export function StepForm({ step, at }: { readonly step: StoryStep; readonly at: number }) {
   const { note, question } = step;
   const ask = (changes: Partial<ScenarioQuestion>) =>
-    question && actions.changeStep(at, { question: { ...question, ...changes } });
+    question && actions.updateStoryStep(at, { question: { ...question, ...changes } });
   const answer = (which: number, changes: Partial<ScenarioAnswer>) =>
     question && ask({ answers: question.answers.map((one, i) => (i === which ? { ...one, ...changes } : one)) });
   // Whoever has just begun one wants to write it.
@@ -25,7 +25,7 @@ export function StepForm({ step, at }: { readonly step: StoryStep; readonly at: 
       value={note}
       longest={STORY_LIMITS.note}
       first={isNew && !question}
-      onChange={(text) => actions.changeStep(at, { note: text })}
+      onChange={(text) => actions.updateStoryStep(at, { note: text })}
     />
   );
   return (
@@ -81,7 +81,7 @@ export function StepForm({ step, at }: { readonly step: StoryStep; readonly at: 
         </>
       )}
       <div>
-        <Button look="quiet" onClick={() => actions.removeStep(at)}>
+        <Button look="quiet" onClick={() => actions.removeStoryStep(at)}>
           {question ? notesText.removeQuestion : notesText.removeNote}
         </Button>
       </div>

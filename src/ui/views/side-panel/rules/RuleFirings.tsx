@@ -46,7 +46,7 @@ export function RuleFirings({ rule: { id, section, byConstruction }, refusals }:
     () => (byConstruction ? null : { rule: id, verdict, before: Infinity, limit }),
     [byConstruction, id, verdict, limit],
   );
-  const told = useWorkerQuery(actions.fetchFirings, query);
+  const told = useWorkerQuery(actions.fetchRuleFirings, query);
   const rows = useWalked(told, `${useStore((state) => state.epoch)} ${id} ${verdict}`);
 
   // The panel may have been opened at this rule from elsewhere.

@@ -75,7 +75,7 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
           key={way}
           className={styles.needed}
           aria-label={`${words.needed(short)} ${id}`}
-          onClick={() => actions.askAllRuns({ start: { kind: 'rule', rule: way } })}
+          onClick={() => actions.openModelChecker({ start: { kind: 'rule', rule: way } })}
         >
           {words.needed(short)}
         </LineButton>

@@ -35,9 +35,9 @@ const BOXES = rulesByBox();
 
 /** Figure 2 in our own words, with what its rules did in this run and what they do at this instant. */
 export function RulesTab() {
-  const counts = useWorkerQuery(actions.fetchRules, 'run') ?? [];
+  const counts = useWorkerQuery(actions.fetchRuleCounts, 'run') ?? [];
   const row = useReference();
-  const open = useStore((state) => state.rule);
+  const open = useStore((state) => state.selectedRule);
   const unsafe = useStore((state) => state.unsafe);
   const [only, setOnly] = useState(false);
   const options = useStore((state) => state.optionsExpanded);

@@ -40,7 +40,7 @@ export function LinearizabilitySection() {
       {/* Every stretch of a linearizable history is linearizable. */}
       {(verdict.kind === 'notLinearizable' || verdict.kind === 'undecided') && (
         <div>
-          <Button aria-haspopup="dialog" onClick={() => actions.openDialog('stretch')}>
+          <Button aria-haspopup="dialog" onClick={() => actions.openDialog('intervalCheck')}>
             {words.stretch}
           </Button>
         </div>
@@ -57,7 +57,7 @@ function keepFocus({ target, currentTarget }: MouseEvent): void {
 }
 
 function Order() {
-  const order = useWorkerQuery(actions.fetchOrder, true);
+  const order = useWorkerQuery(actions.fetchLinearization, true);
   if (!order) return null;
   const { last, length, waiting, nextViolation } = order;
   return (

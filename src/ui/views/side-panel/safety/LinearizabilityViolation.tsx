@@ -101,7 +101,7 @@ function Cure({ reason }: { readonly reason: AnomalyReason }) {
 }
 
 export const CompareReadModesButton = () => (
-  <Button aria-haspopup="dialog" onClick={() => actions.openDialog('sixWays')}>
+  <Button aria-haspopup="dialog" onClick={() => actions.openDialog('readModes')}>
     {words.sixWays}
   </Button>
 );

@@ -55,7 +55,7 @@ export const SettingRow = memo(function DialRow({ dial, value, verdict, client =
   const set = async (next: number): Promise<string> => {
     if (next === value) return '';
     return client === 0 || dial.of !== 'eachClient'
-      ? actions.setDial(dial.id, next)
+      ? actions.changeSetting(dial.id, next)
       : actions.command('setClientDial', { client, dial: dial.id, value: next });
   };
   const letGo = async () => {

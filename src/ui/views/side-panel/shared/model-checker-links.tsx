@@ -30,7 +30,7 @@ function offersAbout(selection: Selection, story?: Explanation): readonly Offer[
 const buttonsOf = (offers: readonly Offer[]) => (
   <div className={styles.commands}>
     {offers.map(([label, question]) => (
-      <Button key={label} onClick={() => actions.askAllRuns({ question })}>
+      <Button key={label} onClick={() => actions.openModelChecker({ question })}>
         {label}
       </Button>
     ))}

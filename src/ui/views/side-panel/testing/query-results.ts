@@ -36,9 +36,9 @@ const cut = makeEventRow(100, 1104, 0, {
   },
   refusal: null,
 });
-const times = scene.feed.rows[1]!;
+const times = scene.eventList.rows[1]!;
 /** S3's vote, the event of the main picture. */
-export const voteEvent = scene.feed.rows[0]!;
+export const voteEvent = scene.eventList.rows[0]!;
 const link = (row: EventRow, by: CausalLink['by']): CausalLink => ({ row, by });
 
 export const voteExplanation: Explanation = {

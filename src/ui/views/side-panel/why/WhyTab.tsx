@@ -51,7 +51,7 @@ const words = {
 /** Why is it so? The story of the selection, or of what was asked, or else of what happened last. */
 export function WhyTab() {
   const selection = useStore((state) => state.selection);
-  const asked = useStore((state) => state.question);
+  const asked = useStore((state) => state.explanationQuery);
   const playing = useStore((state) => state.playing);
   const { held, handlers } = useHeld();
   const about = useMemo(() => asked ?? whyQueryFor(selection) ?? LATEST_KEY_EVENT, [asked, selection]);

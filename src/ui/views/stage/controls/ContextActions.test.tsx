@@ -59,7 +59,7 @@ test('messages that fly too fast to be pressed have none', () => {
 });
 
 test('there are none while a lesson asks, in front of a class, and in a small embedded picture', () => {
-  const lesson = { standing: { phase: 'asking' } } as unknown as State['lesson'];
+  const lesson = { position: { phase: 'asking' } } as unknown as State['lesson'];
   expect(draw(follower, { lesson })).toBe('');
   expect(draw(follower, { presenting: true })).toBe('');
   expect(draw(follower, { embedded: true }, 480)).toBe('');

@@ -84,7 +84,7 @@ export function runStageAction(
   say: (sentence: string) => void,
 ) {
   if (act.kind === 'command') return void actions.command(act.name, act.args).then(say);
-  if (act.kind === 'search') return actions.askAllRuns(act.ask);
+  if (act.kind === 'search') return actions.openModelChecker(act.ask);
   actions.select(thing);
   if (act.kind === 'inspect') actions.openPanel('inspect');
   else actions.openDialog(act.kind);

@@ -207,7 +207,7 @@ function positionOn(route: MessageRoute, along: number): string {
 
 const NOW = {};
 const fetchShares = async (): Promise<ReadonlyMap<number, number> | null> => {
-  const choices = await actions.fetchChoices();
+  const choices = await actions.fetchNextEventChoices();
   return choices && new Map(choices.flatMap(({ what }) => (what.kind === 'timer' ? [[what.server, what.share]] : [])));
 };
 

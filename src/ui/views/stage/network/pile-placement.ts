@@ -26,7 +26,7 @@ export const pileKey = ({ from, to }: Pick<MessageInFlight, 'from' | 'to'>): str
 
 /** Whatever was sent up to here is old; -1 where nobody tells a story, or the reader goes on with it alone. */
 export function selectOldUntil(state: State): number {
-  if (state.lesson !== null) return state.lesson.toldUntil ?? -1;
+  if (state.lesson !== null) return state.lesson.previousStepTime ?? -1;
   if (state.scenario === null || hasLeftScenario(state)) return -1;
   return state.scenario.story[getCurrentStep(state) - 1]?.moment.now ?? -1;
 }

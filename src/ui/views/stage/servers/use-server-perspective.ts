@@ -15,9 +15,9 @@ export interface ServerPerspective {
 }
 
 export function useServerPerspective(): ServerPerspective {
-  const { viewAs, comparing, clock } = useStoreFields('viewAs', 'comparing', 'clock');
+  const { viewAs, comparedBranch, clock } = useStoreFields('viewAs', 'comparedBranch', 'clock');
   const beliefs = useWorkerQuery(askBeliefs, viewAs === 0 ? null : viewAs);
-  const elsewhere = useWorkerQuery(askElsewhere, comparing === 0 ? null : comparing);
+  const elsewhere = useWorkerQuery(askElsewhere, comparedBranch === 0 ? null : comparedBranch);
   const at = viewAs === 0 ? 0 : clock;
   return useMemo(
     () => ({ viewAs, beliefs: beliefs?.(at) ?? NO_BELIEFS, elsewhere: elsewhere ?? NOT_ELSEWHERE }),
@@ -30,14 +30,14 @@ const NOT_ELSEWHERE: ServerPerspective['elsewhere'] = new Map();
 
 /** The words for it come with the first answer. As time goes by, what was heard is longer ago. */
 async function askBeliefs(server: number): Promise<((now: number) => ServerPerspective['beliefs']) | null> {
-  const [{ beliefsOf }, knowledge] = await Promise.all([import('./beliefs.ts'), actions.fetchKnowledge(server)]);
+  const [{ beliefsOf }, knowledge] = await Promise.all([import('./beliefs.ts'), actions.fetchServerKnowledge(server)]);
   return knowledge && ((now) => beliefsOf(knowledge, now));
 }
 
 async function askElsewhere(branch: number): Promise<ServerPerspective['elsewhere'] | null> {
   const [{ firstDifferencesOf: elsewhereOf }, comparison] = await Promise.all([
     import('./beliefs.ts'),
-    actions.fetchComparison(branch),
+    actions.fetchBranchComparison(branch),
   ]);
   return comparison && elsewhereOf(comparison);
 }
