@@ -1,4 +1,4 @@
-/** The door of the narration: words for what happens, for how things stand, and for what things are called. */
+/** The entry point of the narration: text for events, states and rules, and accessible names. */
 export { votersAmong } from '../raft/core/configuration.ts';
 export { pluralize, formatList, plural, serverNames } from '../sim/util/english.ts';
 export { configurationText } from '../sim/analysis/configuration.ts';
@@ -47,3 +47,4 @@ export {
   whyLeaderIsIsolated,
 } from './state/cluster-status.ts';
 export type { ClusterView, LogView, MessageView, ServerView } from './state/cluster-view.ts';
+export { pendingChangeStatus } from './membership/changes.ts';

@@ -1,4 +1,4 @@
-/** The door: an input goes to the concept it concerns. No rule stands here. */
+/** The entry point of the protocol: passes each input to its handler. It contains no rule itself. */
 import { handleAppendEntriesRequest } from './replication/follower.ts';
 import { handleClientRequest } from './clients/requests.ts';
 import { compact } from './snapshots/compaction.ts';

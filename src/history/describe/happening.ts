@@ -10,11 +10,11 @@ import type { ClientHappening, ServingHappening } from './client-happening.ts';
 import type { LossReason, MessageKind, MessageSummary, Micros, Violation } from '../../sim/state/types.ts';
 
 /** JC-1: while old and new members must both agree, whose majority is meant; absent at all other times. */
-interface OfGroup {
+export interface CountedGroup {
   readonly group?: 'old' | 'new';
 }
 /** `without`: the leader does not count itself, since it is no voter any more (MC-9). */
-interface Heard extends OfGroup {
+export interface QuorumCheck extends CountedGroup {
   readonly heard: number;
   readonly needed: number;
   readonly without?: true;
@@ -52,7 +52,7 @@ export type Happening =
       readonly needed: number;
       readonly of: number;
       readonly term: Term;
-    } & OfGroup)
+    } & CountedGroup)
   /** `both`: majorities of the old and of the new members have voted for it. */
   | {
       readonly what: 'becomesLeader';
@@ -94,7 +94,7 @@ export type Happening =
       readonly needed: number;
       /** Why this copy does not count: its server is a learner (LN-1), or no member. */
       readonly as?: 'learner' | 'none';
-    } & OfGroup)
+    } & CountedGroup)
   | { readonly what: 'stepsBack'; readonly follower: ServerId; readonly nextIndex: Index; readonly was: Index }
   | {
       readonly what: 'commits';
@@ -135,14 +135,14 @@ export type Happening =
       readonly needed: number;
       readonly of: number;
       readonly term: Term;
-    } & OfGroup)
+    } & CountedGroup)
   /** CQ-3: it hears a leader, so it does not answer `candidate`, and does not take over its term. `leader` 0: LL-2. */
   | { readonly what: 'staysLoyal'; readonly candidate: ServerId; readonly term: Term; readonly leader: ServerId }
   /** It has not heard its leader for so long, which is the shortest election timeout unless the reader has cut it short. */
   | { readonly what: 'missesLeader'; readonly leader: ServerId; readonly waited: Micros; readonly rule: RuleId }
   /** CQ-1: so many have answered since the last check, itself included. */
-  | ({ readonly what: 'checksQuorum' } & Heard)
-  | ({ readonly what: 'resigns'; readonly term: Term } & Heard)
+  | ({ readonly what: 'checksQuorum' } & QuorumCheck)
+  | ({ readonly what: 'resigns'; readonly term: Term } & QuorumCheck)
   /** LT-1 to LT-4: a leader begins to hand over; tells its successor to go ahead; is not relieved in time. */
   | { readonly what: 'handsOver'; readonly to: ServerId }
   | { readonly what: 'letsLead'; readonly to: ServerId }

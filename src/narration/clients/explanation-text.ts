@@ -2,7 +2,7 @@
 import type { ServerId } from '../../raft/core/types.ts';
 import type { OperationWait, PendingOperationDiagnosis, StaleReadDiagnosis } from '../../history/explain/types.ts';
 import type { Micros } from '../../sim/state/types.ts';
-import { valueText } from './client-text.ts';
+import { valueText } from './client.ts';
 import { noLeaseText } from './no-lease.ts';
 import { formatSpan } from '../core/numbers.ts';
 import { type RichText, S, say } from '../core/parts.ts';

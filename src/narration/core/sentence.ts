@@ -1,13 +1,9 @@
+/** The description of one happening, as the Events list shows it. */
+import type { Happening } from '../../history/describe/happening.ts';
+import type { RuleReport } from '../../history/describe/types.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
+import type { ServerId } from '../../raft/core/types.ts';
 import type { RichText } from './parts.ts';
-
-/** What happened, and why. */
-export interface HeadlineAndReason {
-  readonly headline: RichText;
-  readonly reason: RichText;
-}
-
-export const pair = (headline: RichText, reason: RichText = []): HeadlineAndReason => ({ headline, reason });
 
 /** solid: it happened; hollow: it was tested and refused; fault: someone or something broke it; act: the reader did it. */
 export type SentenceMark = 'solid' | 'hollow' | 'fault' | 'act';
@@ -24,5 +20,34 @@ export interface Sentence {
   readonly mark: SentenceMark;
 }
 
-export const solid = (pair: HeadlineAndReason, rule: SentenceRule): Sentence => ({ ...pair, rule, mark: 'solid' });
-export const hollow = (pair: HeadlineAndReason, rule: SentenceRule): Sentence => ({ ...pair, rule, mark: 'hollow' });
+export const solid = (rule: SentenceRule, headline: RichText, reason: RichText): Sentence => ({
+  headline,
+  reason,
+  rule,
+  mark: 'solid',
+});
+export const hollow = (rule: SentenceRule, headline: RichText, reason: RichText): Sentence => ({
+  headline,
+  reason,
+  rule,
+  mark: 'hollow',
+});
+
+/** The event that a happening belongs to. */
+export interface SentenceContext {
+  readonly fired: readonly RuleReport[];
+  /** Why a rule rejected the message from `sender`, in the words of the feature that owns the rule. */
+  readonly reasonFor: (rejection: Pick<RuleReport, 'rule' | 'facts'>, sender: ServerId) => RichText;
+}
+
+/**
+ * One function for each kind of happening; `me` is the server at which it happened. Sentences are in the present tense and
+ * the active voice, state one fact each, and have at most 16 words.
+ */
+export type SentenceWriters = {
+  readonly [What in Happening['what']]: (
+    happening: Happening & { readonly what: What },
+    me: ServerId,
+    context: SentenceContext,
+  ) => Sentence;
+};

@@ -130,7 +130,7 @@ test('every rule has its run, but for the draw of timeouts, which no event tells
   const others = MUTANT_IDS.filter((id) => id !== 'fixedTimeouts' && !ELSEWHERE.has(RULES[MUTANTS[id].rule].box));
   expect(RUNS.map(({ off }) => off).sort()).toEqual(others.sort());
 });
-/** Their rules are looked at in whole lives: membersOff.test.ts, clients.test.ts. */
+/** Their rules are checked in whole runs: membership/broken-rules.test.ts and clients/clients.test.ts. */
 const ELSEWHERE: ReadonlySet<string> = new Set(['Changing the members', 'Clients and reads']);
 
 function rowOfHappened({ server, input, before, after, fired }: ClusterEvent, options: Options): EventRow {

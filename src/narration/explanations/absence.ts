@@ -4,6 +4,7 @@ import type { Diagnosis, Candidacy, MembershipChangeWait } from '../../history/i
 import { configurationText } from '../../sim/analysis/configuration.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import { type RichText, plainText } from '../core/parts.ts';
+import { CHANGE_WAITS } from '../membership/changes.ts';
 import { EXPLANATION_TEXT, type ExplanationMessages } from './explanation-text.ts';
 
 export interface AbsenceText {
@@ -108,10 +109,7 @@ function handsOver({ leader, to, at, missing }: Of<'handsOver'>, now: Micros, wo
   };
 }
 
-const waitText = (
-  { rule, leader, index, round, servers }: MembershipChangeWait,
-  words: ExplanationMessages,
-): readonly RichText[] => words.changeWaits[rule](leader, index, round, servers);
+const waitText = (wait: MembershipChangeWait): readonly RichText[] => CHANGE_WAITS[wait.rule].explanation(wait);
 
 const missingText = (
   { leader, missing }: Pick<MembershipChangeWait, 'leader' | 'missing'>,
@@ -121,10 +119,9 @@ const missingText = (
   toldOnce(missing.map(({ server, because, at }) => [server, () => words.missing(because, leader, at - now)]));
 
 function notChanged({ wait }: Of<'changePending'>, now: Micros, words: ExplanationMessages): AbsenceText {
-  const isBegun = ['JC-1', 'MC-3', 'noLeader'].includes(wait.rule);
   return {
-    headline: isBegun ? words.notOver : words.notChanged,
-    sentences: waitText(wait, words),
+    headline: CHANGE_WAITS[wait.rule].hasStarted ? words.notOver : words.notChanged,
+    sentences: waitText(wait),
     lines: missingText(wait, now, words),
   };
 }
@@ -134,7 +131,7 @@ function noVoter({ server, as, wait, disturbs }: Of<'noVoter'>, now: Micros, wor
     headline: words.noVoter[as](server),
     sentences: [
       words.countsNot[as],
-      ...(wait === null ? [] : waitText(wait, words)),
+      ...(wait === null ? [] : waitText(wait)),
       ...(disturbs === '' ? [] : words.disturbs[disturbs](server)),
     ],
     lines: wait === null ? [] : missingText(wait, now, words),

@@ -1,9 +1,10 @@
 /** "Why?" in words: the story that led to an event, told so that each step leads to the next. */
-import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Explanation, CausalLink, ExplanationQuery } from '../../history/index.ts';
 import type { Happening } from '../../history/describe/happening.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
+import { LEADER_CONTACT } from '../core/rule-templates.ts';
+import { RULE_TEXT } from '../events/features.ts';
 import { absenceText } from './absence.ts';
 import type { Sentence, SentenceMark, SentenceRule } from '../core/sentence.ts';
 import { type RichText, say } from '../core/parts.ts';
@@ -84,9 +85,6 @@ type What = Happening['what'];
 
 const AFTER_SILENCE: readonly What[] = ['startsElection', 'asksFirst', 'missesLeader', 'resigns'];
 
-/** What shows that a server heard its leader. */
-const HEARS: readonly What[] = ['hearsHeartbeat', 'followsLeader', 'stores', 'hasAlready', 'takesPart'];
-
 /** What must have happened for this to follow, most telling first. */
 const LED_TO: Partial<Record<What, readonly What[]>> = {
   startsElection: ['votes', 'hearsHeartbeat', 'stores', 'hasAlready', 'boots'],
@@ -104,20 +102,11 @@ const LED_TO: Partial<Record<What, readonly What[]>> = {
   sendsPart: ['compacts', 'refusesEntries'],
   takesPart: ['sendsPart'],
   installs: ['sendsPart'],
-  staysLoyal: [...HEARS, 'honoursLease'],
+  staysLoyal: [...LEADER_CONTACT, 'honoursLease'],
   missesLeader: ['honoursLease'],
   answersRead: ['answersFollower', 'holdsRead', 'renewsLease'],
   holdsRead: ['answersFollower', 'renewsLease'],
   skipsCommand: ['stores', 'takesCommand'],
-};
-/** The same for a refusal: what made the state that decided it, by the rule that refused. */
-const LED_TO_REFUSAL: Partial<Record<RuleId, readonly What[]>> = {
-  'RV-1': ['adoptsTerm', 'startsElection'],
-  'RV-2': ['votes', 'startsElection'],
-  'RV-3': ['stores', 'takesCommand'],
-  'AE-1': ['adoptsTerm', 'startsElection'],
-  'AE-2': ['stores', 'removes', 'takesCommand'],
-  'PV-2': [...HEARS, 'votes', 'adoptsTerm', 'startsElection'],
 };
 
 function whatMattered(row: EventRow, next: EventRow): Sentence {
@@ -127,7 +116,7 @@ function whatMattered(row: EventRow, next: EventRow): Sentence {
   if (then === undefined || first?.what === 'violates') return told;
   // It says by itself what it did.
   if (first?.what === 'commanded' && first.name === 'compact') return told;
-  const wanted = LED_TO[then.what] ?? ('rule' in then ? LED_TO_REFUSAL[then.rule] : undefined) ?? [];
+  const wanted = LED_TO[then.what] ?? ('rule' in then ? RULE_TEXT[then.rule]?.rejectedAfter : undefined) ?? [];
   // One event may answer several clients.
   const answer = row.happenings.findIndex(
     (h) => h.what === 'answersRead' && then.what === 'clientSees' && h.client === then.client && h.key === then.key,

@@ -1,13 +1,6 @@
 /** The words for reasons: why something happened, and why something has not. Another language is another value. */
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
-import type {
-  Candidacy,
-  MembershipChangeWait,
-  EntrySafety,
-  MissingVote,
-  ExplanationQuery,
-  MissingCopyReason,
-} from '../../history/index.ts';
+import type { Candidacy, EntrySafety, MissingVote, ExplanationQuery, MissingCopyReason } from '../../history/index.ts';
 import type { ElectionDeadlock } from '../../sim/analysis/election-deadlock.ts';
 import { plural } from '../../sim/util/english.ts';
 import { configurationText } from '../../sim/analysis/configuration.ts';
@@ -200,38 +193,6 @@ export const EXPLANATION_TEXT = {
 
   notChanged: say`The members have not changed yet`,
   notOver: say`The change of the members is not over`,
-  /** By the rule that a change waits for; `index`: the entry that must be committed, or reached. */
-  changeWaits: {
-    'MC-4': (_, index): readonly RichText[] => [
-      say`The leader's commitIndex has not reached the latest configuration entry, ${index}.`,
-      say`Two changes at once may lead to majorities that do not meet.`,
-    ],
-    'MC-5': (leader, index): readonly RichText[] => [
-      index === 0
-        ? say`${S(leader)} has no entry of its own term yet: a client's write brings one.`
-        : say`${S(leader)}'s commitIndex has not reached entry ${index}, the first from its own term.`,
-      say`Until that is committed, a change that an earlier leader began may come back.`,
-    ],
-    'MC-7': (leader, index, round, ids): readonly RichText[] => [
-      index === 0
-        ? say`${S(leader)} waits for an answer of ${servers(ids)}.`
-        : say`${servers(ids)} first ${ids.length === 1 ? 'gets' : 'get'} all up to entry ${index}. This is round ${round}.`,
-      say`A voter that lacks most of the log could hold up every commit.`,
-    ],
-    'LT-1': (leader): readonly RichText[] => [say`${S(leader)} is handing over, and changes nothing meanwhile.`],
-    'JC-1': (_, index): readonly RichText[] => [
-      say`Old and new members must both agree to entry ${index}. Then the new ones decide alone.`,
-    ],
-    'MC-3': (_, index): readonly RichText[] => [
-      say`The leader's commitIndex has not reached configuration entry ${index}.`,
-    ],
-    noLeader: (_, index): readonly RichText[] => [
-      say`Entry ${index} changes the members, and is not committed. Nobody leads, so nobody can finish that.`,
-    ],
-  } satisfies Record<
-    MembershipChangeWait['rule'],
-    (leader: ServerId, index: Index, round: number, servers: readonly ServerId[]) => readonly RichText[]
-  >,
   noVoter: {
     learner: (server: ServerId): RichText => say`${S(server)} is a learner`,
     newcomer: (server: ServerId): RichText => say`${S(server)} is no member yet`,

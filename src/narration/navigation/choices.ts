@@ -2,6 +2,7 @@
 import type { NextEventChoice } from '../../history/index.ts';
 import type { ChoiceSubject } from '../../sim/index.ts';
 import type { EventRow } from '../../history/describe/types.ts';
+import { acknowledgesAfterWrite, countsOwnCopy } from '../persistence/persistence.ts';
 import { type ChoiceMessages, CHOICE_TEXT } from './choice-text.ts';
 import { plainText, type RichText } from '../core/parts.ts';
 import { sentencesOf } from '../events/event-sentence.ts';
@@ -54,13 +55,9 @@ function then(row: EventRow, words: ChoiceMessages): RichText {
   const { happenings, server } = row;
   const stored = happenings.find((happening) => happening.what === 'stores');
   // Whoever has a slow disk answers only when it has written (PS-3).
-  if (stored !== undefined && isAbout(row, 'lastLogIndex')) return words.writes(server, stored.first, stored.last);
+  if (stored !== undefined && acknowledgesAfterWrite(row)) return words.writes(server, stored.first, stored.last);
   const first = happenings.findIndex(({ what }) => what !== 'commanded' && what !== 'writesDisk');
   if (first >= 0) return words.then(sentencesOf(row)[first]!.headline);
   if (!happenings.some(({ what }) => what === 'writesDisk')) return words.nothing;
-  return isAbout(row, 'matchIndex') ? words.ownCopyCounts(server) : words.speaks(server);
+  return countsOwnCopy(row) ? words.ownCopyCounts(server) : words.speaks(server);
 }
-
-/** PS-3 was met: at a leader over its own copy, at a follower over an acknowledgement that waits. */
-const isAbout = ({ fired }: EventRow, fact: string): boolean =>
-  fired.some(({ rule, facts }) => rule === 'PS-3' && facts[fact] !== undefined);

@@ -44,6 +44,9 @@ function preparation({ members }: ClusterView, { id }: ServerView, words: StateM
   if (waitsFor !== 'MC-4' && waitsFor !== 'MC-5') return undefined;
   return {
     text: words.changeWaits,
-    support: words.waitsForRule[waitsFor](configurationKnownTo({ members, size: 0 }, id).index, id),
+    support:
+      waitsFor === 'MC-4'
+        ? words.waitsForConfiguration(configurationKnownTo({ members, size: 0 }, id).index)
+        : words.waitsForOwnTermEntry(id),
   };
 }

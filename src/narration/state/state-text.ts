@@ -238,11 +238,10 @@ export const STATE_TEXT = {
       ? say`Round ${round}: ${S(leader)} waits for a first answer.`
       : say`Round ${round}: ${S(leader)} sends all up to entry ${upTo}.`,
   changeWaits: say`The next change of the members waits`,
-  waitsForRule: {
-    'MC-4': (index: Index): RichText => say`The leader's commitIndex must first reach configuration entry ${index}.`,
-    'MC-5': (_: Index, leader: ServerId): RichText =>
-      say`${S(leader)}'s commitIndex must first reach an entry from its own term.`,
-  },
+  waitsForConfiguration: (index: Index): RichText =>
+    say`The leader's commitIndex must first reach configuration entry ${index}.`,
+  waitsForOwnTermEntry: (leader: ServerId): RichText =>
+    say`${S(leader)}'s commitIndex must first reach an entry from its own term.`,
 
   yourMove: (choices: number | undefined): RichText =>
     choices === undefined

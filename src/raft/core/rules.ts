@@ -1,5 +1,5 @@
 /**
- * Every decision of the protocol, one function each, in one table. The rest of the room asks the table in
+ * Every decision of the protocol, one function each, in one table. The rest of the module asks the table in
  * `options.rules` and decides nothing itself, so that a lesson or a mutant breaks Raft by replacing exactly one of
  * these. They are pure, see only numbers and logs, and are named by what they answer.
  */

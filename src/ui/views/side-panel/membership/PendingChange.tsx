@@ -1,7 +1,6 @@
 import { useMemo } from 'react';
-import { membershipWaitText } from '../../../components/membership/waiting-text.ts';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
-import { configurationText, formatClock, formatSpan } from '../../../../narration/index.ts';
+import { configurationText, formatClock, formatSpan, pendingChangeStatus } from '../../../../narration/index.ts';
 import { actions, useStore } from '../../../store/index.ts';
 import { LineButton, PanelNote } from '../shared/parts.tsx';
 import { CATCH_UP_QUERY, type CatchUpRoundSummary, lastCatchUp } from './catch-up-rounds.ts';
@@ -34,7 +33,7 @@ export function PendingChange() {
   return (
     <div className={styles.change}>
       <p>{words.wanted(first!, later)}</p>
-      {change.waitsFor && <PanelNote size="lead">{membershipWaitText(change)}</PanelNote>}
+      {change.waitsFor && <PanelNote size="lead">{pendingChangeStatus(change)}</PanelNote>}
       {catchUp && rounds.length > 0 && <CatchUpRounds rounds={rounds} />}
     </div>
   );

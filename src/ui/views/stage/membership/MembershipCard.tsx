@@ -1,7 +1,6 @@
 import { Fragment, useEffect, useRef, useState } from 'react';
 import type { CommandFunction } from '../../../../sim/index.ts';
 import { currentReplacement, unawareRemovedServers } from '../../../components/membership/replacement.ts';
-import { membershipWaitText } from '../../../components/membership/waiting-text.ts';
 import { assessMembershipChange } from '../../../components/membership/change-assessment.ts';
 import {
   type PlannedConfiguration,
@@ -10,7 +9,7 @@ import {
   memberKindOf,
 } from '../../../components/membership/planned-configuration.ts';
 import { Button, recoverFocus, focusPassively } from '../../../kit/controls/index.ts';
-import { leaderOf, serversText } from '../../../../narration/index.ts';
+import { leaderOf, pendingChangeStatus, serversText } from '../../../../narration/index.ts';
 import { actions, protectsLeader, type State, useStore } from '../../../store/index.ts';
 import styles from './MembershipCard.module.css';
 import { membershipCardText } from './text.ts';
@@ -33,7 +32,7 @@ const selectWaiting = (state: State): string => {
   if (step?.now === 'both') return membershipCardText.both;
   const [unaware] = unawareRemovedServers(state);
   if (unaware !== undefined) return membershipCardText.unaware(unaware, protectsLeader(state.network.options));
-  if (change) return membershipWaitText(change);
+  if (change) return pendingChangeStatus(change);
   const replacement = currentReplacement(state);
   return replacement?.step === 'done' ? membershipCardText.replaced(replacement.old, replacement.fresh) : '';
 };
