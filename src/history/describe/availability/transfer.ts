@@ -4,7 +4,7 @@ import { NOBODY, type Server, type ServerId } from '../../../raft/core/types.ts'
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { ignored, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { acted, type EventScene, leaderRoleIn, reportOf, senderAs } from '../core/scene.ts';
+import { type EventScene, leaderRoleIn, reportOf, senderAs } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
 /** LT-1, LT-3: a transfer begins. If the target is already up to date, the leader sends TimeoutNow immediately. */
@@ -29,10 +29,12 @@ export function transferTimeoutHappenings(event: SimEvent): Happening[] {
   return report === undefined ? [] : [{ what: 'leadsOn', to: report.facts['transferee'] ?? NOBODY }];
 }
 
-/** LT-1: the leader accepted a membership change, which waits for the transfer to end. */
+/** LT-1: each membership change that the leader accepted in this event waits for the transfer to end. */
 export function delayedChangeHappenings(event: SimEvent, after: Server): Happening[] {
-  const isTransferring = (leaderRoleIn(after)?.extras.transferee ?? NOBODY) !== NOBODY;
-  return isTransferring && acted(event, 'MC-6') ? [{ what: 'waitsToChange', rule: 'LT-1', index: 0 }] : [];
+  if ((leaderRoleIn(after)?.extras.transferee ?? NOBODY) === NOBODY) return [];
+  return event.fired
+    .filter(({ rule, verdict }) => rule === 'MC-6' && verdict === 'acted')
+    .map(() => ({ what: 'waitsToChange', rule: 'LT-1', index: 0 }));
 }
 
 /** LT-1: the target of the transfer because of which a leader rejected a client's command. */
