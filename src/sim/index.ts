@@ -70,15 +70,8 @@ export { toArray } from './util/append-only-list.ts';
 export { stateHash } from './analysis/state-hash.ts';
 export { messageKind, messageTerm } from './network/message-kind.ts';
 export { parseRun } from './run-parser.ts';
-export {
-  checkName,
-  checkOf,
-  CHECKS,
-  isEarlyCheck,
-  mainViolation,
-  namedViolationSentence,
-  violationSentence,
-} from './checks/index.ts';
+export { checkName, checkOf, CHECKS, namedViolationSentence, violationSentence } from './checks/index.ts';
+export { isEarlyCheck, mainViolation } from './checks/severity.ts';
 export type { CheckDefinition } from './checks/definitions.ts';
 export {
   type Commitment,

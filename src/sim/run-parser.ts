@@ -11,8 +11,8 @@ import {
   settingsProblem,
   toRunSettings,
 } from './settings/settings.ts';
+import { findLogMatchingViolation } from './starting-logs/log-matching.ts';
 import { MAX_RUN_TIME, SECOND } from './util/time.ts';
-import { findLogMatchingViolation } from './starting-logs/validity.ts';
 import { OPTION_IDS, PAPER_OPTION_IDS, paperOptionsOf } from './settings/options.ts';
 import { describeAllowed } from './util/spelling.ts';
 import { type InitialServer, type Run, type RunCommand, type RunOptions, SIMULATOR_VERSION } from './state/types.ts';

@@ -1,7 +1,7 @@
 /** What an event meant: made on demand from the states before and after it, the message and the rules that fired. */
+import { bySeverity } from '../../sim/checks/severity.ts';
 import { clientOfMessage, messageKind, summarizeMessage } from '../../sim/network/message-kind.ts';
 import type { Happening } from './happening.ts';
-import { bySeverity } from '../../sim/checks/index.ts';
 import { EventMark, type SimEvent, type Violation } from '../../sim/state/types.ts';
 import type { EventRow } from './types.ts';
 import { responseHappenings } from './clients/responses.ts';

@@ -7,6 +7,7 @@ import { majorityOf } from '../../raft/core/configuration.ts';
 import { rules } from '../../raft/core/rules.ts';
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import type { InitialServer, Run } from '../state/types.ts';
+import { findLogMatchingViolation, type LogMatchingViolation } from './log-matching.ts';
 
 /** All servers of a cluster are needed: those that are down hold entries, too. */
 export type ServerLog = Pick<InitialServer, 'id' | 'currentTerm' | 'log'>;
@@ -38,18 +39,6 @@ export type StartingLogProblem =
     }
   /** The entry is of a term in which no majority can have voted for a leader with the log before it. */
   | { readonly kind: 'unwon'; readonly server: ServerId; readonly index: Index; readonly term: Term };
-
-export interface LogMatchingViolation {
-  readonly index: Index;
-  readonly differs: Index;
-}
-
-/** Log Matching (§5.3): two logs that hold the same term at an index are the same up to there. Null where they are. */
-export function findLogMatchingViolation(a: readonly Term[], b: readonly Term[]): LogMatchingViolation | null {
-  const shared = a.findLastIndex((term, i) => b[i] === term);
-  const differs = a.findIndex((term, i) => i < shared && b[i] !== term);
-  return differs < 0 ? null : { index: shared + 1, differs: differs + 1 };
-}
 
 /**
  * At most one problem for each server. A log is compared only with the earlier logs that passed, so a conflict is reported
