@@ -1,10 +1,10 @@
-import { renderToStaticMarkup } from 'react-dom/server';
+import { screen, within } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { assessMembershipChange } from '../../components/membership/change-assessment.ts';
 import { scene } from '../../testing/scene.ts';
 import { OFFERED_CONDITIONS } from '../../../narration/navigation/run-until.ts';
 import { KEY_EVENT_KINDS } from '../../store/index.ts';
-import { showScene } from '../../testing/show-scene.ts';
+import { renderView } from '../../testing/render-view.ts';
 import { BookmarksDialog } from './BookmarksDialog.tsx';
 import { BranchesDialog } from './BranchesDialog.tsx';
 import { MembershipChangeDialog } from './MembershipChangeDialog.tsx';
@@ -14,67 +14,66 @@ import { KeyEventsDialog } from './KeyEventsDialog.tsx';
 import { dialogText } from './text.ts';
 
 const nothing = () => undefined;
+const onlyBranch = {
+  id: 1,
+  name: '',
+  parent: 0,
+  fork: { events: 0, now: 0 },
+  firstCommand: null,
+  end: { events: 9, now: 9 },
+  leader: null,
+};
 
 test('every condition of the registry can be run until', () => {
-  showScene();
-  const html = renderToStaticMarkup(<RunUntilDialog onClose={nothing} />);
-  for (const { label } of OFFERED_CONDITIONS) expect(html).toContain(label);
+  renderView(<RunUntilDialog onClose={nothing} />);
+  const offered = screen.getAllByRole('button').map(({ textContent }) => textContent);
+  for (const { label } of OFFERED_CONDITIONS) expect(offered).toContainEqual(expect.stringContaining(label));
 });
 
 test('every kind of key event can be chosen, and the chosen ones are checked', () => {
-  showScene({ interests: ['commit', 'fault'] });
-  const html = renderToStaticMarkup(<KeyEventsDialog onClose={nothing} />);
-  for (const interest of KEY_EVENT_KINDS) expect(html).toContain(dialogText.stops.interests[interest]);
-  expect(html.match(/checked=""/g)).toHaveLength(2);
+  renderView(<KeyEventsDialog onClose={nothing} />, { interests: ['commit', 'fault'] });
+  const checked = KEY_EVENT_KINDS.filter(
+    (kind) => screen.getByRole<HTMLInputElement>('checkbox', { name: dialogText.stops.interests[kind] }).checked,
+  );
+  expect(checked.toSorted()).toEqual(['commit', 'fault']);
 });
 
 test('the field for a time begins with the present and says how far the run is known', () => {
-  showScene({ end: { events: 300, now: 3_204_000 } });
-  const html = renderToStaticMarkup(<GoToTimeDialog onClose={nothing} />);
-  expect(html).toContain('value="1.288"');
-  expect(html).toContain('3.204');
+  renderView(<GoToTimeDialog onClose={nothing} />, { end: { events: 300, now: 3_204_000 } });
+  expect(screen.getByRole('textbox')).toHaveValue('1.288');
+  expect(screen.getByRole('dialog')).toHaveTextContent('3.204');
 });
 
 test('bookmarks are listed in the order of time, with their notes', () => {
   const mark = (id: number, now: number, note: string) => ({ id, branch: 1, moment: { events: id, now }, note });
-  showScene({ bookmarks: [mark(1, 2_000_000, 'late'), mark(2, 1_000_000, 'early')] });
-  const html = renderToStaticMarkup(<BookmarksDialog onClose={nothing} />);
-  expect(html.indexOf('early')).toBeLessThan(html.indexOf('late'));
-  showScene();
-  expect(renderToStaticMarkup(<BookmarksDialog onClose={nothing} />)).toContain(dialogText.bookmarks.none);
+  renderView(<BookmarksDialog onClose={nothing} />, {
+    branches: [onlyBranch],
+    bookmarks: [mark(1, 2_000_000, 'late'), mark(2, 1_000_000, 'early')],
+  });
+  const [first, second] = screen.getAllByRole('listitem');
+  expect(first).toHaveTextContent('early');
+  expect(second).toHaveTextContent('late');
+  expect(renderView(<BookmarksDialog onClose={nothing} />)).toHaveTextContent(dialogText.bookmarks.none);
 });
 
 test('branches are listed where no strip has room for them; the last one stays', () => {
-  const branch = {
-    name: '',
-    parent: 0,
-    fork: { events: 0, now: 0 },
-    firstCommand: null,
-    end: { events: 9, now: 9 },
-    leader: null,
-  };
-  showScene({ branch: 1, branches: [{ id: 1, ...branch }] });
-  const html = renderToStaticMarkup(<BranchesDialog onClose={nothing} />);
-  expect(html).toContain('aria-current="true"');
-  expect(html).toContain('aria-disabled="true"');
+  renderView(<BranchesDialog onClose={nothing} />, { branch: 1, branches: [onlyBranch] });
+  expect(screen.getByRole('button', { current: true })).toBeVisible();
+  expect(screen.getByRole('button', { name: /^Delete/ })).toHaveAttribute('aria-disabled', 'true');
 });
 
 describe('the members', () => {
-  const text = () => renderToStaticMarkup(<MembershipChangeDialog onClose={nothing} />);
-
   test('are chosen among the servers there are and the next new ones', () => {
-    showScene({ size: 3, members: { ...scene.members, now: { voters: [1, 2], outgoing: [], learners: [3] } } });
-    const html = text();
-    const places = [...html.matchAll(/aria-label="(S\d[^"]*)".*?checked=""[^>]*\/><span>([^<]*)/g)];
-    expect(places.map(([, name, place]) => `${name}: ${place}`)).toEqual([
-      'S1: Voter',
-      'S2: Voter',
-      'S3: Learner',
-      'S4, new: No member',
-      'S5, new: No member',
-    ]);
-    expect(html).toContain('These are the members already.');
-    expect(html).toContain('aria-disabled="true"');
+    renderView(<MembershipChangeDialog onClose={nothing} />, {
+      size: 3,
+      members: { ...scene.members, now: { voters: [1, 2], outgoing: [], learners: [3] } },
+    });
+    const chosen = { S1: 'Voter', S2: 'Voter', S3: 'Learner', 'S4, new': 'No member', 'S5, new': 'No member' };
+    expect(screen.getAllByRole('radiogroup')).toHaveLength(5);
+    for (const [server, name] of Object.entries(chosen))
+      expect(within(screen.getByRole('radiogroup', { name: server })).getByRole('radio', { name })).toBeChecked();
+    expect(screen.getByRole('status')).toHaveTextContent('These are the members already.');
+    expect(screen.getByRole('button', { name: 'Change' })).toHaveAttribute('aria-disabled', 'true');
   });
 
   const before = { voters: [1, 2, 3], learners: [] };

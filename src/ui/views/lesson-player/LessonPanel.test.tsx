@@ -1,10 +1,10 @@
-import { renderToStaticMarkup } from 'react-dom/server';
+import { screen } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { startLesson, reduceLesson, type LessonPhase } from '../../../content/lessons/player.ts';
 import { gradeAnswer } from '../../../content/lessons/grading.ts';
 import type { LessonAnswer, Lesson } from '../../../content/lessons/types.ts';
 import type { OpenLesson } from '../../store/index.ts';
-import { showScene } from '../../testing/show-scene.ts';
+import { renderView } from '../../testing/render-view.ts';
 import { LessonPanel, lessonAnnouncement } from './LessonPanel.tsx';
 
 const lesson: Lesson = {
@@ -60,45 +60,45 @@ function opened(phase: LessonPhase, answer: LessonAnswer = { kind: 'choice', opt
   return { lesson, fromScenario: false, position, draft: null, grade, handCounts: [0, 0] };
 }
 
-function panel(open: OpenLesson): string {
-  showScene({ lesson: open });
-  return renderToStaticMarkup(<LessonPanel />);
-}
+const panel = (open: OpenLesson): HTMLElement => renderView(<LessonPanel />, { lesson: open });
+const lockIn = () => screen.getByRole('button', { name: /^Lock in and watch/ });
 
 describe('the panel of a lesson', () => {
   test('asks with its options and cannot be locked in without one', () => {
-    const markup = panel(opened('asking'));
-    expect(markup).toContain('Predict');
-    expect(markup).toContain('It has not voted yet.');
-    expect(markup).toMatch(/aria-disabled="true"[^>]*>Lock in and watch/);
-    expect(markup).not.toContain('had its vote');
+    const view = panel(opened('asking'));
+    expect(screen.getByRole('heading', { name: 'Predict' })).toBeVisible();
+    expect(screen.getByRole('radio', { name: /It has not voted yet\./ })).not.toBeChecked();
+    expect(lockIn()).toHaveAttribute('aria-disabled', 'true');
+    expect(view).not.toHaveTextContent('had its vote');
   });
   test('draws the term and the rule of a text as such', () => {
-    const markup = panel(opened('asking'));
-    expect(markup).toContain('data-term="4"');
-    expect(markup).toContain('What rule RV-3 says');
+    const view = panel(opened('asking'));
+    expect(view.querySelector('[data-term="4"]')).toBeInTheDocument();
+    expect(screen.getByRole('button', { name: 'What rule RV-3 says' })).toBeVisible();
   });
   test('takes what is picked', () => {
-    const markup = panel({ ...opened('asking'), draft: { kind: 'choice', option: 0 } });
-    expect(markup).toContain('Your pick');
-    expect(markup).not.toMatch(/aria-disabled="true"[^>]*>Lock in and watch/);
+    const view = panel({ ...opened('asking'), draft: { kind: 'choice', option: 0 } });
+    expect(view).toHaveTextContent('Your pick');
+    expect(lockIn()).not.toHaveAttribute('aria-disabled', 'true');
   });
   test('tells nothing of what is right while one watches and says what was seen', () => {
     for (const phase of ['watching', 'observing'] as const)
-      expect(panel(opened(phase))).not.toContain('Common mistake');
+      expect(panel(opened(phase))).not.toHaveTextContent('Common mistake');
   });
   test('sets what was said beside what was, and names what lies behind it', () => {
-    const markup = panel(opened('explaining'));
+    const view = panel(opened('explaining'));
     for (const said of ['Not quite', 'You said', 'It was', 'Common mistake:', 'Show the event that disproves it'])
-      expect(markup).toContain(said);
+      expect(view).toHaveTextContent(said);
   });
   test('has nothing to disprove where the answer is right', () => {
-    const markup = panel(opened('explaining', { kind: 'choice', option: 0 }));
-    expect(markup).toContain('Show the event that proves it');
-    expect(markup).not.toContain('disproves');
+    const view = panel(opened('explaining', { kind: 'choice', option: 0 }));
+    expect(screen.getByRole('button', { name: 'Show the event that proves it' })).toBeVisible();
+    expect(view).not.toHaveTextContent('disproves');
   });
-  test('shows how the hands of a class fell', () =>
-    expect(panel(opened('explaining', { kind: 'hands', hands: [6, 11] }))).toContain('No: 11 of 17 hands'));
+  test('shows how the hands of a class fell', () => {
+    panel(opened('explaining', { kind: 'hands', hands: [6, 11] }));
+    expect(screen.getByText(/No: 11 of 17 hands/)).toBeVisible();
+  });
 });
 
 describe('what a lesson says aloud', () => {

@@ -1,9 +1,9 @@
-import { renderToStaticMarkup } from 'react-dom/server';
+import { screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import type { OpenLesson, ShareLink } from '../../store/index.ts';
 import { startTestStore } from '../../store/testing/test-store.ts';
 import { scene } from '../../testing/scene.ts';
-import { showScene } from '../../testing/show-scene.ts';
+import { renderView } from '../../testing/render-view.ts';
 import { QrCodeSection } from './QrCodeDialog.tsx';
 import { EmbedSection } from './EmbedSection.tsx';
 import { LinkSection } from './LinkSection.tsx';
@@ -23,17 +23,13 @@ const shared = (link: string, changes: Partial<ShareLink> = {}): ShareLink => ({
   local: false,
   ...changes,
 });
-const linkPart = (link: ShareLink | null, waits = false) => {
-  showScene();
-  return renderToStaticMarkup(
-    <LinkSection opensAt="moment" onOpensAt={nothing} linked={{ link, waits, renew: nothing }} title="" />,
-  );
-};
+const linkPart = (link: ShareLink | null, waits = false) =>
+  renderView(<LinkSection opensAt="moment" onOpensAt={nothing} linked={{ link, waits, renew: nothing }} title="" />);
 
 test('what is in the link is counted', () => {
-  expect(linkPart(shared(linkOf(412)))).toContain('5 servers, 14 actions, 412 characters.');
-  expect(linkPart(shared(linkOf(412), { commands: 1, branches: 2 }))).toContain('1 action, 2 more branches');
-  expect(linkPart(shared('https://example.org/#figure-8?at=1.288'))).toContain('a scenario of the library');
+  expect(linkPart(shared(linkOf(412)))).toHaveTextContent('5 servers, 14 actions, 412 characters.');
+  expect(linkPart(shared(linkOf(412), { commands: 1, branches: 2 }))).toHaveTextContent('1 action, 2 more branches');
+  expect(linkPart(shared('https://example.org/#figure-8?at=1.288'))).toHaveTextContent('a scenario of the library');
 });
 
 test('of a lesson its step comes first, and the bare moment second', () => {
@@ -56,30 +52,31 @@ test('after a student acts at a question, the default link includes those action
 });
 
 test('where a link reaches nobody the file is offered', () => {
-  expect(linkPart(shared(linkOf(412)))).not.toContain(shareText.scenario);
-  const long = linkPart(shared(linkOf(9120), { tooLong: true }));
-  expect(long).toContain('9,120 characters');
-  expect(long).toContain(shareText.scenario);
+  const fileButton = () => screen.queryByRole('button', { name: shareText.scenario });
+  linkPart(shared(linkOf(412)));
+  expect(fileButton()).toBeNull();
+  expect(linkPart(shared(linkOf(9120), { tooLong: true }))).toHaveTextContent('9,120 characters');
+  expect(fileButton()).toBeVisible();
 });
 
 test('there is nothing to copy while there is no link', () => {
-  expect(linkPart(null, true)).toContain(shareText.making);
-  expect(linkPart(null)).toContain(shareText.noLink);
-  expect(linkPart(null).match(/aria-disabled="true"/g)).toHaveLength(1);
+  expect(linkPart(null, true)).toHaveTextContent(shareText.making);
+  expect(linkPart(null)).toHaveTextContent(shareText.noLink);
+  expect(screen.getByRole('button', { name: 'Copy link' })).toHaveAttribute('aria-disabled', 'true');
 });
 
 test('a code that is too dense says so, and one that is impossible says what to do', () => {
-  const part = (length: number) => renderToStaticMarkup(<QrCodeSection link={linkOf(length)} opensAt="moment" />);
-  expect(part(300)).not.toContain(shareText.dense);
-  expect(part(900)).toContain(shareText.dense);
-  expect(part(3000)).toContain(shareText.noCode);
-  expect(part(3000)).not.toContain('<path');
+  const part = (length: number) => renderView(<QrCodeSection link={linkOf(length)} opensAt="moment" />);
+  expect(part(300)).not.toHaveTextContent(shareText.dense);
+  expect(part(900)).toHaveTextContent(shareText.dense);
+  expect(part(3000)).toHaveTextContent(shareText.noCode);
+  expect(part(3000).querySelector('path')).toBeNull();
 });
 
 test('a title with markup stays text in the embed code', () => {
-  const html = renderToStaticMarkup(<EmbedSection link={linkOf(60)} title={'</textarea><img src=x>'} />);
-  expect(html.match(/<\/textarea>/g)).toHaveLength(1);
-  expect(html).not.toContain('<img');
+  const view = renderView(<EmbedSection link={linkOf(60)} title={'</textarea><img src=x>'} />);
+  expect(screen.getByRole<HTMLTextAreaElement>('textbox').value).toContain('img src=x');
+  expect(view.querySelector('img')).toBeNull();
 });
 
 test('a run is called after its scenario or its cluster, never after a moment of it', () => {

@@ -1,32 +1,21 @@
-import { renderToStaticMarkup } from 'react-dom/server';
-import { beforeEach, describe, expect, test, vi } from 'vitest';
+import { screen, within } from '@testing-library/react';
+import { beforeEach, describe, expect, test } from 'vitest';
 import type { Violation } from '../../../sim/state/types.ts';
 import { catalog, type State } from '../../store/index.ts';
 import { scene, makeServer, sceneServers } from '../../testing/scene.ts';
-import { showScene } from '../../testing/show-scene.ts';
+import { renderView, textOf } from '../../testing/render-view.ts';
 import { SidePanel } from './SidePanel.tsx';
 
-const html = (changes: Partial<State> = {}) => {
-  showScene(changes);
-  return renderToStaticMarkup(<SidePanel />);
-};
-/** What is read, without the tags. */
-const text = (changes: Partial<State> = {}) =>
-  html(changes)
-    .replace(/<[^>]*>/g, ' ')
-    .replace(/\s+/g, ' ')
-    .replace(/&#x27;/g, "'");
+const show = (changes: Partial<State> = {}) => renderView(<SidePanel />, changes);
+const text = (changes: Partial<State> = {}) => textOf(show(changes));
 const inspect = (selection: State['selection'], changes: Partial<State> = {}) =>
   text({ panelTab: 'inspect', selection, ...changes });
 
-/** Milliseconds that a busy machine may take to fetch them. */
-const PATIENCE = 60_000;
-// Panels that are fetched when they are first shown are there before a test looks at them.
+// The tabs are loaded lazily after the first render. From then on they render synchronously.
 beforeEach(async () => {
-  for (const panelTab of ['events', 'rules', 'inspect', 'safety', 'network'] as const) html({ panelTab });
-  await vi.dynamicImportSettled();
-  showScene();
-}, PATIENCE);
+  show();
+  await screen.findByText('2 of 141', { exact: false }, { timeout: 60_000 });
+});
 
 describe('Events', () => {
   test('tell what happened and why, newest first, with the rule', () => {
@@ -35,11 +24,13 @@ describe('Events', () => {
     expect(read).toContain('2 of 141');
   });
   test('are a grid with one tab stop', () => {
-    const grid = /role="grid".*/.exec(html())![0];
-    expect(grid.match(/class="[^"]*choose[^"]*" tabindex="0"/g)).toHaveLength(1);
+    show();
+    expect(screen.getByRole('grid').querySelectorAll('[tabindex="0"]')).toHaveLength(1);
   });
-  test('mark the selected row', () =>
-    expect(html({ selection: { kind: 'event', event: 133 } })).toMatch(/aria-selected="false".*aria-selected="true"/));
+  test('mark the selected row', () => {
+    show({ selection: { kind: 'event', event: 133 } });
+    expect(screen.getByRole('row', { selected: true })).toHaveTextContent('S4 starts term 4');
+  });
   test('offer to narrow the list to the selected server', () => {
     expect(text({ selection: { kind: 'server', server: 4 } })).toContain('Only S4');
     expect(text()).not.toContain('Only S');
@@ -189,7 +180,8 @@ describe('Safety', () => {
     expect(read).toMatch(
       /Election safety holds.*Leader append-only.*Log matching.*Leader completeness.*State machine safety/,
     );
-    expect(html().match(/data-holds="true"/g)).toHaveLength(5);
+    show();
+    expect(screen.getAllByRole('img', { name: / holds$/ })).toHaveLength(5);
   });
   test('shows the two events that exclude each other', () => {
     const read = text({ panelTab: 'safety', violations: [violation] });
@@ -221,15 +213,21 @@ describe('Safety', () => {
     expect(text({ panelTab: 'safety', violations: two })).toContain('Next pair (1 of 2)');
   });
   test('is in sight in every tab', () => {
-    for (const panelTab of ['events', 'inspect', 'safety', 'network'] as const)
-      expect(html({ panelTab })).toContain('Election safety holds');
+    for (const panelTab of ['events', 'inspect', 'safety', 'network'] as const) {
+      show({ panelTab });
+      expect(
+        within(screen.getByRole('region', { name: 'Safety properties' })).getByRole('img', {
+          name: 'Election safety holds',
+        }),
+      ).toBeVisible();
+    }
   });
 });
 
 describe('Network', () => {
   test('has every dial but the clients’ with its field, and a verdict', () => {
-    const read = html({ panelTab: 'network' });
-    expect(read.match(/type="range"/g)).toHaveLength(10);
+    const read = text({ panelTab: 'network' });
+    expect(screen.getAllByRole('slider')).toHaveLength(10);
     expect(read).toContain('Worst round trip 48 ms, shortest election timeout 150 ms: elections may have to repeat.');
   });
   test('lists what is cut, and heals it', () => {
@@ -239,10 +237,11 @@ describe('Network', () => {
     expect(text({ panelTab: 'network', network: { ...network, cuts: [] } })).toContain('Every link is open.');
   });
   test('starts from the sides there are', () => {
-    const read = html({ panelTab: 'network' });
-    const sideOf = (id: number) =>
-      /checked=""[^>]*><span>([A-D])</.exec(read.slice(read.indexOf(`"Side of S${id}"`)))?.[1];
-    expect([1, 2, 3, 4, 5].map(sideOf)).toEqual(['A', 'A', 'B', 'B', 'B']);
+    show({ panelTab: 'network' });
+    for (const [i, name] of ['A', 'A', 'B', 'B', 'B'].entries())
+      expect(
+        within(screen.getByRole('radiogroup', { name: `Side of S${i + 1}` })).getByRole('radio', { name }),
+      ).toBeChecked();
     expect(text({ panelTab: 'network' })).toContain('S1 A B C D E S2');
   });
   test('needs two servers for sides, and offers one to nine', () => {

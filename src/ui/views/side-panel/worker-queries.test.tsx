@@ -1,11 +1,11 @@
 /** What the panels say to an answer: rendered with the answer itself, as no worker answers here. */
+import { screen } from '@testing-library/react';
 import type { ReactElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
-import { beforeEach, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { MutantId } from '../../../raft/mutants/index.ts';
-import type { BranchInfo } from '../../store/index.ts';
+import type { BranchInfo, State } from '../../store/index.ts';
 import { scene, makeServer, sceneServers } from '../../testing/scene.ts';
-import { showScene } from '../../testing/show-scene.ts';
+import { renderView, textOf } from '../../testing/render-view.ts';
 import { BranchDifferences } from './inspect/BranchComparison.tsx';
 import { serverChangesOf } from './inspect/BeforeAfter.tsx';
 import { EventCard } from './inspect/InspectEvent.tsx';
@@ -28,15 +28,8 @@ import { whyQueryFor } from '../../components/why-query.ts';
 import { previousCause, firstEffect } from './why/explanation.ts';
 import { ExplanationView } from './why/WhyTab.tsx';
 
-const html = (element: ReactElement) => renderToStaticMarkup(element);
-const text = (element: ReactElement) =>
-  html(element)
-    .replace(/<[^>]*>/g, ' ')
-    .replace(/\s+/g, ' ')
-    .replace(/&#x27;/g, "'");
+const text = (view: ReactElement, changes: Partial<State> = {}) => textOf(renderView(view, changes));
 const nothing = () => undefined;
-
-beforeEach(() => showScene());
 
 describe('Why?', () => {
   test('tells the story in order, the event last, then its rule and what it led to', () => {
@@ -47,22 +40,23 @@ describe('Why?', () => {
     );
   });
   test('draws faults as red squares, causes hollow and the event solid', () => {
-    const marks = html(<ExplanationView story={voteExplanation} at={-1} onJump={nothing} />).match(/data-mark="\w+"/g);
-    expect(marks?.slice(0, 3)).toEqual(['data-mark="fault"', 'data-mark="hollow"', 'data-mark="solid"']);
+    const view = renderView(<ExplanationView story={voteExplanation} at={-1} onJump={nothing} />);
+    const marks = [...view.querySelectorAll('[data-mark]')].map((mark) => mark.getAttribute('data-mark'));
+    expect(marks.slice(0, 3)).toEqual(['fault', 'hollow', 'solid']);
   });
   test('shows where it began and the last four steps; the others on request', () => {
-    const drawn = html(
+    const view = renderView(
       <ExplanationView story={{ ...longExplanation, effects: [], inFlight: [] }} at={-1} onJump={nothing} />,
     );
-    expect(drawn.match(/data-mark/g)).toHaveLength(5);
-    expect(drawn).toContain('3 more');
-    expect(drawn).toContain('0.510');
-    expect(drawn).not.toContain('0.520');
+    expect(view.querySelectorAll('[data-mark]')).toHaveLength(5);
+    expect(screen.getByRole('button', { name: '3 more' })).toBeVisible();
+    expect(view).toHaveTextContent('0.510');
+    expect(view).not.toHaveTextContent('0.520');
   });
-  test('marks the step at which the reader stands', () =>
-    expect(html(<ExplanationView story={voteExplanation} at={133} onJump={nothing} />)).toMatch(
-      /aria-current="step" aria-label="1\.270 s/,
-    ));
+  test('marks the step at which the reader stands', () => {
+    renderView(<ExplanationView story={voteExplanation} at={133} onJump={nothing} />);
+    expect(screen.getByRole('button', { current: 'step' })).toHaveAccessibleName(/^1\.270 s/);
+  });
   test('names every server whose acknowledgement is missing', () => {
     const read = text(<ExplanationView story={notCommittedExplanation} at={-1} onJump={nothing} />);
     expect(read).toMatch(/Entry 6 is not committed.*Why not\?.*S3 .*S4 .*S5 /);
@@ -73,10 +67,12 @@ describe('Why?', () => {
       /Nobody leads.*Why not\?/,
     ));
   test('is true of the moment of the answer, and says which, while the run goes on', () => {
-    showScene({ clock: scene.clock + 500_000, playing: true });
-    expect(text(<ExplanationView story={noLeaderExplanation} at={-1} onJump={nothing} />)).toMatch(
-      /Why not\? At 1\.288 s: .*S5's timer is the next, in 12 ms/,
-    );
+    expect(
+      text(<ExplanationView story={noLeaderExplanation} at={-1} onJump={nothing} />, {
+        clock: scene.clock + 500_000,
+        playing: true,
+      }),
+    ).toMatch(/Why not\? At 1\.288 s: .*S5's timer is the next, in 12 ms/);
   });
   test('asks about whatever is selected', () => {
     expect(whyQueryFor({ kind: 'server', server: 3 })).toEqual({ about: 'role', server: 3 });
@@ -105,12 +101,14 @@ describe('Rules', () => {
   });
   test('crosses a rule that is off, says what is not asked, and has a menu for every rule that can be', () => {
     const off = boxes(false, voteEvent, ['commitsByCount']);
-    expect(html(off).match(/data-off="true"/g)).toHaveLength(1);
-    expect(html(off)).toMatch(/data-rule="CM-1" data-off="true"/);
+    expect(renderView(off).querySelectorAll('[data-off]')).toHaveLength(1);
+    expect(document.querySelector('[data-off]')).toHaveAttribute('data-rule', 'CM-1');
     expect(text(off)).toMatch(/off .*Off: own term only\. A leader counts copies only of entries of its own term\./);
-    expect(html(boxes())).not.toContain('data-off');
+    expect(renderView(boxes()).querySelector('[data-off]')).toBeNull();
     expect(text(boxes())).not.toContain('Off:');
-    const menus = [...html(boxes()).matchAll(/aria-label="Switch ([A-Z]+-\d+) off or on"/g)].map(([, id]) => id);
+    const menus = screen
+      .getAllByRole('button', { name: /^Switch .* off or on$/ })
+      .map((button) => button.getAttribute('aria-label')!.split(' ')[1]);
     expect(menus).toContain('RV-3');
     expect(menus).not.toContain('PS-4');
     expect(new Set(menus).size).toBe(menus.length);
@@ -118,14 +116,14 @@ describe('Rules', () => {
   test('a rule that no moment can report has a dash, not a zero', () =>
     expect(text(boxes())).toMatch(/PS-6 [^§]*? – not counted/));
   test('lights the rules of the event, and on request shows only these', () => {
-    expect(html(boxes()).match(/data-lit="acted"/g)).toHaveLength(1);
-    expect(text(boxes(true))).toMatch(/^ RequestVote, at the receiver §5\.1–5\.4 RV-3 .*S3 at 1\.283: /);
+    expect(renderView(boxes()).querySelectorAll('[data-lit="acted"]')).toHaveLength(1);
+    expect(text(boxes(true))).toMatch(/^RequestVote, at the receiver §5\.1–5\.4 RV-3 .*S3 at 1\.283: /);
     expect(text(boxes(true))).not.toContain('EL-1');
     expect(text(boxes(true, { ...voteEvent, fired: [] }))).toContain('No rule was tested at this instant.');
   });
   test('a refusal has a mark of its own', () => {
     const row = { ...voteEvent, fired: [{ rule: 'RV-2', verdict: 'refused', facts: { votedFor: 2 } }] } as const;
-    expect(html(boxes(false, row))).toContain('data-lit="refused"');
+    expect(renderView(boxes(false, row)).querySelector('[data-lit="refused"]')).toBeInTheDocument();
   });
 });
 
@@ -161,8 +159,9 @@ describe('Inspect', () => {
     expect(read).toMatch(/Entries 4 to 5 removed: 3 3 Entry 4 added: 4/);
   });
   test('acting in the past says that a branch will open; elsewhere the way there is offered', () => {
-    showScene({ end: { ...scene.end, events: 900 } });
-    expect(text(<EventCard row={voteEvent} detail={null} story={voteExplanation} />)).toContain('starts a new branch');
+    expect(
+      text(<EventCard row={voteEvent} detail={null} story={voteExplanation} />, { end: { ...scene.end, events: 900 } }),
+    ).toContain('starts a new branch');
     expect(text(<EventCard row={{ ...voteEvent, id: 20 }} detail={null} story={null} />)).toMatch(
       /To act at this point.*Go there/,
     );
@@ -183,17 +182,21 @@ describe('What can happen next', () => {
     expect(read).toMatch(/Messages .*S3 to S4 .*Deliver Drop .*Disk .*Complete Fail Timers S1, heartbeat .*Fire/);
     expect(read).toMatch(/Fire S2 Fire S3 Fire S4 Fire S5/);
     // What is seen is how speech input asks for it (WCAG 2.5.3).
-    expect(html(<NextEventChoices choices={sampleChoices} />)).toMatch(/aria-label="Fire S2, election timer\. Then /);
+    expect(screen.getByRole('button', { name: /^Fire S2, election timer\. Then / })).toBeVisible();
   });
   test('the selected one is marked, and is the one tab stop of the rows', () => {
-    showScene({ selection: { kind: 'message', message: 76 } });
-    const drawn = html(<NextEventChoices choices={sampleChoices} />);
-    expect(drawn.match(/data-chosen="true"/g)).toHaveLength(1);
-    expect(drawn.match(/data-row="true" tabindex="0"/g)).toHaveLength(1);
+    const view = renderView(<NextEventChoices choices={sampleChoices} />, {
+      selection: { kind: 'message', message: 76 },
+    });
+    expect(view.querySelectorAll('[data-chosen="true"]')).toHaveLength(1);
+    expect(view.querySelectorAll('[data-row][tabindex="0"]')).toHaveLength(1);
   });
   test('says so when nothing can happen', () => {
-    showScene({ servers: sceneServers.map((one, id) => (id === 0 ? one : makeServer(id, { status: 'down' }))) });
-    expect(text(<NextEventChoices choices={[]} />)).toBe(' Nothing can happen: all servers are down. Restart one. ');
+    expect(
+      text(<NextEventChoices choices={[]} />, {
+        servers: sceneServers.map((one, id) => (id === 0 ? one : makeServer(id, { status: 'down' }))),
+      }),
+    ).toBe('Nothing can happen: all servers are down. Restart one.');
   });
 });
 

@@ -1,18 +1,18 @@
-import { renderToStaticMarkup } from 'react-dom/server';
+import { screen, within } from '@testing-library/react';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { useStore } from '../../store/index.ts';
+import { type State, useStore } from '../../store/index.ts';
+import { renderView } from '../../testing/render-view.ts';
 import { showScene } from '../../testing/show-scene.ts';
 import { moreMenuItems, timeMenuItems } from './menus.tsx';
 import { Transport } from './Transport.tsx';
 import { transportText } from './text.ts';
 
-const html = () => renderToStaticMarkup(<Transport />);
+const button = (name: string) => screen.getByRole('button', { name });
 const ids = (narrow: boolean) => moreMenuItems(useStore.getState(), narrow).map(({ id }) => id);
-
-beforeEach(() => showScene());
 
 describe('the transport', () => {
   test('leads through time, one event at a time and by what matters', () => {
+    renderView(<Transport />);
     for (const name of [
       transportText.play,
       transportText.stepBack,
@@ -20,31 +20,35 @@ describe('the transport', () => {
       transportText.nextKey,
       transportText.otherMoves,
     ])
-      expect(html()).toContain(name);
+      expect(button(name)).toBeVisible();
   });
 
   test('names what undo takes back, and says when there is nothing', () => {
-    expect(html()).toContain('aria-label="partition"');
-    showScene({ undoLabel: '' });
-    expect(html()).toContain(`aria-label="${transportText.nothingToUndo}"`);
+    renderView(<Transport />);
+    expect(button('partition')).toBeVisible();
+    renderView(<Transport />, { undoLabel: '' });
+    expect(button(transportText.nothingToUndo)).toBeVisible();
   });
 
   test('says how fast it really goes only while that is not what was set', () => {
-    showScene({ playing: true, speedMode: { kind: 'auto' }, speed: 0.0512 });
-    expect(html()).toContain('0.051×</output>');
-    showScene({ playing: true, speedMode: { kind: 'fixed', speed: 1 }, speed: 1 });
-    expect(html()).not.toContain('×</output>');
-    showScene({ playing: true, speedMode: { kind: 'fixed', speed: 100 }, speed: 19.8, tooSlow: true });
-    expect(html()).toContain('20× of 100×');
+    const shownSpeed = (changes: Partial<State>) =>
+      within(renderView(<Transport />, { playing: true, ...changes })).queryByText(/×$/, { selector: 'output' });
+    expect(shownSpeed({ speedMode: { kind: 'auto' }, speed: 0.0512 })).toHaveTextContent('0.051×');
+    expect(shownSpeed({ speedMode: { kind: 'fixed', speed: 1 }, speed: 1 })).toBeNull();
+    expect(shownSpeed({ speedMode: { kind: 'fixed', speed: 100 }, speed: 19.8, tooSlow: true })).toHaveTextContent(
+      '20× of 100×',
+    );
   });
 
   test('leads back from the space-time diagram', () => {
-    showScene({ dock: 'spaceTime' });
-    expect(html()).toContain(transportText.toStage);
+    renderView(<Transport />, { dock: 'spaceTime' });
+    expect(button(transportText.toStage)).toBeVisible();
   });
 });
 
 describe('what the menus offer', () => {
+  beforeEach(() => showScene());
+
   test('on a phone all that has no button there', () => {
     const beyond = [...timeMenuItems().map(({ id }) => id), 'redo', 'spaceTime'];
     expect(beyond.filter((id) => !ids(true).includes(id))).toEqual([]);

@@ -1,11 +1,11 @@
-/** What the panel says of the members: rendered to text, from a moment in which they change. */
+/** What the panel says of the members at a moment in which they change. */
+import { screen } from '@testing-library/react';
 import type { ReactElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, test } from 'vitest';
 import { scene, makeServer } from '../../../testing/scene.ts';
-import { showScene } from '../../../testing/show-scene.ts';
+import { renderView, textOf } from '../../../testing/render-view.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
-import type { State } from '../../../store/index.ts';
+import type { ServerState, State } from '../../../store/index.ts';
 import { pendingCommit } from '../../../components/quorum/pending-decisions.ts';
 import { CatchUpRounds } from './PendingChange.tsx';
 import { MembershipSection } from './MembershipSection.tsx';
@@ -14,11 +14,7 @@ import { lastCatchUp } from './catch-up-rounds.ts';
 import { RemovedServerNotice } from './RemovedServerNotice.tsx';
 import { QuorumSection } from './QuorumSection.tsx';
 
-const textOf = (element: ReactElement) =>
-  renderToStaticMarkup(element)
-    .replace(/<[^>]*>/g, ' ')
-    .replace(/\s+/g, ' ')
-    .trim();
+const readText = (view: ReactElement, changes: Partial<State> = {}) => textOf(renderView(view, changes));
 
 const old = { voters: [1, 2, 3], outgoing: [], learners: [] };
 const both = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
@@ -36,14 +32,14 @@ const leader = makeServer(1, { role: 'leader', matchIndex: [0, 5, 5, 5, 4, 4], n
 
 describe('who must agree', () => {
   test('while both decide, a majority of all is not enough (JC-1)', () => {
-    const read = textOf(<QuorumSection decision={pendingCommit({ members: change, size: 5 }, leader, 5)} />);
+    const read = readText(<QuorumSection decision={pendingCommit({ members: change, size: 5 }, leader, 5)} />);
     expect(read).toMatch(/^Who must agree to entry 5\? Both groups, each with its own majority\./);
     expect(read).toContain('New members: S3 agrees, S4 and S5 not yet, 2 needed.');
     expect(read).toContain('3 of all 5 hold entry 5. That is not enough: 2 of the new members must hold it too.');
   });
   test('where both have agreed there is nothing to warn of', () => {
     const agreed = { ...leader, matchIndex: [0, 5, 5, 5, 5, 4] };
-    const read = textOf(<QuorumSection decision={pendingCommit({ members: change, size: 5 }, agreed, 5)} isDone />);
+    const read = readText(<QuorumSection decision={pendingCommit({ members: change, size: 5 }, agreed, 5)} isDone />);
     expect(read).toContain('Who agreed to entry 5?');
     expect(read).not.toContain('not enough');
   });
@@ -53,32 +49,35 @@ describe('a change under way', () => {
   const connected = { ...scene.network, cuts: [] };
   const followers = [0, 1, 2, 3, 4, 5].map((id) => makeServer(id));
   test('marks the step, and says why some buttons are grey', () => {
-    showScene({ members: change, network: connected });
-    const html = renderToStaticMarkup(<MembershipSection />);
-    expect(html).toMatch(/<li aria-current="step"><b>2 Both<\/b><span>now/);
-    expect(html.match(/aria-disabled="true"/g)).toHaveLength(2);
-    expect(html).toContain('One change at a time');
+    const view = renderView(<MembershipSection />, { members: change, network: connected });
+    expect(textOf(screen.getByRole('listitem', { current: 'step' }))).toMatch(/^2 Both now/);
+    expect(
+      screen.getAllByRole('button').filter((button) => button.getAttribute('aria-disabled') === 'true'),
+    ).toHaveLength(2);
+    expect(view).toHaveTextContent('One change at a time');
   });
   test('of one member has two steps', () => {
-    showScene({ members: { ...change, now: old, step: { now: 'old', isJoint: false } } });
-    expect(textOf(<MembershipSection />)).toContain('1 Old now 2 New decide alone');
+    expect(
+      readText(<MembershipSection />, { members: { ...change, now: old, step: { now: 'old', isJoint: false } } }),
+    ).toContain('1 Old now 2 New decide alone');
   });
   test('says what is wanted, and what that waits for', () => {
     const catchUp = { servers: [4, 5], round: 2, upTo: 7 };
     const asked = { leader: 1, wanted: [both, old], catchUp, waitsFor: 'MC-7' } as const;
-    showScene({ members: { ...change, change: asked } });
-    expect(textOf(<MembershipSection />)).toContain(
+    expect(readText(<MembershipSection />, { members: { ...change, change: asked } })).toContain(
       'Wanted: S1–3 and S3–5, then S1–3. It waits until S4 and S5 are level with the log (MC-7).',
     );
   });
   test('needs a leader', () => {
-    showScene({ members: { ...change, step: null }, servers: followers, network: connected });
-    expect(textOf(<MembershipSection />)).toContain('nobody leads now');
+    expect(
+      readText(<MembershipSection />, { members: { ...change, step: null }, servers: followers, network: connected }),
+    ).toContain('nobody leads now');
   });
   test('needs a majority', () => {
     const servers = followers.map((one) => (one.id > 1 ? makeServer(one.id, { status: 'down' }) : one));
-    showScene({ members: { ...change, step: null }, servers, network: connected });
-    expect(textOf(<MembershipSection />)).toMatch(/needs a majority.*outside Raft/);
+    expect(
+      readText(<MembershipSection />, { members: { ...change, step: null }, servers, network: connected }),
+    ).toMatch(/needs a majority.*outside Raft/);
   });
 });
 
@@ -96,7 +95,7 @@ describe('rounds of catching up (MC-7)', () => {
   test('each lasts until the next one begins; those of an earlier change are left out', () => {
     const { rounds, givenUp } = lastCatchUp(begun);
     expect(givenUp).toBeNull();
-    expect(textOf(<CatchUpRounds rounds={rounds} />)).toBe(
+    expect(readText(<CatchUpRounds rounds={rounds} />)).toBe(
       'Round 1, up to entry 7 70 ms Round 2, up to entry 9 goes on',
     );
   });
@@ -112,20 +111,18 @@ describe('rounds of catching up (MC-7)', () => {
 
 describe('the place of a server', () => {
   test('is told with whom it goes by, since when, and what others go by', () => {
-    showScene({ members: change });
-    const read = textOf(<ServerConfiguration server={makeServer(4)} />);
+    const configurationOf = (server: ServerState) =>
+      readText(<ServerConfiguration server={server} />, { members: change });
+    const read = configurationOf(makeServer(4));
     expect(read).toContain('goes by S1–3 others S1, S2 and S3: S1–3 and S3–5');
-    expect(textOf(<ServerConfiguration server={makeServer(2, { standing: 'outgoing' })} />)).toMatch(
+    expect(configurationOf(makeServer(2, { standing: 'outgoing' }))).toMatch(
       /S1–3 and S3–5, since entry 5 .*old member, counts until the new ones decide alone/,
     );
-    expect(textOf(<ServerConfiguration server={makeServer(6, { standing: 'learner' })} />)).toBe('');
-    expect(textOf(<ServerConfiguration server={makeServer(4, { standing: 'learner' })} />)).toMatch(
-      /Why does S4 not count\?/,
-    );
+    expect(configurationOf(makeServer(6, { standing: 'learner' }))).toBe('');
+    expect(configurationOf(makeServer(4, { standing: 'learner' }))).toMatch(/Why does S4 not count\?/);
   });
   test('is not spoken of where the members never change', () => {
-    showScene();
-    expect(textOf(<ServerConfiguration server={makeServer(4)} />)).toBe('');
+    expect(readText(<ServerConfiguration server={makeServer(4)} />)).toBe('');
   });
 });
 
@@ -136,20 +133,21 @@ test('who was removed and not told disturbs the others, unless they are loyal (M
   ];
   const members = { now: known[1]!.configuration, known, goesBy: [-1, 1, 1, 0], change: null, step: null };
   const servers = [undefined!, leader, makeServer(2), makeServer(3, { standing: 'none' })];
-  showScene({ members, servers, size: 3 });
-  expect(textOf(<RemovedServerNotice />)).toMatch(
+  expect(readText(<RemovedServerNotice />, { members, servers, size: 3 })).toMatch(
     /^S3 is no member .* depose the leader .* Switch S3 off Let the others ignore it$/,
   );
   const options = { ...scene.network.options, checkQuorum: true, stickiness: true };
-  showScene({ members, servers, size: 3, network: { ...scene.network, options } });
-  expect(textOf(<RemovedServerNotice />)).toMatch(/ignore it\. Switch S3 off$/);
+  expect(
+    readText(<RemovedServerNotice />, { members, servers, size: 3, network: { ...scene.network, options } }),
+  ).toMatch(/ignore it\. Switch S3 off$/);
   // With PreVote it asks first, and those who hear their leader say no.
-  showScene({
-    members,
-    servers,
-    size: 3,
-    network: { ...scene.network, options: { ...scene.network.options, preVote: true } },
-  });
-  expect(textOf(<RemovedServerNotice />)).toMatch(/and refuse\. Switch S3 off$/);
-  expect(textOf(<RemovedServerNotice server={2} />)).toBe('');
+  expect(
+    readText(<RemovedServerNotice />, {
+      members,
+      servers,
+      size: 3,
+      network: { ...scene.network, options: { ...scene.network.options, preVote: true } },
+    }),
+  ).toMatch(/and refuse\. Switch S3 off$/);
+  expect(readText(<RemovedServerNotice server={2} />, { members, servers, size: 3 })).toBe('');
 });

@@ -1,6 +1,7 @@
-import { renderToStaticMarkup } from 'react-dom/server';
+import { screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { readScenario } from '../../../../formats/scenario/index.ts';
+import { renderView } from '../../../testing/render-view.ts';
 import { StepForm } from './StepForm.tsx';
 
 const answers = [true, false].map((right) => ({ text: '', right, because: '' }));
@@ -12,8 +13,9 @@ const step = {
 };
 
 test('a scenario file takes as much as its fields do', () => {
-  const fields = renderToStaticMarkup(<StepForm step={step} at={0} />).matchAll(/maxlength="(\d+)"/gi);
-  const [question, text, because, other, note] = [...fields].map(([, most]) => 'a'.repeat(Number(most)));
+  renderView(<StepForm step={step} at={0} />);
+  const fields = screen.getAllByRole<HTMLTextAreaElement>('textbox');
+  const [question, text, because, other, note] = fields.map(({ maxLength }) => 'a'.repeat(maxLength));
   const ask = { question, answers: [{ text, right: true, because }, { text: other }] };
   const file = { raftarium: 1, title: 'Long', cluster: { servers: 5, seed: 1 }, steps: [{ at: 500, note, ask }] };
   expect(readScenario(JSON.stringify(file))).toMatchObject({ ok: true, scenario: { title: 'Long' } });

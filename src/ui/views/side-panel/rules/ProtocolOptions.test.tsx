@@ -1,39 +1,40 @@
-import { renderToStaticMarkup } from 'react-dom/server';
+import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { scene } from '../../../testing/scene.ts';
-import { showScene } from '../../../testing/show-scene.ts';
+import { renderView } from '../../../testing/render-view.ts';
 import { catalog, type State } from '../../../store/index.ts';
 import { ProtocolOptions } from './ProtocolOptions.tsx';
 
 const [paper, etcd] = catalog.presets;
-const draw = (options: Partial<State['network']['options']>): string => {
-  showScene({ network: { ...scene.network, options: { ...scene.network.options, ...options } } });
-  return renderToStaticMarkup(<ProtocolOptions />);
-};
+const draw = (options: Partial<State['network']['options']>): HTMLElement =>
+  renderView(<ProtocolOptions />, { network: { ...scene.network, options: { ...scene.network.options, ...options } } });
 
 test('each option of servers is a switch with its rule and its help', () => {
-  const html = draw(paper!.switches);
+  draw(paper!.switches);
   const options = catalog.options.filter(({ group }) => group !== 'clients');
   for (const { label, rule, help } of options) {
-    for (const text of [label, rule, help]) expect(html).toContain(`>${text}<`);
+    const row = within(screen.getByRole('switch', { name: label }).closest('li')!);
+    for (const text of [rule, help]) expect(row.getByText(text)).toBeVisible();
   }
-  expect(html.match(/role="switch"/g)).toHaveLength(options.length);
+  expect(screen.getAllByRole('switch')).toHaveLength(options.length);
 });
 
 test.each([
   [1, 'etcd', 'lets a removed leader keep replicating'],
   [2, 'hashicorp/raft', 'Here it costs one rejection per missing entry'],
 ])('preset %i says that it only sets options, and lists how %s differs', (position, name, difference) => {
-  const html = draw(catalog.presets[position]!.switches);
+  const view = draw(catalog.presets[position]!.switches);
   for (const text of ['Sets only the options below', `How this differs from ${name}`, difference]) {
-    expect(html).toContain(text);
+    expect(view).toHaveTextContent(text);
   }
 });
 
 test('“My own” is among the presets only while no other one fits', () => {
-  expect(draw(etcd!.switches)).not.toContain('My own');
-  expect(draw({ ...paper!.switches, noop: false })).not.toContain('My own');
-  expect(draw({ ...etcd!.switches, noop: false })).toContain('My own');
+  const offersMyOwn = (options: Parameters<typeof draw>[0]) =>
+    within(draw(options)).queryByRole('radio', { name: 'My own' }) !== null;
+  expect(offersMyOwn(etcd!.switches)).toBe(false);
+  expect(offersMyOwn({ ...paper!.switches, noop: false })).toBe(false);
+  expect(offersMyOwn({ ...etcd!.switches, noop: false })).toBe(true);
 });
 
 test.each([
@@ -43,13 +44,13 @@ test.each([
   [{ checkQuorum: true }, false],
   [{}, false],
 ])('with %j it warns: %s', (on, warns) => {
-  expect(draw({ ...paper!.switches, ...on }).includes('The cluster can get stuck')).toBe(warns);
+  expect(draw({ ...paper!.switches, ...on }).textContent.includes('The cluster can get stuck')).toBe(warns);
 });
 
 test('the warning comes after the switches that it is about, so that these keep their places', () => {
-  const html = draw({ ...paper!.switches, preVote: true });
-  const order = ['>PreVote<', '>CheckQuorum<', '>Loyal voters<', 'The cluster can get stuck', '>No-op<'];
-  const places = order.map((text) => html.indexOf(text));
+  draw({ ...paper!.switches, preVote: true });
+  const order = ['PreVote', 'CheckQuorum', 'Loyal voters', /The cluster can get stuck/, 'No-op'];
+  const elements = [...document.querySelectorAll('*')];
+  const places = order.map((text) => elements.indexOf(screen.getByText(text)));
   expect(places).toEqual(places.toSorted((a, b) => a - b));
-  expect(places[0]).toBeGreaterThan(0);
 });

@@ -1,0 +1,19 @@
+/** Renders one view against a fixed state, without a worker. To test what an action does, use `renderApp`. */
+import { cleanup, render } from '@testing-library/react';
+import type { ReactElement } from 'react';
+import type { State } from '../store/index.ts';
+import { showScene } from './show-scene.ts';
+
+/** Replaces the view that was rendered before. `changes` are the differences from the default scene. */
+export function renderView(view: ReactElement, changes: Partial<State> = {}): HTMLElement {
+  cleanup();
+  showScene(changes);
+  return render(view).container;
+}
+
+/** The text of an element in reading order. Unlike `textContent`, it has a space between adjacent elements. */
+export const textOf = (element: Element): string => spacedText(element).replace(/\s+/g, ' ').trim();
+
+function spacedText(node: Node): string {
+  return node instanceof Element ? ` ${[...node.childNodes].map(spacedText).join('')} ` : (node.textContent ?? '');
+}
