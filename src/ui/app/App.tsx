@@ -74,7 +74,7 @@ function Workspace() {
   const Over = page === 'run' ? null : pages[page];
   return (
     <>
-      <a href="#transport" className={styles.skip} onClick={skip}>
+      <a href="#transport" className={styles.skip} onClick={skipToTransport}>
         {appText.skip}
       </a>
       {useStore(selectShowsLesson) ? (
@@ -95,7 +95,7 @@ function Workspace() {
 }
 
 /** The address says which run to open: a jump must not change it. */
-function skip(event: { preventDefault(): void }): void {
+function skipToTransport(event: { preventDefault(): void }): void {
   event.preventDefault();
   focusPlay();
 }

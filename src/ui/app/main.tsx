@@ -15,19 +15,19 @@ if (presentation === undefined) {
   show(<App />);
   start();
 } else
-  void import('../views/notes-window/NotesWindow.tsx').then(({ connectNotesWindow: speakerOf }) =>
-    show(speakerOf(presentation)),
+  void import('../views/notes-window/NotesWindow.tsx').then(({ connectNotesWindow }) =>
+    show(connectNotesWindow(presentation)),
   );
 
 // The browser's own print command leaves no time to load anything.
 void afterFirstPaint()
   .then(() => import('../views/print/print-job.tsx'))
-  .then(({ prepareBrowserPrint: readyToPrint }) => readyToPrint())
+  .then(({ prepareBrowserPrint }) => prepareBrowserPrint())
   .catch(() => undefined);
 
 // While developing files change under the page; a page that is one file has all of them.
 if (import.meta.env.PROD && !import.meta.env['VITE_SINGLE'])
   void afterFirstPaint()
     .then(() => import('./offline.ts'))
-    .then(({ registerServiceWorker: stayOffline }) => stayOffline())
+    .then(({ registerServiceWorker }) => registerServiceWorker())
     .catch(() => undefined);

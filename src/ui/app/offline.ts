@@ -2,7 +2,7 @@
 import { actions, useStore } from '../store/index.ts';
 import { SKIP_WAITING_MESSAGE } from '../../workers/service-worker/messages.ts';
 
-const words = {
+const labels = {
   newer: 'A newer version is ready.',
   takeOver: 'Reload with it',
   notLookedFor: 'A newer version could not be looked for. All else works without the server.',
@@ -27,15 +27,15 @@ async function watch(registration: ServiceWorkerRegistration): Promise<void> {
     const { installing } = registration;
     installing?.addEventListener('statechange', () => installing.state === 'installed' && offer(installing));
   });
-  await registration.update().catch(() => actions.showNotice(words.notLookedFor));
+  await registration.update().catch(() => actions.showNotice(labels.notLookedFor));
 }
 
 function offer(newer: ServiceWorker): void {
-  actions.showNotice(words.newer, { label: words.takeOver, run: () => void takeOver(newer) });
+  actions.showNotice(labels.newer, { label: labels.takeOver, run: () => void activateUpdate(newer) });
 }
 
 /** The page comes back at the moment that it showed. */
-async function takeOver(newer: ServiceWorker): Promise<void> {
+async function activateUpdate(newer: ServiceWorker): Promise<void> {
   actions.pause();
   const link = await actions.fetchLink('moment');
   const reload = () => {

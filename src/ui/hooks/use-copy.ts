@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useState } from 'react';
 
 /** For so many wall milliseconds a button says that it has copied. */
-const SAID_FOR = 2500;
+const STATUS_DURATION = 2500;
 
 export type CopyStatus = 'no' | 'yes' | 'refused';
 
@@ -18,7 +18,7 @@ export function useCopy(field: RefObject<Field | null>) {
   });
   useEffect(() => {
     if (copied !== 'yes') return;
-    const timer = setTimeout(() => say({ copied: 'no', of }), SAID_FOR);
+    const timer = setTimeout(() => say({ copied: 'no', of }), STATUS_DURATION);
     return () => clearTimeout(timer);
   }, [copied, of]);
   const copy = async (text: string) => {

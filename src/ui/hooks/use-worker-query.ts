@@ -3,9 +3,9 @@ import { useEffect, useState } from 'react';
 import { type State, useStore } from '../store/index.ts';
 
 /** While playing, an answer stands at least so many milliseconds: nobody reads faster. */
-const PACE = 1000;
+const MIN_DISPLAY_TIME = 1000;
 
-interface Kept<About, T> {
+interface CachedResult<About, T> {
   readonly about: About;
   readonly answer: T | null;
 }
@@ -22,7 +22,7 @@ export function useWorkerQuery<About, T>(
   about: About | null,
   held = false,
 ): T | null | undefined {
-  const [kept, setKept] = useState<Kept<About, T> | null>(null);
+  const [kept, setKept] = useState<CachedResult<About, T> | null>(null);
   useEffect(() => {
     if (about === null) return undefined;
     let wanted = true;
@@ -49,7 +49,7 @@ export function useWorkerQuery<About, T>(
       const state = useStore.getState();
       if (asking || timer !== 0 || momentOf(state) === answered) return;
       // That nothing has happened is soon untrue.
-      if (state.playing && tells) timer = window.setTimeout(() => void ask(), PACE);
+      if (state.playing && tells) timer = window.setTimeout(() => void ask(), MIN_DISPLAY_TIME);
       else void ask();
     };
     const changed = (state: State, before: State) => {

@@ -5,13 +5,13 @@ import { afterFirstPaint } from '../../components/loading/first-paint.ts';
 import { Stage } from '../../views/stage/Stage.tsx';
 import { Frame, type FrameRegions } from '../frame/Frame.tsx';
 import { overrideShortcut, shortcutsExcept, type Shortcut } from '../keyboard/shortcuts.ts';
-import { appText as page } from '../text.ts';
+import { appText } from '../text.ts';
 import { readEmbedAttributes, type EmbedAttributes } from './attributes.ts';
 import styles from './EmbedLayout.module.css';
 import { EmbedLogs } from './EmbedLogs.tsx';
 import { EmbedTransport } from './EmbedTransport.tsx';
 import { startEmbedPlayback, isPlaybackOver, toggleEmbedPlayback } from './playback.ts';
-import { embedText as words } from './text.ts';
+import { embedText } from './text.ts';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 import { OperationDialog } from '../../views/dialogs/OperationDialog.tsx';
 
@@ -25,7 +25,7 @@ function show(view: View): void {
   actions.setPhoneView(view === 'logs' ? 'logs' : 'stage');
 }
 
-const pictures: Readonly<Record<View, FrameRegions>> = {
+const visibleViews: Readonly<Record<View, FrameRegions>> = {
   stage: { stage: <Stage />, logs: <EmbedLogs termsOnly /> },
   logs: { whole: <EmbedLogs termsOnly={false} /> },
   'space-time': { whole: <SpaceTime bare /> },
@@ -63,7 +63,7 @@ export function EmbedLayout() {
         kind="embed"
         className={styles.embed}
         headline={<EmbedHeadline />}
-        main={loading ? {} : pictures[view]}
+        main={loading ? {} : visibleViews[view]}
         beside={{ transport: <EmbedTransport onPlay={play} /> }}
         keys={keys}
         passing
@@ -80,12 +80,12 @@ function EmbedHeadline() {
   const { term, text, broken } = useStore((state) => state.headline);
   const title = useStore(({ scenario }) => scenario?.title ?? '');
   useEffect(() => {
-    document.title = title || words.untitled;
+    document.title = title || embedText.untitled;
   }, [title]);
   return (
     <header className={styles.headline} data-broken={broken || undefined}>
       <TermBullet term={term} size={34} label={`term ${term}`} />
-      <h1 title={text}>{text || page.loading}</h1>
+      <h1 title={text}>{text || appText.loading}</h1>
       {title !== '' && <p title={title}>{title}</p>}
     </header>
   );
@@ -98,7 +98,7 @@ const others = shortcutsExcept(
 ).map(
   // Nobody chooses here what happens next, so beyond the end of a run by hand there is nothing.
   overrideShortcut(['step', 'nextKey', 'nextArrival', 'forth'], (pressed, goOn) =>
-    isPlaybackOver(pressed.state) ? pressed.enter({ kind: 'said', text: words.over }) : goOn(pressed),
+    isPlaybackOver(pressed.state) ? pressed.enter({ kind: 'said', text: embedText.over }) : goOn(pressed),
   ),
 );
 

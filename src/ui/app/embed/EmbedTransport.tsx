@@ -10,7 +10,7 @@ import { actions, live, useStore, type State } from '../../store/index.ts';
 import { SmallRun } from '../../views/spacetime/MiniMap.tsx';
 import styles from './EmbedLayout.module.css';
 import { isRunEmpty, isPlaybackOver } from './playback.ts';
-import { embedText as words } from './text.ts';
+import { embedText } from './text.ts';
 
 /** Time as a strip, and the way into the whole page. */
 export function EmbedTransport({ onPlay }: { readonly onPlay: () => void }) {
@@ -18,25 +18,25 @@ export function EmbedTransport({ onPlay }: { readonly onPlay: () => void }) {
   const clock = `${formatClock(useStore((state) => state.clock))} s`;
   const over = useStore(isPlaybackOver);
   const empty = useStore(isRunEmpty);
-  const name = playing ? words.pause : words.play;
+  const name = playing ? embedText.pause : embedText.play;
   return (
-    <section id="transport" className={styles.transport} aria-label={words.region}>
+    <section id="transport" className={styles.transport} aria-label={embedText.region}>
       <Button
         id="play"
         look="primary"
         className={styles.play}
         unavailable={empty}
-        aria-label={empty ? words.nothingToPlay : name}
-        tip={empty ? words.nothingToPlay : ''}
+        aria-label={empty ? embedText.nothingToPlay : name}
+        tip={empty ? embedText.nothingToPlay : ''}
         onClick={onPlay}
       >
         {playing ? <icons.Pause /> : <icons.Play />}
         {name}
       </Button>
-      <IconButton label={words.stepBack} onClick={actions.stepBack}>
+      <IconButton label={embedText.stepBack} onClick={actions.stepBack}>
         <icons.StepBack />
       </IconButton>
-      <IconButton label={over ? words.noStep : words.step} unavailable={over} onClick={actions.step}>
+      <IconButton label={over ? embedText.noStep : embedText.step} unavailable={over} onClick={actions.step}>
         <icons.StepForward />
       </IconButton>
       <EmbedTimeline />
@@ -65,10 +65,10 @@ function OpenLink({ clock }: { readonly clock: string }) {
       href={page + window.location.hash}
       target="_blank"
       rel="noopener"
-      aria-label={words.openIn(clock)}
+      aria-label={embedText.openIn(clock)}
       onClick={open}
     >
-      {words.open}
+      {embedText.open}
     </a>
   );
 }
@@ -78,7 +78,7 @@ const UNMEASURED = { width: 220, height: 292 };
 
 /** Room above the first row and below the last. */
 const EDGE = 3;
-const MOST_ROW = 11;
+const MAX_ROW_HEIGHT = 11;
 /** By hand a run takes a millisecond for each choice. */
 const BY_HAND = 12_000;
 
@@ -94,15 +94,15 @@ function EmbedTimeline() {
   const end = useStore((state) => Math.max(state.end.now, state.clock, 1));
   const clock = useStore((state) => state.clock);
   const ids = useMemo(() => range(1, size + 1), [size]);
-  const row = Math.min(MOST_ROW, (height - 2 * EDGE) / Math.max(1, size));
+  const row = Math.min(MAX_ROW_HEIGHT, (height - 2 * EDGE) / Math.max(1, size));
   const scale = width / span;
   const now = useNow(scale);
-  const place = words.place(formatClock(clock), formatClock(end));
+  const place = embedText.place(formatClock(clock), formatClock(end));
   return (
     <div
       ref={element}
       className={styles.timeline}
-      {...timeSliderProps({ label: words.timeline, clock, end, place })}
+      {...timeSliderProps({ label: embedText.timeline, clock, end, place })}
       {...useDrag(scale)}
     >
       {row > 0 && <SmallRun ids={ids} width={width} row={row} top={EDGE} until={end} scale={scale} />}

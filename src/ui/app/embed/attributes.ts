@@ -1,6 +1,6 @@
 /** What the address of an embed asks for, beside the run: `?embed&autoplay&view=logs&from=1.2&to=3.4&theme=dark#…`. */
 import type { Micros } from '../../../sim/state/types.ts';
-import { embedText as words } from './text.ts';
+import { embedText } from './text.ts';
 
 const VIEWS = ['stage', 'logs', 'space-time'] as const;
 const THEMES = ['light', 'dark'] as const;
@@ -24,7 +24,7 @@ interface Read {
 }
 
 /** A day of simulated time: whoever asks for more has mistaken the unit. */
-const MOST_SECONDS = 86_400;
+const MAX_SECONDS = 86_400;
 
 /** @param search the address from `?` up to `#` */
 export function readEmbedAttributes(search: string): Read {
@@ -35,21 +35,21 @@ export function readEmbedAttributes(search: string): Read {
     const text = given.get(name);
     if (text === null) return null;
     const found = known.find((one) => one === text) ?? null;
-    if (found === null) problems.push(words.unknown(name, text, known));
+    if (found === null) problems.push(embedText.unknown(name, text, known));
     return found;
   }
   function seconds(name: string): Micros | null {
     const text = given.get(name);
     if (text === null) return null;
     const value = /^\d+(\.\d+)?$/.test(text) ? Number(text) : Infinity;
-    if (value <= MOST_SECONDS) return Math.round(value * 1e6);
-    problems.push(words.noTime(name, text));
+    if (value <= MAX_SECONDS) return Math.round(value * 1e6);
+    problems.push(embedText.noTime(name, text));
     return null;
   }
 
   const span = { from: seconds('from'), to: seconds('to') };
   const isEmpty = span.to !== null && span.to <= (span.from ?? 0);
-  if (isEmpty) problems.push(words.emptySpan);
+  if (isEmpty) problems.push(embedText.emptySpan);
   const attributes: EmbedAttributes = {
     autoplay: !['0', 'false'].includes(given.get('autoplay') ?? 'false'),
     view: oneOf('view', VIEWS),

@@ -56,13 +56,19 @@ export function Notices({ passing = false }: { readonly passing?: boolean }) {
   return (
     <ul className={styles.notices} aria-label={appText.notices} aria-live="polite">
       {notices.map((notice) => (
-        <Said key={notice.id} notice={notice} passing={passing} />
+        <NoticeItem key={notice.id} notice={notice} passing={passing} />
       ))}
     </ul>
   );
 }
 
-function Said({ notice: { id, tone, text, button }, passing }: { readonly notice: Notice; readonly passing: boolean }) {
+function NoticeItem({
+  notice: { id, tone, text, button },
+  passing,
+}: {
+  readonly notice: Notice;
+  readonly passing: boolean;
+}) {
   const [held, setHeld] = useState(false);
   useEffect(() => {
     if (((tone === 'problem' || button) && !passing) || held) return undefined;

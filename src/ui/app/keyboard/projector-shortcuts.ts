@@ -6,7 +6,7 @@ import { toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
 import { overrideShortcut, shortcutsInGroup, shortcutsExcept, type Shortcut } from './shortcuts.ts';
 import { expectSecondWindow } from '../../views/projector/screen.ts';
 
-const words = { returning: 'End leads back to the moment of the question.' } as const;
+const labels = { returning: 'End leads back to the moment of the question.' } as const;
 
 const askedNow = ({ lesson }: State) =>
   lesson?.position.phase === 'asking' ? (lesson.lesson.steps[lesson.position.step]?.question ?? null) : null;
@@ -67,7 +67,7 @@ export const projectorOnlyShortcuts: readonly Shortcut[] = shortcutsInGroup('pre
 
 const taken = new Set(projectorOnlyShortcuts.flatMap(({ chords }) => chords));
 /** Without those that open or turn what is not in the presentation, and without the chords that mean something else here. */
-const ofThePage = shortcutsExcept(
+const sharedShortcuts = shortcutsExcept(
   ['goTo', 'runUntil', 'bookmark', 'bookmarks', 'follow', 'card', 'menu'],
   ['spaceTime', 'code', 'say', 'keys'],
 )
@@ -86,8 +86,8 @@ const ofThePage = shortcutsExcept(
   .map(
     overrideShortcut(['start'], (pressed, goToStart) => {
       goToStart(pressed);
-      if (askedNow(pressed.state) !== null) actions.showNotice(words.returning);
+      if (askedNow(pressed.state) !== null) actions.showNotice(labels.returning);
     }),
   );
 
-export const projectorShortcuts: readonly Shortcut[] = [...projectorOnlyShortcuts, ...ofThePage];
+export const projectorShortcuts: readonly Shortcut[] = [...projectorOnlyShortcuts, ...sharedShortcuts];

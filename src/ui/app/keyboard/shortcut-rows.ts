@@ -1,7 +1,7 @@
 import type { ShortcutRow } from '../../views/dialogs/ShortcutsDialog.tsx';
 import type { KeyChord } from './chord.ts';
 import { type ShortcutGroup, type Shortcut, shortcuts } from './shortcuts.ts';
-import { shortcutText as words } from './shortcut-text.ts';
+import { shortcutText } from './shortcut-text.ts';
 import { projectorOnlyShortcuts, projectorShortcuts } from './projector-shortcuts.ts';
 
 /** They act in `views/lesson/useLessonKeys.ts`, before the page's. */
@@ -11,7 +11,7 @@ export const lessonShortcuts: readonly Omit<Shortcut, 'run'>[] = [
   { chords: ['Backspace'], group: 'lesson', does: 'goBack' },
 ];
 
-const groups = Object.keys(words.groups) as ShortcutGroup[];
+const groups = Object.keys(shortcutText.groups) as ShortcutGroup[];
 
 /** All keys in words, group by group. On a Mac, Mod is the command key. */
 export const shortcutRows = (mac: boolean) =>
@@ -30,10 +30,10 @@ function rowsOf(
     table
       .filter((key) => key.group === group)
       .map(({ chords, does, needs }) => ({
-        group: words.groups[group],
+        group: shortcutText.groups[group],
         keys: shorten(chords).map((chord) => formatChord(chord, mac)),
-        does: typeof does === 'string' ? words.does[does] : does.label,
-        when: needs ? words.when[needs] : '',
+        does: typeof does === 'string' ? shortcutText.does[does] : does.label,
+        when: needs ? shortcutText.when[needs] : '',
       })),
   );
 }

@@ -17,9 +17,9 @@ import type { shortcutText } from './shortcut-text.ts';
 import type { KeyboardMode } from './modes.ts';
 import { appText } from '../text.ts';
 
-type Words = typeof shortcutText;
-export type ShortcutGroup = keyof Words['groups'];
-type Condition = keyof Words['when'];
+type ShortcutText = typeof shortcutText;
+export type ShortcutGroup = keyof ShortcutText['groups'];
+type Condition = keyof ShortcutText['when'];
 
 /** What a key may look at and do. */
 export interface ShortcutContext {
@@ -34,7 +34,7 @@ export interface Shortcut {
   readonly chords: readonly KeyChord[];
   readonly group: ShortcutGroup;
   /** By its name in the list of keys; a command of the registry brings its label. */
-  readonly does: keyof Words['does'] | { readonly label: string };
+  readonly does: keyof ShortcutText['does'] | { readonly label: string };
   /** What must be selected. */
   readonly needs?: Condition;
   /** The commands of the registry that it carries out. */
@@ -50,7 +50,7 @@ export interface Shortcut {
 export const shortcutsInGroup = (group: ShortcutGroup, some: readonly Omit<Shortcut, 'group'>[]): readonly Shortcut[] =>
   some.map((key) => ({ ...key, group }));
 
-const own: readonly Shortcut[] = [
+const explicitShortcuts: readonly Shortcut[] = [
   ...shortcutsInGroup('time', [
     { chords: ['Space'], does: 'togglePlay', run: actions.togglePlay },
     { chords: ['ArrowRight'], does: 'step', repeats: true, run: actions.step },
@@ -177,11 +177,11 @@ const own: readonly Shortcut[] = [
 ];
 
 /** Commands that need nothing but the selection: the registry says all there is to say about their keys. */
-const fromRegistry: readonly Shortcut[] = catalog.commands
-  .filter(({ id, key }) => key !== '' && !own.some(({ commands }) => commands?.includes(id)))
+const commandShortcuts: readonly Shortcut[] = catalog.commands
+  .filter(({ id, key }) => key !== '' && !explicitShortcuts.some(({ commands }) => commands?.includes(id)))
   .flatMap(keyOf);
 
-export const shortcuts: readonly Shortcut[] = [...own, ...fromRegistry];
+export const shortcuts: readonly Shortcut[] = [...explicitShortcuts, ...commandShortcuts];
 
 /** For other layouts of the run: without some, and of those of the page itself only some. */
 export const shortcutsExcept = (

@@ -10,12 +10,12 @@ import { appText } from '../text.ts';
 const NONE: KeyboardMode = { kind: 'none' };
 
 /** What a key does and what it needs, whatever led to it. */
-type Doing = Pick<Shortcut, 'needs' | 'run'>;
-const FOUND = 'raftarium-act';
+type ShortcutAction = Pick<Shortcut, 'needs' | 'run'>;
+const TRIGGER_EVENT = 'raftarium-act';
 
 /** Does it for whoever found it by a word; the layout that is shown carries it out, and says what is missing. */
-export const triggerShortcut = (doing: Doing): boolean =>
-  window.dispatchEvent(new CustomEvent(FOUND, { detail: doing }));
+export const triggerShortcut = (doing: ShortcutAction): boolean =>
+  window.dispatchEvent(new CustomEvent(TRIGGER_EVENT, { detail: doing }));
 
 /** Listens to the keys of a layout; answers with the mode they are in. */
 export function useKeyboard(own: readonly Shortcut[] = shortcuts): KeyboardMode {
@@ -44,28 +44,33 @@ export function useKeyboard(own: readonly Shortcut[] = shortcuts): KeyboardMode 
     };
     const act = (event: Event) => {
       setMode(NONE);
-      press((event as CustomEvent<Doing>).detail, { state: useStore.getState(), chord: '', enter: setMode, command });
+      press((event as CustomEvent<ShortcutAction>).detail, {
+        state: useStore.getState(),
+        chord: '',
+        enter: setMode,
+        command,
+      });
     };
     // Before the control hears it: it would take the key for its own.
     const listenFirst = (event: KeyboardEvent) => {
-      if (!passesBy(event, chordOf(event))) return;
+      if (!bypassesControl(event, chordOf(event))) return;
       listen(event);
       if (event.defaultPrevented) event.stopPropagation();
     };
     window.addEventListener('keydown', listenFirst, { capture: true });
     window.addEventListener('keydown', listen);
-    window.addEventListener(FOUND, act);
+    window.addEventListener(TRIGGER_EVENT, act);
     return () => {
       window.removeEventListener('keydown', listenFirst, { capture: true });
       window.removeEventListener('keydown', listen);
-      window.removeEventListener(FOUND, act);
+      window.removeEventListener(TRIGGER_EVENT, act);
     };
   }, [mode, table]);
   return mode;
 }
 
 /** False when the browser may do with the key what it does. */
-function press(key: Doing, pressed: ShortcutContext): boolean {
+function press(key: ShortcutAction, pressed: ShortcutContext): boolean {
   if (key.needs && !isSelected(key, pressed.state)) {
     // Enter and the menu keys mean other things elsewhere: no complaint about them.
     if (key.needs === 'selection') return false;
@@ -74,7 +79,7 @@ function press(key: Doing, pressed: ShortcutContext): boolean {
   return true;
 }
 
-function isSelected({ needs }: Doing, { selection }: State): boolean {
+function isSelected({ needs }: ShortcutAction, { selection }: State): boolean {
   if (needs === 'holder') return selection.kind === 'server' || selection.kind === 'entry';
   return needs === 'selection' ? selection.kind !== 'none' : selection.kind === needs;
 }
@@ -82,7 +87,7 @@ function isSelected({ needs }: Doing, { selection }: State): boolean {
 const RADIOS = 'input[type=radio]';
 const SWITCHES = 'input[type=checkbox]';
 const FIELDS = `input:not(${RADIOS}, ${SWITCHES}), select, textarea, [contenteditable]`;
-const OWN_KEYS = 'dialog, [role=dialog], [role=menu], [popover]';
+const HANDLES_OWN_KEYS = 'dialog, [role=dialog], [role=menu], [popover]';
 const MODAL = 'dialog:modal';
 const OPEN_PANEL = '[popover=auto]:popover-open';
 const BUTTONS = 'button, a, summary, [role=button], [role=gridcell], [role=row], [role=slider], [role=separator]';
@@ -105,25 +110,25 @@ function isForThePage(event: KeyboardEvent, chord: string, state: State): boolea
   if (document.querySelector(MODAL)) return false;
   // The browser closes an open panel wherever the focus is, but not by a key that the page has taken.
   if (chord === 'Esc' && document.querySelector(OPEN_PANEL)) return false;
-  return !targetOf(event).closest(`${FIELDS}, ${OWN_KEYS}`);
+  return !targetOf(event).closest(`${FIELDS}, ${HANDLES_OWN_KEYS}`);
 }
 
 /** Where arrows go on with what a click has begun: along a line, through a table, among choices. */
-const GONE_ON = '[role=slider], [role=separator], [role=grid], input';
+const ARROW_CONTROLS = '[role=slider], [role=separator], [role=grid], input';
 
 /** Space and arrows mean the page as long as the focus has only come to a control by a click. */
-function passesBy(event: KeyboardEvent, chord: string): boolean {
+function bypassesControl(event: KeyboardEvent, chord: string): boolean {
   const target = targetOf(event);
   if (!hasPassiveFocus(target)) return false;
   if (chord === 'Space') return true;
   // A clicker sends arrows, too, whatever was clicked before.
-  const goesOn = !useStore.getState().presenting && target.closest(GONE_ON) !== null;
+  const goesOn = !useStore.getState().presenting && target.closest(ARROW_CONTROLS) !== null;
   return /^(Arrow(Left|Right)|Home|End)$/.test(chord) && !goesOn;
 }
 
 /** On a focused button Space and Enter press it, arrows choose among radio buttons; only a mode comes before them. */
 function isForTheControl(event: KeyboardEvent, chord: string): boolean {
-  if (passesBy(event, chord)) return false;
+  if (bypassesControl(event, chord)) return false;
   const target = targetOf(event);
   if (chord === 'Space' || chord === 'Enter') return target.closest(`${BUTTONS}, ${RADIOS}, ${SWITCHES}`) !== null;
   return chord.startsWith('Arrow') && target.matches(RADIOS);

@@ -6,10 +6,10 @@ import { selectShowsVerdicts, selectLessonPhase, preferredViewOf } from '../../c
 import { LessonHeadline } from '../../views/lesson-player/LessonHeadline.tsx';
 import { LessonPanel } from '../../views/lesson-player/LessonPanel.tsx';
 import { useLessonKeys } from '../../views/lesson-player/use-lesson-keys.ts';
-import { lessonPlayerText as lessonWords } from '../../views/lesson-player/text.ts';
+import { lessonPlayerText } from '../../views/lesson-player/text.ts';
 import { Logs } from '../../views/logs/Logs.tsx';
 import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
-import { StageWithScenario as Stage } from '../../views/stage/Stage.tsx';
+import { StageWithScenario } from '../../views/stage/Stage.tsx';
 import { LeaderStrip, Timeline } from '../../views/timeline/Timeline.tsx';
 import { Transport } from '../../views/transport/Transport.tsx';
 import { focusPlay } from '../frame/first-control.ts';
@@ -29,7 +29,7 @@ export function LessonLayout() {
   const loading = useStore((state) => state.phase === 'loading');
   const phase = useStore(selectLessonPhase);
   const isSent = useStore(({ lesson }) => lesson?.link !== undefined);
-  const picture = dock === 'spaceTime' ? <SpaceTime /> : <Stage />;
+  const picture = dock === 'spaceTime' ? <SpaceTime /> : <StageWithScenario />;
   const view = useStore((state) => state.phoneView);
   const hasBars = useStore((state) => state.verdict.clients > 0);
   const regions = {
@@ -63,7 +63,7 @@ export function LessonLayout() {
       // Whoever has answered a question that was sent goes on looking.
       data-lesson={phase === 'ended' && isSent ? 'reading' : phase}
       data-undecided={!useStore(selectShowsVerdicts) || undefined}
-      style={{ ...useRegionHeights(screen), '--predict-first': `'${lessonWords.predictFirst}'` } as CSSProperties}
+      style={{ ...useRegionHeights(screen), '--predict-first': `'${lessonPlayerText.predictFirst}'` } as CSSProperties}
     >
       {loading && <LoadingPlaceholder />}
       <Happened />

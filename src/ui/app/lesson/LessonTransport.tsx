@@ -2,15 +2,15 @@ import { useEffect } from 'react';
 import { Button, icons, ToggleGroup } from '../../kit/controls/index.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { selectLessonPhase, preferredViewOf } from '../../components/question/lesson-selectors.ts';
-import { lessonPlayerText as lessonWords } from '../../views/lesson-player/text.ts';
+import { lessonPlayerText } from '../../views/lesson-player/text.ts';
 import { ClockDisplay, SpeedControl, StepButtons } from '../../views/transport/time-controls.tsx';
 import transport from '../../views/transport/Transport.module.css';
 import { transportText } from '../../views/transport/text.ts';
 import styles from './LessonLayout.module.css';
 
 const VIEWS = [
-  { value: 'stage', label: lessonWords.stage },
-  { value: 'logs', label: lessonWords.logs },
+  { value: 'stage', label: lessonPlayerText.stage },
+  { value: 'logs', label: lessonPlayerText.logs },
 ] as const;
 /** As far as may be looked at. */
 const selectHeld = ({ hold, events }: State) => hold !== null && events >= hold.events;
@@ -49,7 +49,7 @@ export function PhoneLessonTransport() {
       <StepButtons />
       <ClockDisplay />
       <ToggleGroup
-        label={lessonWords.view}
+        label={lessonPlayerText.view}
         choices={VIEWS}
         value={useStore((state) => (state.phoneView === 'logs' ? 'logs' : 'stage'))}
         onChange={actions.setPhoneView}
@@ -68,7 +68,7 @@ function PlayButton({ phone = false }: { readonly phone?: boolean }) {
       look="primary"
       className={transport.play}
       unavailable={held}
-      tip={held && asking ? lessonWords.predictFirst : ''}
+      tip={held && asking ? lessonPlayerText.predictFirst : ''}
       onClick={actions.togglePlay}
     >
       {playing ? <icons.Pause /> : <icons.Play />}

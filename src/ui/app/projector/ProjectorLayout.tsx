@@ -2,7 +2,7 @@ import { type CSSProperties, type MouseEvent, useEffect } from 'react';
 import { recoverFocus } from '../../kit/controls/index.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import { selectShowsVerdicts, selectLessonPhase } from '../../components/question/lesson-selectors.ts';
-import { lessonPlayerText as lessonWords } from '../../views/lesson-player/text.ts';
+import { lessonPlayerText } from '../../views/lesson-player/text.ts';
 import { QuestionAside } from '../../views/projector/QuestionAside.tsx';
 import { selectShowsQuestion } from '../../views/projector/question-state.ts';
 import { ProjectorClock, ProjectorEnding, ProjectorWhy } from '../../views/projector/overlays.tsx';
@@ -69,7 +69,7 @@ export function ProjectorLayout() {
       style={
         {
           ...heights,
-          '--predict-first': `'${lessonWords.predictFirst}'`,
+          '--predict-first': `'${lessonPlayerText.predictFirst}'`,
         } as CSSProperties
       }
       onClickCapture={keepLinks}

@@ -5,7 +5,7 @@ import { SelectionSheet } from '../../views/phone/SelectionSheet.tsx';
 import { TabBar } from '../../views/phone/TabBar.tsx';
 import { SidePanel } from '../../views/side-panel/SidePanel.tsx';
 import { HeadlineBar } from '../../views/headline/HeadlineBar.tsx';
-import { StageWithScenario as Stage } from '../../views/stage/Stage.tsx';
+import { StageWithScenario } from '../../views/stage/Stage.tsx';
 import { Transport } from '../../views/transport/Transport.tsx';
 import { Logs, Timeline } from './deferred-views.ts';
 import { Frame, LoadingPlaceholder, useRegionHeights, useLayout, type FrameRegions } from '../frame/Frame.tsx';
@@ -21,7 +21,7 @@ export function RunLayout() {
   const view = useStore((state) => state.phoneView);
   const loading = useStore((state) => state.phase === 'loading');
   const short = screen === 'short';
-  const picture: FrameRegions = dock === 'spaceTime' ? { whole: <SpaceTime /> } : { stage: <Stage /> };
+  const picture: FrameRegions = dock === 'spaceTime' ? { whole: <SpaceTime /> } : { stage: <StageWithScenario /> };
   const timeline = dock === 'timeline' && <Timeline />;
   const transport = <Transport />;
   const regions = {

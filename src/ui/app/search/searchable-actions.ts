@@ -1,9 +1,9 @@
 /** What there is to do, for whoever looks for it by a word: it is done, or the place opens where it is done. */
 import { actions, catalog, type CatalogCommand, type State, useStore } from '../../store/index.ts';
-import { dialogText as dialogs } from '../../views/dialogs/text.ts';
-import { editorText as editor } from '../../views/editor/text.ts';
-import { experimentText as experiment } from '../../views/experiment/text.ts';
-import { quizText as quiz } from '../../views/quiz/text.ts';
+import { dialogText } from '../../views/dialogs/text.ts';
+import { editorText } from '../../views/editor/text.ts';
+import { experimentText } from '../../views/experiment/text.ts';
+import { quizText } from '../../views/quiz/text.ts';
 import type { SearchableAction } from '../../views/search/entries.ts';
 import { triggerShortcut } from '../keyboard/use-keyboard.ts';
 import { formatChord } from '../keyboard/shortcut-rows.ts';
@@ -12,7 +12,7 @@ import { type Shortcut, shortcuts, onSelectedMessage, onSelectedServer } from '.
 import { appText } from '../text.ts';
 
 /** Keys that need another key or a selection to mean anything, and what the reader is doing already. */
-const UNSOUGHT: readonly Shortcut['does'][] = ['server', 'card', 'menu', 'escape', 'search'];
+const NOT_SEARCHABLE: readonly Shortcut['does'][] = ['server', 'card', 'menu', 'escape', 'search'];
 /** They open or fold the side panel, which a lesson does not have. */
 const OF_THE_PANEL: readonly Shortcut['does'][] = [
   'why',
@@ -37,7 +37,7 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
   const hasPanel = useStore.getState().lesson === null;
   const ofKeys = shortcuts.flatMap((key): readonly SearchableAction[] => {
     const { does, chords, group, commands } = key;
-    if (typeof does !== 'string' || commands || UNSOUGHT.includes(does)) return [];
+    if (typeof does !== 'string' || commands || NOT_SEARCHABLE.includes(does)) return [];
     if (!hasPanel && OF_THE_PANEL.includes(does)) return [];
     const about = {
       title: shortcutText.does[does],
@@ -79,11 +79,11 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
 
 /** What has neither a key nor a command. */
 const withoutKeys: readonly SearchableAction[] = [
-  { id: 'newRun', title: dialogs.newRun.title, help: dialogs.newRun.serversNote, run: openDialog('newRun') },
-  { id: 'stops', title: dialogs.stops.title, help: appText.acts.stops, run: openDialog('keyEvents') },
-  { id: 'branches', title: dialogs.branches.title, help: appText.acts.branches, run: openDialog('branches') },
-  { id: 'quiz', title: quiz.title, help: quiz.sentence, run: openPage('quiz') },
-  { id: 'experiment', title: experiment.title, help: appText.acts.experiment, run: openPage('experiment') },
+  { id: 'newRun', title: dialogText.newRun.title, help: dialogText.newRun.serversNote, run: openDialog('newRun') },
+  { id: 'stops', title: dialogText.stops.title, help: appText.acts.stops, run: openDialog('keyEvents') },
+  { id: 'branches', title: dialogText.branches.title, help: appText.acts.branches, run: openDialog('branches') },
+  { id: 'quiz', title: quizText.title, help: quizText.sentence, run: openPage('quiz') },
+  { id: 'experiment', title: experimentText.title, help: appText.acts.experiment, run: openPage('experiment') },
   { id: 'game', title: 'Break it', help: 'A game: one rule is off, and you play the network.', run: openPage('game') },
   {
     id: 'lost',
@@ -103,7 +103,7 @@ const withoutKeys: readonly SearchableAction[] = [
     help: 'Model checking: an exhaustive search for a counterexample.',
     run: ask({ start: { kind: 'small' } }),
   },
-  { id: 'editor', title: editor.title, help: appText.acts.editor, run: openPage('editor') },
+  { id: 'editor', title: editorText.title, help: appText.acts.editor, run: openPage('editor') },
 ].map((act) => ({ ...act, key: '' }));
 
 /** Null where the place of it is in a panel that is not there. */

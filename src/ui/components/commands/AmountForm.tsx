@@ -10,7 +10,7 @@ interface Props {
   readonly onDone: () => void;
 }
 
-const PER_CENT = / in per cent$/;
+const PERCENT = / in per cent$/;
 
 /** The one figure that a command asks for; a refusal stands at the field. */
 export function AmountForm({ command, args, onDone }: Props) {
@@ -29,9 +29,9 @@ export function AmountForm({ command, args, onDone }: Props) {
   const isVerb = !command.label.includes(' ');
   return (
     <NumberForm
-      label={isVerb ? `${command.label} ${param.label.toLowerCase()}` : param.label.replace(PER_CENT, '')}
+      label={isVerb ? `${command.label} ${param.label.toLowerCase()}` : param.label.replace(PERCENT, '')}
       initial={(param.default ?? param.min) / (isTime ? 1000 : 1)}
-      unit={isTime ? 'ms' : PER_CENT.test(param.label) ? '%' : ''}
+      unit={isTime ? 'ms' : PERCENT.test(param.label) ? '%' : ''}
       submit={isVerb ? command.label : 'Set'}
       onSubmit={carryOut}
     />

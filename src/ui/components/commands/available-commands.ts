@@ -40,7 +40,7 @@ export const isOfferedForServer = (id: CommandName, server: ServerState): boolea
 export const isOfferedForMessage = (id: CommandName, message: Pick<MessageInFlight, 'fate'>): boolean =>
   findCommand(id)?.isOffered?.({ message }) ?? true;
 
-interface LinkAct {
+interface LinkCommand {
   readonly command: CommandName;
   readonly args: Readonly<Record<string, number>>;
   readonly label: string;
@@ -49,7 +49,7 @@ interface LinkAct {
 }
 
 /** What can be done to a link now, in the order of the registry: what is done one way (`from`, `to`) for each way. */
-export function commandsForLink(network: NetworkState, a: number, b: number): readonly LinkAct[] {
+export function commandsForLink(network: NetworkState, a: number, b: number): readonly LinkCommand[] {
   return catalog.commands
     .filter(({ subject }) => subject === 'link')
     .flatMap(({ id, label, key, help, params }) => {
@@ -57,7 +57,7 @@ export function commandsForLink(network: NetworkState, a: number, b: number): re
         ? [way(label, a, b), way(label, b, a)]
         : [{ label, args: { a, b } }];
       return ways
-        .filter(({ args }) => offeredAtLink(id, network, args))
+        .filter(({ args }) => isOfferedForLink(id, network, args))
         .map(({ label, args }) => ({ command: id, key, help, label, args }));
     });
 }
@@ -68,7 +68,7 @@ const way = (label: string, from: number, to: number) => ({
   args: { from, to },
 });
 
-function offeredAtLink(id: CommandName, network: NetworkState, ends: Readonly<Record<string, number>>): boolean {
+function isOfferedForLink(id: CommandName, network: NetworkState, ends: Readonly<Record<string, number>>): boolean {
   const [from, to] = Object.values(ends) as [number, number];
   const { cuts } = network;
   const poor = (findDegradedDirection(network, from, to) ?? findDegradedDirection(network, to, from)) !== undefined;

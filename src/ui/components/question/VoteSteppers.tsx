@@ -11,11 +11,11 @@ interface Props {
 }
 
 /** More hands than this are in no hall. */
-const MOST = 9999;
+const MAX_HANDS = 9999;
 
 /** A count for each option, tapped or typed. */
 export function VoteSteppers({ options, hands, onSet }: Props) {
-  const set = (option: number, count: number) => onSet(option, Math.max(0, Math.min(MOST, count)));
+  const set = (option: number, count: number) => onSet(option, Math.max(0, Math.min(MAX_HANDS, count)));
   return (
     <ul className={styles.steppers}>
       {options.map((option, i) => {

@@ -6,7 +6,7 @@ import { actions } from '../../store/index.ts';
 import { NarrationText } from '../text/NarrationText.tsx';
 import styles from './rules.module.css';
 
-const words = {
+const labels = {
   rule: (id: string, box: string, section: string) => `${id} · ${box} (${section})`,
   openRule: (id: string) => `Open ${id} in Rules`,
   more: (count: number) => `${count} more ${plural(count, 'rule', 'rules')}`,
@@ -26,14 +26,14 @@ export function FiredRuleCards({ row }: { row: EventRow }) {
       {(open ? fired : fired.slice(0, 1)).map((one, i) => {
         const { id, box, section } = RULES.get(one.rule)!;
         return (
-          <RuleCard key={i} rule={id} title={words.rule(id, box, section)} verdict={one.verdict}>
+          <RuleCard key={i} rule={id} title={labels.rule(id, box, section)} verdict={one.verdict}>
             <NarrationText parts={ruleSentence(one, row)} bullets />
           </RuleCard>
         );
       })}
       {more > 0 && !open && (
         <button type="button" className={styles.more} onClick={() => setOpen(true)}>
-          {words.more(more)}
+          {labels.more(more)}
         </button>
       )}
     </>
@@ -50,7 +50,7 @@ interface CardProps {
 /** What there is to say of a rule; the title leads to it. */
 export const RuleCard = ({ rule, title, verdict, children }: CardProps) => (
   <div className={styles.card} data-verdict={verdict}>
-    <button type="button" className={styles.head} title={words.openRule(rule)} onClick={() => actions.openRule(rule)}>
+    <button type="button" className={styles.head} title={labels.openRule(rule)} onClick={() => actions.openRule(rule)}>
       {title}
     </button>
     <p>{children}</p>

@@ -3,7 +3,7 @@ import { Button } from '../../kit/controls/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { runTitle } from './run-title.ts';
 
-const words = {
+const labels = {
   keep: 'Keep as scenario',
   kept: (name: string) => `Kept as “${name}”. Start or edit it in Scenarios, under Yours.`,
   failed: 'The run could not be kept. Try again in a moment.',
@@ -14,21 +14,21 @@ export function SaveAsScenario() {
   const [said, setSaid] = useState('');
   const keep = () => {
     setSaid('');
-    keepRun().then(setSaid, () => setSaid(words.failed));
+    saveRun().then(setSaid, () => setSaid(labels.failed));
   };
   return (
     <>
-      <Button onClick={keep}>{words.keep}</Button>
+      <Button onClick={keep}>{labels.keep}</Button>
       <p role="status">{said}</p>
     </>
   );
 }
 
 /** The answer says what came of it. */
-async function keepRun(): Promise<string> {
+async function saveRun(): Promise<string> {
   const title = runTitle(useStore.getState());
   const text = await actions.fetchScenarioText(title);
-  if (text === '') return words.failed;
+  if (text === '') return labels.failed;
   const { name, problem } = await actions.addScenario(title, text);
-  return problem || words.kept(name);
+  return problem || labels.kept(name);
 }

@@ -16,7 +16,7 @@ export const Prose = memo(function Prose({ text, plain = false }: { readonly tex
   return parseProse(text, isRule).map((part, i) => <Piece key={i} part={part} plain={plain} />);
 });
 
-function Piece({ part, plain }: { readonly part: Spelt; readonly plain: boolean }) {
+function Piece({ part, plain }: { readonly part: ParsedProse; readonly plain: boolean }) {
   if (typeof part === 'string') return part;
   switch (part.kind) {
     case 'server':
@@ -41,7 +41,7 @@ function Piece({ part, plain }: { readonly part: Spelt; readonly plain: boolean 
   }
 }
 
-type Spelt =
+type ParsedProse =
   | string
   | { readonly kind: 'server'; readonly server: number }
   | { readonly kind: 'term'; readonly term: number }
@@ -55,8 +55,8 @@ const MARKS = /`([^`]+)`|\bS(\d{1,2})\b|\b([Tt]erm )(\d{1,4})\b|\b([A-Z]{2,3}-\d
  * The text of a lesson, taken apart: servers (S3), terms (term 4) and rules (RV-3) are drawn as such.
  * @param isRule of all that looks like the id of a rule only what is one is drawn as one
  */
-export function parseProse(text: string, isRule: (id: string) => boolean): readonly Spelt[] {
-  const parts: Spelt[] = [];
+export function parseProse(text: string, isRule: (id: string) => boolean): readonly ParsedProse[] {
+  const parts: ParsedProse[] = [];
   let rest = 0;
   for (const match of text.matchAll(MARKS)) {
     const [whole, code, server, word, term, rule] = match;

@@ -4,7 +4,7 @@ import type { MessageKind } from '../../../sim/state/types.ts';
 import type { MessageInFlight } from '../../store/index.ts';
 
 /** Its name, or what is shorter. */
-const WORDS: Readonly<Record<MessageKind, string>> = {
+const LABELS: Readonly<Record<MessageKind, string>> = {
   ...STATE_TEXT.names.message,
   voteRequest: 'Vote for me?',
   oldTerm: 'Old term',
@@ -18,7 +18,7 @@ const WORDS: Readonly<Record<MessageKind, string>> = {
 
 /** `count`: entries of an append. */
 export const messageLabel = (kind: MessageKind, count: number): string =>
-  kind === 'append' ? `${WORDS.append} +${count}` : WORDS[kind];
+  kind === 'append' ? `${LABELS.append} +${count}` : LABELS[kind];
 
 const ASKS = { write: 'Client write', read: 'Client read', session: 'Register' } as const;
 

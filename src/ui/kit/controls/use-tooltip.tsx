@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import { lazyComponent } from '../lazy-component.tsx';
 
-const Tip = lazyComponent(async () => (await import('./Tooltip.tsx')).Tip);
+const LazyTooltip = lazyComponent(async () => (await import('./Tooltip.tsx')).Tip);
 
 /** Milliseconds for which a pointer rests before it is told more, and in which it may cross from a control to its tip. */
-const REST = 600;
+const HOVER_DELAY = 600;
 const CROSSING = 150;
 
 /**
@@ -12,7 +12,7 @@ const CROSSING = 150;
  * takes it away. For the eye alone: the control itself has the name. `''` = nothing to tell. Put `handlers` on the
  * control and `tip` beside it.
  */
-export function useTooltip(text: string): { readonly handlers: TipHandlers; readonly tip: ReactNode } {
+export function useTooltip(text: string): { readonly handlers: TooltipHandlers; readonly tip: ReactNode } {
   const [anchor, setAnchor] = useState<Element | null>(null);
   const timer = useRef(0);
   useEffect(() => () => clearTimeout(timer.current), []);
@@ -22,20 +22,26 @@ export function useTooltip(text: string): { readonly handlers: TipHandlers; read
     timer.current = window.setTimeout(() => setAnchor(to), after);
   };
   const hide = () => turn(null, 0);
-  const handlers: TipHandlers = {
-    onPointerEnter: (event) => event.pointerType !== 'touch' && turn(event.currentTarget, REST),
+  const handlers: TooltipHandlers = {
+    onPointerEnter: (event) => event.pointerType !== 'touch' && turn(event.currentTarget, HOVER_DELAY),
     onPointerLeave: () => turn(null, CROSSING),
     onPointerDown: hide,
     onKeyUp: (event) => event.key === 'Tab' && turn(event.currentTarget, 0),
     onBlur: hide,
   };
   const tip = anchor && text !== '' && (
-    <Tip anchor={anchor} text={text} onPointerEnter={() => turn(anchor, 0)} onPointerLeave={hide} onClose={hide} />
+    <LazyTooltip
+      anchor={anchor}
+      text={text}
+      onPointerEnter={() => turn(anchor, 0)}
+      onPointerLeave={hide}
+      onClose={hide}
+    />
   );
   return { handlers, tip };
 }
 
-interface TipHandlers {
+interface TooltipHandlers {
   readonly onPointerEnter: (event: PointerEvent) => void;
   readonly onPointerLeave: () => void;
   readonly onPointerDown: () => void;

@@ -2,9 +2,9 @@
  * Where the focus merely rests: on what was clicked, or on what the page itself gave it to. Whoever led it somewhere by
  * keys means that control with the next key; after a click the next key means the page.
  */
-const resting = new WeakSet<Element>();
+const passivelyFocused = new WeakSet<Element>();
 
-const LEADS = /^(Tab|Arrow.*|Home|End)$/;
+const NAVIGATION_KEYS = /^(Tab|Arrow.*|Home|End)$/;
 const FOCUSABLE = 'button, a, input, summary, [tabindex]';
 
 /** Begins to watch; the answer ends it. */
@@ -15,15 +15,15 @@ export function trackPassiveFocus(): () => void {
     by = 'pointer';
     // It may have the focus already.
     const control = target instanceof Element && target.closest(FOCUSABLE);
-    if (control) resting.add(control);
+    if (control) passivelyFocused.add(control);
   };
   // A label gives the focus on only after its click.
   const release = () => void setTimeout(() => (by = 'nothing'));
-  const type = ({ key }: KeyboardEvent) => void (by = LEADS.test(key) ? 'key' : 'nothing');
+  const type = ({ key }: KeyboardEvent) => void (by = NAVIGATION_KEYS.test(key) ? 'key' : 'nothing');
   const note = ({ target }: FocusEvent) => {
     if (!(target instanceof Element)) return;
-    if (by === 'pointer') resting.add(target);
-    if (by === 'key') resting.delete(target);
+    if (by === 'pointer') passivelyFocused.add(target);
+    if (by === 'key') passivelyFocused.delete(target);
   };
   const controller = new AbortController();
   const early = { capture: true, signal: controller.signal };
@@ -36,11 +36,11 @@ export function trackPassiveFocus(): () => void {
 
 export const hasPassiveFocus = (element: Element): boolean => {
   const control = element.closest(FOCUSABLE);
-  return control !== null && resting.has(control);
+  return control !== null && passivelyFocused.has(control);
 };
 
 /** Gives the focus to where the reader has not led it. */
 export function focusPassively(element: HTMLElement | null): void {
   element?.focus();
-  if (element) resting.add(element);
+  if (element) passivelyFocused.add(element);
 }

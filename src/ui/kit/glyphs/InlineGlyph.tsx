@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import styles from './glyphs.module.css';
 
-interface IconProps {
+interface InlineGlyphProps {
   /** Height and width in pixels. */
   readonly size: number;
   /** A name for those who cannot see it; without one the picture is decoration. */
@@ -12,7 +12,7 @@ interface IconProps {
 }
 
 /** A glyph, drawn around (0, 0), as an inline picture of its own. */
-export function InlineGlyph({ size, label, reach, children }: IconProps) {
+export function InlineGlyph({ size, label, reach, children }: InlineGlyphProps) {
   return (
     <svg
       className={styles.icon}

@@ -8,7 +8,7 @@ import { NoteForm } from './DialogField.tsx';
 import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
-const w = dialogText.bookmarks;
+const labels = dialogText.bookmarks;
 
 /** The moments that the reader has marked, to go back to and to name. */
 export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
@@ -17,8 +17,8 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
   const [edited, setEdited] = useState(0);
   const name = (id: number, note: string, at: number) => (edited === id ? '' : bookmarkName(note, at));
   return (
-    <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>
-      {bookmarks.length === 0 && <p>{w.none}</p>}
+    <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
+      {bookmarks.length === 0 && <p>{labels.none}</p>}
       <ul className={styles.list}>
         {[...bookmarks]
           .sort((a, b) => a.moment.now - b.moment.now)
@@ -33,15 +33,15 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
               >
                 <span className={styles.time}>{formatClock(moment.now)}</span>
                 {name(id, note, moment.now)}
-                {several && <span className={styles.when}>{w.inBranch(branch)}</span>}
+                {several && <span className={styles.when}>{labels.inBranch(branch)}</span>}
               </Button>
               <Button onClick={() => setEdited(edited === id ? 0 : id)} aria-expanded={edited === id}>
-                {w.rename}
+                {labels.rename}
               </Button>
-              <Button onClick={() => actions.removeBookmark(id)}>{w.remove}</Button>
+              <Button onClick={() => actions.removeBookmark(id)}>{labels.remove}</Button>
               {edited === id && (
                 <NoteForm
-                  label={w.note}
+                  label={labels.note}
                   initial={note}
                   onCancel={() => setEdited(0)}
                   onDone={(text) => {
@@ -56,7 +56,7 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
       <div className={styles.foot}>
         <SaveAsScenario />
         <Button look="primary" onClick={() => actions.addBookmark()}>
-          {w.add}
+          {labels.add}
         </Button>
       </div>
     </Dialog>

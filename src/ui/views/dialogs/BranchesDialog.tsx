@@ -7,7 +7,7 @@ import { NoteForm } from './DialogField.tsx';
 import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
-const w = dialogText.branches;
+const labels = dialogText.branches;
 
 /** All futures of the run: to look at, compare, name and delete, where there is no room for them above the timeline. */
 export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
@@ -22,7 +22,7 @@ export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
     act();
   };
   return (
-    <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
       <ul ref={list} className={styles.list}>
         {branches.map((branch) => {
           const { id } = branch;
@@ -45,11 +45,11 @@ export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
                   aria-pressed={id === comparing}
                   onClick={then(() => actions.compareWith(id === comparing ? 0 : id))}
                 >
-                  {w.compare}
+                  {labels.compare}
                 </Button>
               )}
               <Button aria-expanded={edited === id} onClick={() => setEdited(edited === id ? 0 : id)}>
-                {w.rename}
+                {labels.rename}
               </Button>
               <Button
                 unavailable={stays !== ''}
@@ -57,11 +57,11 @@ export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
                 aria-description={stays || undefined}
                 onClick={() => remove(id)}
               >
-                {w.remove}
+                {labels.remove}
               </Button>
               {edited === id && (
                 <NoteForm
-                  label={w.name}
+                  label={labels.name}
                   initial={branchName(branch)}
                   onCancel={() => setEdited(0)}
                   onDone={(text) => {

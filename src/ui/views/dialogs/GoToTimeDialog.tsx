@@ -7,7 +7,7 @@ import { DialogField } from './DialogField.tsx';
 import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
-const w = dialogText.goTo;
+const labels = dialogText.goTo;
 
 /** To a time of what is known, or on to a later one. */
 export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
@@ -21,17 +21,17 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
   const offered = useStore((state) => state.manual) ? -1 : beyond;
   const go = () => {
     const at = parseTypedTime(text);
-    if (Number.isNaN(at)) return setProblem(w.noTime);
+    if (Number.isNaN(at)) return setProblem(labels.noTime);
     // Three decimals are all that is shown of the end: what is typed may round it up.
     if (at > end + 1000) {
       setBeyond(at);
-      return setProblem(w.beyond(formatClock(end)));
+      return setProblem(labels.beyond(formatClock(end)));
     }
     onClose();
     actions.seek(Math.min(at, end));
   };
   return (
-    <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -39,8 +39,8 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
         }}
       >
         <DialogField
-          label={w.time}
-          note={w.note(formatClock(end))}
+          label={labels.time}
+          note={labels.note(formatClock(end))}
           first
           value={text}
           problem={problem}
@@ -59,11 +59,11 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
                 actions.runTo(offered);
               }}
             >
-              {w.runOn(formatClock(offered))}
+              {labels.runOn(formatClock(offered))}
             </Button>
           )}
           <Button look="primary" type="submit">
-            {w.go}
+            {labels.go}
           </Button>
         </div>
       </form>

@@ -10,15 +10,15 @@ import { formatClock } from '../../../narration/core/numbers.ts';
 import type {
   LinearizabilityConflict,
   LinearizabilityResult,
-  CheckedTimeRange as Times,
+  CheckedTimeRange,
 } from '../../../history/client-verdict.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { DialogField } from './DialogField.tsx';
 import { parseTypedTime } from './GoToTimeDialog.tsx';
-import { dialogText as shared } from './text.ts';
+import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
-const words = {
+const labels = {
   title: 'Check a stretch of the history',
   how: 'One wrong answer spoils a history for good. The answers within a stretch can be judged by themselves. Earlier writes still count: they made the values.',
   from: 'From',
@@ -27,7 +27,7 @@ const words = {
   ahead: (now: number) => `The present is at ${formatClock(now)} s. Answers after it are not checked.`,
   backwards: 'It must not end before it begins.',
   failed: 'It could not be checked. Try again.',
-  between: ({ from, to }: Times) => `From ${formatClock(from)} to ${formatClock(to)} s:`,
+  between: ({ from, to }: CheckedTimeRange) => `From ${formatClock(from)} to ${formatClock(to)} s:`,
   found: { linearizable: 'linearizable.', notLinearizable: 'not linearizable.', undecided: 'undecided.' },
 } as const;
 
@@ -45,7 +45,7 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
   });
   const [problems, setProblems] = useState<Partial<Texts>>({});
   const [checked, setChecked] = useState<{
-    readonly times: Times;
+    readonly times: CheckedTimeRange;
     readonly finding: LinearizabilityResult | null;
   } | null>(null);
   const check = async (event: FormEvent) => {
@@ -62,13 +62,13 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
   };
   const finding = checked?.finding;
   return (
-    <Dialog title={words.title} closeLabel={shared.close} onClose={onClose}>
-      <p>{words.how}</p>
+    <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
+      <p>{labels.how}</p>
       <form className={styles.stretch} onSubmit={(event) => void check(event)}>
         {ENDS.map((end) => (
           <DialogField
             key={end}
-            label={words[end]}
+            label={labels[end]}
             first={end === 'from'}
             value={texts[end]}
             problem={problems[end] ?? ''}
@@ -78,21 +78,22 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
         ))}
         <div className={styles.foot}>
           <Button look="primary" type="submit">
-            {words.check}
+            {labels.check}
           </Button>
         </div>
       </form>
       <p role="status" className={styles.label}>
-        {checked && (finding ? `${words.between(checked.times)} ${words.found[finding.kind]}` : words.failed)}
+        {checked && (finding ? `${labels.between(checked.times)} ${labels.found[finding.kind]}` : labels.failed)}
       </p>
       {finding?.kind === 'notLinearizable' && <Conflict conflict={finding.conflict} />}
     </Dialog>
   );
 }
 
-function problemsOf({ from, to }: Times, now: number): Partial<Texts> {
-  const problemOf = (at: number): string => (Number.isNaN(at) ? shared.goTo.noTime : at > now ? words.ahead(now) : '');
-  return { from: problemOf(from), to: problemOf(to) || (to < from ? words.backwards : '') };
+function problemsOf({ from, to }: CheckedTimeRange, now: number): Partial<Texts> {
+  const problemOf = (at: number): string =>
+    Number.isNaN(at) ? dialogText.goTo.noTime : at > now ? labels.ahead(now) : '';
+  return { from: problemOf(from), to: problemOf(to) || (to < from ? labels.backwards : '') };
 }
 
 function Conflict({ conflict }: { readonly conflict: LinearizabilityConflict }) {

@@ -13,10 +13,10 @@ import { actions, MAX_SERVER_ID, useStore } from '../../store/index.ts';
 import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
-const w = dialogText.members;
-const PLACES = (['voter', 'learner', 'none'] satisfies MemberKind[]).map((value) => ({
+const labels = dialogText.members;
+const MEMBER_KINDS = (['voter', 'learner', 'none'] satisfies MemberKind[]).map((value) => ({
   value,
-  label: w.places[value],
+  label: labels.places[value],
 }));
 /** New servers that can be chosen besides those there are. */
 const MORE = 2;
@@ -41,15 +41,15 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
     else setProblem(refusal);
   };
   return (
-    <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>
+    <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
       <ul ref={beginsAtFirst} className={styles.members}>
         {range(1, last + 1).map((id) => (
           <li key={id}>
             <b>S{id}</b>
-            <span>{id > size && w.isNew}</span>
+            <span>{id > size && labels.isNew}</span>
             <ToggleGroup
-              label={w.server(id, id > size)}
-              choices={PLACES}
+              label={labels.server(id, id > size)}
+              choices={MEMBER_KINDS}
               value={memberKindOf(wanted, id)}
               onChange={(place) => {
                 setWanted(withMemberKind(wanted, id, place));
@@ -68,9 +68,9 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
         </p>
       )}
       <div className={styles.foot}>
-        <Button onClick={onClose}>{w.cancel}</Button>
+        <Button onClick={onClose}>{labels.cancel}</Button>
         <Button look="primary" unavailable={!verdict.isPossible} onClick={() => void confirm()}>
-          {w.confirm}
+          {labels.confirm}
         </Button>
       </div>
     </Dialog>

@@ -2,13 +2,13 @@ import { useEffect } from 'react';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 import { Button, Dialog } from '../../kit/controls/index.ts';
 import { formatClock, formatCount, formatSpan } from '../../../narration/core/numbers.ts';
-import type { OperationBar, ReadModeComparison as Compared, ReadModeOutcome } from '../../../history/client-verdict.ts';
+import type { OperationBar, ReadModeComparison, ReadModeOutcome } from '../../../history/client-verdict.ts';
 import { actions, catalog } from '../../store/index.ts';
 import { LINEARIZABILITY, CheckMark } from '../side-panel/safety/SafetyStrip.tsx';
-import { dialogText as shared } from './text.ts';
+import { dialogText } from './text.ts';
 import styles from './ReadModesDialog.module.css';
 
-const words = {
+const labels = {
   title: 'Six ways to read, in this run',
   waiting: 'The run is played again with each way…',
   tooLong: 'This run is too long to be played six times. Go to an earlier moment.',
@@ -37,22 +37,30 @@ export function ReadModesDialog({ onClose }: { readonly onClose: () => void }) {
   const answer = useWorkerQuery(actions.fetchReadModeComparison, true);
   const compared = answer?.compared;
   return (
-    <Dialog title={words.title} closeLabel={shared.close} onClose={onClose} className={styles.dialog}>
-      <p role="status">{answer === undefined ? words.waiting : compared ? words.how(compared.until) : words.tooLong}</p>
+    <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose} className={styles.dialog}>
+      <p role="status">
+        {answer === undefined ? labels.waiting : compared ? labels.how(compared.until) : labels.tooLong}
+      </p>
       {compared && <Table compared={compared} onClose={onClose} />}
     </Dialog>
   );
 }
 
-function Table({ compared: { read, ways }, onClose }: { readonly compared: Compared; readonly onClose: () => void }) {
+function Table({
+  compared: { read, ways },
+  onClose,
+}: {
+  readonly compared: ReadModeComparison;
+  readonly onClose: () => void;
+}) {
   return (
     <>
       <table className={styles.table}>
         <thead>
           <tr>
-            <th scope="col">{words.way}</th>
-            <th scope="col">{read ? words.read(read) : words.reads}</th>
-            <th scope="col">{words.verdict}</th>
+            <th scope="col">{labels.way}</th>
+            <th scope="col">{read ? labels.read(read) : labels.reads}</th>
+            <th scope="col">{labels.verdict}</th>
             <td />
           </tr>
         </thead>
@@ -72,15 +80,15 @@ function Table({ compared: { read, ways }, onClose }: { readonly compared: Compa
                 {read ? <OneRead read={outcome.read!} /> : <AllReads outcome={outcome} />}
                 <td>
                   <span className={styles.verdict}>
-                    <CheckMark holds={LINEARIZABILITY[verdict].holds} /> <span>{words.verdicts[verdict]}</span>
+                    <CheckMark holds={LINEARIZABILITY[verdict].holds} /> <span>{labels.verdicts[verdict]}</span>
                   </span>
                 </td>
                 <td>
                   {isShown ? (
-                    words.shown
+                    labels.shown
                   ) : (
-                    <Button aria-label={words.replayHow(how)} onClick={replay}>
-                      {words.replay}
+                    <Button aria-label={labels.replayHow(how)} onClick={replay}>
+                      {labels.replay}
                     </Button>
                   )}
                 </td>
@@ -89,20 +97,20 @@ function Table({ compared: { read, ways }, onClose }: { readonly compared: Compa
           })}
         </tbody>
       </table>
-      <p className={styles.note}>{words.note}</p>
+      <p className={styles.note}>{labels.note}</p>
     </>
   );
 }
 
 const OneRead = ({ read }: { readonly read: OperationBar }) => (
   <td data-stale={read.stale}>
-    <b>{read.outcome === 'done' ? words.gets(read) : words.noAnswer}</b>{' '}
-    {read.outcome === 'done' && <small>{words.after(read)}</small>}
+    <b>{read.outcome === 'done' ? labels.gets(read) : labels.noAnswer}</b>{' '}
+    {read.outcome === 'done' && <small>{labels.after(read)}</small>}
   </td>
 );
 
 const AllReads = ({ outcome }: { readonly outcome: ReadModeOutcome }) => (
   <td data-stale={outcome.stale > 0 || undefined}>
-    <b>{words.answered(outcome)}</b> {outcome.wait !== null && <small>{words.wait(outcome.wait)}</small>}
+    <b>{labels.answered(outcome)}</b> {outcome.wait !== null && <small>{labels.wait(outcome.wait)}</small>}
   </td>
 );

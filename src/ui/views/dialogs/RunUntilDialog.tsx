@@ -14,7 +14,7 @@ import { DialogField } from './DialogField.tsx';
 import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
-const w = dialogText.runUntil;
+const labels = dialogText.runUntil;
 type Params = OfferedCondition['params'];
 
 const questionOf = (condition: OfferedCondition, args?: CommandArgs) =>
@@ -32,8 +32,8 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
     else actions.openModelChecker({ question: questionOf(condition, args) });
   };
   return (
-    <Dialog title={w.title} closeLabel={dialogText.close} onClose={onClose}>
-      {!presenting && <ToggleGroup label={w.where} choices={w.scopes} value={scope} onChange={setScope} />}
+    <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
+      {!presenting && <ToggleGroup label={labels.where} choices={labels.scopes} value={scope} onChange={setScope} />}
       <ul className={styles.conditions}>
         {conditions.map((condition, i) => (
           <li key={condition.id}>
@@ -48,7 +48,7 @@ export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
             </button>
             {open === condition.id && (
               <Form
-                verb={scope === 'this' ? w.run : w.search}
+                verb={scope === 'this' ? labels.run : labels.search}
                 params={condition.params}
                 onRun={(args) => run(condition, args)}
               />
@@ -76,7 +76,7 @@ function Form(props: { readonly verb: string; readonly params: Params; readonly 
       else {
         const figure = value.trim() === '' ? Number.NaN : Number(value) * (param.type === 'duration' ? 1000 : 1);
         if (param.type === 'integer' && !(Number.isInteger(figure) && figure >= param.min && figure <= param.max))
-          return setProblem({ name: param.name, text: w.outside(param.label, param.min, param.max) });
+          return setProblem({ name: param.name, text: labels.outside(param.label, param.min, param.max) });
         args[param.name] = figure;
       }
     }

@@ -61,13 +61,13 @@ export function EditorActions({ text, isSound, onSave, onSay, onJump }: Props) {
         />
         <Button type="submit">{editorText.save}</Button>
       </form>
-      <Rehearsal key={text} text={text} isSound={isSound} onJump={onJump} />
+      <ScenarioTest key={text} text={text} isSound={isSound} onJump={onJump} />
     </section>
   );
 }
 
 /** Plays the text and tells what is not as it expects. Another text is not checked yet. */
-function Rehearsal({ text, isSound, onJump }: Pick<Props, 'text' | 'isSound' | 'onJump'>) {
+function ScenarioTest({ text, isSound, onJump }: Pick<Props, 'text' | 'isSound' | 'onJump'>) {
   const [isPlaying, setPlaying] = useState(false);
   /** Null until it was played to its end. */
   const [failures, setFailures] = useState<readonly TextProblem[] | null>(null);

@@ -35,9 +35,9 @@ export function EditorSources(props: {
 }
 
 /** Characters of the longest text that is taken. */
-const MOST = 1_000_000;
+const MAX_FILE_SIZE = 1_000_000;
 
-type Brought =
+type ImportedFile =
   | { readonly kind: 'scenario'; readonly name: string; readonly text: string }
   /** It can be read, and what it says is no scenario; `line`: the first one with a problem, as it stands there. */
   | {
@@ -50,14 +50,14 @@ type Brought =
   | { readonly kind: 'unreadable'; readonly sentence: string };
 
 /** A file that somebody brings. */
-export async function readScenarioFile(file: File): Promise<Brought> {
+export async function readScenarioFile(file: File): Promise<ImportedFile> {
   const { name } = file;
-  if (file.size > 4 * MOST) return { kind: 'unreadable', sentence: editorText.tooLarge(name) };
+  if (file.size > 4 * MAX_FILE_SIZE) return { kind: 'unreadable', sentence: editorText.tooLarge(name) };
   try {
     const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
     if (!decoded.ok) return { kind: 'unreadable', sentence: editorText.notText(name, decoded.problem) };
     const { text } = decoded;
-    if (text.length > MOST) return { kind: 'unreadable', sentence: editorText.tooLarge(name) };
+    if (text.length > MAX_FILE_SIZE) return { kind: 'unreadable', sentence: editorText.tooLarge(name) };
     const [first] = await actions.checkScenario(text);
     if (first === undefined) return { kind: 'scenario', name, text };
     const line = (text.split('\n')[first.line - 1] ?? '').trim();

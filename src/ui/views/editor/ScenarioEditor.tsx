@@ -12,7 +12,7 @@ import { editorText } from './text.ts';
 import styles from './ScenarioEditor.module.css';
 
 /** What came of the last thing that was done. */
-interface Saying {
+interface StatusMessage {
   readonly tone: 'good' | 'problem';
   readonly sentence: string;
   readonly more?: ReactNode;
@@ -28,8 +28,8 @@ export function ScenarioEditor() {
   const draft = useDraft();
   const problems = useProblems(draft.text);
   const kept = useSavedScenarios();
-  const [saying, setSaying] = useState<Saying | null>(null);
-  const say = (tone: Saying['tone'], sentence: string, more?: ReactNode) => setSaying({ tone, sentence, more });
+  const [saying, setSaying] = useState<StatusMessage | null>(null);
+  const say = (tone: StatusMessage['tone'], sentence: string, more?: ReactNode) => setSaying({ tone, sentence, more });
 
   const put = (text: string, sentence: string) => {
     draft.replace(text);

@@ -7,7 +7,7 @@ import { Button } from '../../kit/controls/index.ts';
 import { actions } from '../../store/index.ts';
 
 let waiting: File | null = null;
-let taker: ((file: File) => void) | null = null;
+let subscriber: ((file: File) => void) | null = null;
 
 /** Listens until the answer is called. */
 export function watchFileDrops(): () => void {
@@ -38,7 +38,7 @@ async function openFile(file: File): Promise<void> {
 
 /** To the editor, which is opened for it where it is not yet. */
 export function openFileInEditor(file: File): void {
-  if (taker) taker(file);
+  if (subscriber) subscriber(file);
   else {
     waiting = file;
     actions.setPage('editor');
@@ -47,11 +47,11 @@ export function openFileInEditor(file: File): void {
 
 /** Takes the file that waits, and each one from now on until the answer is called. */
 export function subscribeToImportedFiles(take: (file: File) => void): () => void {
-  taker = take;
+  subscriber = take;
   if (waiting) take(waiting);
   waiting = null;
   return () => {
-    taker = null;
+    subscriber = null;
   };
 }
 

@@ -5,7 +5,7 @@ import { actions, type State, useStore } from '../../store/index.ts';
 import settings from './Settings.module.css';
 import styles from '../../components/headline/Headline.module.css';
 import { headlineBarText } from './text.ts';
-import { SpaceTimeToolbar as DiagramTools } from '../spacetime/SpaceTimeToolbar.tsx';
+import { SpaceTimeToolbar } from '../spacetime/SpaceTimeToolbar.tsx';
 
 const PANEL = 'settings-panel';
 
@@ -63,7 +63,7 @@ export function Navigation() {
       <Offer name="present" className={styles.beside} />
       {spaceTime ? (
         <span className={styles.diagramTools}>
-          <DiagramTools headline />
+          <SpaceTimeToolbar headline />
         </span>
       ) : (
         <Offer name="newRun" className={cx(styles.wide, styles.strong)} />

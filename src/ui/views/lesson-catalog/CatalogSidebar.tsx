@@ -3,10 +3,10 @@ import { Button } from '../../kit/controls/index.ts';
 import { actions, type LessonProgress, type Syllabus } from '../../store/index.ts';
 import { SearchField } from '../../components/page/SearchField.tsx';
 import { SidebarRow } from '../../components/page/SidebarRow.tsx';
-import { pageText as common } from '../../components/page/text.ts';
+import { pageText } from '../../components/page/text.ts';
 import { type CatalogSelection, lessonMatches } from './groups.ts';
 import { countCompletedLessons } from './LessonProgressBar.tsx';
-import { startTour, tourText as tourWords } from '../../components/tour/first-visit.ts';
+import { startTour, tourText } from '../../components/tour/first-visit.ts';
 import { lessonCatalogText } from './text.ts';
 import styles from '../../components/page/Sidebar.module.css';
 
@@ -62,7 +62,7 @@ export function CatalogSidebar(props: Props) {
             <SidebarRow
               key={id}
               title={title}
-              count={common.minutes(minutes)}
+              count={pageText.minutes(minutes)}
               name={lessonCatalogText.planName(title, minutes)}
               isChosen={isChosen('plan', id)}
               onChoose={() => onChoose({ kind: 'plan', id })}
@@ -74,7 +74,7 @@ export function CatalogSidebar(props: Props) {
         <Button onClick={() => actions.setPage('quiz')}>{lessonCatalogText.quiz}</Button>
         <Button onClick={() => actions.setPage('experiment')}>{lessonCatalogText.experiment}</Button>
         <Button onClick={() => actions.setPage('game')}>{lessonCatalogText.game}</Button>
-        <Button onClick={startTour}>{tourWords.tour}</Button>
+        <Button onClick={startTour}>{tourText.tour}</Button>
       </div>
     </nav>
   );

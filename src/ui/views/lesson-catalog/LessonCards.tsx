@@ -4,7 +4,7 @@ import { Button, cx, icons } from '../../kit/controls/index.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { LessonProgress } from '../../store/index.ts';
 import { HighlightedText } from '../../components/page/SearchField.tsx';
-import { pageText as common } from '../../components/page/text.ts';
+import { pageText } from '../../components/page/text.ts';
 import type { LessonCardGroup } from './groups.ts';
 import { LessonProgressBar, countCompletedLessons, completionOf } from './LessonProgressBar.tsx';
 import { presentLesson, restartLesson, startOrResumeLesson } from './lesson-actions.ts';
@@ -31,7 +31,7 @@ export function LessonCards({ group, numberOf, progress, open, terms, onOpen }: 
         <h2 id={`lessons-${id}`}>{title}</h2>
         <span className={cards.count}>
           {minutes === undefined
-            ? common.done(countCompletedLessons(lessons, progress), lessons.length)
+            ? pageText.done(countCompletedLessons(lessons, progress), lessons.length)
             : lessonCatalogText.inPlan(
                 lessons.length,
                 minutes,
@@ -123,8 +123,8 @@ function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardPro
               <HighlightedText text={title} terms={terms} />
             </b>
             <span id={`${own}-minutes`} className={cards.minutes}>
-              <span aria-hidden="true">{common.minutes(minutes)}</span>
-              <span className="visually-hidden">{common.minutesName(minutes)}</span>
+              <span aria-hidden="true">{pageText.minutes(minutes)}</span>
+              <span className="visually-hidden">{pageText.minutesName(minutes)}</span>
             </span>
           </span>
           <span id={`${own}-about`} className={cards.about}>
@@ -132,7 +132,7 @@ function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardPro
               <HighlightedText text={goal} terms={terms} />
             </span>
             <span className={cards.misconception}>
-              <b>{common.manyThink}</b> <HighlightedText text={misconception} terms={terms} />
+              <b>{pageText.manyThink}</b> <HighlightedText text={misconception} terms={terms} />
             </span>
             <LessonProgressBar standing={standing} />
           </span>

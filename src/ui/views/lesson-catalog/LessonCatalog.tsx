@@ -24,7 +24,7 @@ export function LessonCatalog() {
   const [syllabus, again] = useLoaded(actions.fetchSyllabus);
   const sentence = syllabus ? lessonCatalogText.sentence(syllabus.lessons.length, syllabus.parts.length) : '';
   return (
-    <OverlayPage title={lessonCatalogText.title} sentence={sentence} navigation={<Others />}>
+    <OverlayPage title={lessonCatalogText.title} sentence={sentence} navigation={<OtherPages />}>
       {syllabus ? (
         <Course syllabus={syllabus} />
       ) : (
@@ -38,7 +38,7 @@ export function LessonCatalog() {
   );
 }
 
-function Others() {
+function OtherPages() {
   return (
     <>
       <Button look="headline" className={page.roomy} onClick={toLibrary}>
@@ -114,7 +114,7 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
             <p role="status" className="visually-hidden">
               {terms.length > 0 && lessonCatalogText.hits(hits.length)}
             </p>
-            {terms.length === 0 && <GoOn lessons={lessons} progress={progress} />}
+            {terms.length === 0 && <SuggestionButton lessons={lessons} progress={progress} />}
             <CardList onMove={(id) => openLesson(id, true)}>
               {groups.map((group) => (
                 <LessonCards
@@ -153,7 +153,7 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
 }
 
 /** The one thing to do now. */
-function GoOn({ lessons, progress }: Pick<Syllabus, 'lessons'> & { readonly progress: LessonProgress }) {
+function SuggestionButton({ lessons, progress }: Pick<Syllabus, 'lessons'> & { readonly progress: LessonProgress }) {
   const ahead = suggestNextLesson(lessons, progress);
   if (!ahead) return null;
   const { kind, lesson, step } = ahead;

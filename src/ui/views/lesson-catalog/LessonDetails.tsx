@@ -3,7 +3,7 @@ import { Button, icons } from '../../kit/controls/index.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { LessonProgress } from '../../store/index.ts';
 import { asSentence, CopyLink, Fact, TeacherNote } from '../../components/page/card-details.tsx';
-import { pageText as common } from '../../components/page/text.ts';
+import { pageText } from '../../components/page/text.ts';
 import { PreviewPicture } from '../../components/scenario-preview/PreviewPicture.tsx';
 import { usePreview } from '../../components/scenario-preview/use-preview.ts';
 import { LessonProgressBar, completionOf } from './LessonProgressBar.tsx';
@@ -50,7 +50,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
         </p>
         <dl>
           <Fact term={lessonCatalogText.goal} text={asSentence(goal)} />
-          {misconception !== '' && <Fact term={common.manyThink} text={asSentence(misconception)} />}
+          {misconception !== '' && <Fact term={pageText.manyThink} text={asSentence(misconception)} />}
           <Fact
             term={lessonCatalogText.inIt}
             text={asSentence(lessonCatalogText.counts(steps.length, predictions.length, tasks.length))}

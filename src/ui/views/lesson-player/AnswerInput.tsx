@@ -4,7 +4,7 @@ import { type ReactNode, useEffect } from 'react';
 import { Button } from '../../kit/controls/index.ts';
 import { MessageGlyph } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
-import type { AnswerPrompt as Asked } from '../../../content/lessons/types.ts';
+import type { AnswerPrompt } from '../../../content/lessons/types.ts';
 import { actions, type Selection, useStore, type State } from '../../store/index.ts';
 import {
   isSameMessageRef,
@@ -14,7 +14,7 @@ import {
   toggleServerInAnswer,
 } from '../../components/question/answers.ts';
 import { OptionCards } from '../../components/question/OptionCards.tsx';
-import { questionText as asking } from '../../components/question/text.ts';
+import { questionText } from '../../components/question/text.ts';
 import { inFlightMessageLabel } from '../../components/text/message-labels.ts';
 import { LogAnswerField, NumberAnswerField } from './typed-answers.tsx';
 import { lessonPlayerText } from './text.ts';
@@ -23,7 +23,7 @@ import styles from './AnswerInput.module.css';
 const selectDraft = ({ lesson }: State) => lesson?.draft ?? null;
 const selectSize = (state: State) => state.size;
 
-export function AnswerInput({ prompt, lettered }: { readonly prompt: Asked; readonly lettered: boolean }) {
+export function AnswerInput({ prompt, lettered }: { readonly prompt: AnswerPrompt; readonly lettered: boolean }) {
   usePicking(prompt);
   const draft = useStore(selectDraft);
   switch (prompt.kind) {
@@ -50,7 +50,7 @@ const NONE: Selection = { kind: 'none' };
  * Whatever the reader selects on the picture, by pointer or by key, while it is asked for is the answer. It is taken out
  * of the selection, so that the next click on it is another one.
  */
-function usePicking(prompt: Asked): void {
+function usePicking(prompt: AnswerPrompt): void {
   useEffect(() => {
     if (useStore.getState().selection.kind !== 'none') actions.select(NONE);
     return useStore.subscribe(({ selection }, before) => {
@@ -59,7 +59,7 @@ function usePicking(prompt: Asked): void {
   }, [prompt]);
 }
 
-function pick(prompt: Asked, selection: Selection): boolean {
+function pick(prompt: AnswerPrompt, selection: Selection): boolean {
   const { messages } = useStore.getState();
   if (prompt.kind === 'server' && selection.kind === 'server') {
     chooseServer(selection.server, allowsSeveralServers(prompt));
@@ -84,7 +84,7 @@ function Things(props: { readonly how: string; readonly inRow?: boolean; readonl
   return (
     <>
       <p className={styles.how}>{props.how}</p>
-      <div role="group" aria-label={asking.options} className={props.inRow ? styles.row : styles.column}>
+      <div role="group" aria-label={questionText.options} className={props.inRow ? styles.row : styles.column}>
         {props.children}
       </div>
     </>

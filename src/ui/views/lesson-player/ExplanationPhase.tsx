@@ -5,7 +5,7 @@ import { formatClock, sentenceOf } from '../../../narration/index.ts';
 import { actions, useStore, type OpenLesson } from '../../store/index.ts';
 import { answerText, correctAnswerText } from '../../components/question/answers.ts';
 import { MisconceptionNote, AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
-import { questionText as asking } from '../../components/question/text.ts';
+import { questionText } from '../../components/question/text.ts';
 import { FiredRuleCards } from '../../components/rules/FiredRuleCards.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
 import { NarrationText } from '../../components/text/NarrationText.tsx';
@@ -72,7 +72,7 @@ function Outcome({ open: { position, grade }, question }: AnsweredProps) {
   const right = grade?.right ?? false;
   return (
     <>
-      <h3 className={styles.ask}>{right ? asking.right : asking.wrong}</h3>
+      <h3 className={styles.ask}>{right ? questionText.right : questionText.wrong}</h3>
       {/* First, so that it is in sight however long the answers are. */}
       {!right && itWas}
       <AnswerVerdict right={right} label={lessonPlayerText.youSaid} text={answerText(answer, question)} />

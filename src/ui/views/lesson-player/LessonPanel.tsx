@@ -6,8 +6,8 @@ import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { optionText } from '../../../formats/multiple-choice.ts';
 import { answerText, correctAnswerText } from '../../components/question/answers.ts';
 import { selectLesson, currentLessonStep } from '../../components/question/lesson-selectors.ts';
-import { questionText as asking } from '../../components/question/text.ts';
-import { proseToPlainText, proseText as around } from '../../components/text/Prose.tsx';
+import { questionText } from '../../components/question/text.ts';
+import { proseToPlainText, proseText } from '../../components/text/Prose.tsx';
 import { BranchComparison } from '../side-panel/inspect/BranchComparison.tsx';
 import { AnsweredPhase, QuestionPhase, PlayingPhase, ObservationPhase } from './question-phases.tsx';
 import { StepClaims } from './StepClaims.tsx';
@@ -66,7 +66,7 @@ function Opened({ open }: { readonly open: OpenLesson }) {
           </Phase>
         </div>
       </div>
-      <Spoken open={open} />
+      <Announcement open={open} />
     </aside>
   );
 }
@@ -96,7 +96,7 @@ function RuleCard() {
   const rule = id === '' ? undefined : RULES.get(id);
   if (!rule) return null;
   return (
-    <section className={styles.rule} aria-live="polite" aria-label={around.openRule(rule.id)}>
+    <section className={styles.rule} aria-live="polite" aria-label={proseText.openRule(rule.id)}>
       <div>
         <h3>{lessonPlayerText.rule(rule.id, rule.section)}</h3>
         <p>{rule.line}</p>
@@ -109,7 +109,7 @@ function RuleCard() {
 }
 
 /** What a step says, once and politely, to whoever cannot see the panel. */
-function Spoken({ open }: { readonly open: OpenLesson }) {
+function Announcement({ open }: { readonly open: OpenLesson }) {
   return (
     <p role="status" className="visually-hidden">
       {proseToPlainText(lessonAnnouncement(open))}
@@ -155,8 +155,8 @@ export function lessonAnnouncement(open: OpenLesson): string {
       const was = `${lessonPlayerText.itWas}: ${withPeriod(correctAnswerText(question.prompt))}`;
       if (grade === null) return `${was} ${question.because}`;
       return wrong === null
-        ? `${asking.right}. ${question.because}`
-        : `${asking.wrong}. ${said} ${was} ${asking.behind} ${wrong.misconception} ${wrong.because} ${question.because}`;
+        ? `${questionText.right}. ${question.because}`
+        : `${questionText.wrong}. ${said} ${was} ${questionText.behind} ${wrong.misconception} ${wrong.because} ${question.because}`;
     }
     case 'ended':
       if (question?.ungraded) return `${kicker} ${lessonPlayerText.notTold} ${lessonPlayerText.tryIt}`;

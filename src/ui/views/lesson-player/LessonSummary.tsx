@@ -7,7 +7,7 @@ import { useLoaded } from '../../components/page/OverlayPage.tsx';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { useSyllabus } from '../../components/question/use-syllabus.ts';
 import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
-import { questionText as asking } from '../../components/question/text.ts';
+import { questionText } from '../../components/question/text.ts';
 import { Prose } from '../../components/text/Prose.tsx';
 import { StepFooter, type LessonPhaseProps } from './StepFooter.tsx';
 import { lessonPlayerText } from './text.ts';
@@ -31,7 +31,7 @@ export function LessonSummary({ open: { lesson, fromScenario }, children }: Less
   return (
     <>
       {/* First, so that all its answers are in sight on the screen of a laptop. */}
-      {!fromScenario && <AskedAgain own={lesson.quiz} />}
+      {!fromScenario && <ReviewQuestions own={lesson.quiz} />}
       {lesson.goal !== '' && (
         <p className={styles.text}>
           <b>{lessonPlayerText.goal}</b> <Prose text={lesson.goal} />
@@ -54,7 +54,7 @@ export function LessonSummary({ open: { lesson, fromScenario }, children }: Less
 }
 
 /** Of what is due: this lesson's own first. Asked once, so that an answer does not take its question away. */
-function AskedAgain({ own }: { readonly own: readonly string[] }) {
+function ReviewQuestions({ own }: { readonly own: readonly string[] }) {
   const [due] = useLoaded(actions.fetchDueQuizItems);
   const rank = ({ item }: Due) => (own.includes(item.id) ? 0 : 1);
   const [at, setAt] = useState(0);
@@ -97,10 +97,10 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
       <div role="status">
         {chosen && (
           <>
-            <AnswerVerdict right={!wrong} label={wrong ? asking.wrong : asking.right} text={chosen.text} />
+            <AnswerVerdict right={!wrong} label={wrong ? questionText.wrong : questionText.right} text={chosen.text} />
             {wrong && (
               <p>
-                <b>{asking.behind}</b> <Prose text={wrong.misconception} />
+                <b>{questionText.behind}</b> <Prose text={wrong.misconception} />
               </p>
             )}
             <p>

@@ -7,7 +7,7 @@ import { optionText } from '../../../formats/multiple-choice.ts';
 import type { AnswerPrompt } from '../../../content/lessons/types.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { VoteSteppers } from '../../components/question/VoteSteppers.tsx';
-import { questionText as asking } from '../../components/question/text.ts';
+import { questionText } from '../../components/question/text.ts';
 import { requestPanelFocus } from './pending-focus.ts';
 import { lessonPlayerText } from './text.ts';
 import cards from '../../components/question/OptionCards.module.css';
@@ -30,8 +30,8 @@ function useRaised(prompt: AnswerPrompt): readonly Raised[] {
   );
   if (choices.length === 0)
     return [
-      { name: asking.right, right: true },
-      { name: asking.wrong, right: false },
+      { name: questionText.right, right: true },
+      { name: questionText.wrong, right: false },
     ];
   return choices.map(({ right = false, ...choice }, i) =>
     prompt.kind === 'choice' ? { name: String(i + 1), text: optionText(choice), right } : { name: choice.text, right },

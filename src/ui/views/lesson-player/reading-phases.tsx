@@ -68,7 +68,7 @@ export function TaskPhase({ open: { position }, step: { text, task }, children }
       <h3 className={styles.ask}>
         <Prose text={task.instruction} />
       </h3>
-      {task.settings && <TaskDials ids={task.settings} />}
+      {task.settings && <TaskSettings ids={task.settings} />}
       <div role="status">
         {hinted && (
           <p className={styles.hint}>
@@ -86,7 +86,7 @@ export function TaskPhase({ open: { position }, step: { text, task }, children }
 }
 
 /** Those that a task needs: the side panel, where all of them are, has given its place to the lesson. */
-function TaskDials({ ids }: { readonly ids: readonly SettingId[] }) {
+function TaskSettings({ ids }: { readonly ids: readonly SettingId[] }) {
   const dials = useStore((state) => state.network.dials);
   const said = settingVerdicts(dials);
   return catalog.settings

@@ -23,7 +23,7 @@ export function useLessonKeys(): void {
       if (target.closest(ELSEWHERE)) return;
       const acted =
         event.key === 'Enter'
-          ? (target.closest(PRESSED) === null || hasPassiveFocus(target)) && goOn(lesson)
+          ? (target.closest(PRESSED) === null || hasPassiveFocus(target)) && advance(lesson)
           : event.key === 'Backspace'
             ? goBack(lesson)
             : singleKeys && /^[1-9]$/.test(event.key) && choose(lesson, Number(event.key) - 1);
@@ -36,7 +36,7 @@ export function useLessonKeys(): void {
   }, []);
 }
 
-function goOn(lesson: OpenLesson): boolean {
+function advance(lesson: OpenLesson): boolean {
   const { phase } = lesson.position;
   if (phase === 'ended' || phase === 'doing' || phase === 'observing') return false;
   const { question } = currentLessonStep(lesson);

@@ -15,7 +15,7 @@ export const SAVED_PACK_ID = '/saved';
 const MINUTES = [5, 10];
 
 /** The editor takes it, and its last text can be had back there. */
-const bringEmpty = () => openFileInEditor(new File([SCENARIO_TEMPLATE], libraryText.emptyName));
+const openEmptyScenario = () => openFileInEditor(new File([SCENARIO_TEMPLATE], libraryText.emptyName));
 
 /** Search, packs, filters, and the ways to a scenario that is not in the library. */
 export function LibrarySidebar(props: {
@@ -108,7 +108,7 @@ export function LibrarySidebar(props: {
         <Button onClick={actions.openRandomScenario}>{libraryText.surprise}</Button>
         <Button onClick={() => actions.openModelChecker()}>{libraryText.ask}</Button>
         <FileButton label={libraryText.openFile} />
-        <Button onClick={bringEmpty}>{libraryText.empty}</Button>
+        <Button onClick={openEmptyScenario}>{libraryText.empty}</Button>
       </div>
     </nav>
   );

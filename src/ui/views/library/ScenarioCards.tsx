@@ -2,7 +2,7 @@ import { memo, useId, useRef, type KeyboardEvent } from 'react';
 import type { LibraryCard } from '../../store/index.ts';
 import { CardList } from '../../components/page/CardList.tsx';
 import { HighlightedText } from '../../components/page/SearchField.tsx';
-import { pageText as common } from '../../components/page/text.ts';
+import { pageText } from '../../components/page/text.ts';
 import { PreviewPicture } from '../../components/scenario-preview/PreviewPicture.tsx';
 import { usePreview } from '../../components/scenario-preview/use-preview.ts';
 import { matchingReferences } from './filter.ts';
@@ -36,7 +36,7 @@ export function ScenarioCards(props: {
             <h2 id={`pack-${id}`}>{title}</h2>
             <span>{terms.length > 0 ? libraryText.hits(cards.length) : libraryText.inOrder(cards.length)}</span>
             <span className={styles.count}>
-              {common.done(cards.filter(({ name }) => done.includes(name)).length, cards.length)}
+              {pageText.done(cards.filter(({ name }) => done.includes(name)).length, cards.length)}
             </span>
           </header>
           <ul className={styles.cards}>
@@ -106,8 +106,8 @@ const Card = memo(function Card(props: {
             </b>
             <span id={`${id}-minutes`} className={styles.minutes}>
               {isDone && <Tick />}
-              <span aria-hidden="true">{common.minutes(minutes)}</span>
-              <span className="visually-hidden">{common.minutesName(minutes)}</span>
+              <span aria-hidden="true">{pageText.minutes(minutes)}</span>
+              <span className="visually-hidden">{pageText.minutesName(minutes)}</span>
             </span>
           </span>
           <span id={`${id}-about`} className={styles.about}>
@@ -116,7 +116,7 @@ const Card = memo(function Card(props: {
             </span>
             {misconception !== '' && (
               <span className={styles.misconception}>
-                <b>{common.manyThink}</b> <HighlightedText text={misconception} terms={terms} />
+                <b>{pageText.manyThink}</b> <HighlightedText text={misconception} terms={terms} />
               </span>
             )}
             {references.length > 0 && (

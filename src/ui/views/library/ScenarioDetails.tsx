@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
 import type { LibraryCard } from '../../store/index.ts';
 import { asSentence, CopyLink, Fact, TeacherNote } from '../../components/page/card-details.tsx';
-import { pageText as common } from '../../components/page/text.ts';
+import { pageText } from '../../components/page/text.ts';
 import { PreviewPicture } from '../../components/scenario-preview/PreviewPicture.tsx';
 import { usePreview } from '../../components/scenario-preview/use-preview.ts';
 import { libraryText } from './text.ts';
@@ -43,7 +43,7 @@ export function ScenarioDetails(props: {
           {goal !== '' && <Fact term={libraryText.goal} text={asSentence(goal)} />}
           {misconception !== '' && (
             <Fact
-              term={common.manyThink}
+              term={pageText.manyThink}
               text={[misconception, correction].filter(Boolean).map(asSentence).join(' ')}
             />
           )}

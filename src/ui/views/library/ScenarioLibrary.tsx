@@ -2,7 +2,7 @@ import { useCallback, useEffect, useMemo, useRef, useState, type KeyboardEvent }
 import { Button, icons } from '../../kit/controls/index.ts';
 import {
   actions,
-  type ScenarioLibrary as Content,
+  type ScenarioLibrary as LibraryData,
   type LibraryCard,
   type SavedScenario,
   useStore,
@@ -37,7 +37,7 @@ export function ScenarioLibrary() {
   return (
     <OverlayPage title={libraryText.title} sentence={sentence} navigation={toLessons}>
       {library ? (
-        <Shelves library={library} />
+        <LibraryContent library={library} />
       ) : (
         <PageLoadStatus
           text={library === null ? libraryText.failed : libraryText.loading}
@@ -50,7 +50,7 @@ export function ScenarioLibrary() {
 }
 
 /** Packs at the left, their cards, and the opened one at the right. */
-function Shelves({ library }: { readonly library: Content }) {
+function LibraryContent({ library }: { readonly library: LibraryData }) {
   const [wanted, setWanted] = useState<LibraryFilter>(NO_FILTER);
   const [open, setOpen] = useState(() => presentOf(library));
   const ownPack = library.cards.find(({ name }) => name === open)?.pack ?? '';
@@ -208,7 +208,7 @@ function Saved({ saved }: { readonly saved: readonly SavedScenario[] }) {
 const edit = ({ name, text }: SavedScenario) => openFileInEditor(new File([text], name));
 
 /** Every pack with those of its scenarios that pass the search and the filters. */
-const foundIn = ({ packs, cards }: Content, wanted: LibraryFilter): readonly ScenarioCardGroup[] =>
+const foundIn = ({ packs, cards }: LibraryData, wanted: LibraryFilter): readonly ScenarioCardGroup[] =>
   packs.map(({ id, title }) => ({
     id,
     title,
@@ -216,17 +216,17 @@ const foundIn = ({ packs, cards }: Content, wanted: LibraryFilter): readonly Sce
   }));
 
 /** Whether the words alone are found somewhere: then it is the filters that leave nothing. */
-const isKnown = ({ cards }: Content, text: string): boolean =>
+const isKnown = ({ cards }: LibraryData, text: string): boolean =>
   cards.some((card) => scenarioMatches(card, { ...NO_FILTER, text }));
 
 /** The scenario that runs below, else the first. */
-function presentOf({ cards }: Content): string {
+function presentOf({ cards }: LibraryData): string {
   const running = useStore.getState().scenario?.name;
   return (cards.find(({ name }) => name === running) ?? cards[0])?.name ?? '';
 }
 
 /** "Elections 3": where it stands in its pack. */
-function placeOf({ packs, cards }: Content, card: LibraryCard): string {
+function placeOf({ packs, cards }: LibraryData, card: LibraryCard): string {
   const title = packs.find(({ id }) => id === card.pack)?.title;
   const number = cards.filter(({ pack }) => pack === card.pack).indexOf(card) + 1;
   return title === undefined ? '' : `${title} ${number}`;

@@ -23,7 +23,7 @@ export function QuestionAside() {
   if (!lesson || !question) return null;
   return (
     <aside className={styles.aside} aria-label={projectorText.aside}>
-      <Asked lesson={lesson} question={question} />
+      <OpenQuestion lesson={lesson} question={question} />
     </aside>
   );
 }
@@ -44,7 +44,7 @@ function useEnterToReveal(asking: boolean): void {
   }, [asking]);
 }
 
-function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly question: LessonQuestion }) {
+function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; readonly question: LessonQuestion }) {
   const size = useStore((state) => state.size);
   const { position, handCounts } = lesson;
   const { text } = currentLessonStep(lesson);
@@ -74,7 +74,7 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
         <p>{projectorText.several}</p>
       )}
       {position.phase === 'observing' ? (
-        <Seen question={question} />
+        <Observation question={question} />
       ) : revealed ? (
         <>
           {choices.length > 0 && <Revealed choices={choices} hands={counted} />}
@@ -106,7 +106,7 @@ function Asked({ lesson, question }: { readonly lesson: OpenLesson; readonly que
 }
 
 /** What the class is asked once it has seen it; the clicker goes on by itself. */
-function Seen({ question }: { readonly question: LessonQuestion }) {
+function Observation({ question }: { readonly question: LessonQuestion }) {
   const options = question.observation?.answers ?? [];
   return (
     <>

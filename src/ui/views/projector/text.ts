@@ -1,6 +1,6 @@
 /** Every word in the presentation that is not the run's or the lesson's own. */
 import { pluralize } from '../../../narration/index.ts';
-import { questionText as asking } from '../../components/question/text.ts';
+import { questionText } from '../../components/question/text.ts';
 
 export const projectorText = {
   presentation: 'Presentation',
@@ -23,7 +23,7 @@ export const projectorText = {
   logs: 'Logs',
   notes: 'Notes',
   leave: 'Leave',
-  letter: asking.letter,
+  letter: questionText.letter,
   aside: 'Question for the class',
   options: 'Answers',
   /** Of the button that an answer is while hands are counted. */

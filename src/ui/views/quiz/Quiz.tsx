@@ -91,7 +91,7 @@ function Questions({ wanted, ...content }: Content & { readonly wanted: State['q
   };
   return (
     <div className={cx(page.shelves, styles.quiz)}>
-      <QuizShelf sections={sections} chosen={section?.id ?? ALL} onChoose={choose} />
+      <QuizSidebar sections={sections} chosen={section?.id ?? ALL} onChoose={choose} />
       <div className={page.middle}>
         {section && visit && question ? (
           <QuizQuestionCard
@@ -143,14 +143,14 @@ function Questions({ wanted, ...content }: Content & { readonly wanted: State['q
   );
 }
 
-interface ShelfProps {
+interface SidebarProps {
   readonly sections: readonly QuizSection[];
   readonly chosen: string;
   readonly onChoose: (section: string) => void;
 }
 
 /** What is due, all questions at a glance, and the topics. */
-function QuizShelf({ sections, chosen, onChoose }: ShelfProps) {
+function QuizSidebar({ sections, chosen, onChoose }: SidebarProps) {
   const row = (id: string, title: string, count: number) => (
     <SidebarRow
       key={id}

@@ -10,7 +10,7 @@ import {
 import type { Due } from '../../store/index.ts';
 import { OptionCards } from '../../components/question/OptionCards.tsx';
 import { MisconceptionNote, AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
-import { questionText as asking } from '../../components/question/text.ts';
+import { questionText } from '../../components/question/text.ts';
 import { Prose } from '../../components/text/Prose.tsx';
 import { QuizRuleCard } from './QuizRuleCard.tsx';
 import { quizText } from './text.ts';
@@ -106,7 +106,12 @@ function Answered({ asked, chosen }: { readonly asked: MultipleChoiceQuestion; r
   useEffect(() => verdict.current?.focus(), []);
   return (
     <div ref={verdict} className={styles.verdict} tabIndex={-1}>
-      <AnswerVerdict right={!wrong} label={wrong ? asking.wrong : asking.right} strong text={optionText(given)} />
+      <AnswerVerdict
+        right={!wrong}
+        label={wrong ? questionText.wrong : questionText.right}
+        strong
+        text={optionText(given)}
+      />
       {wrong && <MisconceptionNote wrong={wrong} />}
       {wrong && right.map((option) => <AnswerVerdict key={option} right label={quizText.itWas} strong text={option} />)}
       <div>

@@ -25,13 +25,13 @@ export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly D
   const topics = [...parts, { id: OTHER, title: quizText.other }].map(({ id, title }) => ({
     id,
     title,
-    asked: guisesOf(quiz.filter((item) => partOf(item) === id)),
+    asked: variantsOf(quiz.filter((item) => partOf(item) === id)),
   }));
   return [{ id: DUE_SECTION_ID, title: quizText.due, asked: due }, ...topics].filter(({ asked }) => asked.length > 0);
 }
 
 /** Each guise is a question of its own; those of one item stand far from each other. */
-function guisesOf(items: readonly QuizItem[]): readonly Due[] {
+function variantsOf(items: readonly QuizItem[]): readonly Due[] {
   const all = items.flatMap((item) => item.variants.map((asked, form): Due => ({ item, form, asked })));
   return all.sort((a, b) => a.form - b.form);
 }

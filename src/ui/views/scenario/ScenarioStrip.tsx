@@ -39,7 +39,7 @@ export function ScenarioStrip() {
         </div>
       </div>
       <Answers {...answers} />
-      <Spoken {...story} />
+      <Announcement {...story} />
     </section>
   );
 }
@@ -60,7 +60,7 @@ export function ScenarioSheet() {
       <AnswerButton {...answers} />
       <DisabledRuleChip />
       <OptionsChip />
-      <Spoken {...story} />
+      <Announcement {...story} />
     </section>
   );
 }
@@ -133,7 +133,7 @@ function StoryButtons({ steps, at }: ScenarioStoryPosition) {
 }
 
 /** Says a step's note when the reader has stepped or jumped to it; while time goes on the narration has the word. */
-function Spoken({ step, left }: ScenarioStoryPosition) {
+function Announcement({ step, left }: ScenarioStoryPosition) {
   const { playing } = useStoreFields('playing');
   const said = playing || left || !step ? '' : [step.note, step.question?.text].filter(Boolean).join(' ');
   return (

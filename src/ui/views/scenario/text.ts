@@ -1,6 +1,6 @@
 /** Every word about the scenario that runs. */
 import { pluralize } from '../../../narration/index.ts';
-import { questionText as asking } from '../../components/question/text.ts';
+import { questionText } from '../../components/question/text.ts';
 
 export const scenarioStripText = {
   region: 'Scenario',
@@ -19,7 +19,7 @@ export const scenarioStripText = {
   show: 'Show the answer',
   hide: 'Hide the answer',
   options: 'Options',
-  letter: asking.letter,
+  letter: questionText.letter,
   answers: 'Answers',
   right: 'Right',
   wrong: 'Wrong',

@@ -31,8 +31,8 @@ export function ExportSection() {
       <div className={styles.files} aria-busy={busy}>
         {offered.length > 0 && (
           <>
-            <Button onClick={act(() => savePicture(motif, 'png'))}>{shareText.png}</Button>
-            <Button onClick={act(() => savePicture(motif, 'svg'))}>{shareText.svg}</Button>
+            <Button onClick={act(() => saveImage(motif, 'png'))}>{shareText.png}</Button>
+            <Button onClick={act(() => saveImage(motif, 'svg'))}>{shareText.svg}</Button>
           </>
         )}
         <Button onClick={act(saveScenario)}>{shareText.scenario}</Button>
@@ -84,7 +84,7 @@ function useSaving() {
 
 // Each of these answers with the name of its file, or throws a sentence that says why there is none.
 
-function savePicture(motif: ExportSubject, kind: 'png' | 'svg'): Promise<string> {
+function saveImage(motif: ExportSubject, kind: 'png' | 'svg'): Promise<string> {
   const draw = async () => {
     const { headline, clock, scenario } = useStore.getState();
     const link = await actions.fetchLink('moment');

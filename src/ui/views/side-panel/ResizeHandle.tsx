@@ -2,9 +2,9 @@ import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent } fr
 import { readPreference, savePreference } from '../../components/preferences.ts';
 import styles from './SidePanel.module.css';
 
-const words = { separator: 'Width of the panel', width: (px: number) => `${px} pixels` } as const;
-const NARROWEST = 320;
-const WIDEST = 560;
+const labels = { separator: 'Width of the panel', width: (px: number) => `${px} pixels` } as const;
+const MIN_WIDTH = 320;
+const MAX_WIDTH = 560;
 const STEP = 20;
 
 /**
@@ -13,7 +13,7 @@ const STEP = 20;
  */
 export function ResizeHandle() {
   const handle = useRef<HTMLDivElement>(null);
-  const [width, setWidth] = useState(NARROWEST);
+  const [width, setWidth] = useState(MIN_WIDTH);
   const panel = () => handle.current!.parentElement!;
 
   const set = (px: number) => {
@@ -36,8 +36,8 @@ export function ResizeHandle() {
     const targets: Partial<Record<string, number>> = {
       ArrowLeft: panel().offsetWidth + STEP,
       ArrowRight: panel().offsetWidth - STEP,
-      Home: WIDEST,
-      End: NARROWEST,
+      Home: MAX_WIDTH,
+      End: MIN_WIDTH,
     };
     const target = targets[event.key];
     if (target === undefined) return;
@@ -55,11 +55,11 @@ export function ResizeHandle() {
       role="separator"
       tabIndex={0}
       aria-orientation="vertical"
-      aria-label={words.separator}
-      aria-valuemin={NARROWEST}
-      aria-valuemax={WIDEST}
+      aria-label={labels.separator}
+      aria-valuemin={MIN_WIDTH}
+      aria-valuemax={MAX_WIDTH}
       aria-valuenow={width}
-      aria-valuetext={words.width(width)}
+      aria-valuetext={labels.width(width)}
       className={styles.separator}
       onKeyDown={onKeyDown}
       onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
@@ -68,7 +68,7 @@ export function ResizeHandle() {
   );
 }
 
-const clamp = (px: number): number => Math.round(Math.min(WIDEST, Math.max(NARROWEST, px)));
+const clamp = (px: number): number => Math.round(Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, px)));
 
 /** The frame reads the property: panel and logs share one left edge. */
 function applyWidth(px: number): void {

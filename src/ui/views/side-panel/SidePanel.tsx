@@ -9,7 +9,7 @@ import { ResizeHandle } from './ResizeHandle.tsx';
 import { SafetyStrip } from './safety/SafetyStrip.tsx';
 import styles from './SidePanel.module.css';
 
-const words = {
+const labels = {
   panel: 'What happened and how things stand',
   tabs: {
     why: 'Why?',
@@ -22,7 +22,7 @@ const words = {
   } satisfies Record<PanelTab, string>,
 } as const;
 
-const TABS = (Object.keys(words.tabs) as PanelTab[]).map((id) => ({ id, label: words.tabs[id] }));
+const TABS = (Object.keys(labels.tabs) as PanelTab[]).map((id) => ({ id, label: labels.tabs[id] }));
 /** After the first picture, in which there is nothing to explain yet. */
 export const DeferredActiveTab = lazyComponent(
   async () => (await import('./ActiveTab.tsx')).ActiveTab,
@@ -38,11 +38,11 @@ export function SidePanel() {
   const tab = useStore((state) => state.panelTab);
   const clock = Math.max(SHORTEST, Math.ceil(useStore((state) => formatClock(state.end.now).length) * LETTER));
   return (
-    <aside className={styles.panel} aria-label={words.panel} style={{ '--clock': `${clock}px` } as CSSProperties}>
+    <aside className={styles.panel} aria-label={labels.panel} style={{ '--clock': `${clock}px` } as CSSProperties}>
       <ResizeHandle />
-      <Tabs label={words.panel} prefix={PREFIX} tabs={TABS} value={tab} onChange={actions.setPanelTab} />
+      <Tabs label={labels.panel} prefix={PREFIX} tabs={TABS} value={tab} onChange={actions.setPanelTab} />
       <div {...tabPanelProps(PREFIX, tab)} className={styles.panel} data-tab={tab}>
-        <h2 className="visually-hidden">{words.tabs[tab]}</h2>
+        <h2 className="visually-hidden">{labels.tabs[tab]}</h2>
         <DeferredActiveTab tab={tab} />
       </div>
       <TourOffer />

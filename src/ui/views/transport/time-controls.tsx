@@ -22,25 +22,25 @@ export function ClockDisplay() {
   );
 }
 
-const FOLLOW = 'follow';
+const AUTO = 'follow';
 
 /** The speed in named steps; Follow, the first of them, finds its own. What was chosen by hand is slowed or hastened. */
 export function SpeedControl() {
   const manual = useStore((state) => state.manual);
   const pace = useStore((state) => state.speedMode);
   const handPace = useStore((state) => state.manualSpeed);
-  const fixed = pace.kind === 'auto' ? FOLLOW : pace.speed;
-  const byHand = handPace === 1 ? FOLLOW : handPace;
+  const fixed = pace.kind === 'auto' ? AUTO : pace.speed;
+  const byHand = handPace === 1 ? AUTO : handPace;
   return (
     <select
       className={styles.speed}
       aria-label={transportText.speed}
       value={manual ? byHand : fixed}
       onChange={({ currentTarget: { value } }) =>
-        value === FOLLOW ? actions.setAutoSpeed() : (manual ? actions.setManualSpeed : actions.setSpeed)(Number(value))
+        value === AUTO ? actions.setAutoSpeed() : (manual ? actions.setManualSpeed : actions.setSpeed)(Number(value))
       }
     >
-      <option value={FOLLOW}>{transportText.follow}</option>
+      <option value={AUTO}>{transportText.follow}</option>
       {(manual ? MANUAL_SPEEDS.filter((one) => one !== 1) : SPEEDS).map((speed) => (
         <option key={speed} value={speed}>
           {transportText.times(speed)}

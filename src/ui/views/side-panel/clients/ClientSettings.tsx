@@ -8,7 +8,7 @@ import { OptionSwitches } from '../shared/OptionSwitches.tsx';
 import styles from './clients.module.css';
 import { settingNotes, leaseWarning } from './warnings.ts';
 
-const words = {
+const labels = {
   work: 'What clients do by themselves',
   whose: 'Dials of',
   all: 'All clients',
@@ -16,7 +16,7 @@ const words = {
   promises: 'What they can rely on',
 } as const;
 
-const OF_EACH = catalog.settings.filter(({ of }) => of === 'eachClient');
+const PER_CLIENT_SETTINGS = catalog.settings.filter(({ of }) => of === 'eachClient');
 const [NUMBER, ...OF_ALL] = catalog.settings.filter(({ of }) => of === 'clients');
 const OPTIONS = catalog.options.filter(({ group }) => group === 'clients');
 
@@ -39,25 +39,25 @@ export function ClientSettings({ client }: { readonly client: number }) {
     />
   );
   const choices = [
-    { value: 'all', label: words.all },
-    { value: 'only', label: words.only(client) },
+    { value: 'all', label: labels.all },
+    { value: 'only', label: labels.only(client) },
   ] as const;
   return (
     <>
-      <PanelSection title={words.work}>
+      <PanelSection title={labels.work}>
         {row(NUMBER!)}
         {areSeveral && (
           <ToggleGroup
             className={styles.below}
-            label={words.whose}
+            label={labels.whose}
             choices={choices}
             value={whose}
             onChange={setWhose}
           />
         )}
-        {OF_EACH.map(row)}
+        {PER_CLIENT_SETTINGS.map(row)}
       </PanelSection>
-      <PanelSection title={words.promises}>
+      <PanelSection title={labels.promises}>
         <OptionSwitches options={OPTIONS} />
         <p role="status" className={styles.warning}>
           {leaseWarning(network, unsafe)}

@@ -15,7 +15,7 @@ import { OperationList } from './OperationList.tsx';
 import { ClientSettings } from './ClientSettings.tsx';
 import { ReadModePicker } from './ReadModePicker.tsx';
 
-const words = {
+const labels = {
   title: (id: number) => `Client C${id}`,
   idle: 'has asked for nothing lately',
   clients: 'Clients',
@@ -33,7 +33,7 @@ export function InspectClient({ id }: { readonly id: number }) {
   if (!exists) return <MissingSelection kind="client" />;
   return (
     <>
-      <SelectionTitle title={words.title(id)} lead={<Knows id={id} />} />
+      <SelectionTitle title={labels.title(id)} lead={<Knows id={id} />} />
       <Others id={id} />
       <OperationForm key={id} />
       <Reading />
@@ -46,7 +46,7 @@ export function InspectClient({ id }: { readonly id: number }) {
 
 function Knows({ id }: { readonly id: number }) {
   const knows = useStore((state) => selectClient(state, id));
-  return knows ? clientStatusLine(knows)[0] : words.idle;
+  return knows ? clientStatusLine(knows)[0] : labels.idle;
 }
 
 function Others({ id }: { readonly id: number }) {
@@ -56,8 +56,8 @@ function Others({ id }: { readonly id: number }) {
     if ((await run('setDial', { dial: 'clients', value: count + 1 })) === '') selectOne(count + 1);
   };
   return (
-    <div className={styles.row} role="group" aria-label={words.clients}>
-      <Button onClick={() => void add()}>{words.add}</Button>
+    <div className={styles.row} role="group" aria-label={labels.clients}>
+      <Button onClick={() => void add()}>{labels.add}</Button>
       {range(1, count + 1).map((client) => (
         <Button key={client} aria-pressed={client === id} onClick={() => selectOne(client)}>
           {sidePanelText.client(client)}
@@ -82,7 +82,7 @@ function Reading() {
     >
       <ReadModePicker value={way.id} onChange={setChosen} />
       <Button type="submit" className={styles.below} {...(way.id !== reads && { look: 'primary' })}>
-        {words.use(way.how)}
+        {labels.use(way.how)}
       </Button>
       <RejectionMessage text={problem} />
     </form>
@@ -94,8 +94,8 @@ function Links({ id }: { readonly id: number }) {
   const { run, problem } = useCommand();
   const { cutFrom = [] } = network.clients[id - 1] ?? {};
   return (
-    <PanelSection title={words.links(id)} note={words.linksNote}>
-      <div className={styles.row} role="group" aria-label={words.links(id)}>
+    <PanelSection title={labels.links(id)} note={labels.linksNote}>
+      <div className={styles.row} role="group" aria-label={labels.links(id)}>
         {range(1, size + 1).map((server) => (
           <Button
             key={server}

@@ -5,12 +5,12 @@ import { OperationList } from './OperationList.tsx';
 import { actions } from '../../../store/index.ts';
 import styles from './clients.module.css';
 
-const words = { title: 'Client write or read', settings: 'Clients: rates, reads, sessions' } as const;
+const labels = { title: 'Client write or read', settings: 'Clients: rates, reads, sessions' } as const;
 
 /** The form for one operation, and what became of the last ones. */
 export const ManualOperations = () => (
   <>
-    <PanelSection title={words.title}>
+    <PanelSection title={labels.title}>
       <OperationForm />
       <ClientSettingsLink />
     </PanelSection>
@@ -21,6 +21,6 @@ export const ManualOperations = () => (
 /** Stands wherever somebody may look for what is set for clients. */
 export const ClientSettingsLink = () => (
   <Button className={styles.below} onClick={actions.openClientSettings}>
-    {words.settings}
+    {labels.settings}
   </Button>
 );

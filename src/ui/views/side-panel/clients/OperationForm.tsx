@@ -12,7 +12,7 @@ import styles from './clients.module.css';
 import { IdSelect, TextInput } from './form-fields.tsx';
 import { setReadMode, ReadModePicker } from './ReadModePicker.tsx';
 
-const words = {
+const labels = {
   operation: 'Operation',
   operations: { set: 'Set', delete: 'Delete', increment: 'Increment', get: 'Read' },
   key: 'Key',
@@ -27,8 +27,11 @@ const words = {
   leaderWhy: 'The client cannot see who leads. It goes by its last answer, or guesses.',
   send: 'Send',
 } as const;
-type Op = keyof typeof words.operations;
-const OPERATIONS = (Object.keys(words.operations) as Op[]).map((value) => ({ value, label: words.operations[value] }));
+type Op = keyof typeof labels.operations;
+const OPERATIONS = (Object.keys(labels.operations) as Op[]).map((value) => ({
+  value,
+  label: labels.operations[value],
+}));
 const WRITES = OPERATIONS.filter(({ value }) => value !== 'get');
 
 /** 0 while nobody leads. */
@@ -70,33 +73,39 @@ export function OperationForm({ only, onSent }: Props) {
   return (
     <form className={styles.form} onSubmit={(event) => void send(event)}>
       {only !== 'read' && (
-        <ToggleGroup label={words.operation} choices={only ? WRITES : OPERATIONS} value={op} onChange={setOp} />
+        <ToggleGroup label={labels.operation} choices={only ? WRITES : OPERATIONS} value={op} onChange={setOp} />
       )}
       <div className={styles.fields}>
-        <TextInput label={words.key} value={key} bad={at === 'key'} problemId={problemId} onChange={setKey} />
+        <TextInput label={labels.key} value={key} bad={at === 'key'} problemId={problemId} onChange={setKey} />
         {op === 'set' && (
-          <TextInput label={words.value} value={value} bad={at === 'value'} problemId={problemId} onChange={setValue} />
+          <TextInput
+            label={labels.value}
+            value={value}
+            bad={at === 'value'}
+            problemId={problemId}
+            onChange={setValue}
+          />
         )}
         <IdSelect
-          label={words.target}
+          label={labels.target}
           value={target}
-          choices={[[0, needsLeader ? words.leader : words.anybody], ...serverChoices(servers, leader)]}
+          choices={[[0, needsLeader ? labels.leader : labels.anybody], ...serverChoices(servers, leader)]}
           describedBy={guesses ? whyId : undefined}
           onChange={(id) => setChosen({ ...chosen, target: id })}
         />
         <IdSelect
-          label={words.client}
+          label={labels.client}
           value={client}
           choices={clientChoices(Math.max(network.dials.clients, client - 1))}
           onChange={(id) => setChosen({ ...chosen, client: id })}
         />
         <Button look="primary" type="submit">
-          {words.send}
+          {labels.send}
         </Button>
       </div>
       {guesses && (
         <PanelNote size="small" id={whyId}>
-          {words.leaderWhy}
+          {labels.leaderWhy}
         </PanelNote>
       )}
       <div id={problemId}>
@@ -110,13 +119,13 @@ export function OperationForm({ only, onSent }: Props) {
 const serverChoices = (servers: State['servers'], leader: number) =>
   servers.slice(1).map(({ id, role, currentTerm }) => {
     const isOld = role === 'leader' && currentTerm < (servers[leader]?.currentTerm ?? 0);
-    return [id, id === leader ? words.leads(id) : isOld ? words.ledBefore(id) : sidePanelText.server(id)] as const;
+    return [id, id === leader ? labels.leads(id) : isOld ? labels.ledBefore(id) : sidePanelText.server(id)] as const;
   });
 
 /** To name the next one brings it in. */
 const clientChoices = (count: number) =>
   range(1, Math.min(MAX_CLIENTS, count + 1) + 1).map(
-    (id) => [id, id > count ? words.newClient(id) : sidePanelText.client(id)] as const,
+    (id) => [id, id > count ? labels.newClient(id) : sidePanelText.client(id)] as const,
   );
 
 /** The parameter that a refusal is about: the registry names it right after the command. */

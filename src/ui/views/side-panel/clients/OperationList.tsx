@@ -4,7 +4,7 @@ import { PanelNote, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from './clients.module.css';
 
-const words = {
+const labels = {
   recent: 'Recent operations',
   none: 'No client has asked for anything yet.',
   outcome: { pending: 'waiting', done: 'done', unknown: 'unknown', gaveUp: 'gave up' },
@@ -20,9 +20,9 @@ export function OperationList() {
   const operations = useStore((state) => state.clients);
   const areSeveral = useStore(({ network }) => network.clients.length > 1);
   return (
-    <PanelSection title={words.recent}>
+    <PanelSection title={labels.recent}>
       {operations.length === 0 ? (
-        <PanelNote>{words.none}</PanelNote>
+        <PanelNote>{labels.none}</PanelNote>
       ) : (
         <ul className={styles.recent}>
           {operations.toReversed().map((operation) => (
@@ -30,7 +30,7 @@ export function OperationList() {
               {areSeveral && sidePanelText.client(operation.client)}
               <code>{operation.command}</code>
               <span>{courseOf(operation)}</span>
-              <b>{words.outcome[operation.outcome]}</b>
+              <b>{labels.outcome[operation.outcome]}</b>
             </li>
           ))}
         </ul>
@@ -49,8 +49,8 @@ function courseOf({
   result,
   remark,
 }: ClientOperationState): string {
-  if (outcome === 'pending') return words.asked(target, attempts);
-  const took = words.took(formatSpan(returnedAt - invokedAt));
-  if (remark) return `${words.remark[remark]} ${took}`;
-  return way && outcome === 'done' ? `${words.gets(result)} ${took}` : took;
+  if (outcome === 'pending') return labels.asked(target, attempts);
+  const took = labels.took(formatSpan(returnedAt - invokedAt));
+  if (remark) return `${labels.remark[remark]} ${took}`;
+  return way && outcome === 'done' ? `${labels.gets(result)} ${took}` : took;
 }

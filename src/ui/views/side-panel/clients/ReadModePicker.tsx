@@ -4,7 +4,7 @@ import { actions, catalog, useStore } from '../../../store/index.ts';
 import { PanelNote } from '../shared/parts.tsx';
 import styles from './clients.module.css';
 
-const words = {
+const labels = {
   title: 'How clients read',
   lease:
     'Lease switches on leases, loyal voters and CheckQuorum, and they stay on. Until a majority has answered a heartbeat, it falls back to ReadIndex.',
@@ -21,14 +21,14 @@ export function ReadModePicker({
   const group = useId();
   return (
     <fieldset className={styles.ways}>
-      <legend>{words.title}</legend>
+      <legend>{labels.title}</legend>
       {catalog.readModes.map(({ id, label, words: gives, isSafe }) => (
         <label key={id}>
           <input type="radio" name={group} checked={id === value} onChange={() => onChange(id)} />
           <b>{label}</b> <span data-unsafe={!isSafe || undefined}>{gives}</span>
         </label>
       ))}
-      <PanelNote size="small">{words.lease}</PanelNote>
+      <PanelNote size="small">{labels.lease}</PanelNote>
     </fieldset>
   );
 }

@@ -3,7 +3,7 @@ import { type ServerState, useStore } from '../../../store/index.ts';
 import { FieldRow, PanelNote, PanelSection, PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 
-const words = {
+const labels = {
   reads: 'waiting reads',
   waits: ({ count, waitsFor, readIndex, round }: NonNullable<ServerState['reads']>) => {
     const what = {
@@ -32,9 +32,9 @@ export function ReadStateFields({ server: { reads, lease, clockRate } }: { reado
   const now = useStore(({ clock }) => (lease ? clock : 0));
   return (
     <>
-      {reads && <FieldRow name={words.reads}>{words.waits(reads)}</FieldRow>}
-      {lease && <FieldRow name={words.lease}>{words.left(lease.ends - now)}</FieldRow>}
-      {clockRate !== undefined && <FieldRow name={words.clock}>{words.rate(clockRate)}</FieldRow>}
+      {reads && <FieldRow name={labels.reads}>{labels.waits(reads)}</FieldRow>}
+      {lease && <FieldRow name={labels.lease}>{labels.left(lease.ends - now)}</FieldRow>}
+      {clockRate !== undefined && <FieldRow name={labels.clock}>{labels.rate(clockRate)}</FieldRow>}
     </>
   );
 }
@@ -43,8 +43,8 @@ export function SessionTable({ server: { sessions } }: { readonly server: Server
   if (!sessions) return null;
   const { newest, count } = sessions;
   return (
-    <PanelSection title={words.sessions} note={words.sessionsNote}>
-      <PanelTable head={words.head}>
+    <PanelSection title={labels.sessions} note={labels.sessionsNote}>
+      <PanelTable head={labels.head}>
         {newest.map(({ clientId, client, sequenceNum, response }) => (
           <tr key={clientId}>
             <th scope="row">
@@ -56,7 +56,7 @@ export function SessionTable({ server: { sessions } }: { readonly server: Server
           </tr>
         ))}
       </PanelTable>
-      {count > newest.length && <PanelNote size="small">{words.more(count - newest.length)}</PanelNote>}
+      {count > newest.length && <PanelNote size="small">{labels.more(count - newest.length)}</PanelNote>}
     </PanelSection>
   );
 }

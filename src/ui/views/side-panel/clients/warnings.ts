@@ -4,7 +4,7 @@ import type { SettingId } from '../../../../sim/settings/settings.ts';
 import type { NetworkState } from '../../../store/index.ts';
 import { sidePanelText } from '../shared/text.ts';
 
-const words = {
+const labels = {
   twice: 'Sessions are off: a write that is sent again can be executed twice.',
   crowded: 'There are more clients than sessions: they push each other out.',
   own: (clients: readonly string[]) => `Set apart for ${clients.join(', ')}.`,
@@ -18,19 +18,19 @@ const words = {
 export function settingNotes({ dials, options, clients }: NetworkState): Partial<Record<SettingId, string>> {
   const notes: Partial<Record<SettingId, string>> = {};
   for (const id of clients.flatMap((client) => Object.keys(client.dials ?? {}) as SettingId[])) {
-    notes[id] = words.own(
+    notes[id] = labels.own(
       clients.flatMap((client, i) => (client.dials?.[id] === undefined ? [] : sidePanelText.client(i + 1))),
     );
   }
   const retries = clients.some((client) => (client.dials?.retries ?? dials.retries) > 0);
-  if (retries && !options.sessions) notes.retries = `${words.twice} ${notes.retries ?? ''}`.trim();
-  if (options.sessions && dials.clients > dials.mostSessions) notes.mostSessions = words.crowded;
+  if (retries && !options.sessions) notes.retries = `${labels.twice} ${notes.retries ?? ''}`.trim();
+  if (options.sessions && dials.clients > dials.mostSessions) notes.mostSessions = labels.crowded;
   return notes;
 }
 
 /** '' where leases work, or nobody wants them. */
 export function leaseWarning({ options, reads }: NetworkState, unsafe: readonly MutantId[]): string {
-  if (!options.leases) return reads === 'lease' ? words.noLeases : '';
+  if (!options.leases) return reads === 'lease' ? labels.noLeases : '';
   if (options.stickiness) return '';
-  return unsafe.includes('leasesWithoutLoyalty') ? words.unsafe : words.disloyal;
+  return unsafe.includes('leasesWithoutLoyalty') ? labels.unsafe : labels.disloyal;
 }

@@ -15,7 +15,7 @@ import { actions, type EventListState } from '../../../store/index.ts';
 import { MomentButton, TabScrollArea } from '../shared/parts.tsx';
 import styles from './EventsTab.module.css';
 
-const words = {
+const labels = {
   list: 'Events, newest first',
   times: (count: number) => `, ${count} times`,
   showRule: (rule: string) => `Open rule ${rule}`,
@@ -70,7 +70,7 @@ export function EventList({ feed, chosen }: ListProps) {
 
   return (
     <TabScrollArea ref={box} onScroll={askOlder}>
-      <div role="grid" aria-label={words.list} aria-rowcount={hasOlder ? -1 : lines.length} onKeyDown={move}>
+      <div role="grid" aria-label={labels.list} aria-rowcount={hasOlder ? -1 : lines.length} onKeyDown={move}>
         {lines.map((line, index) => (
           <EventLine
             key={line.row.id}
@@ -118,10 +118,10 @@ const EventLine = memo(function EventLine({ line, chosen, tabStop, onFocus }: Li
           onFocus={() => onFocus({ row: row.id, column: 0 })}
           onClick={() => actions.seekEvent(row.id)}
         >
-          <span className="visually-hidden">{words.mark[sentence.mark]}</span>
+          <span className="visually-hidden">{labels.mark[sentence.mark]}</span>
           <b>
             <NarrationText parts={sentence.headline} />
-            {events.length > 1 && words.times(events.length)}
+            {events.length > 1 && labels.times(events.length)}
           </b>
           {sentence.reason.length > 0 && (
             <span className={styles.reason}>
@@ -140,7 +140,7 @@ const EventLine = memo(function EventLine({ line, chosen, tabStop, onFocus }: Li
               className={styles.rule}
               tabIndex={-1}
               title={rule.line}
-              aria-label={words.showRule(sentence.rule)}
+              aria-label={labels.showRule(sentence.rule)}
               onFocus={() => onFocus({ row: row.id, column: 1 })}
               onClick={() => openRule(row.id, sentence.rule as RuleId)}
             >
@@ -160,7 +160,7 @@ function openRule(event: EventId, rule: RuleId): void {
 }
 
 function by(rule: SentenceRule): string {
-  return rule in words.by ? words.by[rule as keyof typeof words.by] : rule;
+  return rule in labels.by ? labels.by[rule as keyof typeof labels.by] : rule;
 }
 
 /** Neighbours in the list that say the same are one line: "S7 tells everyone it still leads, 4 times". */

@@ -5,7 +5,7 @@ import { NextEvents } from '../next-events/NextEvents.tsx';
 import { EventList } from './EventList.tsx';
 import styles from './EventsTab.module.css';
 
-const words = {
+const labels = {
   filters: 'Which events',
   filter: { key: 'Key', all: 'All', faults: 'Faults', refused: 'Refused' },
   only: (id: number) => `Only S${id}`,
@@ -41,7 +41,7 @@ export function EventsTab() {
       >
         {feed.waiting > 0 && (
           <Button className={styles.newer} onClick={actions.showWaitingEvents}>
-            {words.newer(formatCount(feed.waiting))}
+            {labels.newer(formatCount(feed.waiting))}
           </Button>
         )}
         {feed.rows.length === 0 ? <Empty feed={feed} /> : <EventList feed={feed} chosen={chosen} />}
@@ -50,7 +50,7 @@ export function EventsTab() {
   );
 }
 
-const FILTERS = Object.keys(words.filter) as EventListState['filter'][];
+const FILTERS = Object.keys(labels.filter) as EventListState['filter'][];
 /** Both a selected server and the one that the list is narrowed to can be pressed. */
 const selectServer = (state: State) =>
   state.eventList.server !== 0
@@ -63,7 +63,7 @@ function Filters({ feed }: { feed: EventListState }) {
   const server = useStore(selectServer);
   const isOn = feed.server !== 0;
   return (
-    <div className={styles.filters} role="group" aria-label={words.filters}>
+    <div className={styles.filters} role="group" aria-label={labels.filters}>
       {FILTERS.map((filter) => (
         <Button
           key={filter}
@@ -71,7 +71,7 @@ function Filters({ feed }: { feed: EventListState }) {
           aria-pressed={feed.filter === filter}
           onClick={() => actions.setEventFilter(filter, feed.server)}
         >
-          {words.filter[filter]}
+          {labels.filter[filter]}
         </Button>
       ))}
       {server !== 0 && (
@@ -80,21 +80,21 @@ function Filters({ feed }: { feed: EventListState }) {
           aria-pressed={isOn}
           onClick={() => actions.setEventFilter(feed.filter, isOn ? 0 : server)}
         >
-          {words.only(server)}
+          {labels.only(server)}
         </Button>
       )}
-      <span className={styles.count}>{words.count(formatCount(feed.matching), formatCount(feed.total))}</span>
+      <span className={styles.count}>{labels.count(formatCount(feed.matching), formatCount(feed.total))}</span>
     </div>
   );
 }
 
 function Empty({ feed }: { feed: EventListState }) {
-  if (feed.total === 0) return <p className={styles.empty}>{words.nothing}</p>;
+  if (feed.total === 0) return <p className={styles.empty}>{labels.nothing}</p>;
   const isFiltered = feed.filter !== 'all' || feed.server !== 0;
   return (
     <div className={styles.empty}>
-      <p>{feed.server === 0 ? words.none[feed.filter] : words.noneAt(feed.server)}</p>
-      {isFiltered && <Button onClick={() => actions.setEventFilter('all', 0)}>{words.showAll}</Button>}
+      <p>{feed.server === 0 ? labels.none[feed.filter] : labels.noneAt(feed.server)}</p>
+      {isFiltered && <Button onClick={() => actions.setEventFilter('all', 0)}>{labels.showAll}</Button>}
     </div>
   );
 }

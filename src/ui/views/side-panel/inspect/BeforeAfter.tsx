@@ -6,7 +6,7 @@ import { sidePanelText } from '../shared/text.ts';
 import styles from './InspectTab.module.css';
 
 const span = (first: number, last: number) => (first === last ? `Entry ${first}` : `Entries ${first} to ${last}`);
-const words = {
+const labels = {
   before: 'Before',
   after: 'After',
   status: 'Status',
@@ -24,7 +24,7 @@ const words = {
   added: (first: number, last: number) => `${span(first, last)} added:`,
   removed: (first: number, last: number) => `${span(first, last)} removed:`,
   snapshot: 'Snapshot',
-  upTo: (last: number) => (last === 0 ? words.none : formatUpTo(last)),
+  upTo: (last: number) => (last === 0 ? labels.none : formatUpTo(last)),
   heard: 'Heard lately',
   transferee: 'Hands over to',
   disk: 'On disk',
@@ -39,7 +39,10 @@ export function BeforeAfter({ detail }: { detail: EventDetail }) {
   const rows = serverChangesOf(detail);
   if (rows.length === 0) return null;
   return (
-    <PanelTable className={styles.changes} head={[sidePanelText.server(detail.row.server), words.before, words.after]}>
+    <PanelTable
+      className={styles.changes}
+      head={[sidePanelText.server(detail.row.server), labels.before, labels.after]}
+    >
       {rows.map(({ name, before, after, changed }) => (
         <tr key={name}>
           <th scope="row">{name}</th>
@@ -57,7 +60,7 @@ export function BeforeAfter({ detail }: { detail: EventDetail }) {
 }
 
 const Value = ({ cell }: { cell: Cell }) =>
-  typeof cell === 'string' ? cell : <TermBullet term={cell.term} size={22} label={words.termOf(cell.term)} />;
+  typeof cell === 'string' ? cell : <TermBullet term={cell.term} size={22} label={labels.termOf(cell.term)} />;
 
 /** The entries that came and went, as the terms of the logs where they part. */
 export function LogChange({ detail: { logFirst, logBefore, logAfter } }: { detail: EventDetail }) {
@@ -69,12 +72,12 @@ export function LogChange({ detail: { logFirst, logBefore, logAfter } }: { detai
     <p className={styles.logChange}>
       {removed.length > 0 && (
         <span>
-          {words.removed(logFirst + from, logFirst + logBefore.length - 1)} <Terms terms={removed} />
+          {labels.removed(logFirst + from, logFirst + logBefore.length - 1)} <Terms terms={removed} />
         </span>
       )}
       {added.length > 0 && (
         <span>
-          {words.added(logFirst + from, logFirst + logAfter.length - 1)} <Terms terms={added} />
+          {labels.added(logFirst + from, logFirst + logAfter.length - 1)} <Terms terms={added} />
         </span>
       )}
     </p>
@@ -85,7 +88,7 @@ const MOST = 12;
 const Terms = ({ terms }: { terms: readonly number[] }) => (
   <>
     {terms.slice(0, MOST).map((term, i) => (
-      <TermBullet key={i} term={term} size={20} label={words.termOf(term)} />
+      <TermBullet key={i} term={term} size={20} label={labels.termOf(term)} />
     ))}
     {terms.length > MOST && '…'}
   </>
@@ -113,40 +116,40 @@ export function serverChangesOf({ before, after, timerBefore, timerAfter }: Even
   };
   const others = (after.nextIndex.length > 0 ? after : before).nextIndex.map((_, id) => id).slice(1);
   return [
-    ...row(words.status, ({ status }) => words.statusOf[status]),
-    ...row(words.term, ({ currentTerm }) => ({ term: currentTerm }), true),
-    ...row(words.votedFor, ({ votedFor }) => sidePanelText.serverOrNobody(votedFor), true),
-    ...row(words.role, ({ role }) => sidePanelText.role[role], true),
-    ...row(words.votes, ({ votes }) => String(votes.filter((vote) => vote === 1).length)),
+    ...row(labels.status, ({ status }) => labels.statusOf[status]),
+    ...row(labels.term, ({ currentTerm }) => ({ term: currentTerm }), true),
+    ...row(labels.votedFor, ({ votedFor }) => sidePanelText.serverOrNobody(votedFor), true),
+    ...row(labels.role, ({ role }) => sidePanelText.role[role], true),
+    ...row(labels.votes, ({ votes }) => String(votes.filter((vote) => vote === 1).length)),
     ...timerRow(timerBefore, timerAfter),
-    ...row(words.log, ({ lastIndex }) => words.entries(lastIndex), true),
-    ...row(words.snapshot, ({ snapshotIndex }) => words.upTo(snapshotIndex)),
+    ...row(labels.log, ({ lastIndex }) => labels.entries(lastIndex), true),
+    ...row(labels.snapshot, ({ snapshotIndex }) => labels.upTo(snapshotIndex)),
     ...row('commitIndex', ({ commitIndex }) => String(commitIndex)),
     ...row('lastApplied', ({ lastApplied }) => String(lastApplied)),
     ...row('leaderId', ({ leaderId }) => sidePanelText.serverOrNobody(leaderId)),
-    ...row(words.heard, ({ heard }) => (heard ? sidePanelText.servers(heard) : words.none)),
-    ...row(words.transferee, ({ transferee = 0 }) => sidePanelText.serverOrNobody(transferee)),
-    ...row(words.disk, ({ durable }) => words.onDisk(durable.currentTerm, durable.lastIndex)),
+    ...row(labels.heard, ({ heard }) => (heard ? sidePanelText.servers(heard) : labels.none)),
+    ...row(labels.transferee, ({ transferee = 0 }) => sidePanelText.serverOrNobody(transferee)),
+    ...row(labels.disk, ({ durable }) => labels.onDisk(durable.currentTerm, durable.lastIndex)),
     ...others.flatMap((id) => [
-      ...row(words.next(id), ({ nextIndex }) => indexAt(nextIndex, id)),
-      ...row(words.match(id), ({ matchIndex }) => indexAt(matchIndex, id)),
+      ...row(labels.next(id), ({ nextIndex }) => indexAt(nextIndex, id)),
+      ...row(labels.match(id), ({ matchIndex }) => indexAt(matchIndex, id)),
     ]),
   ];
 }
 
 const textOf = (cell: Cell): string => (typeof cell === 'string' ? cell : String(cell.term));
-const indexAt = (indexes: readonly number[], id: number): string => String(indexes[id] ?? words.none);
+const indexAt = (indexes: readonly number[], id: number): string => String(indexes[id] ?? labels.none);
 
 /** A timer that runs on is no change; one that was set anew, or stopped, is. */
 function timerRow(before: number, after: number): ChangeRow[] {
   const set = Number.isFinite(after) && after > (Number.isFinite(before) ? before : 0);
   const stopped = Number.isFinite(before) && !Number.isFinite(after);
-  const text = (left: number) => (Number.isFinite(left) ? formatSpan(left) : words.notRunning);
+  const text = (left: number) => (Number.isFinite(left) ? formatSpan(left) : labels.notRunning);
   return [
     {
-      name: words.timer,
+      name: labels.timer,
       before: text(before),
-      after: set ? words.reset(text(after)) : text(after),
+      after: set ? labels.reset(text(after)) : text(after),
       changed: set || stopped,
     },
   ];

@@ -20,7 +20,7 @@ import { LineButton, PanelNote, PanelTable, SelectionTitle } from '../shared/par
 import { sidePanelText } from '../shared/text.ts';
 import styles from './BranchComparison.module.css';
 
-const words = {
+const labels = {
   at: (clock: string) => `Compare at ${clock} s`,
   count: (n: number) => pluralize(n, 'difference', 'differences'),
   branches: 'The two branches',
@@ -47,8 +47,8 @@ export function BranchComparison({ other }: { other: number }) {
   if (comparison) return <BranchDifferences comparison={comparison} branches={branches} shown={shown} />;
   return comparison === null ? (
     <div className={styles.panel}>
-      <PanelNote>{words.gone}</PanelNote>
-      <Acts other={other} />
+      <PanelNote>{labels.gone}</PanelNote>
+      <ComparisonActions other={other} />
     </div>
   ) : null;
 }
@@ -69,8 +69,8 @@ export function BranchDifferences({ comparison, branches, shown }: Props) {
   const columns = a === shown ? both.toReversed() : both;
   return (
     <div className={styles.panel}>
-      <SelectionTitle title={words.at(formatClock(at))} />
-      <ul className={styles.pick} aria-label={words.branches}>
+      <SelectionTitle title={labels.at(formatClock(at))} />
+      <ul className={styles.pick} aria-label={labels.branches}>
         {columns.map(({ id }) => {
           const branch = branches.find((one) => one.id === id);
           return (
@@ -86,14 +86,14 @@ export function BranchDifferences({ comparison, branches, shown }: Props) {
           <Button onClick={() => actions.seek(divergesAt)}>{sidePanelText.goThere}</Button>
         </div>
       ) : (
-        <Differences title={words.count(differences.length)} list={differences} columns={columns} shown={shown} />
+        <Differences title={labels.count(differences.length)} list={differences} columns={columns} shown={shown} />
       )}
       <PanelNote>{sameInBothText(comparison)}</PanelNote>
       {both.map(
         ({ id, endsAt }) =>
           endsAt !== null && (
             <div key={id} className={styles.none}>
-              <p>{words.ended(id, formatClock(endsAt))}</p>
+              <p>{labels.ended(id, formatClock(endsAt))}</p>
               <Button
                 onClick={() => {
                   // It has no present time, so it is shown at its end.
@@ -101,19 +101,19 @@ export function BranchDifferences({ comparison, branches, shown }: Props) {
                   actions.play();
                 }}
               >
-                {words.runOn}
+                {labels.runOn}
               </Button>
             </div>
           ),
       )}
-      <Acts other={a === shown ? b : a} />
-      <h3>{words.atEnds}</h3>
+      <ComparisonActions other={a === shown ? b : a} />
+      <h3>{labels.atEnds}</h3>
       {sameList(atEnds, differences) ? (
-        <PanelNote>{words.alikeAtEnds}</PanelNote>
+        <PanelNote>{labels.alikeAtEnds}</PanelNote>
       ) : atEnds.length === 0 ? (
-        <PanelNote>{words.sameAtEnds}</PanelNote>
+        <PanelNote>{labels.sameAtEnds}</PanelNote>
       ) : (
-        <Differences title={words.count(atEnds.length)} list={atEnds} columns={columns} shown={shown} />
+        <Differences title={labels.count(atEnds.length)} list={atEnds} columns={columns} shown={shown} />
       )}
     </div>
   );
@@ -127,7 +127,7 @@ const sameList = (one: readonly BranchDifference[], other: readonly BranchDiffer
     return what === twin.what && a === twin.a && b === twin.b && String(servers) === String(twin.servers);
   });
 
-function Acts({ other }: { other: number }) {
+function ComparisonActions({ other }: { other: number }) {
   return (
     <div className={styles.acts}>
       <Button
@@ -136,11 +136,11 @@ function Acts({ other }: { other: number }) {
           actions.showBranch(other);
         }}
       >
-        {words.show(other)}
+        {labels.show(other)}
       </Button>
       {/* To show the one that is compared is to compare with the one that was shown. */}
-      <Button onClick={() => actions.showBranch(other)}>{words.swap}</Button>
-      <Button onClick={() => actions.compareWith(0)}>{words.stop}</Button>
+      <Button onClick={() => actions.showBranch(other)}>{labels.swap}</Button>
+      <Button onClick={() => actions.compareWith(0)}>{labels.stop}</Button>
     </div>
   );
 }
@@ -192,7 +192,7 @@ const BranchNumber = ({ id, shown }: { id: number; shown: boolean }) => (
     role="img"
     className={styles.number}
     data-shown={shown || undefined}
-    aria-label={shown ? words.shown(id) : words.number(id)}
+    aria-label={shown ? labels.shown(id) : labels.number(id)}
   >
     {id}
   </span>

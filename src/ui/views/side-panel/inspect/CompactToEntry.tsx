@@ -3,7 +3,7 @@ import { useStore } from '../../../store/index.ts';
 import { useCommand } from '../shared/CommandButtons.tsx';
 import { RejectionMessage } from '../shared/parts.tsx';
 
-const words = {
+const labels = {
   take: (server: number, index: number) => `Let S${server} take a snapshot up to entry ${index}`,
 } as const;
 
@@ -15,7 +15,7 @@ export function CompactToEntry({ server, index }: { readonly server: number; rea
   return (
     <>
       {isLoose && (
-        <Button onClick={() => void run('compact', { server, upTo: index })}>{words.take(server, index)}</Button>
+        <Button onClick={() => void run('compact', { server, upTo: index })}>{labels.take(server, index)}</Button>
       )}
       <RejectionMessage text={problem} />
     </>

@@ -15,7 +15,7 @@ import styles from '../shared/parts.module.css';
 import { sidePanelText } from '../shared/text.ts';
 import { CompactToEntry } from './CompactToEntry.tsx';
 
-const words = {
+const labels = {
   title: (index: number) => `Entry ${index}`,
   term: 'term',
   command: 'command',
@@ -71,22 +71,22 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
     <>
       <SelectionTitle
         glyph={<TermBullet term={term} size={34} />}
-        title={words.title(index)}
+        title={labels.title(index)}
         lead={
           isStarting
-            ? words.safety[absence?.safety ?? 'undecided']
-            : words[entry.committed ? 'committed' : entry.doomed ? 'doomed' : entry.majority ? spread : 'open']
+            ? labels.safety[absence?.safety ?? 'undecided']
+            : labels[entry.committed ? 'committed' : entry.doomed ? 'doomed' : entry.majority ? spread : 'open']
         }
       />
       <FieldList>
-        <FieldRow name={words.term}>{term}</FieldRow>
-        <FieldRow name={entry.kind === 'configuration' ? words.members : words.command}>
-          {entry.kind === 'noop' ? words.noop : entry.command}
+        <FieldRow name={labels.term}>{term}</FieldRow>
+        <FieldRow name={entry.kind === 'configuration' ? labels.members : labels.command}>
+          {entry.kind === 'noop' ? labels.noop : entry.command}
         </FieldRow>
-        {effectOf(entry) && <FieldRow name={words.effect}>{effectOf(entry)}</FieldRow>}
-        <FieldRow name={words.stored}>{words.count(sidePanelText.servers(holders), holders.length, size)}</FieldRow>
-        {packed.length > 0 && <FieldRow name={words.packed}>{sidePanelText.servers(packed)}</FieldRow>}
-        <FieldRow name={entry.committed || knowing.length === 0 ? words.known : words.taken}>
+        {effectOf(entry) && <FieldRow name={labels.effect}>{effectOf(entry)}</FieldRow>}
+        <FieldRow name={labels.stored}>{labels.count(sidePanelText.servers(holders), holders.length, size)}</FieldRow>
+        {packed.length > 0 && <FieldRow name={labels.packed}>{sidePanelText.servers(packed)}</FieldRow>}
+        <FieldRow name={entry.committed || knowing.length === 0 ? labels.known : labels.taken}>
           {sidePanelText.servers(knowing)}
         </FieldRow>
       </FieldList>
@@ -95,8 +95,8 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
           {packed.includes(server) && server === leader
             ? plainText(whyQuestionText({ about: 'unsent', server, index }))
             : entry.committed
-              ? words.whyHere(index)
-              : (isStarting ? words.isSafe : words.whyNot)(index)}
+              ? labels.whyHere(index)
+              : (isStarting ? labels.isSafe : labels.whyNot)(index)}
         </Button>
         <ModelCheckerButton />
         <CompactToEntry server={server} index={index} />
@@ -108,9 +108,9 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
 
 /** '' for an entry that does what it says. */
 function effectOf({ index, command, repeats }: State['logs']['entries'][number]): string {
-  if (repeats !== undefined) return words.repeats(repeats);
-  if (command === 'register') return words.registers(index);
-  return command.startsWith('get ') ? words.reads : '';
+  if (repeats !== undefined) return labels.repeats(repeats);
+  if (command === 'register') return labels.registers(index);
+  return command.startsWith('get ') ? labels.reads : '';
 }
 
 /** Who must agree for a leader that has the entry to commit it; of an older term it waits for one of the leader's own (CM-1). */
@@ -121,7 +121,7 @@ function Agreeing({ index, term }: { index: number; term: number }) {
   const isOwn = term === leader.currentTerm || state.unsafe.includes('commitsByCount');
   return (
     <>
-      {!isOwn && <PanelNote>{words.withOwn(leader.id, leader.currentTerm)}</PanelNote>}
+      {!isOwn && <PanelNote>{labels.withOwn(leader.id, leader.currentTerm)}</PanelNote>}
       <QuorumSection decision={isOwn ? pendingCommit(state, leader, index) : nextPendingCommit(state, leader)} isPart />
     </>
   );

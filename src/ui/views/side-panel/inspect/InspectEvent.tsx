@@ -17,7 +17,7 @@ import { sidePanelText } from '../shared/text.ts';
 import { BeforeAfter, LogChange } from './BeforeAfter.tsx';
 import styles from './InspectTab.module.css';
 
-const words = {
+const labels = {
   at: (clock: string, id: string) => `${clock} s, event ${id}`,
   ahead: 'This event has not happened yet at the time that is shown.',
   also: 'Also',
@@ -57,7 +57,7 @@ export function EventCard({ row, detail, story }: CardProps) {
       <SelectionTitle
         glyph={<EventMarker mark={first.mark} />}
         title={<NarrationText parts={first.headline} />}
-        lead={words.at(formatClock(row.at), formatCount(row.id + 1))}
+        lead={labels.at(formatClock(row.at), formatCount(row.id + 1))}
       />
       {first.reason.length > 0 && (
         <p>
@@ -68,7 +68,7 @@ export function EventCard({ row, detail, story }: CardProps) {
       {detail && <BeforeAfter detail={detail} />}
       {detail && <LogChange detail={detail} />}
       {others.length > 0 && (
-        <PanelSection title={words.also}>
+        <PanelSection title={labels.also}>
           <ul className={styles.also}>
             {others.map((sentence, i) => (
               <li key={i}>
@@ -81,13 +81,13 @@ export function EventCard({ row, detail, story }: CardProps) {
       <FiredRuleCards row={row} />
       {story && (
         <>
-          <PanelSection title={words.because}>
+          <PanelSection title={labels.because}>
             <ShortCausalChain causes={story.causes} onJump={actions.seekEvent} />
           </PanelSection>
           <Consequences explanation={story} now={clock} at={row.id} onJump={actions.seekEvent} />
         </>
       )}
-      <ActHere row={row} sent={story?.inFlight.map(({ message }) => message) ?? []} />
+      <ActionsAtEvent row={row} sent={story?.inFlight.map(({ message }) => message) ?? []} />
     </>
   );
 }
@@ -96,7 +96,7 @@ export function EventCard({ row, detail, story }: CardProps) {
 function Ahead({ id }: { id: EventId }) {
   return (
     <>
-      <PanelNote size="body">{words.ahead}</PanelNote>
+      <PanelNote size="body">{labels.ahead}</PanelNote>
       <div>
         <Button onClick={() => actions.seekEvent(id)}>{sidePanelText.goThere}</Button>
       </div>
@@ -104,20 +104,20 @@ function Ahead({ id }: { id: EventId }) {
   );
 }
 
-const MOST_MESSAGES = 4;
+const MAX_MESSAGES = 4;
 /** What is worth doing to a message in the moment of its sending. */
 const AT_SENDING = ['drop', 'delay', 'duplicate'];
 
 /** What can be done right after an event: to its server, and to the messages that it sent. */
-function ActHere({ row, sent }: { row: EventRow; sent: readonly number[] }) {
+function ActionsAtEvent({ row, sent }: { row: EventRow; sent: readonly number[] }) {
   const here = useStore(selectEvents) === row.id + 1;
   const behind = useStore((state) => state.events < state.end.events);
   return (
-    <section className={styles.act} aria-label={words.actHere}>
-      <h3>{words.actHere}</h3>
-      <p>{here ? (behind ? words.branches : words.goesOn) : words.elsewhere}</p>
+    <section className={styles.act} aria-label={labels.actHere}>
+      <h3>{labels.actHere}</h3>
+      <p>{here ? (behind ? labels.branches : labels.goesOn) : labels.elsewhere}</p>
       {here ? (
-        <Acts server={row.server} sent={sent} />
+        <AvailableActions server={row.server} sent={sent} />
       ) : (
         <Button onClick={() => actions.seekEvent(row.id)}>{sidePanelText.goThere}</Button>
       )}
@@ -125,13 +125,13 @@ function ActHere({ row, sent }: { row: EventRow; sent: readonly number[] }) {
   );
 }
 
-function Acts({ server: id, sent }: { server: number; sent: readonly number[] }) {
+function AvailableActions({ server: id, sent }: { server: number; sent: readonly number[] }) {
   const server = useStore((state) => state.servers)[id];
   const clock = useStore(selectClock);
   const flying = useStore((state) => state.messages).filter((message) => sent.includes(message.id));
   return (
     <>
-      {flying.slice(0, MOST_MESSAGES).map((message) => (
+      {flying.slice(0, MAX_MESSAGES).map((message) => (
         <Named
           key={message.id}
           label={nameOfMessage(message, clock)}

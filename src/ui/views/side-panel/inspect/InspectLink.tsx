@@ -14,7 +14,7 @@ import { FieldRow, FieldList, RejectionMessage, PanelSection, SelectionTitle } f
 import { sidePanelText } from '../shared/text.ts';
 import styles from './InspectTab.module.css';
 
-const words = {
+const labels = {
   title: (a: number, b: number) => `Link between S${a} and S${b}`,
   way: (from: number, to: number) => `S${from} to S${to}`,
   open: 'open',
@@ -40,11 +40,11 @@ export function InspectLink({ from, to }: { from: number; to: number }) {
   const opened = acts.find(({ label }) => label === open);
   const stateOf = (one: number, other: number) => {
     const poor = findDegradedDirection(network, one, other);
-    return isDirectionCut(cuts, one, other) ? words.cut : poor ? describeDegradation(poor) : words.open;
+    return isDirectionCut(cuts, one, other) ? labels.cut : poor ? describeDegradation(poor) : labels.open;
   };
   return (
     <>
-      <SelectionTitle title={words.title(a, b)} lead={words.delay(latency / 1000, (latency + jitter) / 1000)} />
+      <SelectionTitle title={labels.title(a, b)} lead={labels.delay(latency / 1000, (latency + jitter) / 1000)} />
       <div className={styles.actions} role="group" aria-label={sidePanelText.actions}>
         {acts.map(({ command, args, label, help }) =>
           extraParameterOf(findCommand(command)!, args) ? (
@@ -74,10 +74,10 @@ export function InspectLink({ from, to }: { from: number; to: number }) {
         </div>
       )}
       <RejectionMessage text={problem} />
-      <PanelSection title={words.ways}>
+      <PanelSection title={labels.ways}>
         <FieldList>
           {ways.map(([one, other]) => (
-            <FieldRow key={one} name={words.way(one, other)}>
+            <FieldRow key={one} name={labels.way(one, other)}>
               {stateOf(one, other)}
             </FieldRow>
           ))}

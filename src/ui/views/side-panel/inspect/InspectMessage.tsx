@@ -9,7 +9,7 @@ import { CommandButtons } from '../shared/CommandButtons.tsx';
 import { FieldRow, FieldList, MissingSelection, PanelSection, SelectionTitle } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 
-const words = {
+const labels = {
   title: (id: number) => `Message m${id}`,
   paper: {
     voteRequest: 'RequestVote',
@@ -57,19 +57,19 @@ function Message({ message }: { message: MessageInFlight }) {
     <>
       <SelectionTitle
         glyph={<MessageGlyph kind={kind} term={term} count={count} size={34} />}
-        title={words.title(id)}
+        title={labels.title(id)}
         lead={nameOfMessage(message, clock)}
       />
       <CommandButtons label={sidePanelText.actions} commands={commandsForMessage(message)} args={{ message: id }} />
-      <PanelSection title={words.paper[kind]}>
+      <PanelSection title={labels.paper[kind]}>
         <FieldList>
-          <FieldRow name={words.from}>{endOf(message.from, message)}</FieldRow>
-          <FieldRow name={words.to}>{endOf(message.to, message)}</FieldRow>
+          <FieldRow name={labels.from}>{endOf(message.from, message)}</FieldRow>
+          <FieldRow name={labels.to}>{endOf(message.to, message)}</FieldRow>
           <Payload id={id} />
-          <FieldRow name={words.sent}>{words.clock(formatClock(message.sentAt))}</FieldRow>
-          <FieldRow name={words.arrives}>{arrival(message)}</FieldRow>
+          <FieldRow name={labels.sent}>{labels.clock(formatClock(message.sentAt))}</FieldRow>
+          <FieldRow name={labels.arrives}>{arrival(message)}</FieldRow>
         </FieldList>
-        {message.duplicate && <p>{words.copy}</p>}
+        {message.duplicate && <p>{labels.copy}</p>}
       </PanelSection>
     </>
   );
@@ -85,9 +85,9 @@ function Payload({ id }: { id: number }) {
 }
 
 function fieldText(name: string, value: MessageField[1]): string {
-  if (typeof value === 'object') return value.length === 0 ? words.noEntries : value.join(', ');
+  if (typeof value === 'object') return value.length === 0 ? labels.noEntries : value.join(', ');
   if (name === 'candidateId' || name === 'leaderId')
-    return value === 0 ? words.nobody : sidePanelText.server(Number(value));
+    return value === 0 ? labels.nobody : sidePanelText.server(Number(value));
   return String(value);
 }
 
@@ -95,6 +95,6 @@ const endOf = (id: number, { client = 1 }: MessageInFlight) =>
   id === 0 ? sidePanelText.client(client) : sidePanelText.server(id);
 
 function arrival({ fate, deliverAt }: MessageInFlight): string {
-  if (fate === 'held') return words.held;
-  return fate === 'lose' ? words.lost(formatClock(deliverAt)) : words.clock(formatClock(deliverAt));
+  if (fate === 'held') return labels.held;
+  return fate === 'lose' ? labels.lost(formatClock(deliverAt)) : labels.clock(formatClock(deliverAt));
 }

@@ -35,7 +35,7 @@ import { IncomingSnapshotSection, StoredSnapshotSection, OutgoingSnapshotsSectio
 import { LeaderStateTable, StateMachineTable, type ServerWithPrevious } from './server-tables.tsx';
 import styles from './InspectTab.module.css';
 
-const words = {
+const labels = {
   status: { up: '', down: 'Down', paused: 'Paused', stalled: 'Stalled' },
   since: (status: string, clock: string) => `${status} since ${clock} s`,
   persistent: 'Persistent state',
@@ -108,7 +108,7 @@ function Server({ server }: { server: ServerState }) {
   const name =
     status === 'up'
       ? sidePanelText.role[role]
-      : words.since(words.status[server.stalled ? 'stalled' : status], formatClock(since));
+      : labels.since(labels.status[server.stalled ? 'stalled' : status], formatClock(since));
   return (
     <>
       <SelectionTitle
@@ -125,13 +125,13 @@ function Server({ server }: { server: ServerState }) {
       <StoredSnapshotSection server={server} />
       <Volatile server={server} before={before} />
       {server.nextIndex.length > 0 && (
-        <PanelSection title={words.leader} note={words.leaderNote}>
+        <PanelSection title={labels.leader} note={labels.leaderNote}>
           <LeaderStateTable server={server} before={before} />
           <OutgoingSnapshotsSection server={server} />
         </PanelSection>
       )}
       <Disk server={server} />
-      <PanelSection title={words.store}>
+      <PanelSection title={labels.store}>
         <StateMachineTable server={server} before={before} />
       </PanelSection>
       <SessionTable server={server} />
@@ -152,12 +152,12 @@ function Actions({ server }: { server: ServerState }) {
   const { id } = server;
   const { run, problem } = useCommand();
   const others = [
-    { label: words.cutOff, help: words.cutOffHelp, act: () => void run('partition', { sides: [[id]] }) },
-    { label: words.writeHere, help: words.writeHereHelp, act: () => actions.openDialog('write') },
-    { label: words.readHere, help: words.readHereHelp, act: () => actions.openDialog('read') },
+    { label: labels.cutOff, help: labels.cutOffHelp, act: () => void run('partition', { sides: [[id]] }) },
+    { label: labels.writeHere, help: labels.writeHereHelp, act: () => actions.openDialog('write') },
+    { label: labels.readHere, help: labels.readHereHelp, act: () => actions.openDialog('read') },
     {
-      label: words.canWin,
-      help: words.canWinHelp,
+      label: labels.canWin,
+      help: labels.canWinHelp,
       act: () => actions.openModelChecker({ question: { kind: 'wins', server: id } }),
     },
   ];
@@ -189,11 +189,11 @@ function Value({
 }
 
 const Persistent = (both: ServerWithPrevious) => (
-  <PanelSection title={words.persistent} note={words.persistentNote}>
+  <PanelSection title={labels.persistent} note={labels.persistentNote}>
     <FieldList>
       <Value name="currentTerm" of={({ currentTerm }) => currentTerm} {...both} />
       <Value name="votedFor" of={({ votedFor }) => sidePanelText.serverOrNobody(votedFor)} {...both} />
-      <Value name="log[]" of={words.log} {...both} />
+      <Value name="log[]" of={labels.log} {...both} />
     </FieldList>
   </PanelSection>
 );
@@ -208,34 +208,34 @@ function Volatile(both: ServerWithPrevious) {
   const isLoyal = useStore(({ network }) => protectsLeader(network.options));
   const groups = (agreed: readonly number[]): readonly Group[] =>
     quorumRows(members, agreed).map((row) => ({
-      name: words.groups[row.group],
+      name: labels.groups[row.group],
       have: row.agreed.length,
       needed: quorumOf({ size: row.members.length, unsafe }),
     }));
   const votesOf = ({ votes }: ServerState) =>
-    words.votes(groups(votes.flatMap((vote, voter) => (vote === 1 ? [voter] : []))));
+    labels.votes(groups(votes.flatMap((vote, voter) => (vote === 1 ? [voter] : []))));
   return (
-    <PanelSection title={words.volatile} note={isDown ? words.volatileLost : words.volatileNote}>
+    <PanelSection title={labels.volatile} note={isDown ? labels.volatileLost : labels.volatileNote}>
       <div className={isDown ? styles.lost : undefined}>
         <FieldList>
-          <Value name={words.roleLabel} of={({ role }) => sidePanelText.role[role]} {...both} />
+          <Value name={labels.roleLabel} of={({ role }) => sidePanelText.role[role]} {...both} />
           {server.votes.length > 0 && (
-            <Value name={words[server.role === 'candidate' ? 'votesLabel' : 'preVotesLabel']} of={votesOf} {...both} />
+            <Value name={labels[server.role === 'candidate' ? 'votesLabel' : 'preVotesLabel']} of={votesOf} {...both} />
           )}
           <Value name="commitIndex" of={({ commitIndex }) => commitIndex} {...both} />
           <Value name="lastApplied" of={({ lastApplied }) => lastApplied} {...both} />
-          <Value name={words.leaderLabel} of={({ leaderId }) => sidePanelText.serverOrNobody(leaderId)} {...both} />
+          <Value name={labels.leaderLabel} of={({ leaderId }) => sidePanelText.serverOrNobody(leaderId)} {...both} />
           {server.heard && (
-            <Value name={words.heard} of={({ heard }) => words.heardOf(heard ?? [], groups([]))} {...both} />
+            <Value name={labels.heard} of={({ heard }) => labels.heardOf(heard ?? [], groups([]))} {...both} />
           )}
-          {server.transferee && <FieldRow name={words.transferee}>{sidePanelText.server(server.transferee)}</FieldRow>}
+          {server.transferee && <FieldRow name={labels.transferee}>{sidePanelText.server(server.transferee)}</FieldRow>}
           {isLoyal && server.role === 'follower' && !isDown && (
-            <Value name={words.loyal} of={({ hearsLeader }) => words.loyalTo[hearsLeader ? 'yes' : 'no']} {...both} />
+            <Value name={labels.loyal} of={({ hearsLeader }) => labels.loyalTo[hearsLeader ? 'yes' : 'no']} {...both} />
           )}
           <IncomingSnapshotSection server={server} />
           {!isDown && <TimerField server={server} />}
           <ReadStateFields server={server} />
-          {server.inbox > 0 && <FieldRow name={words.inbox}>{words.inboxCount(server.inbox)}</FieldRow>}
+          {server.inbox > 0 && <FieldRow name={labels.inbox}>{labels.inboxCount(server.inbox)}</FieldRow>}
         </FieldList>
       </div>
     </PanelSection>
@@ -245,19 +245,19 @@ function Volatile(both: ServerWithPrevious) {
 function TimerField({ server }: { server: ServerState }) {
   const timer = useTimer(server.id);
   return (
-    <FieldRow name={words.timer}>
+    <FieldRow name={labels.timer}>
       {timer !== null
-        ? [words.timerLeft(formatSpan(timer.left), formatSpan(timer.of)), ...purposeOf(server)].join(', ')
+        ? [labels.timerLeft(formatSpan(timer.left), formatSpan(timer.of)), ...purposeOf(server)].join(', ')
         : server.role === 'leader'
-          ? words.leaderHasNone
-          : words.noTimer}
+          ? labels.leaderHasNone
+          : labels.noTimer}
     </FieldRow>
   );
 }
 
 function purposeOf({ transferee, heard }: ServerState): readonly string[] {
-  if (transferee !== undefined) return [words.thenGivesUp];
-  return heard ? [words.thenChecks] : [];
+  if (transferee !== undefined) return [labels.thenGivesUp];
+  return heard ? [labels.thenChecks] : [];
 }
 
 /**
@@ -284,15 +284,15 @@ function Disk({ server }: { server: ServerState }) {
   const sameLog = durable.lastIndex === lastIndex && durable.sameTo === lastIndex;
   const same = durable.currentTerm === currentTerm && durable.votedFor === votedFor && sameLog;
   return (
-    <PanelSection title={words.disk}>
+    <PanelSection title={labels.disk}>
       <PanelNote>
-        {same ? words.diskSame : words.diskLoses} {writesUnderWay > 0 && `${words.writing(writesUnderWay)}.`}
+        {same ? labels.diskSame : labels.diskLoses} {writesUnderWay > 0 && `${labels.writing(writesUnderWay)}.`}
       </PanelNote>
       {!same && (
         <FieldList>
           <FieldRow name="currentTerm">{durable.currentTerm}</FieldRow>
           <FieldRow name="votedFor">{sidePanelText.serverOrNobody(durable.votedFor)}</FieldRow>
-          <FieldRow name="log[]">{words.logTo(durable.lastIndex)}</FieldRow>
+          <FieldRow name="log[]">{labels.logTo(durable.lastIndex)}</FieldRow>
         </FieldList>
       )}
     </PanelSection>

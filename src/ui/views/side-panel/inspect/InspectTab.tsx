@@ -19,7 +19,7 @@ import { InspectMessage } from './InspectMessage.tsx';
 import { InspectServer } from './InspectServer.tsx';
 import styles from './InspectTab.module.css';
 
-const words = {
+const labels = {
   nothing: 'Nothing is selected. Choose a server, a message, a link, an entry or an event.',
   servers: 'Servers',
   messages: 'Messages in flight',
@@ -80,8 +80,8 @@ function InspectNothing() {
     <>
       {decision && <QuorumSection decision={decision} />}
       <MembershipSection />
-      <PanelNote size="body">{words.nothing}</PanelNote>
-      <PanelSection title={words.servers}>
+      <PanelNote size="body">{labels.nothing}</PanelNote>
+      <PanelSection title={labels.servers}>
         <div className={styles.row}>
           {servers.map(({ id, role, status, currentTerm }) => (
             <Button key={id} onClick={() => actions.select({ kind: 'server', server: id })}>
@@ -91,7 +91,7 @@ function InspectNothing() {
           ))}
         </div>
       </PanelSection>
-      <PanelSection title={words.messages}>{playing ? <MessageCount /> : <MessageList />}</PanelSection>
+      <PanelSection title={labels.messages}>{playing ? <MessageCount /> : <MessageList />}</PanelSection>
       <ManualOperations />
     </>
   );
@@ -100,14 +100,14 @@ function InspectNothing() {
 /** While the run plays, a list of messages would change faster than anyone can choose. */
 function MessageCount() {
   const count = useStore((state) => state.messages.length + state.messagesLeftOut);
-  return <PanelNote>{count === 0 ? words.noMessages : words.pauseToChoose(count)}</PanelNote>;
+  return <PanelNote>{count === 0 ? labels.noMessages : labels.pauseToChoose(count)}</PanelNote>;
 }
 
 function MessageList() {
   const messages = useStore((state) => state.messages);
   const leftOut = useStore((state) => state.messagesLeftOut);
   const clock = useStore((state) => state.clock);
-  if (messages.length === 0) return <PanelNote>{words.noMessages}</PanelNote>;
+  if (messages.length === 0) return <PanelNote>{labels.noMessages}</PanelNote>;
   const byArrival = sort(messages, ({ deliverAt }) => deliverAt);
   const unlisted = Math.max(0, byArrival.length - LISTED) + leftOut;
   return (
@@ -122,7 +122,7 @@ function MessageList() {
           </li>
         ))}
       </ul>
-      {unlisted > 0 && <PanelNote>{words.more(unlisted)}</PanelNote>}
+      {unlisted > 0 && <PanelNote>{labels.more(unlisted)}</PanelNote>}
     </>
   );
 }

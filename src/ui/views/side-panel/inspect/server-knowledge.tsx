@@ -2,11 +2,11 @@ import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import { lastHeardText } from '../../../../narration/index.ts';
-import { actions, useStore, type ServerKnowledge as Known } from '../../../store/index.ts';
+import { actions, useStore, type ServerKnowledge } from '../../../store/index.ts';
 import { LineButton, PanelSection } from '../shared/parts.tsx';
 import styles from './InspectTab.module.css';
 
-const words = {
+const labels = {
   viewAs: (id: number) => `View as S${id}`,
   help: 'Everything that this server cannot know is dimmed.',
   title: (id: number) => `What S${id} knows`,
@@ -19,8 +19,8 @@ export function ViewAsButton({ id }: { id: number }) {
   return (
     <>
       <div>
-        <Button aria-pressed={on} title={words.help} onClick={() => actions.setViewAs(on ? 0 : id)}>
-          {words.viewAs(id)}
+        <Button aria-pressed={on} title={labels.help} onClick={() => actions.setViewAs(on ? 0 : id)}>
+          {labels.viewAs(id)}
         </Button>
       </div>
       {on && <Asked id={id} />}
@@ -34,17 +34,17 @@ function Asked({ id }: { id: number }) {
 }
 
 /** What it last heard from each of the others: all that it can know of them. */
-export function KnowledgeList({ known }: { known: Known }) {
+export function KnowledgeList({ known }: { known: ServerKnowledge }) {
   const clock = useStore((state) => state.clock);
   return (
-    <PanelSection title={words.title(known.server)}>
+    <PanelSection title={labels.title(known.server)}>
       <ul className={styles.heard}>
         {known.others.map((heard) => (
           <li key={heard.server}>
             {heard.event < 0 ? (
               <NarrationText parts={lastHeardText(heard, clock)} bullets />
             ) : (
-              <LineButton title={words.goTo} onClick={() => actions.seekEvent(heard.event)}>
+              <LineButton title={labels.goTo} onClick={() => actions.seekEvent(heard.event)}>
                 <NarrationText parts={lastHeardText(heard, clock)} bullets />
               </LineButton>
             )}

@@ -3,7 +3,7 @@ import { PanelNote, PanelTable } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from './InspectTab.module.css';
 
-const words = {
+const labels = {
   follower: 'Server',
   itself: 'itself',
   storeEmpty: 'No keys yet.',
@@ -21,7 +21,7 @@ export interface ServerWithPrevious {
 export function LeaderStateTable({ server, before }: ServerWithPrevious) {
   const others = server.nextIndex.map((_, id) => id).slice(1);
   return (
-    <PanelTable className={styles.table} head={[words.follower, 'nextIndex', 'matchIndex']}>
+    <PanelTable className={styles.table} head={[labels.follower, 'nextIndex', 'matchIndex']}>
       {others.map((id) => {
         const changed =
           before.nextIndex.length > 0 &&
@@ -29,7 +29,7 @@ export function LeaderStateTable({ server, before }: ServerWithPrevious) {
         return (
           <tr key={id} data-changed={changed || undefined}>
             <th scope="row">{sidePanelText.server(id)}</th>
-            <td>{id === server.id ? words.itself : server.nextIndex[id]}</td>
+            <td>{id === server.id ? labels.itself : server.nextIndex[id]}</td>
             <td>
               {server.matchIndex[id]}
               {changed && ` ${sidePanelText.changed}`}
@@ -43,10 +43,10 @@ export function LeaderStateTable({ server, before }: ServerWithPrevious) {
 
 /** What the entries applied so far have made of the state machine. */
 export function StateMachineTable({ server, before }: ServerWithPrevious) {
-  if (server.store.length === 0) return <PanelNote>{words.storeEmpty}</PanelNote>;
+  if (server.store.length === 0) return <PanelNote>{labels.storeEmpty}</PanelNote>;
   const old = new Map(before.store);
   return (
-    <PanelTable className={styles.table} head={[words.key, words.value]}>
+    <PanelTable className={styles.table} head={[labels.key, labels.value]}>
       {server.store.map(([key, value]) => {
         const changed = old.get(key) !== value;
         return (

@@ -4,7 +4,7 @@ import { useStore, type ServerState } from '../../../store/index.ts';
 import { FieldRow, FieldList, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 
-const words = {
+const labels = {
   title: 'Snapshot',
   note: 'It stands for the entries that the server has dropped.',
   members: 'members then',
@@ -25,12 +25,12 @@ interface Props {
 export function StoredSnapshotSection({ server: { snapshotIndex, snapshot } }: Props) {
   return (
     snapshot && (
-      <PanelSection title={words.title} note={words.note}>
+      <PanelSection title={labels.title} note={labels.note}>
         <FieldList>
           <FieldRow name="lastIncludedIndex">{snapshotIndex}</FieldRow>
           <FieldRow name="lastIncludedTerm">{snapshot.term}</FieldRow>
-          <FieldRow name={words.members}>{configurationText(snapshot.members)}</FieldRow>
-          <FieldRow name={words.holds}>{words.keys(snapshot.keys)}</FieldRow>
+          <FieldRow name={labels.members}>{configurationText(snapshot.members)}</FieldRow>
+          <FieldRow name={labels.holds}>{labels.keys(snapshot.keys)}</FieldRow>
         </FieldList>
       </PanelSection>
     )
@@ -43,7 +43,7 @@ export function IncomingSnapshotSection({ server: { id } }: Props) {
   const arriving = findIncomingSnapshot({ servers }, id);
   if (arriving === null) return null;
   const { last, from, parts, of } = arriving;
-  return <FieldRow name={words.arrives}>{words.parts(last, from, parts, of)}</FieldRow>;
+  return <FieldRow name={labels.arrives}>{labels.parts(last, from, parts, of)}</FieldRow>;
 }
 
 /** Those that a leader sends, each with the part that is on its way. */
@@ -51,8 +51,8 @@ export const OutgoingSnapshotsSection = ({ server: { sending } }: Props) =>
   sending && (
     <FieldList>
       {sending.map(({ to, last, part, of }) => (
-        <FieldRow key={to} name={words.sends(to)}>
-          {words.part(last, part, of)}
+        <FieldRow key={to} name={labels.sends(to)}>
+          {labels.part(last, part, of)}
         </FieldRow>
       ))}
     </FieldList>

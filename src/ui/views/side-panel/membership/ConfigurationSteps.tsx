@@ -1,7 +1,7 @@
 import { useStore } from '../../../store/index.ts';
 import styles from './membership.module.css';
 
-const words = {
+const labels = {
   steps: 'How far the change is',
   names: { old: 'Old', both: 'Both', new: 'New' },
   now: 'now',
@@ -16,13 +16,13 @@ export function ConfigurationSteps() {
   const step = useStore((state) => state.members.step);
   if (step === null) return null;
   return (
-    <ol className={styles.steps} aria-label={words.steps}>
+    <ol className={styles.steps} aria-label={labels.steps}>
       {(step.isJoint ? JOINT : SINGLE).map((who, i) => (
         <li key={who} aria-current={who === step.now ? 'step' : undefined}>
           <b>
-            {i + 1} {words.names[who]}
+            {i + 1} {labels.names[who]}
           </b>
-          <span>{who === step.now ? words.now : words.alone[who]}</span>
+          <span>{who === step.now ? labels.now : labels.alone[who]}</span>
         </li>
       ))}
     </ol>

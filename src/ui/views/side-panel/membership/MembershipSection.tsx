@@ -10,7 +10,7 @@ import { ConfigurationSteps } from './ConfigurationSteps.tsx';
 import { RemovedServerNotice } from './RemovedServerNotice.tsx';
 import styles from '../shared/parts.module.css';
 
-const words = {
+const labels = {
   acts: 'Change the members',
   add: 'Add a server',
   remove: 'Remove',
@@ -26,12 +26,12 @@ export const MembershipSection = () => (
     <RemovedServerNotice />
     <ConfigurationSteps />
     <PendingChange />
-    <Acts />
+    <MembershipActions />
   </>
 );
 
 /** A further server may be asked for at any time: it waits its turn. The others are grey while they must wait. */
-function Acts() {
+function MembershipActions() {
   const { now, step } = useStore((state) => state.members);
   const isLed = useStore((state) => leaderOf(state) !== undefined);
   const isMajorityUp = useStore(hasMajority);
@@ -39,19 +39,19 @@ function Acts() {
   const [asks, setAsks] = useState(false);
   const waits = !isLed || step !== null;
   return (
-    <div className={styles.commands} role="group" aria-label={words.acts}>
+    <div className={styles.commands} role="group" aria-label={labels.acts}>
       <Button unavailable={!isLed} onClick={() => void run('addServer', {})}>
-        {words.add}
+        {labels.add}
       </Button>
       <Button unavailable={waits} aria-expanded={asks && !waits} onClick={() => setAsks(!asks)}>
-        {words.remove}…
+        {labels.remove}…
       </Button>
       <Button unavailable={waits} onClick={() => actions.openDialog('members')}>
-        {words.change}…
+        {labels.change}…
       </Button>
       {asks && !waits && (
         <ServerChoice
-          label={words.remove}
+          label={labels.remove}
           servers={[...now.voters, ...now.learners]}
           onChoose={(server) => {
             setAsks(false);
@@ -60,7 +60,7 @@ function Acts() {
         />
       )}
       {!isMajorityUp && <PanelNote>{NO_MAJORITY_TEXT}</PanelNote>}
-      {isMajorityUp && waits && <PanelNote>{isLed ? words.oneAtATime : words.nobodyLeads}</PanelNote>}
+      {isMajorityUp && waits && <PanelNote>{isLed ? labels.oneAtATime : labels.nobodyLeads}</PanelNote>}
       <RejectionMessage text={problem} />
     </div>
   );

@@ -6,7 +6,7 @@ import { LineButton, PanelNote } from '../shared/parts.tsx';
 import { CATCH_UP_QUERY, type CatchUpRoundSummary, lastCatchUp } from './catch-up-rounds.ts';
 import styles from './membership.module.css';
 
-const words = {
+const labels = {
   wanted: (first: string, later: readonly string[]) => `Wanted: ${[first, ...later].join(', then ')}.`,
   rounds: 'Rounds of catching up',
   round: (number: number, upTo: number) => `Round ${number}, up to entry ${upTo}`,
@@ -23,7 +23,7 @@ export function PendingChange() {
     return (
       givenUp && (
         <LineButton className={styles.givenUp} onClick={() => actions.seekEvent(givenUp.id)}>
-          {words.givenUp(formatClock(givenUp.at))}
+          {labels.givenUp(formatClock(givenUp.at))}
         </LineButton>
       )
     );
@@ -32,7 +32,7 @@ export function PendingChange() {
   const [first, ...later] = wanted.map(configurationText);
   return (
     <div className={styles.change}>
-      <p>{words.wanted(first!, later)}</p>
+      <p>{labels.wanted(first!, later)}</p>
       {change.waitsFor && <PanelNote size="lead">{pendingChangeStatus(change)}</PanelNote>}
       {catchUp && rounds.length > 0 && <CatchUpRounds rounds={rounds} />}
     </div>
@@ -40,11 +40,11 @@ export function PendingChange() {
 }
 
 export const CatchUpRounds = ({ rounds }: { readonly rounds: readonly CatchUpRoundSummary[] }) => (
-  <ol className={styles.rounds} aria-label={words.rounds}>
+  <ol className={styles.rounds} aria-label={labels.rounds}>
     {rounds.map(({ number, upTo, lasted }) => (
       <li key={number}>
-        <span>{words.round(number, upTo)}</span>
-        <span>{Number.isNaN(lasted) ? words.soFar : formatSpan(lasted)}</span>
+        <span>{labels.round(number, upTo)}</span>
+        <span>{Number.isNaN(lasted) ? labels.soFar : formatSpan(lasted)}</span>
       </li>
     ))}
   </ol>

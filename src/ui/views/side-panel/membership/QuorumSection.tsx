@@ -6,7 +6,7 @@ import { type QuorumRow, quorumRows } from '../../../../narration/index.ts';
 import { PanelSection, SelectionTitle } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 
-const words = {
+const labels = {
   entry: (index: number) => `Who must agree to entry ${index}?`,
   election: (server: number, term: number) => `Who must vote for ${sidePanelText.server(server)} in term ${term}?`,
   agreed: {
@@ -42,14 +42,14 @@ interface Props {
 /** The groups that decide, and who of them has agreed. */
 export function QuorumSection({ decision, isPart = false, isDone = false }: Props) {
   const { kind, server, term, index, configuration, agreed } = decision;
-  const asks = isDone ? words.agreed : words;
+  const asks = isDone ? labels.agreed : labels;
   const title = kind === 'commit' ? asks.entry(index) : asks.election(server, term);
   const isJoint = configuration.outgoing.length > 0;
-  const lead = isJoint ? words.both : words.majority;
+  const lead = isJoint ? labels.both : labels.majority;
   const grid = (
     <>
       <QuorumGrid label={title} rows={quorumGridRows(configuration, agreed, term)} />
-      {isJoint && <WhyBoth {...decision} />}
+      {isJoint && <JointQuorumNote {...decision} />}
     </>
   );
   if (isPart) {
@@ -68,21 +68,21 @@ export function QuorumSection({ decision, isPart = false, isDone = false }: Prop
 }
 
 /** JC-1: that most of all servers agree is what most people take for enough. */
-function WhyBoth({ kind, server, index, configuration, agreed }: PendingDecision) {
+function JointQuorumNote({ kind, server, index, configuration, agreed }: PendingDecision) {
   const rows = quorumRows(configuration, agreed);
   const lacking = rows.filter((row) => row.agreed.length < row.needed);
   if (lacking.length === 0) return null;
   const all = new Set(rows.flatMap(({ members }) => members));
   const have = [...all].filter((id) => agreed.includes(id)).length;
-  const { they, must, done } = kind === 'commit' ? words.hold(index) : words.vote(server);
+  const { they, must, done } = kind === 'commit' ? labels.hold(index) : labels.vote(server);
   const [first] = lacking;
   return (
-    <RuleCard rule="JC-1" title={words.bothRule}>
+    <RuleCard rule="JC-1" title={labels.bothRule}>
       {lacking.length === 1 && have * 2 > all.size
-        ? `${words.has(have, all.size, they)} ${words.notEnough(first!.needed, words.groups[first!.group], must)}`
-        : words.needsEach(done, rows.map(neededOf), must)}
+        ? `${labels.has(have, all.size, they)} ${labels.notEnough(first!.needed, labels.groups[first!.group], must)}`
+        : labels.needsEach(done, rows.map(neededOf), must)}
     </RuleCard>
   );
 }
 
-const neededOf = ({ needed, group }: QuorumRow): string => words.ofGroup(needed, words.groups[group]);
+const neededOf = ({ needed, group }: QuorumRow): string => labels.ofGroup(needed, labels.groups[group]);

@@ -8,7 +8,7 @@ import { sidePanelText } from '../shared/text.ts';
 import styles from './membership.module.css';
 import panel from '../shared/parts.module.css';
 
-const words = {
+const labels = {
   disturbs: (id: number) =>
     `${sidePanelText.server(id)} is no member any more, and nobody tells it. It stands for election again and again, and can depose the leader each time (MC-12).`,
   asksInVain: (id: number, isIgnored: boolean) =>
@@ -31,12 +31,12 @@ export function RemovedServerNotice({ server }: { readonly server?: number }) {
   };
   return ids.map((id) => (
     <div key={id} className={styles.unaware}>
-      <p ref={scrollFormIntoView}>{isProtected ? words.asksInVain(id, stickiness) : words.disturbs(id)}</p>
+      <p ref={scrollFormIntoView}>{isProtected ? labels.asksInVain(id, stickiness) : labels.disturbs(id)}</p>
       <div className={panel.commands}>
-        <Button onClick={() => void run('crash', { server: id })}>{words.switchOff(id)}</Button>
+        <Button onClick={() => void run('crash', { server: id })}>{labels.switchOff(id)}</Button>
         {!isProtected && (
-          <Button title={words.ignoreHelp} onClick={() => void ignore()}>
-            {words.ignore}
+          <Button title={labels.ignoreHelp} onClick={() => void ignore()}>
+            {labels.ignore}
           </Button>
         )}
         <RejectionMessage text={problem} />

@@ -11,7 +11,7 @@ import { scrollFormIntoView, useCommand } from '../shared/CommandButtons.tsx';
 import { LineButton, RejectionMessage, PanelNote, PanelSection } from '../shared/parts.tsx';
 import styles from './membership.module.css';
 
-const words = {
+const labels = {
   title: ({ old, fresh }: ServerReplacement) => `S${fresh} replaces S${old}`,
   starts: ({ fresh }: ServerReplacement) => `S${fresh} starts with an empty disk.`,
   steps: {
@@ -46,33 +46,33 @@ export function ReplacementGuide({ server }: ReplacingProps) {
   if (server !== undefined && server !== old && server !== fresh) return null;
   const at = STEPS.indexOf(step);
   return (
-    <PanelSection title={words.title(replacement)}>
+    <PanelSection title={labels.title(replacement)}>
       {/* Above the steps: when it is gone, no other button lies under the finger. */}
-      {isDropped && <GoOn {...replacement} />}
+      {isDropped && <ContinueButton {...replacement} />}
       <ol ref={scrollFormIntoView} className={styles.replacing}>
-        <Step place="done">{words.starts(replacement)}</Step>
+        <Step place="done">{labels.starts(replacement)}</Step>
         {STEPS.map((name, i) => (
           <Step key={name} place={i < at ? 'done' : i === at ? 'now' : 'later'}>
-            {name === 'done' && isOff ? words.isOff(replacement) : words.steps[name](replacement)}
+            {name === 'done' && isOff ? labels.isOff(replacement) : labels.steps[name](replacement)}
           </Step>
         ))}
       </ol>
-      <PanelNote>{words.otherwise}</PanelNote>
-      <Story name="remove-before-add">{words.removeFirst}</Story>
-      <Story name="old-name-empty-disk">{words.oldName}</Story>
+      <PanelNote>{labels.otherwise}</PanelNote>
+      <Story name="remove-before-add">{labels.removeFirst}</Story>
+      <Story name="old-name-empty-disk">{labels.oldName}</Story>
     </PanelSection>
   );
 }
 
 const Step = ({ place, children }: { readonly place: 'done' | 'now' | 'later'; readonly children: string }) => (
   <li data-place={place} aria-current={place === 'now' ? 'step' : undefined}>
-    {place === 'done' && <span className="visually-hidden">{words.isDone}</span>}
+    {place === 'done' && <span className="visually-hidden">{labels.isDone}</span>}
     {children}
   </li>
 );
 
 /** What a leader has been asked for goes with it. */
-function GoOn({ old, fresh, step }: ServerReplacement) {
+function ContinueButton({ old, fresh, step }: ServerReplacement) {
   const isLed = useStore((state) => leaderOf(state) !== undefined);
   const learns = useStore(({ servers }) => servers[old]?.standing === 'learner');
   const { run, problem } = useCommand();
@@ -82,9 +82,9 @@ function GoOn({ old, fresh, step }: ServerReplacement) {
   };
   return (
     <div className={styles.goOn}>
-      <p>{isLed ? words.dropped : words.nobodyLeads}</p>
+      <p>{isLed ? labels.dropped : labels.nobodyLeads}</p>
       <Button unavailable={!isLed} onClick={() => void goOn()}>
-        {words.goOn}
+        {labels.goOn}
       </Button>
       <RejectionMessage text={problem} />
     </div>

@@ -7,7 +7,7 @@ import { FieldRow, FieldList, PanelSection } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from '../shared/parts.module.css';
 
-const words = {
+const labels = {
   title: 'Members',
   note: 'What it believes may differ from what others do.',
   goesBy: 'goes by',
@@ -37,19 +37,19 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
   const isNew = configuration.voters.length === 0;
   const others = othersIn(members, own);
   return (
-    <PanelSection title={words.title} note={words.note}>
+    <PanelSection title={labels.title} note={labels.note}>
       <FieldList>
-        <FieldRow name={words.goesBy}>
-          {isNew ? words.nobody : words.since(configurationText(configuration), index)}
+        <FieldRow name={labels.goesBy}>
+          {isNew ? labels.nobody : labels.since(configurationText(configuration), index)}
         </FieldRow>
         {others.length > 0 && (
-          <FieldRow name={words.others}>
+          <FieldRow name={labels.others}>
             {others.map((other) => (
               <div key={other}>{other}</div>
             ))}
           </FieldRow>
         )}
-        <FieldRow name={words.place}>{words.places[placeOf(server, isNew)]}</FieldRow>
+        <FieldRow name={labels.place}>{labels.places[placeOf(server, isNew)]}</FieldRow>
       </FieldList>
       <div className={styles.commands}>
         {(server.standing === 'learner' || server.standing === 'none') && <Ask about="voter" server={server.id} />}
@@ -65,7 +65,7 @@ function Ask(question: Extract<ExplanationQuery, { about: 'voter' | 'members' }>
 }
 
 /** Where the newest leader has it. */
-function placeOf({ role, standing }: ServerState, isNew: boolean): keyof typeof words.places {
+function placeOf({ role, standing }: ServerState, isNew: boolean): keyof typeof labels.places {
   if (standing !== 'none') return standing ?? 'voter';
   if (role === 'leader') return 'leads';
   return isNew ? 'new' : 'removed';
@@ -77,6 +77,6 @@ function othersIn({ goesBy, known }: State['members'], own: number): readonly st
   return known.flatMap(({ configuration }, place) => {
     const ids = goesBy.flatMap((one, id) => (id > 0 && one === place ? [id] : []));
     const text = configurationText(configuration);
-    return ids.length === 0 || configuration.voters.length === 0 || text === ownText ? [] : [words.other(ids, text)];
+    return ids.length === 0 || configuration.voters.length === 0 || text === ownText ? [] : [labels.other(ids, text)];
   });
 }

@@ -11,7 +11,7 @@ import { LineButton, RejectionMessage, PanelNote } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 import styles from './NetworkTab.module.css';
 
-const words = {
+const labels = {
   allOpen: 'Every link is open.',
   link: (a: number, b: number) => `S${a} and S${b}`,
   both: 'cut both ways',
@@ -39,7 +39,7 @@ interface Fault {
 
 const faultsOf = ({ cuts, poor, clients }: NetworkState): readonly Fault[] => [
   ...cutLinks(cuts).map(([a, b]): Fault => ({
-    name: words.link(a, b),
+    name: labels.link(a, b),
     state: stateOf(cuts, a, b),
     thing: { kind: 'link', from: a, to: b },
     heal: ['healLink', { a, b }],
@@ -47,7 +47,7 @@ const faultsOf = ({ cuts, poor, clients }: NetworkState): readonly Fault[] => [
   ...poor.map((link): Fault => {
     const { from, to } = link;
     return {
-      name: words.way(from, to),
+      name: labels.way(from, to),
       state: describeDegradation(link),
       thing: { kind: 'link', from, to },
       heal: ['healOneWay', { from, to }],
@@ -55,7 +55,7 @@ const faultsOf = ({ cuts, poor, clients }: NetworkState): readonly Fault[] => [
   }),
   ...clients.flatMap(({ cutFrom }, i): Fault[] => {
     if (!cutFrom) return [];
-    const [client, state] = [i + 1, words.cutFrom(sidePanelText.servers(cutFrom))];
+    const [client, state] = [i + 1, labels.cutFrom(sidePanelText.servers(cutFrom))];
     return [
       {
         name: sidePanelText.client(client),
@@ -71,22 +71,22 @@ const faultsOf = ({ cuts, poor, clients }: NetworkState): readonly Fault[] => [
 export function FaultyLinks() {
   const faults = faultsOf(useStore((state) => state.network));
   const { run, problem } = useCommand();
-  if (faults.length === 0) return <PanelNote size="small">{words.allOpen}</PanelNote>;
+  if (faults.length === 0) return <PanelNote size="small">{labels.allOpen}</PanelNote>;
   return (
     <>
-      <Button onClick={() => void run('healAll', {})}>{words.healAll}</Button>
+      <Button onClick={() => void run('healAll', {})}>{labels.healAll}</Button>
       <ul className={styles.links}>
         {faults.slice(0, LISTED).map(({ name, state, thing, heal }) => (
           <li key={name}>
             <LineButton onClick={() => actions.select(thing)}>{name}</LineButton>
             <span>{state}</span>
-            <Button aria-label={words.heal(name)} onClick={() => void run(heal[0], heal[1])}>
-              {words.healShort}
+            <Button aria-label={labels.heal(name)} onClick={() => void run(heal[0], heal[1])}>
+              {labels.healShort}
             </Button>
           </li>
         ))}
       </ul>
-      {faults.length > LISTED && <PanelNote size="small">{words.more(faults.length - LISTED)}</PanelNote>}
+      {faults.length > LISTED && <PanelNote size="small">{labels.more(faults.length - LISTED)}</PanelNote>}
       <RejectionMessage text={problem} />
     </>
   );
@@ -100,8 +100,8 @@ const cutLinks = (cuts: Cuts) =>
     .sort(([a, b], [c, d]) => a - c || b - d);
 
 function stateOf(cuts: Cuts, a: number, b: number): string {
-  if (!isDirectionCut(cuts, b, a)) return words.oneWay(a, b);
-  return isDirectionCut(cuts, a, b) ? words.both : words.oneWay(b, a);
+  if (!isDirectionCut(cuts, b, a)) return labels.oneWay(a, b);
+  return isDirectionCut(cuts, a, b) ? labels.both : labels.oneWay(b, a);
 }
 
 /** The way to a link without a pointer, and in clusters too large for links to be drawn. */
@@ -115,18 +115,18 @@ export function LinkPicker({ size }: { readonly size: number }) {
   return (
     <div className={styles.choice}>
       <IdSelect
-        label={words.one}
+        label={labels.one}
         value={from}
         choices={servers}
         onChange={(id) => setEnds([id, id === to ? from : to])}
       />
       <IdSelect
-        label={words.other}
+        label={labels.other}
         value={to}
         choices={servers}
         onChange={(id) => setEnds([id === from ? to : from, id])}
       />
-      <Button onClick={inspect}>{words.inspect}</Button>
+      <Button onClick={inspect}>{labels.inspect}</Button>
     </div>
   );
 }

@@ -10,7 +10,7 @@ import { SettingRow, settingVerdicts } from '../shared/SettingRow.tsx';
 import { LinkPicker, FaultyLinks } from './FaultyLinks.tsx';
 import styles from './NetworkTab.module.css';
 
-const words = {
+const labels = {
   dials: 'Dials',
   links: 'Links',
   partition: 'Partition',
@@ -36,7 +36,7 @@ export function NetworkTab() {
   const said = settingVerdicts(dials);
   return (
     <TabScrollArea className={styles.panel}>
-      <PanelSection title={words.dials}>
+      <PanelSection title={labels.dials}>
         {catalog.settings
           .filter(({ of }) => !of)
           .map((dial) => (
@@ -44,16 +44,16 @@ export function NetworkTab() {
           ))}
         <ClientSettingsLink />
       </PanelSection>
-      <PanelSection title={words.links}>
+      <PanelSection title={labels.links}>
         <FaultyLinks />
         {size > 1 && <LinkPicker key={size} size={size} />}
       </PanelSection>
       {size > 1 && (
-        <PanelSection title={words.partition} note={words.partitionNote}>
+        <PanelSection title={labels.partition} note={labels.partitionNote}>
           <Partition key={`${seed}-${size}`} size={size} />
         </PanelSection>
       )}
-      <PanelSection title={words.run} note={words.sizeNote}>
+      <PanelSection title={labels.run} note={labels.sizeNote}>
         <RunForm key={size} size={size} />
       </PanelSection>
     </TabScrollArea>
@@ -75,7 +75,7 @@ function Partition({ size }: { size: number }) {
     const groups = LETTERS.map((letter) => ids(size).filter((id) => letters[id - 1] === letter)).filter(
       (side) => side.length > 0,
     );
-    setLocal(groups.length < 2 ? words.oneSide : '');
+    setLocal(groups.length < 2 ? labels.oneSide : '');
     if (groups.length > 1) void run('partition', { sides: groups });
   };
   return (
@@ -85,7 +85,7 @@ function Partition({ size }: { size: number }) {
           <li key={id}>
             <span aria-hidden="true">{sidePanelText.server(id)}</span>
             <ToggleGroup
-              label={words.sideOf(id)}
+              label={labels.sideOf(id)}
               choices={choices}
               value={letters[id - 1]!}
               onChange={(letter) => setLetters(letters.with(id - 1, letter))}
@@ -93,7 +93,7 @@ function Partition({ size }: { size: number }) {
           </li>
         ))}
       </ul>
-      <Button onClick={cut}>{words.cutSides}</Button>
+      <Button onClick={cut}>{labels.cutSides}</Button>
       <RejectionMessage text={local || problem} />
     </div>
   );
@@ -114,18 +114,18 @@ function RunForm({ size }: { size: number }) {
   const [chosen, setChosen] = useState(String(size));
   return (
     <div className={styles.run}>
-      <ToggleGroup label={words.size} choices={SIZES} value={chosen} onChange={setChosen} />
+      <ToggleGroup label={labels.size} choices={SIZES} value={chosen} onChange={setChosen} />
       {chosen !== String(size) && (
         <Button look="primary" onClick={() => actions.newRun({ servers: Number(chosen) })}>
-          {words.startSize(Number(chosen))}
+          {labels.startSize(Number(chosen))}
         </Button>
       )}
       <p>
-        {words.seed} <code>{seed}</code>
+        {labels.seed} <code>{seed}</code>
       </p>
       <div className={styles.row}>
-        <Button onClick={actions.sameSeedAgain}>{words.sameSeed}</Button>
-        <Button onClick={actions.newSeed}>{words.newSeed}</Button>
+        <Button onClick={actions.sameSeedAgain}>{labels.sameSeed}</Button>
+        <Button onClick={actions.newSeed}>{labels.newSeed}</Button>
       </div>
     </div>
   );

@@ -8,7 +8,7 @@ import { LineButton } from '../shared/parts.tsx';
 import { isChoiceSelected, choiceKey, selectionForChoice, type TimerCommandName } from './choice-groups.ts';
 import styles from './NextEvents.module.css';
 
-const words = {
+const labels = {
   verb: (verb: string, server: number) => `${verb} S${server}`,
   timers: {
     heartbeat: 'Heartbeat timers',
@@ -88,7 +88,7 @@ function Glyph({ choice: { what }, message }: { choice: NextEventChoice; message
   return message ? <MessageGlyph kind={message.kind} term={message.term} count={message.count} size={30} /> : <span />;
 }
 
-interface CrowdProps {
+interface TimerChoiceRowProps {
   readonly act: TimerCommandName;
   readonly choices: readonly NextEventChoice[];
   readonly selection: Selection;
@@ -96,14 +96,14 @@ interface CrowdProps {
 }
 
 /** Many timers of one kind: a row of buttons, and what would follow for the one in question. */
-export function TimerChoiceRow({ act: shared, choices, selection, onAct }: CrowdProps) {
+export function TimerChoiceRow({ act: shared, choices, selection, onAct }: TimerChoiceRowProps) {
   const chosen = choices.find((choice) => isChoiceSelected(choice, selection)) ?? choices[0]!;
   return (
     <li className={styles.crowd}>
       <span className={styles.then} aria-hidden="true">
-        {words.timers[shared]}
+        {labels.timers[shared]}
       </span>
-      <div role="group" aria-label={words.timers[shared]}>
+      <div role="group" aria-label={labels.timers[shared]}>
         {choices.map((choice) => {
           const text = choiceText(choice);
           const [act] = choice.acts;
@@ -118,7 +118,7 @@ export function TimerChoiceRow({ act: shared, choices, selection, onAct }: Crowd
               onClick={() => onAct(choice, act)}
             >
               <Ring share={choice.what.share} />
-              {words.verb(text.verbs[0]!, choice.what.server)}
+              {labels.verb(text.verbs[0]!, choice.what.server)}
             </Button>
           );
         })}

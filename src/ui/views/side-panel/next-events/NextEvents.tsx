@@ -10,7 +10,7 @@ import { ChoiceRow, TimerChoiceRow } from './ChoiceRow.tsx';
 import { groupChoices, isChoiceSelected, choiceKey } from './choice-groups.ts';
 import styles from './NextEvents.module.css';
 
-const words = {
+const labels = {
   title: 'What can happen next',
   count: (n: number) => pluralize(n, 'thing', 'things'),
   playing: 'Pause to choose.',
@@ -38,23 +38,23 @@ export function NextEvents() {
   return (
     <section
       className={styles.next}
-      aria-label={words.title}
+      aria-label={labels.title}
       data-open={open || undefined}
       data-manual={manual || undefined}
     >
       <header className={styles.head}>
         <h2>
           {manual ? (
-            words.title
+            labels.title
           ) : (
             <LineButton aria-expanded={open} onClick={fold}>
-              {words.title}
+              {labels.title}
             </LineButton>
           )}
         </h2>
-        {open && choices && !playing && <span>{words.count(choices.length)}</span>}
+        {open && choices && !playing && <span>{labels.count(choices.length)}</span>}
       </header>
-      {open && playing && <p className={styles.empty}>{words.playing}</p>}
+      {open && playing && <p className={styles.empty}>{labels.playing}</p>}
       {open && !playing && choices && <NextEventChoices choices={choices} />}
     </section>
   );
@@ -81,7 +81,7 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
     acted.current = -1;
   }, [choices]);
 
-  if (choices.length === 0) return <p className={styles.empty}>{allDown ? words.empty : words.quiet}</p>;
+  if (choices.length === 0) return <p className={styles.empty}>{allDown ? labels.empty : labels.quiet}</p>;
 
   const act = (choice: NextEventChoice, { name, args }: NextEventChoice['acts'][number]) => {
     const focused = document.activeElement;
@@ -108,26 +108,26 @@ export function NextEventChoices({ choices }: { choices: readonly NextEventChoic
   return (
     <div ref={box} className={styles.list} onKeyDown={(event) => moveRovingFocus(event, '[data-row]', 'vertical')}>
       <RejectionMessage text={problem} />
-      <Group title={words.groups.message} any={flying.length > 0}>
+      <Group title={labels.groups.message} any={flying.length > 0}>
         {flying.map(row)}
       </Group>
       {groups.messages.length > most && (
         <Button className={styles.more} onClick={() => setMost(Infinity)}>
-          {words.more(groups.messages.length - most)}
+          {labels.more(groups.messages.length - most)}
         </Button>
       )}
-      <Group title={words.groups.write} any={writes.length > 0}>
+      <Group title={labels.groups.write} any={writes.length > 0}>
         {writes.map(row)}
       </Group>
-      <Group title={words.groups.timer} any={timers.length + crowds.length > 0}>
+      <Group title={labels.groups.timer} any={timers.length + crowds.length > 0}>
         {timers.map(row)}
         {crowds.map((crowd) => (
           <TimerChoiceRow key={crowd.act} {...crowd} selection={selection} onAct={act} />
         ))}
       </Group>
       <footer className={styles.foot}>
-        {!manual && <Button onClick={actions.takeRandomEvent}>{words.random}</Button>}
-        <span>{words.keys}</span>
+        {!manual && <Button onClick={actions.takeRandomEvent}>{labels.random}</Button>}
+        <span>{labels.keys}</span>
       </footer>
     </div>
   );

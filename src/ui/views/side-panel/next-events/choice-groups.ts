@@ -14,22 +14,22 @@ interface Groups {
 }
 
 /** From so many timers of one kind on, they are a row of buttons. */
-const CROWD = 4;
+const MIN_GROUPED_TIMERS = 4;
 /** What timers do when they run out: that of an election has a leader check its quorum. */
-const TIMER_ACTS = ['heartbeat', 'checkQuorum', 'timeout', 'silence'] as const;
-export type TimerCommandName = (typeof TIMER_ACTS)[number];
+const TIMER_COMMANDS = ['heartbeat', 'checkQuorum', 'timeout', 'silence'] as const;
+export type TimerCommandName = (typeof TIMER_COMMANDS)[number];
 
 export function groupChoices(choices: readonly NextEventChoice[]): Groups {
   const of = (kind: NextEventChoice['what']['kind']) => choices.filter(({ what }) => what.kind === kind);
-  const byAct = TIMER_ACTS.map((act) => ({
+  const byAct = TIMER_COMMANDS.map((act) => ({
     act,
     choices: choices.filter(({ what, acts }) => what.kind === 'timer' && acts[0]?.name === act),
   }));
   return {
     messages: of('message'),
     writes: of('write'),
-    timers: byAct.flatMap((one) => (one.choices.length < CROWD ? one.choices : [])),
-    crowds: byAct.filter((one) => one.choices.length >= CROWD),
+    timers: byAct.flatMap((one) => (one.choices.length < MIN_GROUPED_TIMERS ? one.choices : [])),
+    crowds: byAct.filter((one) => one.choices.length >= MIN_GROUPED_TIMERS),
   };
 }
 

@@ -9,7 +9,7 @@ import styles from './ProtocolOptions.module.css';
 import { PresetDifferences } from './PresetDifferences.tsx';
 import { OptionSwitches } from '../shared/OptionSwitches.tsx';
 
-const words = {
+const labels = {
   title: 'What servers do beyond Figure 2',
   presets: 'All at once',
   own: 'My own',
@@ -31,29 +31,29 @@ export function ProtocolOptions() {
   const preset = presetOf(switches);
   const choices = catalog.presets.map(({ id, short, label }) => ({ value: id, label: short, name: label }));
   return (
-    <section className={styles.options} aria-label={words.title}>
+    <section className={styles.options} aria-label={labels.title}>
       <ToggleGroup<PresetId | typeof OWN>
-        label={words.presets}
-        choices={preset ? choices : [...choices, { value: OWN, label: words.own }]}
+        label={labels.presets}
+        choices={preset ? choices : [...choices, { value: OWN, label: labels.own }]}
         value={preset?.id ?? OWN}
         onChange={(id) => id !== OWN && void run('setPreset', { preset: id })}
       />
       <div className={styles.preset}>
-        <PanelNote size="small">{preset?.help ?? words.ownWords}</PanelNote>
+        <PanelNote size="small">{preset?.help ?? labels.ownWords}</PanelNote>
         {preset !== undefined && preset.id !== 'paper' && <PresetDifferences preset={preset.id} name={preset.short} />}
       </div>
       <OptionSwitches options={optionsIn('leadership')} />
       {/* The warning comes after the options that it is about, so none of them moves under the pointer. */}
       {needsCheckQuorum(switches) && (
         <div role="status">
-          <RuleCard rule="CQ-4" title={words.stuck}>
-            {words.whyStuck}
+          <RuleCard rule="CQ-4" title={labels.stuck}>
+            {labels.whyStuck}
           </RuleCard>
         </div>
       )}
       <OptionSwitches options={optionsIn('log')} />
       <RejectionMessage text={problem} />
-      <PanelNote size="small">{words.undo}</PanelNote>
+      <PanelNote size="small">{labels.undo}</PanelNote>
       <ClientSettingsLink />
     </section>
   );

@@ -8,7 +8,7 @@ import { actions, useStore, type FiringsQuery } from '../../../store/index.ts';
 import { MomentButton, PanelNote } from '../shared/parts.tsx';
 import styles from './RulesTab.module.css';
 
-const words = {
+const labels = {
   source: (section: string) => `Section: ${section}`,
   firings: 'Firings, newest first',
   verdicts: 'Which firings',
@@ -19,7 +19,7 @@ const words = {
 } as const;
 const PAGE = 8;
 type Verdict = FiringsQuery['verdict'];
-const VERDICTS = (Object.keys(words.verdict) as Verdict[]).map((value) => ({ value, label: words.verdict[value] }));
+const VERDICTS = (Object.keys(labels.verdict) as Verdict[]).map((value) => ({ value, label: labels.verdict[value] }));
 
 /**
  * The answer tells of firings up to the present; who walks back among them wants to walk forward again, so those of the
@@ -69,10 +69,10 @@ export function RuleFirings({ rule: { id, section, byConstruction }, refusals }:
   return (
     <div className={styles.firings} onKeyDown={walk}>
       <PanelNote size="small">
-        {words.source(section)}. {byConstruction}
+        {labels.source(section)}. {byConstruction}
       </PanelNote>
-      {refusals && <ToggleGroup label={words.verdicts} choices={VERDICTS} value={verdict} onChange={setVerdict} />}
-      <ul ref={list} aria-label={words.firings} onKeyDown={(event) => moveRovingFocus(event, 'button', 'vertical')}>
+      {refusals && <ToggleGroup label={labels.verdicts} choices={VERDICTS} value={verdict} onChange={setVerdict} />}
+      <ul ref={list} aria-label={labels.firings} onKeyDown={(event) => moveRovingFocus(event, 'button', 'vertical')}>
         {rows?.map((row) => {
           const fired = row.fired.filter((one) => one.rule === id);
           const shown = fired.find((one) => one.verdict === verdict) ?? fired[0];
@@ -93,9 +93,9 @@ export function RuleFirings({ rule: { id, section, byConstruction }, refusals }:
           );
         })}
       </ul>
-      {rows?.length === 0 && !byConstruction && <PanelNote size="small">{words.none}</PanelNote>}
-      {told?.length === limit && <Button onClick={() => setLimit(limit + PAGE)}>{words.older}</Button>}
-      {rows && rows.length > 1 && <PanelNote size="small">{words.walk}</PanelNote>}
+      {rows?.length === 0 && !byConstruction && <PanelNote size="small">{labels.none}</PanelNote>}
+      {told?.length === limit && <Button onClick={() => setLimit(limit + PAGE)}>{labels.older}</Button>}
+      {rows && rows.length > 1 && <PanelNote size="small">{labels.walk}</PanelNote>}
     </div>
   );
 }

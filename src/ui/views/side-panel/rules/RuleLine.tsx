@@ -13,7 +13,7 @@ import { sidePanelText } from '../shared/text.ts';
 import { RuleFirings } from './RuleFirings.tsx';
 import styles from './RulesTab.module.css';
 
-const words = {
+const labels = {
   count: (acted: number, refused: number) => (refused === 0 ? String(acted) : `${acted} of ${acted + refused}`),
   countName: (acted: number, refused: number) =>
     refused === 0 ? `fired ${pluralize(acted, 'time', 'times')}` : `allowed ${acted}, refused ${refused}`,
@@ -58,14 +58,14 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
         <span className={styles.text}>
           {line}
           {verdict && (
-            <span className="visually-hidden">{` (${words.lit[fired.some(({ off }) => off) ? 'off' : verdict]})`}</span>
+            <span className="visually-hidden">{` (${labels.lit[fired.some(({ off }) => off) ? 'off' : verdict]})`}</span>
           )}
         </span>
         <span className={styles.count}>
-          {off.length > 0 && <b className={styles.off}>{words.off}</b>}
-          <span aria-hidden="true">{byConstruction ? words.dash : words.count(acted, refused)}</span>
+          {off.length > 0 && <b className={styles.off}>{labels.off}</b>}
+          <span aria-hidden="true">{byConstruction ? labels.dash : labels.count(acted, refused)}</span>
           <span className="visually-hidden">
-            {byConstruction ? words.byConstruction : words.countName(acted, refused)}
+            {byConstruction ? labels.byConstruction : labels.countName(acted, refused)}
           </span>
         </span>
       </LineButton>
@@ -74,15 +74,15 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
         <LineButton
           key={way}
           className={styles.needed}
-          aria-label={`${words.needed(short)} ${id}`}
+          aria-label={`${labels.needed(short)} ${id}`}
           onClick={() => actions.openModelChecker({ start: { kind: 'rule', rule: way } })}
         >
-          {words.needed(short)}
+          {labels.needed(short)}
         </LineButton>
       ))}
       {off.map(({ id: way, short, help }) => (
         <p key={way} className={styles.live}>
-          <b>{words.offLine(short)}</b>
+          <b>{labels.offLine(short)}</b>
           {help}
         </p>
       ))}
@@ -90,7 +90,7 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
         fired.map((one, i) => (
           <p key={i} className={styles.live}>
             {row.server !== 0 && <b className={styles.token}>{sidePanelText.server(row.server)}</b>}
-            {words.litAt(formatClock(row.at))}
+            {labels.litAt(formatClock(row.at))}
             <NarrationText parts={ruleSentence(one, row)} bullets />
           </p>
         ))}
@@ -115,7 +115,7 @@ function RuleSwitch({ rule, ways, unsafe }: SwitchProps) {
     <>
       <LineButton
         className={styles.more}
-        aria-label={words.menu(rule)}
+        aria-label={labels.menu(rule)}
         aria-haspopup="menu"
         aria-expanded={at !== null}
         onClick={({ currentTarget }) => {
@@ -131,7 +131,7 @@ function RuleSwitch({ rule, ways, unsafe }: SwitchProps) {
           label={rule}
           items={ways.map(({ id, short }) => ({
             id,
-            label: isOff(id) ? words.switchOn(short) : words.switchOff(short),
+            label: isOff(id) ? labels.switchOn(short) : labels.switchOff(short),
           }))}
           at={at}
           onChoose={(id) => {

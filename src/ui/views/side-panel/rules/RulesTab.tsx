@@ -12,7 +12,7 @@ import { ProtocolOptions } from './ProtocolOptions.tsx';
 import { RuleLine } from './RuleLine.tsx';
 import styles from './RulesTab.module.css';
 
-const words = {
+const labels = {
   options: 'Options',
   fired: 'Fired in this run',
   none: 'No rule has fired yet.',
@@ -50,22 +50,22 @@ export function RulesTab() {
     <TabScrollArea ref={panel} className={styles.panel}>
       <div className={styles.head}>
         <Button aria-expanded={options} onClick={() => actions.setOptionsExpanded(!options)}>
-          {words.options}
+          {labels.options}
           <icons.Down />
         </Button>
-        <div role="group" aria-label={words.which}>
+        <div role="group" aria-label={labels.which}>
           <Button aria-pressed={!only} onClick={() => setOnly(false)}>
-            {words.all}
+            {labels.all}
           </Button>
           {row && (
             <Button aria-pressed={only} onClick={() => setOnly(true)}>
-              {words.at(formatClock(row.at))}
+              {labels.at(formatClock(row.at))}
             </Button>
           )}
         </div>
       </div>
       {options && <ProtocolOptions />}
-      <p className={styles.fired}>{counts.length > 0 ? words.fired : words.none}</p>
+      <p className={styles.fired}>{counts.length > 0 ? labels.fired : labels.none}</p>
       <RuleBoxes counts={counts} row={row} only={only} open={open} unsafe={unsafe} />
     </TabScrollArea>
   );
@@ -114,11 +114,11 @@ export function RuleBoxes({ counts, row, only, open, unsafe }: BoxesProps) {
     sections: sectionsOf(rules),
     rules: only ? rules.filter((rule) => firedOf(rule).length > 0) : rules,
   })).filter(({ rules }) => rules.length > 0);
-  if (boxes.length === 0) return <p className={styles.none}>{words.noneNow}</p>;
+  if (boxes.length === 0) return <p className={styles.none}>{labels.noneNow}</p>;
   return boxes.map(({ box, sections, rules }) => (
     <section key={box} className={styles.box}>
       <h3>
-        {words.boxes[box]} <small>{sections}</small>
+        {labels.boxes[box]} <small>{sections}</small>
       </h3>
       <ul>
         {rules.map((rule) => (

@@ -6,15 +6,15 @@ import { actions, useStore } from '../../../store/index.ts';
 import { PanelNote, SelectionTitle } from '../shared/parts.tsx';
 import styles from './SafetyTab.module.css';
 
-const words = {
+const labels = {
   grid: 'Who decided',
   groups: { all: 'of', old: 'of the old', new: 'of the new' },
-  group: (row: QuorumRow) => `${words.groups[row.group]} ${serversText(row.members)}`,
+  group: (row: QuorumRow) => `${labels.groups[row.group]} ${serversText(row.members)}`,
   count: ({ agreed, members }: QuorumRow) => `${agreed.length} of ${members.length}`,
   isMajority: 'a majority',
   isNone: 'no majority',
   row: (number: number, name: string, row: QuorumRow) =>
-    `${number} ${name}: ${serversText(row.agreed)}, ${words.count(row)} ${words.group(row).replace('of', 'in')}.`,
+    `${number} ${name}: ${serversText(row.agreed)}, ${labels.count(row)} ${labels.group(row).replace('of', 'in')}.`,
   inBoth: 'In both',
   nobody: 'nobody',
   nobodyInBoth: 'In both: nobody.',
@@ -31,13 +31,13 @@ export function ConflictingDecisions({ clash }: { readonly clash: QuorumConflict
       const look = { onOpen: () => actions.select({ kind: 'event', event: decision.event }) };
       return {
         name: part === 0 && <Name number={i + 1} name={name} />,
-        note: words.group(row),
+        note: labels.group(row),
         members: row.members,
         agreed: row.agreed,
-        count: words.count(row),
-        verdict: isMajority ? words.isMajority : words.isNone,
+        count: labels.count(row),
+        verdict: isMajority ? labels.isMajority : labels.isNone,
         ...(!isMajority && { tone: 'danger' }),
-        sentence: words.row(i + 1, name, row),
+        sentence: labels.row(i + 1, name, row),
         term: decision.term,
         ...(part === 0 && { ...look, isOpen: decision.event === chosen }),
       };
@@ -46,10 +46,10 @@ export function ConflictingDecisions({ clash }: { readonly clash: QuorumConflict
   return (
     <section className={styles.clash}>
       <SelectionTitle title={title} lead={<NarrationText parts={violationHeadline(clash.violation)} bullets />} />
-      <QuorumGrid label={words.grid} rows={rows} {...(decisions.length > 1 && { foot: footOf(clash) })} />
+      <QuorumGrid label={labels.grid} rows={rows} {...(decisions.length > 1 && { foot: footOf(clash) })} />
       {both.length > 0 && (
         <PanelNote size="lead">
-          {both.map(({ server, text }) => `S${server}: ${text}.`).join(' ')} {words.elsewhere}
+          {both.map(({ server, text }) => `S${server}: ${text}.`).join(' ')} {labels.elsewhere}
         </PanelNote>
       )}
     </section>
@@ -66,14 +66,14 @@ function footOf({ overlap, violation }: QuorumConflict): QuorumGridRow {
   const servers = overlap.map(({ server }) => server);
   const isNobody = servers.length === 0;
   return {
-    name: words.inBoth,
+    name: labels.inBoth,
     note: '',
     members: [],
     agreed: servers,
-    count: isNobody ? words.nobody : serversText(servers),
+    count: isNobody ? labels.nobody : serversText(servers),
     verdict: '',
     ...(isNobody && { tone: 'danger' }),
-    sentence: isNobody ? words.nobodyInBoth : `${words.inBoth}: ${serversText(servers)}.`,
+    sentence: isNobody ? labels.nobodyInBoth : `${labels.inBoth}: ${serversText(servers)}.`,
     term: violation.term,
   };
 }

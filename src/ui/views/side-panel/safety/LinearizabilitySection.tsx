@@ -11,7 +11,7 @@ import { LineButton, PanelNote, SelectionTitle } from '../shared/parts.tsx';
 import { explainOperation, LinearizabilityViolation, CompareReadModesButton } from './LinearizabilityViolation.tsx';
 import styles from './SafetyTab.module.css';
 
-const words = {
+const labels = {
   checking: 'Checking the clients’ answers…',
   undecided: 'Undecided',
   tooHard: (key: string) => `The checker ran out of steps on ${key}. It found neither an order nor a conflict.`,
@@ -33,15 +33,15 @@ export function LinearizabilitySection() {
   if (verdict.kind === 'unchecked') return null;
   return (
     <div className={styles.history} onClick={keepFocus}>
-      {verdict.kind === 'checking' && <PanelNote size="lead">{words.checking}</PanelNote>}
+      {verdict.kind === 'checking' && <PanelNote size="lead">{labels.checking}</PanelNote>}
       {verdict.kind === 'linearizable' && <Order />}
-      {verdict.kind === 'undecided' && <SelectionTitle title={words.undecided} lead={words.tooHard(verdict.key)} />}
+      {verdict.kind === 'undecided' && <SelectionTitle title={labels.undecided} lead={labels.tooHard(verdict.key)} />}
       {verdict.kind === 'notLinearizable' && <LinearizabilityViolation conflict={verdict.conflict} />}
       {/* Every stretch of a linearizable history is linearizable. */}
       {(verdict.kind === 'notLinearizable' || verdict.kind === 'undecided') && (
         <div>
           <Button aria-haspopup="dialog" onClick={() => actions.openDialog('intervalCheck')}>
-            {words.stretch}
+            {labels.stretch}
           </Button>
         </div>
       )}
@@ -63,11 +63,11 @@ function Order() {
   return (
     <section>
       {length === 0 ? (
-        <SelectionTitle title={words.noAnswer} />
+        <SelectionTitle title={labels.noAnswer} />
       ) : (
-        <SelectionTitle title={words.explained} lead={words.asOneStore} />
+        <SelectionTitle title={labels.explained} lead={labels.asOneStore} />
       )}
-      <ol className={styles.order} aria-label={words.order}>
+      <ol className={styles.order} aria-label={labels.order}>
         {last.map((bar, i) => (
           <li key={bar.id}>
             <LineButton onClick={() => explainOperation(bar)}>
@@ -76,7 +76,7 @@ function Order() {
           </li>
         ))}
       </ol>
-      <ul className={styles.order} aria-label={words.waiting}>
+      <ul className={styles.order} aria-label={labels.waiting}>
         {waiting.map((bar) => (
           <li key={bar.id}>
             <LineButton onClick={() => explainOperation(bar)}>
@@ -86,7 +86,7 @@ function Order() {
         ))}
       </ul>
       <div className={styles.acts}>
-        {nextViolation !== null && <Button onClick={() => actions.seekEvent(nextViolation)}>{words.ahead}</Button>}
+        {nextViolation !== null && <Button onClick={() => actions.seekEvent(nextViolation)}>{labels.ahead}</Button>}
         {[...last, ...waiting].some(({ op }) => op === 'get') && <CompareReadModesButton />}
       </div>
     </section>

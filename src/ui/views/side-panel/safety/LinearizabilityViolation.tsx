@@ -19,7 +19,7 @@ import { actions } from '../../../store/index.ts';
 import { SelectionTitle } from '../shared/parts.tsx';
 import styles from './SafetyTab.module.css';
 
-const words = {
+const labels = {
   operations: 'The operations that no order explains',
   why: (times: string) => `Ran ${times}. Click to ask why.`,
   goThere: 'Go to this event',
@@ -34,7 +34,7 @@ export function LinearizabilityViolation({ conflict }: { readonly conflict: Line
   return (
     <section className={styles.misled}>
       <SelectionTitle title={conflictTitle(conflict)} />
-      <ol className={styles.pair} aria-label={words.operations}>
+      <ol className={styles.pair} aria-label={labels.operations}>
         {operations.map((bar, i) => (
           <li key={bar.id}>
             <OperationCard bar={bar} sign={conflictSign(i + 1, operations.length)} />
@@ -43,7 +43,7 @@ export function LinearizabilityViolation({ conflict }: { readonly conflict: Line
       </ol>
       <p>{whyNotLinearizable(conflict)}</p>
       {cause && <CauseCard cause={cause} />}
-      {cause?.reason && <Cure reason={cause.reason} />}
+      {cause?.reason && <SuggestedFix reason={cause.reason} />}
     </section>
   );
 }
@@ -55,7 +55,7 @@ function OperationCard({ bar, sign }: { readonly bar: OperationBar; readonly sig
     <button
       type="button"
       className={styles.card}
-      title={words.why(barTimes(bar))}
+      title={labels.why(barTimes(bar))}
       onClick={() => explainOperation(bar)}
     >
       <span className={styles.number}>{sign}</span>
@@ -74,7 +74,7 @@ function CauseCard({ cause }: { readonly cause: AnomalyCause }) {
     actions.setPanelTab('why');
   };
   return (
-    <button type="button" className={styles.card} data-cause="" title={words.goThere} onClick={goThere}>
+    <button type="button" className={styles.card} data-cause="" title={labels.goThere} onClick={goThere}>
       <span className={styles.text}>
         <b>{conflictCauseTitle(cause)}</b>
       </span>
@@ -84,17 +84,17 @@ function CauseCard({ cause }: { readonly cause: AnomalyCause }) {
   );
 }
 
-function Cure({ reason }: { readonly reason: AnomalyReason }) {
+function SuggestedFix({ reason }: { readonly reason: AnomalyReason }) {
   const cure = reason.kind === 'rule' ? reason.rule : reason.kind === 'noSession' ? 'sessions' : 'readIndex';
   return (
     <div className={styles.acts}>
       <Button look="primary" onClick={() => actions.replayWith(cure)}>
-        {words.replay(cure)}
+        {labels.replay(cure)}
       </Button>
       {cure === 'readIndex' ? (
         <CompareReadModesButton />
       ) : (
-        <Button onClick={() => actions.replayWith(cure, true)}>{words.compareBoth}</Button>
+        <Button onClick={() => actions.replayWith(cure, true)}>{labels.compareBoth}</Button>
       )}
     </div>
   );
@@ -102,6 +102,6 @@ function Cure({ reason }: { readonly reason: AnomalyReason }) {
 
 export const CompareReadModesButton = () => (
   <Button aria-haspopup="dialog" onClick={() => actions.openDialog('readModes')}>
-    {words.sixWays}
+    {labels.sixWays}
   </Button>
 );

@@ -4,7 +4,7 @@ import { formatCount } from '../../../../narration/index.ts';
 import { catalog, isEarlyCheck, mainViolation, useStore } from '../../../store/index.ts';
 import styles from './SafetyStrip.module.css';
 
-const words = {
+const labels = {
   properties: 'Safety properties',
   tick: (name: string, holds: boolean) => `${name} ${holds ? 'holds' : 'is broken'}`,
   holds: 'Safety holds',
@@ -38,25 +38,25 @@ export function SafetyStrip() {
   const main = mainViolation(violations)?.check;
   const early = catalog.checks.find(({ id }) => id === main && isEarlyCheck(id));
   return (
-    <section className={styles.strip} aria-label={words.properties} data-broken={isBroken}>
+    <section className={styles.strip} aria-label={labels.properties} data-broken={isBroken}>
       <ul className={styles.ticks}>
         {PROPERTIES.map(({ id, label }) => (
-          <li key={id} title={words.tick(label, !broken.has(id))}>
-            <CheckMark holds={!broken.has(id)} label={words.tick(label, !broken.has(id))} />
+          <li key={id} title={labels.tick(label, !broken.has(id))}>
+            <CheckMark holds={!broken.has(id)} label={labels.tick(label, !broken.has(id))} />
           </li>
         ))}
         {sixth && (
-          <li className={styles.sixth} title={words.sixth(sixth.text)}>
-            <CheckMark holds={sixth.holds} label={words.sixth(sixth.text)} />
+          <li className={styles.sixth} title={labels.sixth(sixth.text)}>
+            <CheckMark holds={sixth.holds} label={labels.sixth(sixth.text)} />
           </li>
         )}
       </ul>
-      <b>{!isBroken ? words.holds : broken.size > 0 ? words.broken(early?.label) : words.notLinearizable}</b>
+      <b>{!isBroken ? labels.holds : broken.size > 0 ? labels.broken(early?.label) : labels.notLinearizable}</b>
       {!isBroken ? (
         <CheckedAt />
       ) : (
         <Button className={styles.show} onClick={showFirstViolation}>
-          {words.showMe}
+          {labels.showMe}
         </Button>
       )}
     </section>
@@ -65,7 +65,7 @@ export function SafetyStrip() {
 
 function CheckedAt() {
   const text = useStore(({ verdict, events }) =>
-    verdict.kind === 'undecided' ? words.undecided : words.checkedAt(formatCount(events)),
+    verdict.kind === 'undecided' ? labels.undecided : labels.checkedAt(formatCount(events)),
   );
   return <span className={styles.checked}>{text}</span>;
 }

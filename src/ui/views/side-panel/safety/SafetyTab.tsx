@@ -23,7 +23,7 @@ import { LinearizabilitySection } from './LinearizabilitySection.tsx';
 import { LINEARIZABILITY, CheckMark } from './SafetyStrip.tsx';
 import styles from './SafetyTab.module.css';
 
-const words = {
+const labels = {
   allHold: (events: string) => `All five hold, checked at ${events} events.`,
   ok: 'holds',
   times: (n: number) => `broken ${n} ${plural(n, 'time', 'times')}`,
@@ -72,9 +72,9 @@ export function SafetyTab() {
             <li key={id}>
               <CheckMark holds={times === 0} />
               <div>
-                <b>{label}</b> <span>{times === 0 ? words.ok : words.times(times)}</span>
-                <p>{words.statement(statement, section)}</p>
-                {isEarlyCheck(id) && <p>{words.early}</p>}
+                <b>{label}</b> <span>{times === 0 ? labels.ok : labels.times(times)}</span>
+                <p>{labels.statement(statement, section)}</p>
+                {isEarlyCheck(id) && <p>{labels.early}</p>}
               </div>
             </li>
           );
@@ -93,15 +93,15 @@ function Linearizability() {
     <li>
       <CheckMark holds={holds} />
       <div>
-        <b>{words.linearizability}</b> <span>{text}</span>
-        <p>{words.promise}</p>
+        <b>{labels.linearizability}</b> <span>{text}</span>
+        <p>{labels.promise}</p>
       </div>
     </li>
   );
 }
 
 function AllHold() {
-  return <PanelNote size="lead">{words.allHold(formatCount(useStore((state) => state.events)))}</PanelNote>;
+  return <PanelNote size="lead">{labels.allHold(formatCount(useStore((state) => state.events)))}</PanelNote>;
 }
 
 /** One broken property, one pair, and what it comes from; further pairs one by one. */
@@ -114,7 +114,7 @@ function Conflicts({ violations, children }: { violations: readonly Violation[];
       {children}
       {violations.length > 1 && (
         <Button onClick={() => setAt((shown + 1) % violations.length)}>
-          {words.nextPair(shown + 1, violations.length)}
+          {labels.nextPair(shown + 1, violations.length)}
         </Button>
       )}
     </>
@@ -134,9 +134,9 @@ function Conflict({ violation }: { violation: Violation }) {
     <section>
       <SelectionTitle
         title={<NarrationText parts={violationHeadline(violation)} />}
-        lead={isEarlyCheck(check) ? namedViolationSentence(violation) : words.never(property.label)}
+        lead={isEarlyCheck(check) ? namedViolationSentence(violation) : labels.never(property.label)}
       />
-      <ol className={styles.pair} aria-label={events.length === 2 ? words.pair : words.single}>
+      <ol className={styles.pair} aria-label={events.length === 2 ? labels.pair : labels.single}>
         {events.map((id, i) => (
           <li key={id}>
             <Card event={id} number={i + 1} />
@@ -160,7 +160,7 @@ function Card({ event, number }: { event: EventId; number: number }) {
     >
       <span className={styles.number}>{number}</span>
       <span className={styles.text}>
-        <b>{sentence ? <NarrationText parts={sentence.headline} /> : words.event(formatCount(event))}</b>
+        <b>{sentence ? <NarrationText parts={sentence.headline} /> : labels.event(formatCount(event))}</b>
         {sentence && sentence.reason.length > 0 && (
           <span>
             <NarrationText parts={sentence.reason} bullets />
@@ -192,15 +192,15 @@ function RuleOffCard({ id }: { id: MutantId }) {
   const replayed = replayOf(branches, id);
   return (
     <section>
-      <RuleCard rule={rule} title={words.ruleOff(rule, short, ruleText(rule)!.section)}>
+      <RuleCard rule={rule} title={labels.ruleOff(rule, short, ruleText(rule)!.section)}>
         {help}
       </RuleCard>
       <div className={styles.acts}>
         <Button look="primary" onClick={() => (replayed ? actions.showBranch(replayed.id) : actions.replayWith(id))}>
-          {words.replay}
+          {labels.replay}
         </Button>
         <Button onClick={() => (replayed ? actions.compareWith(replayed.id) : actions.replayWith(id, true))}>
-          {words.compareBoth}
+          {labels.compareBoth}
         </Button>
       </div>
     </section>

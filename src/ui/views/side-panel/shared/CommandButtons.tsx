@@ -11,7 +11,7 @@ import { RejectionMessage, PanelNote } from './parts.tsx';
 import { sidePanelText } from './text.ts';
 import styles from './parts.module.css';
 
-const words = { to: (label: string) => `${label} to` } as const;
+const labels = { to: (label: string) => `${label} to` } as const;
 
 interface Props {
   readonly label: string;
@@ -69,7 +69,7 @@ export function CommandButtons({ label, commands, args, others = NO_OTHERS }: Pr
       {opened && param?.type === 'server' && (
         <ServerChoice
           key={opened.id}
-          label={words.to(opened.label)}
+          label={labels.to(opened.label)}
           servers={range(1, size + 1).filter((id) => !Object.values(args).includes(id))}
           onChoose={(server) => {
             setOpen('');
@@ -101,14 +101,14 @@ const argsFor = ({ params }: CatalogCommand, args: CommandArgs): CommandArgs =>
 /** On a phone the sheet may end above it. */
 export const scrollFormIntoView = (element: HTMLElement | null) => element?.scrollIntoView({ block: 'nearest' });
 
-interface OneOfProps {
+interface ServerChoiceProps {
   readonly label: string;
   readonly servers: readonly number[];
   readonly onChoose: (server: number) => void;
 }
 
 /** For a command to a server that is not selected, or between two: which one. */
-export function ServerChoice({ label, servers, onChoose }: OneOfProps) {
+export function ServerChoice({ label, servers, onChoose }: ServerChoiceProps) {
   return (
     <div ref={scrollFormIntoView} className={styles.asked} role="group" aria-label={label}>
       <span aria-hidden="true">{label}</span>

@@ -5,7 +5,7 @@ import { useCommand } from './CommandButtons.tsx';
 import { RejectionMessage } from './parts.tsx';
 import styles from './OptionSwitches.module.css';
 
-const words = {
+const labels = {
   on: 'On',
   off: 'Off',
   openRule: (rule: string) => `Open ${rule} in Rules`,
@@ -43,12 +43,12 @@ function Switch({ label, rule, help, on, onChange }: SwitchProps) {
     <li>
       <div>
         <label htmlFor={id}>{label}</label>
-        <button type="button" title={words.openRule(rule)} onClick={() => actions.openRule(rule)}>
+        <button type="button" title={labels.openRule(rule)} onClick={() => actions.openRule(rule)}>
           {rule}
         </button>
         <p id={`${id}-help`}>{help}</p>
       </div>
-      <span aria-hidden="true">{on ? words.on : words.off}</span>
+      <span aria-hidden="true">{on ? labels.on : labels.off}</span>
       <input
         id={id}
         type="checkbox"

@@ -8,7 +8,7 @@ import { actions, useStore } from '../../../store/index.ts';
 import { RejectionMessage, PanelNote } from './parts.tsx';
 import styles from './SettingRow.module.css';
 
-const words = {
+const labels = {
   figure: (dial: string) => `${dial}, figure`,
   outOfRange: (dial: string, min: number, max: number, unit: string) =>
     `${dial} must lie between ${[min, max].map((end) => `${end} ${unit}`.trim()).join(' and ')}.`,
@@ -66,11 +66,11 @@ export const SettingRow = memo(function DialRow({ dial, value, verdict, client =
   const typed = (figure: number): string | Promise<string> => {
     setProblem('');
     const next = Math.round(figure * perShown(dial));
-    if (perShown(dial) === 1 && !Number.isInteger(figure)) return words.notWhole(dial.label, dial.min, dial.max);
+    if (perShown(dial) === 1 && !Number.isInteger(figure)) return labels.notWhole(dial.label, dial.min, dial.max);
     const isInside = next >= dial.min && next <= dial.max;
     return isInside
       ? set(next)
-      : words.outOfRange(dial.label, dial.min / perShown(dial), dial.max / perShown(dial), unitOf(dial));
+      : labels.outOfRange(dial.label, dial.min / perShown(dial), dial.max / perShown(dial), unitOf(dial));
   };
   return (
     <div
@@ -89,7 +89,7 @@ export const SettingRow = memo(function DialRow({ dial, value, verdict, client =
         text={`${shown} ${unitOf(dial)}`}
         onChange={(position) => setDragged(valueAfterSliderMove(dial, dragged ?? value, position))}
         beside={
-          <NumberField label={words.figure(dial.label)} quiet value={shown} unit={unitOf(dial)} onCommit={typed} />
+          <NumberField label={labels.figure(dial.label)} quiet value={shown} unit={unitOf(dial)} onCommit={typed} />
         }
       />
       <PanelNote size="small">{dial.words}</PanelNote>
@@ -116,7 +116,7 @@ const ROOM = 5;
 /** What the dials mean for the run (EL-7: broadcastTime << electionTimeout), as one sentence beside the dial. */
 export function settingVerdicts(dials: Settings): Readonly<Partial<Record<SettingId, string>>> {
   const said: Partial<Record<SettingId, string>> = { jitter: roundTrip(dials) };
-  const { verdict } = words;
+  const { verdict } = labels;
   const { loss, electionTimeoutMin, electionTimeoutMax, heartbeatInterval, jitter, timerJitter } = dials;
   if (loss > 0) said.loss = loss === 1000 ? verdict.allLost : verdict.loss(formatPerMille(loss));
   if (electionTimeoutMin === electionTimeoutMax && timerJitter === 0) said.electionTimeoutMax = verdict.noSpread;
@@ -130,7 +130,7 @@ export function settingVerdicts(dials: Settings): Readonly<Partial<Record<Settin
 /** Candidate and voter each write to disk before they speak. */
 function roundTrip(dials: Settings): string {
   const { latency, jitter, diskLatency, electionTimeoutMin, electionTimeoutMax, timerJitter } = dials;
-  const { verdict } = words;
+  const { verdict } = labels;
   const best = 2 * (latency + diskLatency);
   const longest = electionTimeoutMax + timerJitter;
   if (best >= longest) return verdict.hopeless(formatSpan(best), formatSpan(longest));

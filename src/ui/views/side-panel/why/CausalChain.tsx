@@ -14,7 +14,7 @@ import { actions, type Explanation, type CausalLink } from '../../../store/index
 import { LineButton, MomentButton, PanelSection } from '../shared/parts.tsx';
 import styles from './WhyTab.module.css';
 
-const words = {
+const labels = {
   chain: 'Because',
   more: (count: number) => `${count} more`,
   leadsTo: 'Leads to',
@@ -40,12 +40,12 @@ export function CausalChain({ causes, title = '', at, onJump }: ChainProps) {
   const last = causes.length - 1;
   const story = causalChainText(causes);
   const list = (
-    <ol aria-label={title || words.chain}>
+    <ol aria-label={title || labels.chain}>
       {causes.map((link, i) => {
         if (i > 0 && i <= hidden)
           return i === 1 ? (
             <li key="more" className={styles.more}>
-              <LineButton onClick={() => setOpen(true)}>{words.more(hidden)}</LineButton>
+              <LineButton onClick={() => setOpen(true)}>{labels.more(hidden)}</LineButton>
             </li>
           ) : null;
         const { text, mark } = story[i]!;
@@ -75,7 +75,7 @@ const FEW = 4;
 export function ShortCausalChain({ causes, onJump }: Pick<ChainProps, 'causes' | 'onJump'>) {
   const last = causes.at(-1);
   return (
-    <ol aria-label={words.chain}>
+    <ol aria-label={labels.chain}>
       {causes.slice(-FEW).map((link) => (
         <EventStep key={link.row.id} row={link.row} itself={link === last} onJump={onJump} />
       ))}
@@ -96,8 +96,8 @@ export function Consequences({ explanation: { effects, inFlight }, now, at, onJu
   const open = inFlight.filter(({ message }) => effects.every((row) => row.message !== message));
   if (effects.length + open.length === 0) return null;
   return (
-    <PanelSection title={words.leadsTo}>
-      <ol aria-label={words.leadsTo}>
+    <PanelSection title={labels.leadsTo}>
+      <ol aria-label={labels.leadsTo}>
         {effects.map((row) => (
           <EventStep key={row.id} row={row} here={row.id === at} onJump={onJump} />
         ))}

@@ -24,7 +24,7 @@ import { loadExplanation, LATEST_KEY_EVENT } from './explanation.ts';
 import { SuggestedQuestions } from './SuggestedQuestions.tsx';
 import styles from './WhyTab.module.css';
 
-const words = {
+const labels = {
   latest: 'Nothing selected. Here is the latest key event:',
   link: 'A link has no story of its own. Here is the latest key event:',
   nothing: 'Nothing has happened yet.',
@@ -65,12 +65,12 @@ export function WhyTab() {
   return (
     <TabScrollArea className={styles.panel} {...handlers}>
       {astray ? (
-        <Aside text={words.pinned} action={words.unpin} onAct={() => setWalk(null)} />
+        <Aside text={labels.pinned} action={labels.unpin} onAct={() => setWalk(null)} />
       ) : asked !== null ? (
-        <Aside text={words.asked} question={asked} action={words.back} onAct={() => actions.askWhy(null)} />
+        <Aside text={labels.asked} question={asked} action={labels.back} onAct={() => actions.askWhy(null)} />
       ) : (
         about === LATEST_KEY_EVENT &&
-        story && <PanelNote size="lead">{selection.kind === 'link' ? words.link : words.latest}</PanelNote>
+        story && <PanelNote size="lead">{selection.kind === 'link' ? labels.link : labels.latest}</PanelNote>
       )}
       {story ? (
         <ExplanationView
@@ -105,7 +105,7 @@ export function ExplanationView({ story, asks = false, at, onJump }: StoryProps)
     <div className={styles.story} key={event?.id}>
       <SelectionTitle
         title={<NarrationText parts={explanationTitle(story)} />}
-        lead={diagnosis === null && event && words.when(formatClock(event.at), formatCount(event.id + 1))}
+        lead={diagnosis === null && event && labels.when(formatClock(event.at), formatCount(event.id + 1))}
       />
       {asks && <ModelCheckerButton story={story} />}
       {diagnosis && <Absent absence={diagnosis} now={now} />}
@@ -129,9 +129,9 @@ interface AbsentProps {
 /** Why something has not happened: what is missing, and of which servers. The title says what. */
 function Absent({ absence, now }: AbsentProps) {
   const { sentences, lines } = absenceText(absence, now);
-  const title = absence.kind === 'noAnswer' ? words.noAnswer : 'safety' in absence ? words.at : words.whyNot;
+  const title = absence.kind === 'noAnswer' ? labels.noAnswer : 'safety' in absence ? labels.at : labels.whyNot;
   return (
-    <PanelSection title={absence.kind === 'stale' ? words.stale : title(formatClock(now))}>
+    <PanelSection title={absence.kind === 'stale' ? labels.stale : title(formatClock(now))}>
       {sentences.map((sentence, i) => (
         <p key={i} className={styles.missing}>
           <NarrationText parts={sentence} bullets />
@@ -158,8 +158,8 @@ function Absent({ absence, now }: AbsentProps) {
 }
 
 function originOf({ query, diagnosis }: Explanation): string {
-  if (query.about === 'leader') return words.lastElection;
-  return /compacted|stale|noAnswer/.test(diagnosis?.kind ?? '') ? words.packed : words.origin;
+  if (query.about === 'leader') return labels.lastElection;
+  return /compacted|stale|noAnswer/.test(diagnosis?.kind ?? '') ? labels.packed : labels.origin;
 }
 
 interface AsideProps {
@@ -179,8 +179,8 @@ const Aside = ({ text, question, action, onAct }: AsideProps) => (
 );
 
 function nothingAbout(selection: Selection, about: ExplanationQuery | typeof LATEST_KEY_EVENT): string {
-  if (about === LATEST_KEY_EVENT) return words.nothing;
-  return selection.kind === 'event' || selection.kind === 'message' ? words.gone[selection.kind] : words.unknown;
+  if (about === LATEST_KEY_EVENT) return labels.nothing;
+  return selection.kind === 'event' || selection.kind === 'message' ? labels.gone[selection.kind] : labels.unknown;
 }
 
 /** The last answer stands until the next one is there. */
