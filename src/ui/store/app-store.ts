@@ -157,6 +157,7 @@ export function createAppStore(environment: StoreEnvironment): AppStore {
   const presentation = createPresentation({
     store,
     environment,
+    notices,
     search,
     capture,
     runs,

@@ -3,6 +3,7 @@ import { appStore } from './instance.ts';
 
 export { whyNoCommand } from './lessons/restrictions.ts';
 export type * from './lessons/state.ts';
+export type { DueQuizItem } from '../../content/quiz/review-schedule.ts';
 export type { Syllabus } from './lessons/syllabus.ts';
 export type { Actions } from './app-store.ts';
 export type * from './commentary/state.ts';

@@ -128,9 +128,9 @@ export function createLessonPlayer({
     const { lesson: open } = getState();
     if (open === null) return;
     const { step, phase } = open.position;
-    const standing = reduceLesson(open.lesson, open.position, happening);
-    if (standing.step === step && standing.phase === phase && happening.kind !== 'goTo') return;
-    become(open, standing);
+    const position = reduceLesson(open.lesson, open.position, happening);
+    if (position.step === step && position.phase === phase && happening.kind !== 'goTo') return;
+    become(open, position);
     // What is passed over is not waited for.
     if (phase === 'doing' && !getState().conditionMet) void control.watch(null);
     void follow(happening.kind === 'arrived');
@@ -175,16 +175,16 @@ export function createLessonPlayer({
     if (comparedBranch !== 0) branchActions.compareWith(0);
   }
 
-  function afterArriving({ steps }: Lesson, standing: LessonPosition): void {
-    const { step, phase } = standing;
+  function afterArriving({ steps }: Lesson, position: LessonPosition): void {
+    const { step, phase } = position;
     const { task, compare } = steps[step]!;
-    if (phase === 'doing' && task !== undefined) void awaitTask(task, standing);
+    if (phase === 'doing' && task !== undefined) void awaitTask(task, position);
     const on = compare === 'rule' ? getState().unsafe[0] : compare;
     if (phase === 'reading' && on !== undefined) branchActions.replayWith(on, true);
   }
 
-  async function awaitTask({ until: { condition: name, args } }: LessonTask, standing: LessonPosition): Promise<void> {
-    if ((await control.watch({ name, args })) && getState().lesson?.position === standing) tell({ kind: 'done' });
+  async function awaitTask({ until: { condition: name, args } }: LessonTask, position: LessonPosition): Promise<void> {
+    if ((await control.watch({ name, args })) && getState().lesson?.position === position) tell({ kind: 'done' });
   }
 
   /** `arrived`: the run stands where the step wants it, and what the step does there is begun. */

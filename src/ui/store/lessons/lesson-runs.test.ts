@@ -3,7 +3,8 @@ import { type Lesson, LESSONS } from '../../../content/lessons/index.ts';
 import { advanceToPhase, LESSON, standing, until } from '../testing/lessons.ts';
 import { findLeader, type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
-import type { Due, LessonProgress } from './state.ts';
+import type { DueQuizItem } from '../../../content/quiz/review-schedule.ts';
+import type { LessonProgress } from './state.ts';
 
 // What lessons do with their runs, and the runs that prove a question.
 
@@ -159,7 +160,7 @@ describe('questions apart from lessons', () => {
 });
 
 /** What is due for somebody of whom this is kept. */
-async function dueAfter(progress: LessonProgress): Promise<readonly Due[]> {
+async function dueAfter(progress: LessonProgress): Promise<readonly DueQuizItem[]> {
   const store = new FakeStorage();
   store.setItem('raftarium.progress', JSON.stringify(progress));
   const { actions } = await startTestStore((environment) => (environment.store = store));

@@ -1,6 +1,6 @@
 /** Questions apart from lessons: which are due, what was answered, and the run that proves it. */
 import { gradeOption, optionText } from '../../../formats/multiple-choice.ts';
-import { quizVariantKey, dueQuizItems } from '../../../content/quiz/review-schedule.ts';
+import { type DueQuizItem, quizVariantKey, dueQuizItems } from '../../../content/quiz/review-schedule.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { PageActions } from '../playback/pages.ts';
@@ -9,16 +9,16 @@ import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import { loadLessonRun } from './lesson-runs.ts';
 import type { ProgressTracker } from './progress.ts';
-import type { Due, LessonState } from './state.ts';
+import type { LessonState } from './state.ts';
 import { lessonText } from './text.ts';
 
 export interface QuizActions {
   /** What is due to be asked, of items already met and, with a part, of that part. */
-  fetchDueQuizItems(): Promise<readonly Due[]>;
+  fetchDueQuizItems(): Promise<readonly DueQuizItem[]>;
   /** Opens “Check yourself” at this question, in the guise of that number from 0 on. */
   openQuizItem(item: string, form: number): void;
   /** Keeps an answer to a quiz item. */
-  answerQuiz(due: Due, option: number): void;
+  answerQuiz(due: DueQuizItem, option: number): void;
   /** The run that proves it, at the moment that proves it. */
   openQuizProof(item: string): Promise<void>;
 }

@@ -1,8 +1,7 @@
 /** Lessons and questions: which is open, where the reader stands, and what is stored of it on this device. */
 import type { LessonPosition } from '../../../content/lessons/player.ts';
 import type { LessonAnswer, Lesson } from '../../../content/lessons/types.ts';
-import type { QuizItem } from '../../../content/quiz/types.ts';
-import type { AnswerGrade, MultipleChoiceQuestion } from '../../../formats/multiple-choice.ts';
+import type { AnswerGrade } from '../../../formats/multiple-choice.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { OpenScenario } from '../run/state.ts';
 
@@ -54,12 +53,4 @@ export interface GivenAnswer {
   readonly misconception: string;
   /** Day and time, ISO 8601, of this device. */
   readonly when: string;
-}
-
-/** A quiz item in the guise in which it is due. */
-export interface Due {
-  readonly item: QuizItem;
-  /** From 0. */
-  readonly form: number;
-  readonly asked: MultipleChoiceQuestion;
 }

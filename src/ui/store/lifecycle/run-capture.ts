@@ -12,9 +12,9 @@ import type { SliceStore } from '../slice.ts';
 export interface RunCapture {
   /** Null when there is no run yet. */
   getCurrent(): StoredRun | null;
-  /** Whether `present` has all branches. */
+  /** Whether `getCurrent` has all branches. */
   hasAllBranches(): boolean;
-  /** All of them, asked for where `present` does not have them; null where there is one alone. */
+  /** All of them, asked for where `getCurrent` does not have them; null where there is one alone. */
   fetchBranches(): Promise<StoredBranches | null>;
 }
 

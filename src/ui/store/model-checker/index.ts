@@ -18,7 +18,7 @@ export type { ModelCheckState } from './search.ts';
 
 export const modelCheckResults = createModelCheckResults(startModelCheckerWorker);
 export const { useModelCheckResults } = modelCheckResults;
-export const { useQueryForm, ...asking } = createQueryForm(
+export const { useQueryForm, ...queryFormActions } = createQueryForm(
   appStore,
   createModelCheckerClient(startModelCheckerWorker),
   modelCheckResults,

@@ -9,7 +9,7 @@ import type { WritableLiveState } from '../run/live.ts';
 interface ClockDependencies {
   readonly environment: StoreEnvironment;
   readonly live: WritableLiveState;
-  /** Credit for one frame up to `to`; `arrived` gives it back. */
+  /** Credit for one frame up to `to`; `receiveFrame` gives it back. */
   requestFrame(to: number): void;
   /** Simulated per wall time for the next frame, `elapsed` wall milliseconds long. */
   speed(elapsed: number, wall: number): number;

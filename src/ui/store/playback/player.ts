@@ -39,7 +39,7 @@ export interface Player {
   onTick(listener: (wall: number) => void): void;
 }
 
-/** How a lesson leads: not beyond this moment, also when the reader pauses and plays on, until `release`. */
+/** How a lesson leads: not beyond this moment, also when the reader pauses and plays on, until `endGuidance`. */
 export interface GuidedPlayback {
   readonly stop: Moment;
   readonly slow: boolean;

@@ -22,7 +22,7 @@ function press(direction: 1 | -1, phase: LessonPhase | null, playing = true): st
       skipTask: note('skip'),
       revealAnswer: note('reveal'),
       submitObservation: (option: number) => void did.push(`observe ${option}`),
-      openFollowing: note('following'),
+      openNextLesson: note('following'),
       goToLessonStep: (step: number) => void did.push(`step ${step}`),
     },
     direction,

@@ -15,7 +15,7 @@ export type ClickerLessonAction =
 type ClickerActions = Pick<LessonActions, ClickerLessonAction> &
   Pick<SearchActions, 'nextKeyEvent' | 'previousKeyEvent'> & {
     /** The lesson that comes after this one. */
-    openFollowing(lesson: OpenLesson): void;
+    openNextLesson(lesson: OpenLesson): void;
   };
 
 export function pressClicker(
@@ -47,7 +47,7 @@ function forward(open: OpenLesson, playing: boolean, actions: ClickerActions): v
     case 'going':
       return actions.goToLessonStep(position.step);
     case 'ended':
-      return actions.openFollowing(open);
+      return actions.openNextLesson(open);
     // What decides is watched; who has stopped it to look goes on.
     case 'watching':
     case 'replaying':

@@ -84,23 +84,29 @@ function presentationOn(line: PresentationChannel, presentation: string, state: 
   let time = 0;
   const timers: (() => void)[] = [];
   const end = createProjectorConnection({
-    line,
-    presentation,
-    state: () => ({ ...state(), notesWindowOpen: true }),
-    onChange: (changed) => {
-      listeners.add(changed);
-      return () => void listeners.delete(changed);
+    channel: line,
+    id: presentation,
+    store: {
+      getState: () => ({ ...state(), notesWindowOpen: true }),
+      subscribe: (listener) => {
+        const changed = () => listener(state(), state());
+        listeners.add(changed);
+        return () => void listeners.delete(changed);
+      },
     },
-    time: () => time,
-    after: (_, callback) => {
-      timers.push(callback);
-      return () => void timers.splice(timers.indexOf(callback), 1);
+    environment: {
+      time: () => time,
+      after: (_, callback) => {
+        timers.push(callback);
+        return () => void timers.splice(timers.indexOf(callback), 1);
+      },
+      loadTalkTimer: () => JSON.stringify(talk),
+      saveTalkTimer: () => {},
     },
-    act: (act) => did.push(act),
-    setHands: (option, count) => did.push(`hands ${option} ${count}`),
-    talk: { load: () => talk, save: () => {} },
-    following: () => '',
-    setSpeaker: (listens) => did.push(listens ? 'speaker' : 'nobody'),
+    runCommand: (command) => did.push(command),
+    setHandCount: (option, count) => did.push(`hands ${option} ${count}`),
+    getNextLessonTitle: () => '',
+    setNotesWindowOpen: (open) => did.push(open ? 'speaker' : 'nobody'),
   });
   return {
     ...end,

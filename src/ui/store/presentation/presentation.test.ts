@@ -57,6 +57,7 @@ function start(changes: Partial<State> = {}, opens = true) {
     {
       store,
       environment: { after: (_, callback) => ((later = callback), () => {}) },
+      notices: { show: () => {} },
       search: actions,
       capture: { getCurrent: () => null },
       runs: { load: () => Promise.resolve('') },
@@ -117,9 +118,10 @@ test('the second window belongs to this presentation; one that is refused is tol
   expect(await blocked.openNotesWindow()).toMatch(/blocked/);
 });
 
-test('the second window steers the presentation, and hears when the page goes away', () => {
+test('the second window steers the presentation, and hears when the page goes away', async () => {
   const { present, hear, hide, said, store, actions } = start();
   present();
+  await vi.dynamicImportSettled();
   const act = (name: string) => hear({ kind: 'act', presentation: 'me', act: name });
   act('next');
   act('previous');
@@ -144,6 +146,16 @@ test('the second window steers the presentation, and hears when the page goes aw
   expect(said.at(-1)).toEqual({ kind: 'closed', presentation: 'me' });
 });
 
+test('a presentation that ends while the connection is loading does not answer the notes window', async () => {
+  const { present, leavePresentation, hear, said, store } = start();
+  present();
+  leavePresentation();
+  await vi.dynamicImportSettled();
+  hear({ kind: 'ask', presentation: '' });
+  expect(said).toEqual([]);
+  expect(store.getState().notesWindowOpen).toBe(false);
+});
+
 test('after its last step a press opens the next lesson at its start, of the plan that is followed; after the last lesson nothing', async () => {
   const { present, presentNext, store, actions } = start();
   const end = (lesson: unknown) =>
@@ -162,12 +174,14 @@ test('after its last step a press opens the next lesson at its start, of the pla
   expect(actions.openLesson).toHaveBeenCalledTimes(2);
 });
 
-test('the clock of the talk goes on when the presentation is left and comes again', () => {
+test('the clock of the talk goes on when the presentation is left and comes again', async () => {
   const { present, leavePresentation, hear, said } = start();
   present();
+  await vi.dynamicImportSettled();
   hear({ kind: 'act', presentation: 'me', act: 'start' });
   leavePresentation();
   present();
+  await vi.dynamicImportSettled();
   hear({ kind: 'ask', presentation: 'me' });
   expect(said.at(-1)).toMatchObject({ kind: 'note', note: { talk: { since: 0, before: 0 } } });
 });

@@ -1,4 +1,4 @@
-/** What presenting does: goes on by the clicker, hides, points, and joins the second window. */
+/** Starts and ends a presentation, handles the clicker, and connects the projector view to the notes window. */
 import { findNextLesson } from '../../../content/lessons/next-lesson.ts';
 import type { StoreEnvironment } from '../environment.ts';
 import type { LessonActions } from '../lessons/lesson-player.ts';
@@ -6,14 +6,16 @@ import type { LessonState, OpenLesson } from '../lessons/state.ts';
 import type { Syllabus, SyllabusActions } from '../lessons/syllabus.ts';
 import type { RunCapture } from '../lifecycle/run-capture.ts';
 import type { Runs } from '../lifecycle/runs.ts';
+import type { Notices } from '../notices/notices.ts';
 import type { SearchActions } from '../playback/search.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
+import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
+import type { PresentationChannel } from './channel.ts';
 import { type ClickerLessonAction, pressClicker } from './clicker.ts';
 import { browserPresentationEnvironment, type PresentationEnvironment } from './environment.ts';
-import { parseTalkTimer, type NotesCommand } from './messages.ts';
-import { createProjectorConnection, type ProjectorConnection } from './projector-connection.ts';
+import type { ProjectorCommand, ProjectorConnection } from './projector-connection.ts';
 import { createPresentationReload } from './reload.ts';
 import type { PresentationState } from './state.ts';
 import { presentationText } from './text.ts';
@@ -30,7 +32,7 @@ export interface PresentationActions {
   setSpotlight(on: boolean): void;
   setProjectorWhy(shown: boolean): void;
   setProjectorLogs(shown: boolean): void;
-  /** A window of its own for whoever speaks; the answer is '' or why it cannot be opened. */
+  /** Returns '' on success, and otherwise the reason why the window can't be opened. */
   openNotesWindow(): string;
 }
 
@@ -40,14 +42,15 @@ export interface Presentation {
   restore(): void;
 }
 
-/** Milliseconds in which a press is still meant for the way to a question. */
-const MEANT = 700;
+/** A press this soon after a question opens was meant to skip ahead to it, and must not reveal the answer. */
+const QUESTION_GRACE_MS = 700;
 
-const OFF = { presenting: false, blank: false, pointer: null, spotlight: false } as const;
+const NOT_PRESENTING = { presenting: false, blank: false, pointer: null, spotlight: false } as const;
 
 interface Dependencies {
   readonly store: SliceStore<ViewState & RunState & LessonState & PresentationState>;
   readonly environment: Pick<StoreEnvironment, 'after'>;
+  readonly notices: Pick<Notices, 'show'>;
   readonly search: Pick<SearchActions, 'nextKeyEvent' | 'previousKeyEvent'>;
   readonly capture: Pick<RunCapture, 'getCurrent'>;
   readonly runs: Pick<Runs, 'load'>;
@@ -59,50 +62,58 @@ interface Dependencies {
 }
 
 export function createPresentation(
-  { store, environment, search, capture, runs, lessonActions, syllabusActions }: Dependencies,
-  around: PresentationEnvironment = browserPresentationEnvironment,
+  { store, environment, notices, search, capture, runs, lessonActions, syllabusActions }: Dependencies,
+  browser: PresentationEnvironment = browserPresentationEnvironment,
 ): Presentation {
   const { getState, setState } = store;
-  let presentation: ProjectorConnection | null = null;
-  /** Known as soon as a lesson is presented. */
+  const reload = createPresentationReload({ store, capture, runs }, browser, present);
+  const id = browser.token();
+  let channel: PresentationChannel | null = null;
+  /** Null until its code has loaded, even if the channel is open. */
+  let connection: ProjectorConnection | null = null;
   let syllabus: Syllabus | null = null;
-  /** Nobody who follows this page takes a copy of it for it. */
-  const self = around.token();
+  let isWatchingPage = false;
 
-  const after = ({ lesson }: OpenLesson) =>
+  const getNextLesson = ({ lesson }: OpenLesson) =>
     syllabus && findNextLesson(syllabus, lesson.id, getState().progress.plan ?? '').next;
-  async function learn(): Promise<void> {
+
+  async function loadSyllabus(): Promise<void> {
     syllabus ??= await syllabusActions.fetchSyllabus();
   }
-  async function openFollowing(open: OpenLesson): Promise<void> {
-    await learn();
-    const next = after(open);
+
+  async function openNextLesson(current: OpenLesson): Promise<void> {
+    await loadSyllabus();
+    const next = getNextLesson(current);
     if (next) await lessonActions.openLesson(next.id, next.steps[0]?.id);
   }
-  function go(direction: 1 | -1): void {
-    if (direction === 1 && getState().questionJustOpened) return;
-    pressClicker(
-      getState(),
-      { ...search, ...lessonActions, openFollowing: (open) => void openFollowing(open) },
-      direction,
-    );
+
+  function getNextLessonTitle(): string {
+    const { lesson } = getState();
+    if (lesson !== null && syllabus === null) void loadSyllabus();
+    return (lesson && getNextLesson(lesson)?.title) ?? '';
   }
-  store.subscribe(({ lesson, presenting }, before) => {
-    const comes = lesson?.position.phase === 'asking' && before.lesson?.position.phase === 'going';
-    if (!presenting || !comes) return;
+
+  function press(direction: 1 | -1): void {
+    if (direction === 1 && getState().questionJustOpened) return;
+    pressClicker(getState(), { ...search, ...lessonActions, openNextLesson }, direction);
+  }
+
+  store.subscribe(({ lesson, presenting }, previous) => {
+    const hasOpened = lesson?.position.phase === 'asking' && previous.lesson?.position.phase === 'going';
+    if (!presenting || !hasOpened) return;
     setState({ questionJustOpened: true });
-    environment.after(MEANT, () => setState({ questionJustOpened: false }));
+    environment.after(QUESTION_GRACE_MS, () => setState({ questionJustOpened: false }));
   });
 
-  function act(asked: Exclude<NotesCommand, 'start' | 'stop' | 'reset'>): void {
+  function runCommand(command: ProjectorCommand): void {
     const { blank, dialog } = getState();
-    // Nothing goes on unseen: what is asked for first shows the presentation again, as any key on it does.
-    if (blank && asked !== 'code') return setState({ blank: false });
-    switch (asked) {
+    // On a blank screen a command only brings the picture back, as any key on the projector does.
+    if (blank && command !== 'code') return setState({ blank: false });
+    switch (command) {
       case 'next':
-        return go(1);
+        return press(1);
       case 'previous':
-        return go(-1);
+        return press(-1);
       case 'blank':
         return setState({ blank: true });
       case 'code':
@@ -111,74 +122,71 @@ export function createPresentation(
         return lessonActions.revealAnswer();
     }
   }
-  function join(): void {
-    const line = presentation === null ? around.openChannel(around.presentationName()) : null;
-    if (line === null) return;
-    presentation = createProjectorConnection({
-      line,
-      presentation: self,
-      state: getState,
-      onChange: store.subscribe,
-      time: around.time,
-      after: environment.after,
-      act,
-      setHands: lessonActions.setHandCount,
-      talk: {
-        load: () => parseTalkTimer(around.loadTalkTimer()),
-        save: (talk) => around.saveTalkTimer(JSON.stringify(talk)),
-      },
-      following() {
-        const { lesson } = getState();
-        if (lesson !== null && syllabus === null) void learn();
-        return (lesson && after(lesson)?.title) ?? '';
-      },
-      setSpeaker: (notesWindowOpen) => getState().notesWindowOpen !== notesWindowOpen && setState({ notesWindowOpen }),
-    });
-  }
-  function part(): void {
-    presentation?.close();
-    presentation = null;
-  }
-  /** A page that is left parts the windows, one that comes back joins them again. */
-  let followPage = () => {
-    followPage = () => {};
-    around.onHide(() => {
-      reload.save();
-      part();
-    });
-    around.onShow(() => getState().presenting && join());
-  };
 
-  const reload = createPresentationReload({ store, capture, runs }, around, present);
+  /** The notes window polls, so it doesn't matter that its messages are lost while the connection's code loads. */
+  async function connect(): Promise<void> {
+    if (channel !== null) return;
+    const opened = (channel = browser.openChannel(browser.presentationName()));
+    if (opened === null) return;
+    const loaded = await import('./projector-connection.ts').catch(() => null);
+    if (channel !== opened) return;
+    if (loaded === null) return notices.show('problem', storeText.partMissing);
+    connection = loaded.createProjectorConnection({
+      channel,
+      id,
+      store,
+      environment: { ...browser, after: environment.after },
+      runCommand,
+      setHandCount: lessonActions.setHandCount,
+      setNotesWindowOpen: (open) => getState().notesWindowOpen !== open && setState({ notesWindowOpen: open }),
+      getNextLessonTitle,
+    });
+  }
+
+  function disconnect(): void {
+    (connection ?? channel)?.close();
+    connection = channel = null;
+  }
+
+  /** Disconnects when the user leaves the page, and reconnects when the browser restores it. */
+  function watchPage(): void {
+    if (isWatchingPage) return;
+    isWatchingPage = true;
+    browser.onHide(() => {
+      reload.save();
+      disconnect();
+    });
+    browser.onShow(() => getState().presenting && connect());
+  }
 
   function present(): void {
     const { lesson, scenario, presenting } = getState();
     if (presenting) return;
-    setState({ ...OFF, presenting: true });
-    followPage();
-    join();
+    setState({ ...NOT_PRESENTING, presenting: true });
+    watchPage();
+    void connect();
     if (lesson === null && scenario !== null && scenario.story.length > 0) void lessonActions.openScenarioAsLesson();
   }
 
   const actions: PresentationActions = {
     present,
     leavePresentation() {
-      part();
-      setState(OFF);
+      disconnect();
+      setState(NOT_PRESENTING);
       const { lesson } = getState();
       if (lesson?.fromScenario && lesson.link === undefined) lessonActions.leaveLesson();
     },
-    presentNext: () => go(1),
-    presentPrevious: () => go(-1),
+    presentNext: () => press(1),
+    presentPrevious: () => press(-1),
     setBlank: (blank) => setState({ blank }),
     setPointer: (pointer) => setState({ pointer }),
     setSpotlight: (spotlight) => setState({ spotlight }),
     setProjectorWhy: (projectorWhy) => setState({ projectorWhy }),
     setProjectorLogs: (projectorLogs) => setState({ projectorLogs }),
     openNotesWindow() {
-      const name = around.presentationName();
-      if (presentation === null) return presentationText.noLine;
-      return around.openWindow(`?speaker=${name}`, `speaker-${name}`) ? '' : presentationText.blocked;
+      const name = browser.presentationName();
+      if (channel === null) return presentationText.noLine;
+      return browser.openWindow(`?speaker=${name}`, `speaker-${name}`) ? '' : presentationText.blocked;
     },
   };
 

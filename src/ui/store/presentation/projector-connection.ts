@@ -1,88 +1,111 @@
-/** The presentation's end of the line: tells whoever speaks what is shown, and does what it is asked. */
+/**
+ * The projector's end of the channel: sends the notes to the notes window and carries out its commands. It loads when a
+ * presentation starts, which keeps the message schemas out of the first download.
+ */
+import type { StoreEnvironment } from '../environment.ts';
 import type { LessonState } from '../lessons/state.ts';
 import type { RunState } from '../run/state.ts';
+import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import type { PresentationChannel } from './channel.ts';
-import { parseNotesWindowMessage, type ProjectorMessage, type NotesCommand, type TalkTimer } from './messages.ts';
+import type { PresentationEnvironment } from './environment.ts';
+import {
+  type NotesCommand,
+  parseNotesWindowMessage,
+  parseTalkTimer,
+  type ProjectorMessage,
+  type TalkTimer,
+} from './messages.ts';
 import { buildSpeakerNotes } from './speaker-notes.ts';
 import type { PresentationState } from './state.ts';
 
 type State = ViewState & RunState & LessonState & PresentationState;
 
-/** Milliseconds without a word after which nobody speaks any more. */
-const SILENT = 4000;
+/** The notes window counts as closed after this long without a message. */
+const TIMEOUT_MS = 4000;
 
-interface ProjectorDependencies {
-  readonly line: PresentationChannel;
-  /** Of this page alone: a copy of it has the same name, and another of these. */
-  readonly presentation: string;
-  readonly state: () => State;
-  /** Calls back on every change; the answer ends it. */
-  readonly onChange: (changed: () => void) => () => void;
-  /** Milliseconds of this device's time. */
-  readonly time: () => number;
-  readonly after: (milliseconds: number, callback: () => void) => () => void;
-  readonly act: (act: Exclude<NotesCommand, 'start' | 'stop' | 'reset'>) => void;
-  readonly setHands: (option: number, count: number) => void;
-  /** Whether a second window listens. */
-  readonly setSpeaker: (listens: boolean) => void;
-  /** The clock of the talk outlives the presentation. */
-  readonly talk: { load(): TalkTimer; save(talk: TalkTimer): void };
-  /** The title of the lesson that comes after the open one; '' for none. */
-  readonly following: () => string;
+/** The commands that change what the projector shows. The others control the talk timer. */
+export type ProjectorCommand = Exclude<NotesCommand, 'start' | 'stop' | 'reset'>;
+
+interface Dependencies {
+  readonly channel: PresentationChannel;
+  /** Identifies this tab. A duplicated tab has the same channel name and a different id. */
+  readonly id: string;
+  readonly store: Pick<SliceStore<State>, 'getState' | 'subscribe'>;
+  readonly environment: Pick<StoreEnvironment, 'after'> &
+    Pick<PresentationEnvironment, 'time' | 'loadTalkTimer' | 'saveTalkTimer'>;
+  readonly runCommand: (command: ProjectorCommand) => void;
+  readonly setHandCount: (option: number, count: number) => void;
+  readonly setNotesWindowOpen: (open: boolean) => void;
+  /** The title of the lesson after the open one; '' if there is none. */
+  readonly getNextLessonTitle: () => string;
 }
 
 export interface ProjectorConnection {
   close(): void;
 }
 
-export function createProjectorConnection(dependencies: ProjectorDependencies): ProjectorConnection {
-  const { line, presentation, state, onChange, time, after, act, setHands, setSpeaker } = dependencies;
-  let talk = dependencies.talk.load();
-  let told = '';
-  let forget = () => {};
+export function createProjectorConnection({
+  channel,
+  id,
+  store,
+  environment,
+  runCommand,
+  setHandCount,
+  setNotesWindowOpen,
+  getNextLessonTitle,
+}: Dependencies): ProjectorConnection {
+  let timer: TalkTimer = parseTalkTimer(environment.loadTalkTimer());
+  let lastSent = '';
+  let cancelTimeout = () => {};
 
-  const say = (message: ProjectorMessage) => line.send(message);
-  function tell(always: boolean): void {
-    const note = buildSpeakerNotes(state(), talk, dependencies.following());
-    const text = JSON.stringify(note);
-    if (!always && text === told) return;
-    told = text;
-    say({ kind: 'note', presentation, note });
+  const send = (message: ProjectorMessage) => channel.send(message);
+
+  function sendNotes(evenIfUnchanged: boolean): void {
+    const note = buildSpeakerNotes(store.getState(), timer, getNextLessonTitle());
+    const json = JSON.stringify(note);
+    if (!evenIfUnchanged && json === lastSent) return;
+    lastSent = json;
+    send({ kind: 'note', presentation: id, note });
   }
-  function keepTime(act: 'start' | 'stop' | 'reset'): void {
-    const gone = talk.before + (talk.since === null ? 0 : time() - talk.since);
-    if (act === 'start') talk = { since: talk.since ?? time(), before: talk.before };
-    if (act === 'stop') talk = { since: null, before: gone };
-    if (act === 'reset') talk = { since: talk.since === null ? null : time(), before: 0 };
-    dependencies.talk.save(talk);
-    tell(false);
+
+  function updateTimer(command: 'start' | 'stop' | 'reset'): void {
+    const now = environment.time();
+    const { since, before } = timer;
+    if (command === 'start') timer = { since: since ?? now, before };
+    if (command === 'stop') timer = { since: null, before: before + (since === null ? 0 : now - since) };
+    if (command === 'reset') timer = { since: since === null ? null : now, before: 0 };
+    environment.saveTalkTimer(JSON.stringify(timer));
+    sendNotes(false);
   }
-  function silence(): void {
-    forget();
-    setSpeaker(false);
+
+  function markNotesWindowClosed(): void {
+    cancelTimeout();
+    setNotesWindowOpen(false);
   }
-  line.listen((data) => {
-    const heard = parseNotesWindowMessage(data);
-    // Who follows another presentation means another presentation.
-    if (heard === null || (heard.presentation !== presentation && heard.presentation !== '')) return;
-    if (heard.kind === 'gone') return silence();
-    forget();
-    forget = after(SILENT, () => setSpeaker(false));
-    setSpeaker(true);
-    if (heard.kind === 'ask') return tell(true);
-    if (heard.kind === 'hands') return setHands(heard.option, heard.count);
-    if (heard.act === 'start' || heard.act === 'stop' || heard.act === 'reset') return keepTime(heard.act);
-    act(heard.act);
+
+  channel.listen((data) => {
+    const message = parseNotesWindowMessage(data);
+    // Ignore a notes window that follows another tab.
+    if (message === null || (message.presentation !== id && message.presentation !== '')) return;
+    if (message.kind === 'gone') return markNotesWindowClosed();
+    cancelTimeout();
+    cancelTimeout = environment.after(TIMEOUT_MS, () => setNotesWindowOpen(false));
+    setNotesWindowOpen(true);
+    if (message.kind === 'ask') return sendNotes(true);
+    if (message.kind === 'hands') return setHandCount(message.option, message.count);
+    const { act: command } = message;
+    if (command === 'start' || command === 'stop' || command === 'reset') updateTimer(command);
+    else runCommand(command);
   });
-  const leave = onChange(() => state().notesWindowOpen && tell(false));
+  const unsubscribe = store.subscribe(() => store.getState().notesWindowOpen && sendNotes(false));
 
   return {
     close() {
-      leave();
-      silence();
-      say({ kind: 'closed', presentation });
-      line.close();
+      unsubscribe();
+      markNotesWindowClosed();
+      send({ kind: 'closed', presentation: id });
+      channel.close();
     },
   };
 }

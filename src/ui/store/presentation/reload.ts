@@ -24,7 +24,7 @@ interface Dependencies {
 
 export function createPresentationReload(
   { store, capture, runs }: Dependencies,
-  around: Pick<PresentationEnvironment, 'takePosition' | 'savePosition'>,
+  browser: Pick<PresentationEnvironment, 'takePosition' | 'savePosition'>,
   present: () => void,
 ): PresentationReload {
   const { getState, subscribe } = store;
@@ -39,10 +39,10 @@ export function createPresentationReload(
     save() {
       const { presenting, lesson } = getState();
       // The step of a lesson is in the address.
-      if (presenting) around.savePosition(JSON.stringify(lesson === null ? capture.getCurrent() : null));
+      if (presenting) browser.savePosition(JSON.stringify(lesson === null ? capture.getCurrent() : null));
     },
     restore() {
-      const place = around.takePosition();
+      const place = browser.takePosition();
       if (place === '') return;
       // What the address leads to comes first: it may be a lesson.
       const stop = subscribe(({ phase, run }) => {

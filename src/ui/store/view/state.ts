@@ -24,7 +24,7 @@ export interface ViewState {
   readonly quizPreset: { readonly item: string; readonly form: number } | null;
   /** The whole window shows the projector view. */
   readonly presenting: boolean;
-  /** A compact picture within somebody else's page; see the README of `app`. */
+  /** A compact picture within somebody else's page. */
   readonly embedded: boolean;
   /** For how many servers "Set the logs" has room: the number chosen last, there or for a new run. */
   readonly logEditorSize: number;

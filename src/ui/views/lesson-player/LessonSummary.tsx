@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { correctExplanation, gradeOption } from '../../../formats/multiple-choice.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { findNextLesson } from '../../../content/lessons/next-lesson.ts';
-import { actions, type Due, useStore } from '../../store/index.ts';
+import { actions, type DueQuizItem, useStore } from '../../store/index.ts';
 import { useLoaded } from '../../components/page/OverlayPage.tsx';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { useSyllabus } from '../../components/question/use-syllabus.ts';
@@ -56,7 +56,7 @@ export function LessonSummary({ open: { lesson, fromScenario }, children }: Less
 /** Of what is due: this lesson's own first. Asked once, so that an answer does not take its question away. */
 function ReviewQuestions({ own }: { readonly own: readonly string[] }) {
   const [due] = useLoaded(actions.fetchDueQuizItems);
-  const rank = ({ item }: Due) => (own.includes(item.id) ? 0 : 1);
+  const rank = ({ item }: DueQuizItem) => (own.includes(item.id) ? 0 : 1);
   const [at, setAt] = useState(0);
   const first = [...(due ?? [])].sort((a, b) => rank(a) - rank(b)).slice(0, MOST);
   const one = first[at];
@@ -66,7 +66,7 @@ function ReviewQuestions({ own }: { readonly own: readonly string[] }) {
 }
 
 interface QuestionProps {
-  readonly due: Due;
+  readonly due: DueQuizItem;
   /** The press that led here is gone: the focus comes along. */
   readonly follows: boolean;
   /** To the next one; null after the last. */

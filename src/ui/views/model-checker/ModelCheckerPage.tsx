@@ -1,7 +1,12 @@
 import { useEffect, useRef } from 'react';
 import { OverlayPage } from '../../components/page/OverlayPage.tsx';
 import { Button } from '../../kit/controls/index.ts';
-import { modelCheckResults, asking, type ModelCheckOutput, useQueryForm } from '../../store/model-checker/index.ts';
+import {
+  modelCheckResults,
+  queryFormActions,
+  type ModelCheckOutput,
+  useQueryForm,
+} from '../../store/model-checker/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { PreviousSearches } from './PreviousSearches.tsx';
 import { QueryForm } from './form/QueryForm.tsx';
@@ -16,8 +21,8 @@ import styles from './model-checker.module.css';
 export function ModelCheckerPage() {
   const ask = useStore((state) => state.modelCheckPreset);
   useEffect(() => {
-    void asking.ask(ask);
-    return () => void asking.leave();
+    void queryFormActions.ask(ask);
+    return () => void queryFormActions.leave();
   }, [ask]);
   const { form, shown } = useQueryForm();
   const id = shown.kind === 'answer' ? shown.id : 0;

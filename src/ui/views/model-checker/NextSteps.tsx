@@ -1,6 +1,6 @@
 import { groups } from 'd3';
 import { Button } from '../../kit/controls/index.ts';
-import { asking, type ModelCheckOutput } from '../../store/model-checker/index.ts';
+import { queryFormActions, type ModelCheckOutput } from '../../store/model-checker/index.ts';
 import { ResultHeading } from './ResultHeading.tsx';
 import { RunActions } from './run/RunActions.tsx';
 import { RunPicture } from './run/RunPicture.tsx';
@@ -23,7 +23,7 @@ export function NextSteps({ start, prospects, chosen }: Extract<ModelCheckOutput
               <Button
                 key={prospect.change}
                 aria-pressed={prospect === chosen?.prospect}
-                onClick={() => void asking.choose(prospect)}
+                onClick={() => void queryFormActions.choose(prospect)}
               >
                 {prospect.change}
               </Button>

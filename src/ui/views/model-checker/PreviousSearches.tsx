@@ -1,6 +1,6 @@
 import { Button } from '../../kit/controls/index.ts';
 import { boundsText } from '../../../model-checker/bounds.ts';
-import { type ModelCheckEntry, asking, useModelCheckResults } from '../../store/model-checker/index.ts';
+import { type ModelCheckEntry, queryFormActions, useModelCheckResults } from '../../store/model-checker/index.ts';
 import { DepthProgress } from './Coverage.tsx';
 import { followUpsFor } from './follow-ups.ts';
 import { describeOutcome, requestText, startText, modelCheckerText } from './text.ts';
@@ -48,7 +48,7 @@ function Card({ answer }: { readonly answer: ModelCheckEntry }) {
         From {startText(query.start)}: {boundsText(query.bounds)}
       </small>
       <div className={styles.buttons}>
-        <Button onClick={() => void asking.recall(answer)}>{modelCheckerText.show}</Button>
+        <Button onClick={() => void queryFormActions.recall(answer)}>{modelCheckerText.show}</Button>
         {offer && <Button onClick={offer.act}>{offer.label}</Button>}
       </div>
     </li>

@@ -2,7 +2,7 @@ import { Button } from '../../kit/controls/index.ts';
 import { boundsText } from '../../../model-checker/bounds.ts';
 import {
   type ModelCheckEntry,
-  asking,
+  queryFormActions,
   deepEqual,
   toModelCheckQuery,
   useModelCheckResults,
@@ -52,7 +52,7 @@ export function SearchResult({ id }: { readonly id: number }) {
               {countsText(answer)}. Bounds: {boundsText(query.bounds)}. {answer.assumes.join(' ')}
             </p>
             {start.kind === 'rule' && !start.on && (
-              <Button onClick={() => void asking.ask({ start: { ...start, on: true } })}>
+              <Button onClick={() => void queryFormActions.ask({ start: { ...start, on: true } })}>
                 {modelCheckerText.withRule}
               </Button>
             )}

@@ -1,20 +1,20 @@
 import { Button } from '../../kit/controls/index.ts';
-import { asking } from '../../store/model-checker/index.ts';
+import { queryFormActions } from '../../store/model-checker/index.ts';
 import { actions } from '../../store/index.ts';
 import { modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
 const SUGGESTIONS = [
-  { label: modelCheckerText.next, act: asking.lookAhead },
+  { label: modelCheckerText.next, act: queryFormActions.lookAhead },
   {
     label: 'Can a term have two leaders?',
-    act: () => asking.ask({ question: { kind: 'breaks', property: 'electionSafety' } }),
+    act: () => queryFormActions.ask({ question: { kind: 'breaks', property: 'electionSafety' } }),
   },
   {
     label: 'Is the rule of Figure 8 needed?',
-    act: () => asking.ask({ start: { kind: 'rule', rule: 'commitsByCount' } }),
+    act: () => queryFormActions.ask({ start: { kind: 'rule', rule: 'commitsByCount' } }),
   },
-  { label: 'Check all runs of three servers', act: () => asking.ask({ start: { kind: 'small' } }) },
+  { label: 'Check all runs of three servers', act: () => queryFormActions.ask({ start: { kind: 'small' } }) },
   { label: 'Play “Break it”', act: () => actions.setPage('game') },
 ];
 

@@ -3,7 +3,7 @@ import { BOUNDS } from '../../../model-checker/bounds.ts';
 import {
   type ModelCheckEntry,
   modelCheckResults,
-  asking,
+  queryFormActions,
   type ModelCheckBounds,
 } from '../../store/model-checker/index.ts';
 import { modelCheckerText } from './text.ts';
@@ -18,7 +18,7 @@ export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[]
   const { bounds } = query;
   const within = (label: string, changes: Partial<ModelCheckBounds>): SearchFollowUp => ({
     label,
-    act: () => void asking.recall(answer, { ...bounds, ...changes }),
+    act: () => void queryFormActions.recall(answer, { ...bounds, ...changes }),
   });
   const raised = (name: keyof ModelCheckBounds, by: number) =>
     Math.max(bounds[name], Math.min(bounds[name] + by, BOUNDS.find((bound) => bound.id === name)!.max));

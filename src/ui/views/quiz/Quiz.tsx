@@ -1,7 +1,7 @@
 import { sum } from 'd3';
 import { useEffect, useMemo, useState } from 'react';
 import { Button, cx } from '../../kit/controls/index.ts';
-import { actions, type Due, type State, type Syllabus, useStore } from '../../store/index.ts';
+import { actions, type DueQuizItem, type State, type Syllabus, useStore } from '../../store/index.ts';
 import { OverlayPage, useLoaded, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
 import { SidebarRow } from '../../components/page/SidebarRow.tsx';
 import { QuizQuestionCard } from './QuizQuestionCard.tsx';
@@ -23,7 +23,7 @@ import styles from './Quiz.module.css';
 
 interface Content {
   readonly syllabus: Syllabus;
-  readonly due: readonly Due[];
+  readonly due: readonly DueQuizItem[];
 }
 
 async function fetchContent(): Promise<Content> {

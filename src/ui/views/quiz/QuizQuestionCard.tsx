@@ -7,7 +7,7 @@ import {
   type MultipleChoiceQuestion,
   optionText,
 } from '../../../formats/multiple-choice.ts';
-import type { Due } from '../../store/index.ts';
+import type { DueQuizItem } from '../../store/index.ts';
 import { OptionCards } from '../../components/question/OptionCards.tsx';
 import { MisconceptionNote, AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
 import { questionText } from '../../components/question/text.ts';
@@ -17,7 +17,7 @@ import { quizText } from './text.ts';
 import styles from './Quiz.module.css';
 
 interface Props {
-  readonly question: Due;
+  readonly question: DueQuizItem;
   /** "Question 2 of 6". */
   readonly place: string;
   /** The option that was locked in; -1 before. */

@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
 import { Button, moveRovingFocus } from '../../kit/controls/index.ts';
-import { actions, type Due, type LessonProgress } from '../../store/index.ts';
+import { actions, type DueQuizItem, type LessonProgress } from '../../store/index.ts';
 import { saveFile } from '../../components/image-export/files.ts';
 import { Prose } from '../../components/text/Prose.tsx';
 import { tallyForQuestion, tallyAnswers } from './sections.ts';
@@ -9,7 +9,7 @@ import styles from './Quiz.module.css';
 
 interface ListProps {
   readonly title: string;
-  readonly asked: readonly Due[];
+  readonly asked: readonly DueQuizItem[];
   /** Of the one that is asked; none without it. */
   readonly place?: number | undefined;
   readonly progress: LessonProgress;

@@ -1,6 +1,6 @@
 /** The run that proves an answer, with what to look at there, and the way back to the question. */
 import { PROOF_CAPTIONS } from '../../../content/quiz/proof-captions.ts';
-import { actions, type Due, useStore } from '../../store/index.ts';
+import { actions, type DueQuizItem, useStore } from '../../store/index.ts';
 import type { QuizPosition } from './sections.ts';
 import { quizText } from './text.ts';
 
@@ -12,14 +12,14 @@ export interface QuizVisit extends QuizPosition {
 /** What the reader has before him. */
 export interface QuizViewState {
   /** As it was when the page was opened: an answer does not take its question away. */
-  readonly due: readonly Due[];
+  readonly due: readonly DueQuizItem[];
   /** One after the other; the last one stands. None: all questions are there to choose from. */
   readonly visits: readonly QuizVisit[];
 }
 
 let left: QuizViewState | null = null;
 
-export async function openProofRun({ item }: Due, standing: QuizViewState): Promise<void> {
+export async function openProofRun({ item }: DueQuizItem, standing: QuizViewState): Promise<void> {
   await actions.openQuizProof(item.id);
   // Where it cannot be opened the page stays, and the reason is said.
   if (useStore.getState().page !== 'run') return;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
-import type { Due, LessonProgress, Syllabus } from '../../store/index.ts';
+import type { DueQuizItem, LessonProgress, Syllabus } from '../../store/index.ts';
 import {
   firstQuestionOf,
   tallyForQuestion,
@@ -33,11 +33,11 @@ const syllabus: Syllabus = {
 };
 const answer = (question: string, right: boolean) => ({ question, right, given: '', misconception: '', when: '' });
 const answered = (...answers: LessonProgress['answers']): LessonProgress => ({ lessons: {}, answers });
-const due = (id: string, form: number): Due => ({ item: item(id), form, asked: item(id).variants[form]! });
+const due = (id: string, form: number): DueQuizItem => ({ item: item(id), form, asked: item(id).variants[form]! });
 const sections = quizSections(syllabus, []);
 
 describe('questions', () => {
-  const asked = (due: readonly Due[]) =>
+  const asked = (due: readonly DueQuizItem[]) =>
     quizSections(syllabus, due).map(({ id, asked }) => [id, asked.map(({ asked }) => asked.text).join(', ')]);
   const topics = [
     ['elections', 'q01 one, q02 one, q01 two, q02 two'],

@@ -1,13 +1,13 @@
 /** Which questions there are to choose from, how they were answered so far, and which one comes next. */
 import { quizVariantKey } from '../../../content/quiz/review-schedule.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
-import type { Due, GivenAnswer, LessonProgress, Syllabus } from '../../store/index.ts';
+import type { DueQuizItem, GivenAnswer, LessonProgress, Syllabus } from '../../store/index.ts';
 import { quizText } from './text.ts';
 
 export interface QuizSection {
   readonly id: string;
   readonly title: string;
-  readonly asked: readonly Due[];
+  readonly asked: readonly DueQuizItem[];
 }
 
 /** Where a question stands: in which section, and which of its questions, from 0. */
@@ -20,7 +20,7 @@ export const DUE_SECTION_ID = 'due';
 const OTHER = 'other';
 
 /** What is due, if anything is, then all questions by topic: nobody has to earn them. */
-export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly Due[]): readonly QuizSection[] {
+export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly DueQuizItem[]): readonly QuizSection[] {
   const partOf = ({ id }: QuizItem): string => lessons.find((lesson) => lesson.quiz.includes(id))?.part ?? OTHER;
   const topics = [...parts, { id: OTHER, title: quizText.other }].map(({ id, title }) => ({
     id,
@@ -31,14 +31,14 @@ export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly D
 }
 
 /** Each guise is a question of its own; those of one item stand far from each other. */
-function variantsOf(items: readonly QuizItem[]): readonly Due[] {
-  const all = items.flatMap((item) => item.variants.map((asked, form): Due => ({ item, form, asked })));
+function variantsOf(items: readonly QuizItem[]): readonly DueQuizItem[] {
+  const all = items.flatMap((item) => item.variants.map((asked, form): DueQuizItem => ({ item, form, asked })));
   return all.sort((a, b) => a.form - b.form);
 }
 
 /** Of a question in this guise, from 0 on. */
 export function positionOfQuestion(sections: readonly QuizSection[], item: string, form: number): QuizPosition | null {
-  const is = (one: Due) => one.item.id === item && one.form === form;
+  const is = (one: DueQuizItem) => one.item.id === item && one.form === form;
   const section = sections.find(({ id, asked }) => id !== DUE_SECTION_ID && asked.some(is));
   return section ? { section: section.id, at: section.asked.findIndex(is) } : null;
 }
@@ -87,7 +87,7 @@ export interface AnswerTally {
 
 /** An answer's question is "q07/2" for the second form of an item, else "lesson/step". */
 const isTo =
-  ({ item, form }: Due) =>
+  ({ item, form }: DueQuizItem) =>
   ({ question }: GivenAnswer): boolean =>
     question === quizVariantKey(item.id, form);
 
@@ -96,7 +96,7 @@ const count = (answers: readonly GivenAnswer[]): AnswerTally => ({
   of: answers.length,
 });
 
-export const tallyForQuestion = (question: Due, { answers }: LessonProgress): AnswerTally =>
+export const tallyForQuestion = (question: DueQuizItem, { answers }: LessonProgress): AnswerTally =>
   count(answers.filter(isTo(question)));
 
 export function tallyAnswers(

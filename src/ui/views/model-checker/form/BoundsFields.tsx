@@ -1,6 +1,6 @@
 import { ToggleGroup } from '../../../kit/controls/index.ts';
 import { BOUNDS } from '../../../../model-checker/bounds.ts';
-import { asking, type ModelCheckBounds } from '../../../store/model-checker/index.ts';
+import { queryFormActions, type ModelCheckBounds } from '../../../store/model-checker/index.ts';
 import { IntegerField } from './fields.tsx';
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
@@ -25,7 +25,7 @@ export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) 
           min={id === 'flights' ? 1 : min}
           max={max}
           mayBeEmpty={allowsInfinity}
-          onChange={(value) => asking.setBounds({ [id]: value })}
+          onChange={(value) => queryFormActions.setBounds({ [id]: value })}
         />
       </label>
     );
@@ -39,7 +39,7 @@ export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) 
         label={queryFormText.grain}
         choices={GRAINS}
         value={grain}
-        onChange={(to) => asking.setBounds({ flights: to === 'single' ? 0 : 1 })}
+        onChange={(to) => queryFormActions.setBounds({ flights: to === 'single' ? 0 : 1 })}
       />
       {grain === 'overlap' && field('flights')}
       <p className={styles.note}>{queryFormText.grainNotes[grain]}</p>

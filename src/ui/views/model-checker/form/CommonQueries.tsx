@@ -3,7 +3,7 @@ import { whyUnsupported } from '../../../../model-checker/supported-checks.ts';
 import type { EntryQuery } from '../../../../model-checker/types.ts';
 import { queryText } from '../../../../model-checker/text.ts';
 import {
-  asking,
+  queryFormActions,
   type RunDiagramCluster,
   type ModelCheckForm,
   type ModelCheckQuery,
@@ -38,7 +38,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
           name={name}
           aria-label={typeof text === 'string' ? text : queryText(own)}
           checked={isChosen}
-          onChange={() => void asking.setQuestion(own)}
+          onChange={() => void queryFormActions.setQuestion(own)}
         />
         {text}
       </label>
@@ -50,14 +50,14 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
       value={index}
       min={1}
       max={cluster.longest}
-      onChange={(to) => void asking.setQuestion(about(to))}
+      onChange={(to) => void queryFormActions.setQuestion(about(to))}
     />
   );
   const serverField = (about: (server: number) => ModelCheckQuery) => (
     <SelectField
       label={queryFormText.server}
       value={String(server)}
-      onChange={(to) => void asking.setQuestion(about(Number(to)))}
+      onChange={(to) => void queryFormActions.setQuestion(about(Number(to)))}
     >
       <SelectOptions of={cluster.servers.map(({ id }) => [String(id), `S${id}`])} />
     </SelectField>
@@ -82,7 +82,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
     <SelectField
       label={queryFormText.outcome}
       value={outcome}
-      onChange={(to) => void asking.setQuestion(entry(index, to as EntryQuery['kind']))}
+      onChange={(to) => void queryFormActions.setQuestion(entry(index, to as EntryQuery['kind']))}
     >
       <SelectOptions of={Object.entries(queryFormText.outcomes)} />
     </SelectField>
@@ -93,7 +93,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
         <SelectField
           label={queryFormText.whichEntry}
           value={String(term)}
-          onChange={(to) => void asking.setQuestion(withTerm(Number(to)))}
+          onChange={(to) => void queryFormActions.setQuestion(withTerm(Number(to)))}
         >
           <SelectOptions of={termsAt(cluster, index).map((one) => [String(one), queryFormText.ofTerm(one)])} />
         </SelectField>
@@ -143,7 +143,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
             value={question.way ?? ''}
             onChange={(to) => {
               const way = WAYS.find(({ id }) => id === to)?.id;
-              void asking.setQuestion({ kind: 'staleRead', ...(way && { way }) });
+              void queryFormActions.setQuestion({ kind: 'staleRead', ...(way && { way }) });
             }}
           >
             <option value="">{queryFormText.usualWay}</option>

@@ -3,7 +3,7 @@ import { OFFERED_CONDITIONS } from '../../../../narration/navigation/run-until.t
 import { whyUnsupported } from '../../../../model-checker/supported-checks.ts';
 import { parseJson } from '../../../../formats/scenario/file/json-parser.ts';
 import type { NamedCondition } from '../../../../sim/conditions/parse.ts';
-import { asking, type ModelCheckQuery, type QueryGoal } from '../../../store/model-checker/index.ts';
+import { queryFormActions, type ModelCheckQuery, type QueryGoal } from '../../../store/model-checker/index.ts';
 import { catalog } from '../../../store/index.ts';
 import { SelectOptions, SelectField, ParsedField, IntegerField } from './fields.tsx';
 import { queryFormText } from './text.ts';
@@ -43,7 +43,7 @@ const soughtBy = (key: string): QueryGoal =>
 export function CustomQuery({ question, size }: { readonly question: ModelCheckQuery; readonly size: number }) {
   const { without, ...sought } = question;
   const set = (to: QueryGoal, leftOut: NamedCondition | undefined) =>
-    void asking.setQuestion({ ...to, ...(leftOut && { without: leftOut }) });
+    void queryFormActions.setQuestion({ ...to, ...(leftOut && { without: leftOut }) });
   return (
     <div className={styles.other}>
       <label>

@@ -2,7 +2,7 @@ import type { FormEvent } from 'react';
 import { Button } from '../../../kit/controls/index.ts';
 import { rulesByBox } from '../../../../narration/index.ts';
 import { brokenRulesSummary, mutantsOfRule } from '../../../../narration/rules/broken-rules.ts';
-import { asking, type ModelCheckForm, toModelCheckQuery } from '../../../store/model-checker/index.ts';
+import { queryFormActions, type ModelCheckForm, toModelCheckQuery } from '../../../store/model-checker/index.ts';
 import { ClusterLogs, ClusterServers } from '../run/cluster-state.tsx';
 import { runLogColumns } from '../run/layout.ts';
 import { ruleName, startText } from '../text.ts';
@@ -29,7 +29,7 @@ export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; re
             <SelectField
               label={queryFormText.from}
               value={start.kind}
-              onChange={(kind) => void asking.setStart(kind === 'small' ? SMALL : undefined)}
+              onChange={(kind) => void queryFormActions.setStart(kind === 'small' ? SMALL : undefined)}
             >
               <SelectOptions of={Object.entries(starts)} />
             </SelectField>
@@ -55,7 +55,7 @@ export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; re
           <SelectField
             label={queryFormText.ruleOff}
             value={start.off ?? ''}
-            onChange={(off) => void asking.setRuleOff(RULES.find((id) => id === off))}
+            onChange={(off) => void queryFormActions.setRuleOff(RULES.find((id) => id === off))}
           >
             <option value="">{start.off ? queryFormText.ruleOn : queryFormText.noRuleOff}</option>
             <SelectOptions of={RULES.map((id) => [id, ruleName(id)])} />
@@ -71,5 +71,5 @@ function submit(event: FormEvent<HTMLFormElement>): void {
   const wrong = event.currentTarget.querySelector<HTMLElement>('[aria-invalid="true"]');
   wrong?.closest('details')?.setAttribute('open', '');
   if (wrong) wrong.focus();
-  else void asking.search();
+  else void queryFormActions.search();
 }
