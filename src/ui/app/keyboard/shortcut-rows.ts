@@ -4,7 +4,7 @@ import { type ShortcutGroup, type Shortcut, shortcuts } from './shortcuts.ts';
 import { shortcutText } from './shortcut-text.ts';
 import { projectorOnlyShortcuts, projectorShortcuts } from './projector-shortcuts.ts';
 
-/** They act in `views/lesson/useLessonKeys.ts`, before the page's. */
+/** They act in `views/lesson-player/use-lesson-keys.ts`, before the page's. */
 export const lessonShortcuts: readonly Omit<Shortcut, 'run'>[] = [
   { chords: ['1', '2', '3', '4', '5'], group: 'lesson', does: 'answer' },
   { chords: ['Enter'], group: 'lesson', does: 'goOn' },

@@ -1,4 +1,4 @@
-/** Where words to look for are typed, and the marks where they were found; `finding.ts` finds them. */
+/** Where words to look for are typed, and the marks where they were found; `text-search.ts` finds them. */
 import type { ComponentProps, RefObject } from 'react';
 import { icons } from '../../kit/controls/index.ts';
 import { splitAtMatches } from './text-search.ts';

@@ -1,11 +1,11 @@
-import { renderToStaticMarkup } from 'react-dom/server';
+import { screen } from '@testing-library/react';
 import { describe, expect, test } from 'vitest';
 import { MS } from '../../../sim/util/time.ts';
 import { branchesHeight, rowLayout } from '../../geometry/row-layout.ts';
 import { DEFAULT_WINDOW_STEP } from '../../geometry/time-axis/zoom-steps.ts';
 import { timelineScale } from '../../geometry/timeline/viewport.ts';
-import type { BranchInfo } from '../../store/index.ts';
-import { showScene } from '../../testing/show-scene.ts';
+import type { BranchInfo, State } from '../../store/index.ts';
+import { renderView } from '../../testing/render-view.ts';
 import { BranchStrip, branchStripText } from './BranchStrip.tsx';
 
 const moment = (now: number) => ({ events: now, now });
@@ -28,26 +28,29 @@ const crash: BranchInfo = {
   leader: null,
 };
 
-function strip(changes: Parameters<typeof showScene>[0] = {}): string {
-  showScene({ branch: 1, branches: [asItWas, crash], ...changes });
-  return renderToStaticMarkup(
-    <BranchStrip layout={rowLayout(5, 'desktop')} time={timelineScale(DEFAULT_WINDOW_STEP, 904)} />,
-  );
-}
+const strip = (changes: Partial<State> = {}): HTMLElement =>
+  renderView(<BranchStrip layout={rowLayout(5, 'desktop')} time={timelineScale(DEFAULT_WINDOW_STEP, 904)} />, {
+    branch: 1,
+    branches: [asItWas, crash],
+    ...changes,
+  });
 
 describe('the strip of branches', () => {
   test('has a row for each future, the shown one marked', () => {
-    expect(strip().match(/role="row"/g)).toHaveLength(2);
-    expect(strip()).toContain('shown.');
-    expect(strip()).toContain('My crash');
+    strip();
+    expect(screen.getAllByRole('row')).toHaveLength(2);
+    expect(screen.getByRole('button', { name: /shown\./ })).toHaveAccessibleName(/^Branch 1, /);
+    expect(screen.getByRole('button', { name: /^Branch 2, My crash/ })).toBeVisible();
   });
 
-  test('is one tab stop', () => expect(strip().match(/tabindex="0"/g)).toHaveLength(1));
+  test('is one tab stop', () => expect(strip().querySelectorAll('[tabindex="0"]')).toHaveLength(1));
 
   test('compares any other with the shown one, and says with which it does', () => {
-    expect(strip()).toContain(branchStripText.compareWith(2));
-    expect(strip()).not.toContain('aria-pressed="true"');
-    expect(strip({ comparedBranch: 2 }).match(/aria-pressed="true"/g)).toHaveLength(1);
+    strip();
+    expect(screen.getByRole('button', { name: branchStripText.compareWith(2) })).toBeVisible();
+    expect(screen.queryByRole('button', { pressed: true })).toBeNull();
+    strip({ comparedBranch: 2 });
+    expect(screen.getAllByRole('button', { pressed: true })).toHaveLength(1);
   });
 });
 

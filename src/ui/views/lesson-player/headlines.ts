@@ -18,7 +18,7 @@ export function runStatusHeadline(state: State): HeadlineText {
   });
 }
 
-/** As `headlineOfRun`; until a question is explained where in the lesson one is, for all else may be its answer. */
+/** As `runStatusHeadline`; until a question is explained where in the lesson one is, for all else may be its answer. */
 export function spoilerFreeHeadline(state: State): HeadlineText {
   const { lesson } = state;
   if (lesson === null || selectShowsVerdicts(state)) return runStatusHeadline(state);

@@ -1,42 +1,46 @@
-import { renderToStaticMarkup } from 'react-dom/server';
-import { beforeEach, describe, expect, test } from 'vitest';
-import { type LogCell, type LogWindow, useStore } from '../../store/index.ts';
+import { screen } from '@testing-library/react';
+import { describe, expect, test } from 'vitest';
+import { type LogCell, type LogWindow, type State, useStore } from '../../store/index.ts';
 import { scene, makeServer, sceneServers } from '../../testing/scene.ts';
-import { showScene } from '../../testing/show-scene.ts';
+import { renderView } from '../../testing/render-view.ts';
 import { Logs } from './Logs.tsx';
 import { spokenCommand } from './text.ts';
 
-const html = () => renderToStaticMarkup(<Logs />);
-const count = (text: string, part: string) => text.split(part).length - 1;
-
-beforeEach(() => showScene());
+const show = (changes: Partial<State> = {}) => renderView(<Logs />, changes);
+const count = (selector: string) => document.querySelectorAll(selector).length;
+const cell = (name: string | RegExp) => screen.queryByRole('gridcell', { name });
+const shownText = () => document.body.textContent;
 
 describe('the logs', () => {
   test('say every cell as a sentence', () => {
-    const text = html();
-    expect(text).toContain('Entry 6 at S1, term 3, set x to 4, not committed.');
-    expect(text).toContain('Entry 5 at S3, term 3, set z to 7, committed, applied.');
-    expect(text).toContain('S5 has no entry 6.');
-    expect(text).toContain('Logs at 1.288 s');
+    show();
+    expect(cell('Entry 6 at S1, term 3, set x to 4, not committed.')).toBeVisible();
+    expect(cell('Entry 5 at S3, term 3, set z to 7, committed, applied.')).toBeVisible();
+    expect(cell('S5 has no entry 6.')).toBeVisible();
+    expect(shownText()).toContain('Logs at 1.288 s');
   });
 
   test('draw committed, open and missing apart', () => {
-    const text = html();
-    expect(count(text, 'data-state="committed"')).toBe(24);
-    expect(count(text, 'data-state="open"')).toBe(3);
-    expect(count(text, 'data-state="missing"')).toBe(8);
+    show();
+    expect(count('[data-state="committed"]')).toBe(24);
+    expect(count('[data-state="open"]')).toBe(3);
+    expect(count('[data-state="missing"]')).toBe(8);
   });
 
   test('mark an entry on a majority that is not committed', () => {
-    const entries = scene.logs.entries.map((cell) => (cell.index === 6 ? { ...cell, majority: true } : cell));
-    showScene({ logs: { ...scene.logs, entries } });
-    expect(count(html(), 'data-state="majority"')).toBe(2);
-    expect(html()).toContain('Entry 6 at S1, term 3, set x to 4, on a majority, not committed.');
+    const entries = scene.logs.entries.map((entry) => (entry.index === 6 ? { ...entry, majority: true } : entry));
+    show({ logs: { ...scene.logs, entries } });
+    expect(count('[data-state="majority"]')).toBe(2);
+    expect(cell('Entry 6 at S1, term 3, set x to 4, on a majority, not committed.')).toBeVisible();
   });
 
   test('explain in the legend what is drawn, in its colour, and nothing else', () => {
     const explained = () =>
-      [...html().matchAll(/data-item="(\w+)" data-term="(\d)"/g)].map(([, item, term]) => [item, term]);
+      [...document.querySelectorAll<HTMLElement>('[data-item][data-term]')].map(({ dataset }) => [
+        dataset['item'],
+        dataset['term'],
+      ]);
+    show();
     expect(explained()).toEqual([
       ['committed', '3'],
       ['open', '3'],
@@ -44,7 +48,7 @@ describe('the logs', () => {
       ['applied', '0'],
     ]);
     // Nobody knows yet that anything is committed.
-    showScene({
+    show({
       servers: sceneServers.map((one, id) => (id === 0 ? one : makeServer(id, { commitIndex: 0, lastApplied: 0 }))),
     });
     expect(explained()).toEqual([
@@ -54,50 +58,54 @@ describe('the logs', () => {
     ]);
   });
 
-  test('are one tab stop', () => expect(count(html(), 'tabindex="0"')).toBe(1));
+  test('are one tab stop', () => {
+    show();
+    expect(count('[tabindex="0"]')).toBe(1);
+  });
 
   test('hollow out what a crash took', () => {
-    showScene({
+    show({
       servers: sceneServers.map((one, id) =>
         id === 5 ? makeServer(5, { status: 'down', lastApplied: 4, commitIndex: 4 }) : one,
       ),
     });
-    expect(count(html(), 'data-applied="hollow"')).toBe(4);
-    expect(count(html(), 'data-hollow')).toBe(1);
-    expect(html()).toContain('a crash resets commitIndex, not the log');
+    expect(count('[data-applied="hollow"]')).toBe(4);
+    expect(count('[data-hollow]')).toBe(1);
+    expect(shownText()).toContain('a crash resets commitIndex, not the log');
   });
 
   test('show a danger bar where a server takes an open entry for committed', () => {
-    expect(html()).not.toContain('data-danger');
-    showScene({
+    show();
+    expect(count('[data-danger]')).toBe(0);
+    show({
       servers: sceneServers.map((one, id) => (id === 1 ? makeServer(1, { role: 'leader', commitIndex: 6 }) : one)),
     });
-    expect(count(html(), 'data-danger')).toBe(1);
+    expect(count('[data-danger]')).toBe(1);
   });
 
   test('highlight a selected entry at every server that has it', () => {
-    showScene({ selection: { kind: 'entry', server: 1, index: 6, term: 3 } });
-    expect(count(html(), 'aria-selected="true"')).toBe(2);
+    show({ selection: { kind: 'entry', server: 1, index: 6, term: 3 } });
+    expect(screen.getAllByRole('gridcell', { selected: true })).toHaveLength(2);
   });
 
   test('tell of a selected leader where it stands with each follower', () => {
-    expect(html()).not.toContain('matchIndex at S1');
-    showScene({ selection: { kind: 'server', server: 1 } });
-    expect(html()).toContain('matchIndex at S1');
-    expect(html()).toContain('nextIndex at S1');
+    show();
+    expect(shownText()).not.toContain('matchIndex at S1');
+    show({ selection: { kind: 'server', server: 1 } });
+    expect(shownText()).toContain('matchIndex at S1');
+    expect(shownText()).toContain('nextIndex at S1');
   });
 
   test('keep the end of a long log in view, with its index numbers and a way back', () => {
-    showScene({ logs: longLog(1234) });
-    const text = html();
-    expect(text).toContain('>1234<');
-    expect(text).toContain('Earlier entries');
-    expect(text).toContain('Entry 1234 at S1');
-    expect(text).not.toContain('>1<');
+    show({ logs: longLog(1234) });
+    expect(screen.getByText('1234')).toBeVisible();
+    expect(screen.getByRole('button', { name: 'Earlier entries' })).toBeVisible();
+    expect(cell(/^Entry 1234 at S1/)).toBeVisible();
+    expect(screen.queryByText('1')).toBeNull();
   });
 
   test('say that there is nothing yet', () => {
-    showScene({
+    show({
       logs: {
         revision: 9,
         first: 1,
@@ -107,13 +115,13 @@ describe('the logs', () => {
         rows: scene.servers.map(() => new Int16Array()),
       },
     });
-    expect(html()).toContain('No entries yet. A client write adds one.');
-    expect(count(html(), 'data-state="missing"')).toBe(20);
+    expect(shownText()).toContain('No entries yet. A client write adds one.');
+    expect(count('[data-state="missing"]')).toBe(20);
   });
 
   test('mark an entry for removal where another one is committed, only there, and not while a question is open', () => {
     const withRival = (committed: boolean, phase?: 'asking' | 'explaining') =>
-      showScene({
+      show({
         lesson: phase ? ({ lesson: { steps: [{}] }, position: { step: 0, phase }, draft: null } as never) : null,
         servers: sceneServers.map((one, id) =>
           id === 4
@@ -125,7 +133,7 @@ describe('the logs', () => {
         logs: {
           ...scene.logs,
           entries: [
-            ...scene.logs.entries.map((cell) => ({ ...cell, doomed: committed && cell.index === 6 })),
+            ...scene.logs.entries.map((entry) => ({ ...entry, doomed: committed && entry.index === 6 })),
             { index: 6, term: 4, command: 'y=1', kind: 'command', committed, majority: committed, doomed: false },
           ],
           rows: scene.logs.rows.map((row, id) => (id === 4 ? Int16Array.of(0, 1, 2, 3, 4, 7, -1) : row)),
@@ -133,15 +141,16 @@ describe('the logs', () => {
       });
     // The leader of a higher term has another entry there: it may still lose it, and then this one may spread.
     withRival(false);
-    expect(html()).toContain('Entry 6 at S2, term 3, set x to 4, not committed.');
+    expect(cell('Entry 6 at S2, term 3, set x to 4, not committed.')).toBeVisible();
     withRival(true);
-    expect(html()).toContain('Entry 6 at S2, term 3, set x to 4, not committed, will be removed.');
-    expect(html()).toContain('Entry 6 at S4, term 4, set y to 1, committed.');
-    expect(html()).toContain('</i>will be removed');
+    expect(cell('Entry 6 at S2, term 3, set x to 4, not committed, will be removed.')).toBeVisible();
+    expect(cell('Entry 6 at S4, term 4, set y to 1, committed.')).toBeVisible();
+    expect(screen.getByText('will be removed')).toBeVisible();
     withRival(true, 'asking');
-    expect(html()).not.toContain('will be removed');
+    expect(shownText()).not.toContain('will be removed');
+    expect(cell(/will be removed/)).toBeNull();
     withRival(true, 'explaining');
-    expect(html()).toContain('Entry 6 at S2, term 3, set x to 4, not committed, will be removed.');
+    expect(cell('Entry 6 at S2, term 3, set x to 4, not committed, will be removed.')).toBeVisible();
   });
 });
 
@@ -149,27 +158,26 @@ describe('a log that begins behind a snapshot', () => {
   const leader = (sending: (typeof sceneServers)[number]['sending'] = []) =>
     makeServer(1, { role: 'leader', snapshotIndex: 4, lastIndex: 7, sending });
   const showing = (...others: (typeof sceneServers)[number][]) =>
-    showScene({
+    show({
       servers: sceneServers.map((one, id) => [leader(), ...others].findLast((other) => other.id === id) ?? one),
     });
 
   test('shows what it covers as one block with its range, and each entry has its name', () => {
     showing();
-    const text = html();
-    expect(text).toContain('>snapshot 1–4<');
-    expect(text).toContain('Entries 1 to 4, in a snapshot.');
-    expect(text).toContain('Entry 3 at S1, in a snapshot of entries 1 to 4.');
-    expect(text).not.toContain('S1 has no entry');
+    expect(screen.getByText('snapshot 1–4')).toBeVisible();
+    expect(shownText()).toContain('Entries 1 to 4, in a snapshot.');
+    expect(cell('Entry 3 at S1, in a snapshot of entries 1 to 4.')).toBeVisible();
+    expect(cell(/^S1 has no entry/)).toBeNull();
     // The cells of the others stay in their columns.
-    expect(count(text, 'data-state="covered"')).toBe(4);
-    expect(count(text, 'data-state="committed"')).toBe(20);
+    expect(count('[data-state="covered"]')).toBe(4);
+    expect(count('[data-state="committed"]')).toBe(20);
   });
 
   test('stays where it is: the entries behind it do not slide past', () => {
     showing();
-    expect(html()).not.toContain('data-slide');
-    showScene({ servers: sceneServers });
-    expect(html()).toContain('data-slide');
+    expect(count('[data-slide]')).toBe(0);
+    show({ servers: sceneServers });
+    expect(count('[data-slide]')).toBeGreaterThan(0);
   });
 
   test('keeps its range in sight when the entries have scrolled away, and so do the others', () => {
@@ -180,27 +188,26 @@ describe('a log that begins behind a snapshot', () => {
       makeServer(3, { lastIndex: 99 }),
       makeServer(4, { lastIndex: 0 }),
     );
-    showScene({ ...useStore.getState(), logs: longLog(50_000) });
-    const text = html();
-    expect(text).toContain('>1–49,000<');
-    expect(text).toContain('Entries 1 to 49,000, in a snapshot.');
-    expect(text).toContain('Entries 1 to 99 at S3, not shown here.');
-    expect(text).toContain('S4 has no earlier entries.');
-    expect(text).toContain('Entry 50000 at S2');
+    show({ ...useStore.getState(), logs: longLog(50_000) });
+    expect(screen.getByText('1–49,000')).toBeVisible();
+    expect(shownText()).toContain('Entries 1 to 49,000, in a snapshot.');
+    expect(cell('Entries 1 to 99 at S3, not shown here.')).toBeVisible();
+    expect(cell('S4 has no earlier entries.')).toBeVisible();
+    expect(cell(/^Entry 50000 at S2/)).toBeVisible();
   });
 
   test('says how much of it has arrived at a server that lacks it', () => {
     const sending = [{ to: 5, last: 4, part: 3, of: 4, size: 20 }];
     const lagging = { commitIndex: 0, lastApplied: 0, lastIndex: 0 };
     showing(leader(sending), makeServer(5, { ...lagging, receiving: { last: 4, size: 40 } }));
-    expect(html()).toContain('A snapshot of entries 1 to 4 is arriving, 2 of 4 parts are here.');
-    expect(html()).toContain('width:50%');
-    expect(html()).toContain('</i>snapshot arriving');
+    expect(shownText()).toContain('A snapshot of entries 1 to 4 is arriving, 2 of 4 parts are here.');
+    expect(count('[style*="width: 50%"]')).toBe(1);
+    expect(screen.getByText('snapshot arriving')).toBeVisible();
     // It has begun anew since, and then has it all before the leader hears so.
     showing(leader(sending), makeServer(5, lagging));
-    expect(html()).toContain('0 of 4 parts are here');
+    expect(shownText()).toContain('0 of 4 parts are here');
     showing(leader(sending), makeServer(5, { commitIndex: 4 }));
-    expect(html()).not.toContain('is arriving');
+    expect(shownText()).not.toContain('is arriving');
   });
 });
 
@@ -239,31 +246,31 @@ describe('beside other branches and clocks', () => {
   });
 
   test('the logs say which branch they are of, as soon as there are two', () => {
-    showScene({ branch: 1, branches: [branch(1)] });
-    expect(html()).not.toContain('branch 1');
-    showScene({ branch: 2, branches: [branch(1), branch(2)] });
-    expect(html()).toContain('branch 2');
+    show({ branch: 1, branches: [branch(1)] });
+    expect(shownText()).not.toContain('branch 1');
+    show({ branch: 2, branches: [branch(1), branch(2)] });
+    expect(shownText()).toContain('branch 2');
   });
 
   test('where writes wait for the reader, each log says whether it is on disk', () => {
     const logs = { ...scene.logs, last: 2, longest: 2 };
     const slow = { ...scene.network, dials: { ...scene.network.dials, diskLatency: 2000 } };
     const writing = makeServer(2, { lastIndex: 2, durable: { currentTerm: 3, votedFor: 1, lastIndex: 1, sameTo: 1 } });
-    showScene({
+    show({
       logs,
       network: slow,
       manual: true,
       servers: sceneServers.map((one, id) => (id === 2 ? writing : one)),
     });
-    expect(html().match(/>in memory, not on disk</g)).toHaveLength(1);
-    expect(html().match(/>on disk</g)).toHaveLength(4);
-    showScene({ logs, network: slow, manual: false });
-    expect(html()).not.toContain('on disk');
+    expect(screen.getAllByText('in memory, not on disk')).toHaveLength(1);
+    expect(screen.getAllByText('on disk')).toHaveLength(4);
+    show({ logs, network: slow, manual: false });
+    expect(shownText()).not.toContain('on disk');
   });
 
   test('through the eyes of a leader the others are dim, and what it believes of them is marked', () => {
-    showScene({ viewAs: 1 });
-    expect(html().match(/role="row"[^>]*data-unknown/g)).toHaveLength(4);
-    expect(html()).toContain('matchIndex at S1');
+    show({ viewAs: 1 });
+    expect(screen.getAllByRole('row').filter((row) => row.hasAttribute('data-unknown'))).toHaveLength(4);
+    expect(shownText()).toContain('matchIndex at S1');
   });
 });

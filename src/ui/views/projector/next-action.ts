@@ -1,4 +1,4 @@
-/** What the next press of a clicker does, in two words: as `store/presenting/going.ts` does it. */
+/** What the next press of a clicker does, in two words: as `store/presentation/clicker.ts` does it. */
 import type { OpenLesson } from '../../store/index.ts';
 import { projectorText } from './text.ts';
 

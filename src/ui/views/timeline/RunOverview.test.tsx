@@ -1,21 +1,17 @@
-import { renderToStaticMarkup } from 'react-dom/server';
+import { screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { rowLayout } from '../../geometry/row-layout.ts';
 import { DEFAULT_WINDOW_STEP } from '../../geometry/time-axis/zoom-steps.ts';
 import { timelineScale } from '../../geometry/timeline/viewport.ts';
-import { showScene } from '../../testing/show-scene.ts';
+import { renderView } from '../../testing/render-view.ts';
 import { RunOverview } from './RunOverview.tsx';
 import { timelineText } from '../../components/timeline/text.ts';
 
-const html = () =>
-  renderToStaticMarkup(<RunOverview layout={rowLayout(5, 'desktop')} time={timelineScale(DEFAULT_WINDOW_STEP, 904)} />);
-
 test('the whole run is a slider through what is known, in words', () => {
-  showScene({ end: { events: 300, now: 3_204_000 } });
-  expect(html()).toContain('role="slider"');
-  expect(html()).toContain('aria-valuemax="3204"');
-  expect(html()).toContain('aria-valuenow="1288"');
-  expect(html()).toContain('1.288 s of 3.204 s');
+  renderView(<RunOverview layout={rowLayout(5, 'desktop')} time={timelineScale(DEFAULT_WINDOW_STEP, 904)} />, {
+    end: { events: 300, now: 3_204_000 },
+  });
+  expect(screen.getByRole('slider', { value: { max: 3204, now: 1288, text: /^1\.288 s of 3\.204 s/ } })).toBeVisible();
 });
 
 test.each([

@@ -1,7 +1,7 @@
-import { renderToStaticMarkup } from 'react-dom/server';
+import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { scene } from '../../../testing/scene.ts';
-import { showScene } from '../../../testing/show-scene.ts';
+import { renderView } from '../../../testing/render-view.ts';
 import type { Selection, State } from '../../../store/index.ts';
 import { arrangeStage } from '../layout/arrangement.ts';
 import { ContextActions } from './ContextActions.tsx';
@@ -9,9 +9,8 @@ import { ContextActions } from './ContextActions.tsx';
 /** In which nothing is cut. */
 const network = { ...scene.network, cuts: [], sides: [] };
 
-function draw(selection: Selection, state: Partial<State> = {}, width = 1020): string {
+function draw(selection: Selection, state: Partial<State> = {}, width = 1020): HTMLElement {
   const shown = { ...scene, network, ...state, selection };
-  showScene(shown);
   const { cuts, sides } = shown.network;
   const arrangement = arrangeStage({ width, height: 520, size: 5, cuts, sides, moved: new Map(), labelled: [] });
   const props = {
@@ -22,15 +21,19 @@ function draw(selection: Selection, state: Partial<State> = {}, width = 1020): s
     say: () => undefined,
     onPlace: () => undefined,
   };
-  return renderToStaticMarkup(<ContextActions {...props} flaws={[]} />);
+  return renderView(<ContextActions {...props} flaws={[]} />, shown);
 }
-const labels = (html: string) => [...html.matchAll(/<button[^>]*>([^<]*)/g)].map(([, label]) => label);
+/** The text of each button, without the shortcut key after it. */
+const labels = (view: HTMLElement) =>
+  within(view)
+    .getAllByRole('button')
+    .map(({ firstChild }) => firstChild?.textContent);
 const follower: Selection = { kind: 'server', server: 2 };
 
 test('a server has what can be done to it now, the shortest names first, in a toolbar of its name', () => {
-  const html = draw(follower);
-  expect(html).toContain('role="toolbar" aria-label="S2"');
-  expect(labels(html)).toEqual([
+  const view = draw(follower);
+  expect(screen.getByRole('toolbar', { name: 'S2' })).toBeVisible();
+  expect(labels(view)).toEqual([
     'Crash',
     'Pause',
     'Cut off',
@@ -50,24 +53,24 @@ test('a message has its own, a link too; an entry has none', () => {
     expect.arrayContaining(['Drop', 'Delay…']),
   );
   expect(labels(draw({ kind: 'link', from: 1, to: 2 }))).toContain('Cut both ways');
-  expect(draw({ kind: 'entry', server: 1, index: 1, term: 1 })).toBe('');
+  expect(draw({ kind: 'entry', server: 1, index: 1, term: 1 })).toBeEmptyDOMElement();
 });
 
 test('messages that fly too fast to be pressed have none', () => {
-  expect(draw({ kind: 'message', message: scene.messages[0]!.id }, { playing: true, speed: 1 })).toBe('');
+  expect(draw({ kind: 'message', message: scene.messages[0]!.id }, { playing: true, speed: 1 })).toBeEmptyDOMElement();
   expect(labels(draw(follower, { playing: true, speed: 1 }))).toContain('Crash');
 });
 
 test('there are none while a lesson asks, in front of a class, and in a small embedded picture', () => {
   const lesson = { position: { phase: 'asking' } } as unknown as State['lesson'];
-  expect(draw(follower, { lesson })).toBe('');
-  expect(draw(follower, { presenting: true })).toBe('');
-  expect(draw(follower, { embedded: true }, 480)).toBe('');
-  expect(draw(follower, { embedded: true }, 520)).not.toBe('');
+  expect(draw(follower, { lesson })).toBeEmptyDOMElement();
+  expect(draw(follower, { presenting: true })).toBeEmptyDOMElement();
+  expect(draw(follower, { embedded: true }, 480)).toBeEmptyDOMElement();
+  expect(draw(follower, { embedded: true }, 520)).not.toBeEmptyDOMElement();
 });
 
 test('a cut has its button, which says what it heals', () => {
-  const html = draw({ kind: 'none' }, { network: { ...network, cuts: [[2, 4]] } });
-  expect(labels(html)).toEqual(['Heal']);
-  expect(html).toContain('aria-label="Heal S2 and S4"');
+  const view = draw({ kind: 'none' }, { network: { ...network, cuts: [[2, 4]] } });
+  expect(labels(view)).toEqual(['Heal']);
+  expect(screen.getByRole('button')).toHaveAccessibleName('Heal S2 and S4');
 });
