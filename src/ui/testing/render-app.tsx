@@ -127,6 +127,8 @@ function startBrowser(): void {
     configure({ asyncWrapper });
     vi.useRealTimers();
     vi.unstubAllGlobals();
+    // Test files share modules, and the next file must not get this page's running store.
+    vi.resetModules();
     expect(errors.mock.calls, 'console errors').toEqual([]);
   });
 }
