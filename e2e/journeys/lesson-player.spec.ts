@@ -184,8 +184,8 @@ test('a link to a question tells nothing of the run while the panel of the lesso
 }) => {
   let deliver = () => {};
   const delivered = new Promise<void>((resolve) => (deliver = resolve));
-  await page.route(/LessonFrame-.*\.js/, (route) => delivered.then(() => route.continue()));
-  const asked = page.waitForRequest(/LessonFrame-.*\.js/);
+  await page.route(/LessonLayout-.*\.js/, (route) => delivered.then(() => route.continue()));
+  const asked = page.waitForRequest(/LessonLayout-.*\.js/);
   await page.goto('./#lesson/leases/slow');
   await asked;
   await expect(page.getByRole('heading', { level: 1 })).toHaveCount(0);

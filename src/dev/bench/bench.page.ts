@@ -12,9 +12,9 @@ declare global {
     runHistoryBenchmark(): Promise<unknown>;
     /** The same, asked from the page: with the channel and its structured cloning. */
     runChannelBenchmark(): Promise<readonly NavigationTimes[]>;
-    /** Lives here, where the heap can be weighed. */
-    liveForHours(): void;
-    lived?: LongSession;
+    /** Simulates on the page, where the heap can be measured. */
+    simulateLongRun(): void;
+    longSession?: LongSession;
   }
 }
 
@@ -42,6 +42,6 @@ window.runChannelBenchmark = async () => {
   }
   return done;
 };
-window.liveForHours = () => {
-  window.lived = simulateHours(5, MEMORY_RUN_HOURS);
+window.simulateLongRun = () => {
+  window.longSession = simulateHours(5, MEMORY_RUN_HOURS);
 };

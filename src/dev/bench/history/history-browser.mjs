@@ -9,7 +9,7 @@ export async function measure() {
     const inWorker = /** @type {any} */ (await page.evaluate('runHistoryBenchmark()'));
     const fromPage = /** @type {any} */ (await page.evaluate('runChannelBenchmark()'));
     // A worker's heap cannot be weighed from outside; the page's is of the same kind.
-    await page.evaluate('liveForHours()');
+    await page.evaluate('simulateLongRun()');
     const session = await page.context().newCDPSession(page);
     await session.send('HeapProfiler.collectGarbage');
     const usage = /** @type {any} */ (await session.send('Runtime.getHeapUsage'));
