@@ -17,7 +17,8 @@ const LEADER_FORGOTTEN = acted('EL-8');
 /** TM-1: a message with a higher term, request or response, makes any server a follower of that term. */
 export function updateTerm(turn: Turn, message: Message, options: Options): void {
   const { persistent, volatile } = turn.server;
-  if (!options.rules.adoptsTerm(message, persistent.currentTerm, volatile.role.name) || isConditional(message)) return;
+  if (!options.rules.adoptsTerm(message, persistent.currentTerm, volatile.role.name) || carriesProposedTerm(message))
+    return;
   report(turn, ADOPTED);
   followTerm(turn, message.term, options);
   // A late answer can bring a new term to a loyal voter, and its leader would not know that the lease has lost a voter.
@@ -25,8 +26,8 @@ export function updateTerm(turn: Turn, message: Message, options: Options): void
   if (wasLoyal && !('leaderId' in message)) honorLease(turn, options);
 }
 
-/** PV-3: the question whether one would vote in a term, and a yes to it, name a term that nobody has begun. */
-const isConditional = (message: Message): boolean =>
+/** PV-3: a pre-vote request and a granted pre-vote carry a term that no server has started. */
+export const carriesProposedTerm = (message: Message): boolean =>
   message.type === 'PreVoteRequest' || (message.type === 'PreVoteResponse' && message.voteGranted);
 
 /**

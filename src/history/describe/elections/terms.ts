@@ -1,7 +1,6 @@
 /** Terms and roles (§5.1): adopting a higher term, dropping stale responses, and yielding to a leader. */
-import type { Fired } from '../../../raft/core/reports.ts';
 import { isIgnoredVoteRequest } from '../../../raft/roles/leader-stickiness.ts';
-import type { Envelope } from '../../../sim/state/envelope.ts';
+import { carriesProposedTerm } from '../../../raft/roles/terms.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { reportOf, senderAs } from '../core/scene.ts';
 
@@ -12,7 +11,9 @@ export const TERM_READERS: RuleReaders = {
       return { term: envelope.body.term, currentTerm: before.persistent.currentTerm, sender: envelope.from };
     },
     broken: ({ before, after, envelope, fired }) => {
-      if (envelope === null || !('term' in envelope.body) || isIgnored(envelope.body, fired)) return undefined;
+      if (envelope === null || !('term' in envelope.body)) return undefined;
+      // The published rules do not adopt the term of these messages either (PV-3, CQ-3).
+      if (carriesProposedTerm(envelope.body) || fired.some(isIgnoredVoteRequest)) return undefined;
       const { term } = envelope.body;
       const { currentTerm } = after.persistent;
       return term > before.persistent.currentTerm && term > currentTerm
@@ -41,9 +42,3 @@ export const TERM_READERS: RuleReaders = {
     rejectedFor: () => 'election',
   },
 };
-
-/** PV-3, CQ-3: a pre-vote request or grant starts no term, and neither does a request that leader stickiness ignores. */
-const isIgnored = (message: Envelope['body'], fired: readonly Fired[]): boolean =>
-  message.type === 'PreVoteRequest' ||
-  (message.type === 'PreVoteResponse' && message.voteGranted) ||
-  fired.some(isIgnoredVoteRequest);
