@@ -80,7 +80,7 @@ export async function waitUntil(assertion: () => void): Promise<void> {
 }
 
 /** Runs the timers and animation frames of the next `duration` milliseconds. */
-export async function advanceTime(duration: number): Promise<void> {
+async function advanceTime(duration: number): Promise<void> {
   await act(async () => {
     for (let passed = 0; passed < duration; passed += FRAME) {
       vi.advanceTimersByTime(FRAME);
