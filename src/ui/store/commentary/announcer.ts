@@ -10,7 +10,7 @@ import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { ViewState } from '../view/state.ts';
 import type { CommentaryState } from './state.ts';
-import type * as Sayings from './announcement-text.ts';
+import type * as AnnouncementText from './announcement-text.ts';
 
 export interface AnnouncerActions {
   /** Announces the state of the cluster to screen readers. */
@@ -37,13 +37,13 @@ export function createAnnouncer({ store, environment, frames }: Dependencies): A
   /** Events taken when the last words were said. */
   let spokenTo = 0;
   let spokeAt = -Infinity;
-  let sayings: typeof Sayings | undefined;
+  let announcementText: typeof AnnouncementText | undefined;
 
   /** `say` is given the state as it is now, even if the words have yet to load. */
-  async function polite(say: (words: typeof Sayings, state: State) => string): Promise<void> {
+  async function polite(say: (words: typeof AnnouncementText, state: State) => string): Promise<void> {
     const state = getState();
-    sayings ??= await import('./announcement-text.ts');
-    const text = say(sayings, state);
+    announcementText ??= await import('./announcement-text.ts');
+    const text = say(announcementText, state);
     const { announcements } = getState();
     // A live region stays silent when its text does not change, even where the same is asked for twice.
     setState({ announcements: { ...announcements, polite: text === announcements.polite ? `${text}\u00a0` : text } });

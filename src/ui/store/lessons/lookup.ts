@@ -4,10 +4,10 @@ import { closestMatch } from '../../../formats/scenario/values/suggestions.ts';
 import { lessonText } from './text.ts';
 
 export async function findLesson(id: string): Promise<{ readonly lesson: Lesson } | { readonly problem: string }> {
-  const { findLesson: lessonNamed, LESSONS } = await import('../../../content/index.ts');
-  const lesson = lessonNamed(id);
+  const content = await import('../../../content/index.ts');
+  const lesson = content.findLesson(id);
   if (lesson !== undefined) return { lesson };
-  const ids = LESSONS.map(({ id }) => id);
+  const ids = content.LESSONS.map(({ id }) => id);
   return { problem: lessonText.noLesson(id, closestMatch(id, ids)) };
 }
 

@@ -107,17 +107,14 @@ export function createSearch({ store, notices, player }: Dependencies): SearchAc
     previousMessage: () => void go({ kind: 'message' }, -1, storeText.lookingForMessage, storeText.noMessageBefore),
     async runUntil(condition, given) {
       // The dialog that offers the conditions has loaded them.
-      const {
-        conditionNotReachedText: notFoundText,
-        parseCondition,
-        runUntilText,
-      } = await import('../../../narration/navigation/run-until.ts');
+      const { conditionNotReachedText, parseCondition, runUntilText } =
+        await import('../../../narration/navigation/run-until.ts');
       const parsed = parseCondition({ name: condition, args: given });
       if (!parsed.ok) return notices.show('problem', parsed.problem, 'transport');
       const { name, args } = parsed.condition;
       const met = await find(runUntilText(name, args), { type: 'runUntil', name, args }, FURTHEST);
       if (met === true) selectFound(true);
-      if (met === false) notices.show('info', ahead(notFoundText(name, args, FURTHEST)), 'transport');
+      if (met === false) notices.show('info', ahead(conditionNotReachedText(name, args, FURTHEST)), 'transport');
     },
     runTo(at) {
       const { clock, end, manual } = getState();

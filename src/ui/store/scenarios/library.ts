@@ -11,12 +11,12 @@ export const loadScenarioText = async (name: string): Promise<string | null> =>
   (await load()).findLibraryScenario(name)?.text ?? null;
 
 export async function loadLibrary(): Promise<ScenarioLibrary> {
-  const [{ SCENARIO_GROUPS: PACKS, SCENARIO_LIBRARY: LIBRARY }, { RULES }] = await Promise.all([
+  const [{ SCENARIO_GROUPS, SCENARIO_LIBRARY }, { RULES }] = await Promise.all([
     load(),
     import('../../../raft/catalog/index.ts'),
   ]);
   const rules = Object.keys(RULES);
-  return { packs: PACKS, cards: LIBRARY.map((entry) => cardOf(entry, rules)) };
+  return { packs: SCENARIO_GROUPS, cards: SCENARIO_LIBRARY.map((entry) => cardOf(entry, rules)) };
 }
 
 /** What of a file a card shows. */
