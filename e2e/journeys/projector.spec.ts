@@ -6,7 +6,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { expect, test } from '../support/test.ts';
 import { Presentation } from '../support/presentation.ts';
 
-// A run in front of a class, on a projector; `presenter-question.spec.ts` has the lessons.
+// A run in front of a class, on a projector; `projector-questions.spec.ts` has the lessons.
 test.use({ viewport: { width: 1920, height: 1080 } });
 
 /** A run with a leader. */

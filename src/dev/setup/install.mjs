@@ -25,6 +25,7 @@ export function requireNode() {
 export function admits(range, version) {
   const [major = 0, ...rest] = numbersOf(version);
   return range.split('||').some((part) => {
+    if (part.trim() === '*') return true;
     const [least = 0, ...others] = numbersOf(part);
     if (major !== least) return major > least && part.includes('>=');
     const differs = others.findIndex((number, i) => number !== rest[i]);

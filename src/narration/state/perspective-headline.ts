@@ -22,7 +22,7 @@ export const PERSPECTIVE_TEXT = {
 export type PerspectiveMessages = typeof PERSPECTIVE_TEXT;
 
 /**
- * `others`: what it has heard of them (`Knowledge`). The term is its own: of newer ones it does not know. So is leaderId:
+ * `others`: what it has heard of them (`ServerKnowledge`). The term is its own: of newer ones it does not know. So is leaderId:
  * what it heard last from its leader may be an older request for votes.
  */
 export function perspectiveHeadline(

@@ -8,6 +8,7 @@ import { act, cleanup, configure, getConfig, render } from '@testing-library/rea
 import { userEvent, type UserEvent } from '@testing-library/user-event';
 import { expect, onTestFinished, vi } from 'vitest';
 import type { HistoryOptions } from '../../history/index.ts';
+import { SyncCompressionStream, SyncDecompressionStream } from './compression-streams.ts';
 import { inProcessWorkerClass } from './in-process-worker.ts';
 
 export interface AppOptions {
@@ -105,6 +106,8 @@ function startBrowser(): void {
       'performance',
     ],
   });
+  vi.stubGlobal('CompressionStream', SyncCompressionStream);
+  vi.stubGlobal('DecompressionStream', SyncDecompressionStream);
   configure({
     async asyncWrapper(interact) {
       const result: unknown = await interact();

@@ -52,7 +52,7 @@ export interface ManualStep {
   readonly marks: number;
   /** Events before the first note, where that is still to come; else 0. */
   readonly lead: number;
-  /** See `HAND_PACES`. */
+  /** See `MANUAL_SPEEDS`. */
   readonly pace: number;
 }
 
