@@ -3,7 +3,7 @@ import { type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { ANYTHING, holdsForValue } from './conditions.ts';
 import { decideRegister } from './decision.ts';
-import { isReadOnly, valueLeft, valueWritten } from './model.ts';
+import { isReadOnly, knownValueAfter, valueWritten } from './model.ts';
 import { createRegister, type Register } from './register.ts';
 import type { Anomaly, HistoryOperation } from './types.ts';
 
@@ -35,7 +35,7 @@ export function anomalyOf(register: Register, conflict: readonly OperationInterv
     // A value is old if the key had it before, or if it would be right for a read that was called earlier.
     const isOld =
       result === register.initial ||
-      past.some((bar) => precedes(bar, missed) && valueLeft(bar.answer) === result) ||
+      past.some((bar) => precedes(bar, missed) && knownValueAfter(bar.answer) === result) ||
       explains(operations.with(past.indexOf(last), { ...last.operation, call: -Infinity }));
     if (isOld && missed.request.op === 'get') return { kind: 'backInTime', read, earlier: missed.index };
     if (isOld) return isReadOnly(missed.answer) ? { kind: 'other' } : { kind: 'staleRead', read, write: missed.index };
@@ -68,7 +68,11 @@ function wrote({ precondition }: Register, write: OperationInterval, read: Opera
 }
 
 /** For each value that was seen in the conflict, the latest write of it. */
-export function backgroundOf(register: Register, conflict: readonly OperationInterval[], budget: StepBudget): number[] {
+export function findObservedWrites(
+  register: Register,
+  conflict: readonly OperationInterval[],
+  budget: StepBudget,
+): number[] {
   const { all } = register.writes.all;
   const background = new Set<number>();
   for (const read of conflict) {

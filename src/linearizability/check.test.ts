@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from './check.ts';
-import { faultOf } from './testing/naive.ts';
+import { findVerdictError } from './testing/naive.ts';
 import type { RegisterAction, HistoryConflict, HistoryOperation, RegisterValue } from './types.ts';
 import { OPERATION_MIXES, generateHistory, seededRandomInt, withStaleRead } from './workloads.ts';
 
@@ -104,7 +104,7 @@ describe('long histories', { timeout: 60_000 }, () => {
         { mix: OPERATION_MIXES[name], operations: 3000, clients, keys: 1, lost },
         seededRandomInt(1),
       ).reverse();
-      expect(faultOf(history, null, checkHistory(history, { budget: 1000 * history.length }))).toBeNull();
+      expect(findVerdictError(history, null, checkHistory(history, { budget: 1000 * history.length }))).toBeNull();
     },
   );
 
@@ -123,7 +123,7 @@ describe('long histories', { timeout: 60_000 }, () => {
       { mix: OPERATION_MIXES.store, operations: 5000, clients: 10, keys: 1, lost: 2 },
       seededRandomInt(3),
     );
-    expect(faultOf(history, null, checkHistory(history))).toBeNull();
+    expect(findVerdictError(history, null, checkHistory(history))).toBeNull();
   });
 
   test('100,000 operations on one key need no deep stack, and 100 steps each', () => {

@@ -1,9 +1,9 @@
 /** A history is linearizable exactly if the history of each key is (Herlihy and Wing call this locality). */
-import { anomalyOf, backgroundOf } from './anomaly.ts';
+import { anomalyOf, findObservedWrites } from './anomaly.ts';
 import { type OperationInterval, IntervalIndex } from './intervals.ts';
 import { StepBudget, defaultBudget } from './budget.ts';
 import { addToGroup } from './collections.ts';
-import { type RegisterFailure, firstFailure, orderDespite, shrinkConflict } from './conflict.ts';
+import { type RegisterFailure, firstFailure, findBestEffortOrder, shrinkConflict } from './conflict.ts';
 import { decideRegister, type RegisterDecision } from './decision.ts';
 import { linearizationPointsOf } from './points.ts';
 import { createRegister, type Register } from './register.ts';
@@ -33,7 +33,7 @@ export function checkHistory(
     const failures = refuted.map(([register, suspects]) => firstFailure(register, suspects, new StepBudget(share / 3)));
     const first = failures.reduce((a, b) => (timeOf(b) < timeOf(a) ? b : a));
     const conflict = conflictOf(first, new StepBudget(budget / 2));
-    for (const failure of failures) orders.push(orderDespite(failure, new StepBudget(share / 6)));
+    for (const failure of failures) orders.push(findBestEffortOrder(failure, new StepBudget(share / 6)));
     const points = pointsOf(history, orders);
     for (const index of conflict.operations) points[index] = null;
     return { kind: 'notLinearizable', conflict, points };
@@ -87,7 +87,7 @@ function conflictOf(failure: RegisterFailure, budget: StepBudget): HistoryConfli
   return {
     key: bars[0]!.operation.key,
     operations: bars.map(({ index }) => index),
-    background: backgroundOf(failure.register, bars, budget.part(budget.left / 8)),
+    background: findObservedWrites(failure.register, bars, budget.part(budget.left / 8)),
     minimal,
     ...anomalyOf(failure.register, bars, budget),
   };

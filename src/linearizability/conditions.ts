@@ -1,6 +1,6 @@
 /** The model run backwards: what a key must hold before an action, given what it must hold afterwards. */
 import { getOrCreate } from './collections.ts';
-import { incremented, MAX_DIGITS, NOT_A_NUMBER, resultFits, valueAfter } from './model.ts';
+import { incremented, MAX_DIGITS, NOT_A_NUMBER, matchesRecordedResult, valueAfter } from './model.ts';
 import type { RegisterAction, RegisterValue } from './types.ts';
 
 /**
@@ -49,7 +49,7 @@ export function createPrecondition(padded: boolean): Precondition {
     const rule = ruleBefore(action, after);
     const listed: RegisterValue[] = [];
     for (const value of specialValues(action, after, padded)) {
-      const fits = resultFits(action, value) && holdsForValue(after, valueAfter(action, value));
+      const fits = matchesRecordedResult(action, value) && holdsForValue(after, valueAfter(action, value));
       if (fits !== admits(rule, value) && !listed.includes(value)) listed.push(value);
     }
     if (listed.length === 0 && !rule?.length) return rule === null ? IMPOSSIBLE : ANYTHING;

@@ -98,7 +98,7 @@ function partnersOf({ answered }: Register, last: OperationInterval): OperationI
 const MAX_SET_ASIDE = 16;
 
 /** An order for as many of the other answers as the budget allows. It holds no operation whose answer it ignores. */
-export function orderDespite(
+export function findBestEffortOrder(
   { register, suspects, order }: RegisterFailure,
   budget: StepBudget,
 ): readonly OperationInterval[] {

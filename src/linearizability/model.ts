@@ -33,7 +33,7 @@ export const resultOf = (action: RegisterAction): RegisterValue | boolean | unde
   action.op === 'put' || action.op === 'append' ? undefined : action.result;
 
 /** Whether the action gives its recorded result when it finds `value`. An unknown result always fits. */
-export function resultFits(action: RegisterAction, value: RegisterValue): boolean {
+export function matchesRecordedResult(action: RegisterAction, value: RegisterValue): boolean {
   const result = resultOf(action);
   if (result === undefined) return true;
   if (action.op === 'cas') return result === (value === action.from);
@@ -53,7 +53,7 @@ export function valueWritten(action: RegisterAction): RegisterValue | undefined 
 }
 
 /** The value that the key is known to hold after the action; undefined if its answer does not tell. */
-export function valueLeft(action: RegisterAction): RegisterValue | undefined {
+export function knownValueAfter(action: RegisterAction): RegisterValue | undefined {
   if (action.op === 'get') return action.result;
   return action.op === 'cas' && action.result === undefined ? undefined : valueWritten(action);
 }

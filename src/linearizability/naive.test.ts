@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { cases } from '../dev/testing/cases.ts';
 import { checkHistory } from './check.ts';
 import { requestOf } from './model.ts';
-import { faultOf } from './testing/naive.ts';
+import { findVerdictError } from './testing/naive.ts';
 import type { RegisterAction, HistoryOperation, RegisterValue } from './types.ts';
 import { type RandomInt, OPERATION_MIXES, generateHistory, seededRandomInt, withResult } from './workloads.ts';
 import { serializeHistory } from './serialization.ts';
@@ -10,7 +10,7 @@ import { serializeHistory } from './serialization.ts';
 /** Holds verdict, order, points and conflict to the definition. True if the history is linearizable. */
 function verified(history: readonly HistoryOperation[], initial: RegisterValue): boolean {
   const verdict = checkHistory(history, { initial });
-  const fault = faultOf(history, initial, verdict);
+  const fault = findVerdictError(history, initial, verdict);
   if (fault !== null) expect.fail(`${fault}, from ${initial}:\n${serializeHistory(history)}${JSON.stringify(verdict)}`);
   return verdict.kind === 'linearizable';
 }

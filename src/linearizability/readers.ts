@@ -3,7 +3,7 @@ import { type OperationInterval, IntervalIndex, precedes } from './intervals.ts'
 import type { StepBudget } from './budget.ts';
 import { addToGroup, firstWhere } from './collections.ts';
 import { ANYTHING, type ValueCondition, holdsForValue, stepsFor } from './conditions.ts';
-import { valueLeft } from './model.ts';
+import { knownValueAfter } from './model.ts';
 import type { Register } from './register.ts';
 import type { RegisterValue } from './types.ts';
 
@@ -42,7 +42,7 @@ export class ReaderIndex {
     this.#budget = budget;
     const counted = new Map<RegisterValue, OperationInterval[]>();
     for (const bar of trusted) {
-      const value = valueLeft(bar.answer);
+      const value = knownValueAfter(bar.answer);
       if (value === undefined) continue;
       this.#known.push({ bar, value, nextOther: this.#known.length + 1 });
       if (bar.request.op === 'increment') addToGroup(counted, value, bar);

@@ -3,7 +3,7 @@ import { type OperationInterval, IntervalIndex, byClosing } from './intervals.ts
 import type { StepBudget } from './budget.ts';
 import { firstWhere } from './collections.ts';
 import { ANYTHING, type ValueCondition, holdsForValue, implies, stepsFor, IMPOSSIBLE } from './conditions.ts';
-import { isReadOnly, resultFits } from './model.ts';
+import { isReadOnly, matchesRecordedResult } from './model.ts';
 import { ReaderIndex } from './readers.ts';
 import type { Register } from './register.ts';
 import type { RegisterAction } from './types.ts';
@@ -89,7 +89,7 @@ export class OrderSearchSpace {
     if (condition === ANYTHING) return null;
     const isImplied = ({ answer }: OperationInterval): boolean =>
       condition.rule === null
-        ? condition.listed.every((value) => resultFits(answer, value))
+        ? condition.listed.every((value) => matchesRecordedResult(answer, value))
         : answer.op !== 'get' && this.#register.precondition(answer, condition) === condition;
     const [read] = this.#available(state, this.#reads, isImplied, 1);
     return read === undefined ? null : this.#next(state, read, condition, 0);

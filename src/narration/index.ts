@@ -43,7 +43,7 @@ export {
   hasWorkingLeader,
   leaderOf,
   progressOfLeader,
-  reachOf,
+  serverReachability,
   whyLeaderIsIsolated,
 } from './state/cluster-status.ts';
 export type { ClusterView, LogView, MessageView, ServerView } from './state/cluster-view.ts';

@@ -4,13 +4,13 @@
  */
 import { allVotersIn } from './core/configuration.ts';
 import { configurationFromSpec, type ConfigurationSpec } from './server-spec.ts';
-import { agreedByAll, countQuorum, hasQuorum, type ServerSlots } from './core/quorum.ts';
+import { agreedIndexOfAllGroups, countQuorum, hasQuorum, type ServerSlots } from './core/quorum.ts';
 import { rules } from './core/rules.ts';
 import { type Index, NOBODY, type ServerId } from './core/types.ts';
 
 /** CM-1, JC-1: how far the entries of a leader's term are committed. Who is not in `matchIndex` holds nothing. */
 export const committedIndex = (members: ConfigurationSpec, matchIndex: Readonly<Record<ServerId, Index>>): Index =>
-  agreedByAll(matchIndex, rules.groups(configurationFromSpec(members)), 0, NOBODY, rules);
+  agreedIndexOfAllGroups(matchIndex, rules.groups(configurationFromSpec(members)), 0, NOBODY, rules);
 
 /** `pending`: those who have not answered may still make it a victory. A candidate waits for its timer even when it has lost. */
 export type VoteResult = 'won' | 'lost' | 'pending';

@@ -7,16 +7,16 @@ import { step } from './step.ts';
 import { appendEntriesResponse } from './core/messages.ts';
 import { anyOptions, randomSteps, randomRun } from './testing/random-run.ts';
 import {
-  asksPreVote,
+  preVoteInput,
   candidate,
   ELECTION_TIMEOUT,
   follower,
   from,
   HEARTBEAT_TIMEOUT,
   leader,
-  sends,
-  sendsSnapshot,
-  SILENCE,
+  appendEntriesInput,
+  installSnapshotInput,
+  SILENCE_TIMEOUT,
 } from './testing/servers.ts';
 import { cases } from '../dev/testing/cases.ts';
 
@@ -49,8 +49,12 @@ const isLog = (part: unknown): part is Log => typeof part === 'object' && part !
 describe('an input that changes nothing returns the very same server', () => {
   const caughtUp = { log: '1 1', commitIndex: 2, leaderId: 2 };
   test.each([
-    ['a heartbeat at a follower that has everything', follower(caughtUp), sends(2, 1, '1 1', { first: 3, commit: 2 })],
-    ['the same entries again', follower(caughtUp), sends(2, 1, '1 1', { first: 1, commit: 2 })],
+    [
+      'a heartbeat at a follower that has everything',
+      follower(caughtUp),
+      appendEntriesInput(2, 1, '1 1', { first: 3, commit: 2 }),
+    ],
+    ['the same entries again', follower(caughtUp), appendEntriesInput(2, 1, '1 1', { first: 1, commit: 2 })],
     [
       'the answer to a heartbeat',
       leader(options, { ...caughtUp, matchIndex: { 2: 2, 3: 2 } }),
@@ -61,9 +65,9 @@ describe('an input that changes nothing returns the very same server', () => {
     ['an election timeout at a leader', leader(options), ELECTION_TIMEOUT],
     ['an answer that nobody waits for', candidate(options), from(2, appendEntriesResponse(1, true, 2, 2, 0, 0))],
     ['a client at a follower', follower(caughtUp), { type: 'clientRequest', request: 1, command: {} } as const],
-    ['a snapshot of what is applied', follower(caughtUp), sendsSnapshot(2, 1, [2, 1])],
-    ['a pre-vote', follower(caughtUp), asksPreVote(3, 2, '1 1')],
-    ['the end of a silence that nobody listens to', follower(caughtUp), SILENCE],
+    ['a snapshot of what is applied', follower(caughtUp), installSnapshotInput(2, 1, [2, 1])],
+    ['a pre-vote', follower(caughtUp), preVoteInput(3, 2, '1 1')],
+    ['the end of a silence that nobody listens to', follower(caughtUp), SILENCE_TIMEOUT],
   ])('%s', (_, server, input) => {
     expect(step(server, input, options).server).toBe(server);
   });
@@ -71,13 +75,13 @@ describe('an input that changes nothing returns the very same server', () => {
 
 test('steps that report the same share the report', () => {
   const server = follower({ log: '1 1', commitIndex: 2, leaderId: 2 });
-  const heartbeat = sends(2, 1, '1 1', { first: 3, commit: 2 });
+  const heartbeat = appendEntriesInput(2, 1, '1 1', { first: 3, commit: 2 });
   expect(step(server, heartbeat, options).fired).toBe(step(server, heartbeat, options).fired);
 });
 
 test('what a step leaves alone is shared with the state before', () => {
   const server = follower({ log: '1 1', leaderId: 2 });
-  const { server: after } = step(server, sends(2, 1, '1 1', { first: 3, commit: 2 }), options);
+  const { server: after } = step(server, appendEntriesInput(2, 1, '1 1', { first: 3, commit: 2 }), options);
   expect(after.persistent).toBe(server.persistent);
   expect(after.volatile.role).toBe(server.volatile.role);
 });

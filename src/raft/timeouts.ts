@@ -3,7 +3,7 @@ import { handleCatchUpTimeout } from './membership/catch-up.ts';
 import { checkQuorum } from './roles/check-quorum.ts';
 import { canCampaign } from './roles/election-timer.ts';
 import { campaign } from './elections/candidate.ts';
-import { refused } from './core/reports.ts';
+import { rejectedReport } from './core/reports.ts';
 import { handleSilenceTimeout } from './roles/leader-stickiness.ts';
 import { preCampaign } from './elections/prevote.ts';
 import { sendHeartbeats } from './replication/leader.ts';
@@ -12,7 +12,7 @@ import { abortTransfer } from './elections/leadership-transfer.ts';
 import { report, type Turn } from './core/turn.ts';
 import { type Leader, NOBODY, type Options, type TimerKind } from './core/types.ts';
 
-const NO_CANDIDATE = refused('LN-1', {});
+const NO_CANDIDATE = rejectedReport('LN-1', {});
 
 export function handleTimeout(turn: Turn, timer: TimerKind, options: Options): void {
   const { role } = turn.server.volatile;

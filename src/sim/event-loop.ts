@@ -1,7 +1,7 @@
 /** Takes the next event: the clock jumps to it, somebody handles it, and what happened is returned as data. */
 import { timeOutRequest, findOpenOperation, retryOperation, startWorkloadOperation } from './clients/client.ts';
 import { clientOf } from './state/clients.ts';
-import { takeCommand } from './command-handlers/execution.ts';
+import { executeNextCommand } from './command-handlers/execution.ts';
 import { beginEvent } from './state/event-draft.ts';
 import type { Envelope } from './state/envelope.ts';
 import { finishEvent } from './engine/event-completion.ts';
@@ -36,7 +36,7 @@ export function takeEventDueBy(world: World, time: Micros): boolean {
   if (commandTime(world) <= due && commandIsNext(world, due)) {
     if (commandTime(world) > time) return false;
     passTimeTo(world, commandTime(world));
-    takeCommand(world);
+    executeNextCommand(world);
     return true;
   }
   if (due > time || queue.size === 0) return false;

@@ -48,7 +48,7 @@ export {
   presetNamed,
   needsCheckQuorum,
   presetOf,
-  protectsLeader,
+  preventsDisruptiveServers,
   PRESETS,
   type OptionValues,
   optionValuesOf,

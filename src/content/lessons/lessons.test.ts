@@ -8,7 +8,14 @@ import { QUIZ } from '../quiz/index.ts';
 import { gradeOption, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 import { rightAnswer, rightObservation, wrongAnswers, wrongObservation } from './testing/answers.ts';
 import { playThrough } from './testing/play-through.ts';
-import { copiesKnown, entriesAt, isInFlight, logAt, type LessonRun, playLessonRuns } from './testing/lesson-runs.ts';
+import {
+  countAcknowledgedCopies,
+  entriesAt,
+  isInFlight,
+  logAt,
+  type LessonRun,
+  playLessonRuns,
+} from './testing/lesson-runs.ts';
 
 const ALL = [...LESSONS, tour];
 const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
@@ -240,5 +247,5 @@ test.each([
   const world = playLessonRuns(LESSONS.find(({ id }) => id === lesson)!)
     .get(run)!
     .worldAt(at);
-  expect(copiesKnown(world, leader, index)).toBe(copies);
+  expect(countAcknowledgedCopies(world, leader, index)).toBe(copies);
 });

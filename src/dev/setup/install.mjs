@@ -9,7 +9,7 @@ export const root = fileURLToPath(new URL('../../..', import.meta.url));
 /** Ends the process with a sentence when the tools do not run on this Node. */
 export function requireNode() {
   const { engines } = JSON.parse(readFileSync(`${root}/package.json`, 'utf8'));
-  if (admits(engines.node, process.versions.node)) return;
+  if (satisfiesVersionRange(engines.node, process.versions.node)) return;
   console.error(
     `Raftarium does not run on Node ${process.versions.node}. ` +
       'Install the newest one from https://nodejs.org and run the same command again.',
@@ -22,7 +22,7 @@ export function requireNode() {
  * @param {string} range
  * @param {string} version
  */
-export function admits(range, version) {
+export function satisfiesVersionRange(range, version) {
   const [major = 0, ...rest] = numbersOf(version);
   return range.split('||').some((part) => {
     if (part.trim() === '*') return true;
@@ -81,6 +81,6 @@ export function install() {
  * Whether npm installs the packages for somebody who works on these sources, and needs no package made of them.
  * @param {Readonly<Record<string, string | undefined>>} variables
  */
-export function isForWork({ npm_command: command, npm_config_global: everywhere, INIT_CWD: caller = '' }) {
+export function isDevelopmentInstall({ npm_command: command, npm_config_global: everywhere, INIT_CWD: caller = '' }) {
   return (command === 'ci' || command === 'install') && !everywhere && `${caller}${sep}`.startsWith(root);
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { admits, isForWork, root } from './install.mjs';
+import { satisfiesVersionRange, isDevelopmentInstall, root } from './install.mjs';
 
 test.each([
   ['^20.19.0 || >=22.12.0', ['20.19.0', '20.20.2', '22.12.0', '23.0.0'], ['18.20.0', '20.18.3', '21.7.0', '22.11.0']],
@@ -9,7 +9,7 @@ test.each([
   ['>= 10', ['10.0.0', '24.1.0'], ['8.17.0']],
   ['^10 || ^13.7', ['10.1.0', '13.7.0'], ['11.0.0', '13.6.9', '14.0.0']],
 ])('%s', (range, inside, outside) => {
-  expect([...inside, ...outside].filter((version) => admits(range, version))).toEqual(inside);
+  expect([...inside, ...outside].filter((version) => satisfiesVersionRange(range, version))).toEqual(inside);
 });
 
 test('engines admits no Node that a package of the tools refuses', () => {
@@ -19,9 +19,11 @@ test('engines admits no Node that a package of the tools refuses', () => {
   const ranges = Object.entries(packages).map(([path, { engines }]) => [path, engines?.node ?? '>=0'] as const);
   const versions = Array.from({ length: 30 }, (_, major) => [0, 5, 12, 13, 19].map((minor) => `${major}.${minor}.0`));
   const [[, own]] = ranges as [(typeof ranges)[number]];
-  const admitted = versions.flat().filter((version) => admits(own, version));
+  const admitted = versions.flat().filter((version) => satisfiesVersionRange(own, version));
   expect(admitted).toContain('20.19.0');
-  expect(admitted.flatMap((version) => ranges.filter(([, range]) => !admits(range, version)))).toEqual([]);
+  expect(admitted.flatMap((version) => ranges.filter(([, range]) => !satisfiesVersionRange(range, version)))).toEqual(
+    [],
+  );
 });
 
 test.each([
@@ -31,5 +33,5 @@ test.each([
   ['npm install of a git URL', { npm_command: 'install', INIT_CWD: join(root, '..') }, false],
   ['npm install -g .', { npm_command: 'install', INIT_CWD: join(root), npm_config_global: 'true' }, false],
 ])('%s', (_, variables, expected) => {
-  expect(isForWork(variables)).toBe(expected);
+  expect(isDevelopmentInstall(variables)).toBe(expected);
 });

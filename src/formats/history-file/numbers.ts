@@ -42,7 +42,7 @@ export function exactNumber(numeral: string): number | string {
 }
 
 /** Turns these times into doubles in the same order: the times themselves if possible, or else their ranks. */
-export function clockFor(times: readonly string[]): (time: string) => number {
+export function createTimestampConverter(times: readonly string[]): (time: string) => number {
   if (times.every(survivesRounding)) return Number;
   const sorted = times.toSorted(compareNumerals);
   const ranks = new Map<string, number>();

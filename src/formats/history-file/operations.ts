@@ -3,7 +3,7 @@ import { NOT_A_NUMBER } from '../../linearizability/model.ts';
 import type { RegisterAction, HistoryOperation, RegisterValue } from '../../linearizability/types.ts';
 import { ExtraFields, OUTCOME_ADVICE } from './extra-fields.ts';
 import { type RecordFields, isScalar, formatFieldValue } from './fields.ts';
-import { clockFor, compareNumerals } from './numbers.ts';
+import { createTimestampConverter, compareNumerals } from './numbers.ts';
 import { isPlaceholder, isStatusWord, outcomeOfWord } from './outcomes.ts';
 import type { SourcedOperation, WarningHandler } from './types.ts';
 import { createMayBeStored, type MayBeStored } from './written-values.ts';
@@ -46,7 +46,7 @@ export function readOperations(
     return { client: fields.label('client'), key: fields.text('key'), action, call, end, span: fields.span };
   });
   extras.finish();
-  const timeOf = clockFor(times);
+  const timeOf = createTimestampConverter(times);
   return rows.map(({ client, key, action, call, end, span }) => {
     const operation: HistoryOperation =
       end === null

@@ -20,7 +20,7 @@ import { diagnoseMembershipChange, diagnoseConfiguration, diagnoseNonVoter } fro
 import { diagnosePendingOperation } from './diagnosis/pending-operation.ts';
 import { serverResponseOf, operationIn, operationOf } from './lookup/operations.ts';
 import { originOf } from './causes/origin.ts';
-import { faultBehindLag } from './causes/snapshots.ts';
+import { findFaultCausingLag } from './causes/snapshots.ts';
 import { explainStaleRead } from './lookup/reads.ts';
 import type { Diagnosis, Explanation, CausalLink, ExplanationQuery } from './types.ts';
 
@@ -45,7 +45,7 @@ export function explain(history: History, query: ExplanationQuery): Explanation 
 /** A snapshot matters for whoever was left behind, so its story begins there also before anything is sent. */
 function causesOf(history: History, event: SimEvent, absence: Diagnosis | null): readonly CausalLink[] {
   const causes = causalChainOf(history, event);
-  const apart = absence?.kind === 'compacted' ? faultBehindLag(history, event, absence.missing) : null;
+  const apart = absence?.kind === 'compacted' ? findFaultCausingLag(history, event, absence.missing) : null;
   if (apart === null || causes.some(({ row }) => row.id === apart.event.id)) return causes;
   return [...causes, toCausalLink(history, apart)].sort((a, b) => a.row.id - b.row.id);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
-import { resultFits, valueAfter } from '../../linearizability/model.ts';
+import { matchesRecordedResult, valueAfter } from '../../linearizability/model.ts';
 import type { RegisterValue } from '../../linearizability/types.ts';
 import { clientHistory } from '../../sim/clients/client-history.ts';
 import type { ReadModeId } from '../../sim/settings/read-modes.ts';
@@ -40,7 +40,7 @@ function expectExplained({ end, linearization }: History): void {
     const misplaced = order.filter(({ id, point, recorded }, i) => {
       const told = unplaced.get(id) ?? recorded;
       const isInTime = point >= Math.max(told.call, order[i - 1]?.point ?? 0) && point <= (told.return ?? Infinity);
-      const fits = resultFits(told, value);
+      const fits = matchesRecordedResult(told, value);
       value = valueAfter(told, value);
       unplaced.delete(id);
       return !(isInTime && fits);

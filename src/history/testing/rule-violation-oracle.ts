@@ -5,7 +5,7 @@ import type { Effect, Input, Options, Server, Step } from '../../raft/core/types
 import { EventMark, type SimEvent } from '../../sim/state/types.ts';
 
 /** Whether the rules in force made another step of it than the published ones make; null where it was no single step. */
-export function isDisobeyed(event: SimEvent): boolean | null {
+export function deviatesFromStandardRules(event: SimEvent): boolean | null {
   const input = inputOf(event);
   if (input === null || event.before === null || event.uncompacted !== null) return null;
   const taken = retake(event, input, event.options);

@@ -44,7 +44,7 @@ export function hasOrder(
 }
 
 /** What is wrong with a verdict or its evidence; null if nothing is. Conflicts must be of small histories of one key. */
-export function faultOf(
+export function findVerdictError(
   history: readonly HistoryOperation[],
   initial: RegisterValue,
   verdict: LinearizabilityVerdict,

@@ -4,7 +4,7 @@ import { type Entry, type Message, NOBODY, type Server } from '../../raft/index.
 import * as P from './testing/reference-model.ts';
 import { createPlainModel, type InitialCluster } from './initial-cluster.ts';
 import { extendedBounds } from './testing/extended-bounds.ts';
-import { inOneOnly, statesOf } from './testing/states.ts';
+import { sampleSymmetricDifference, statesOf } from './testing/states.ts';
 import type { ModelCluster } from './types.ts';
 
 const { put, Kind } = P;
@@ -65,7 +65,7 @@ test.each([
   const bounds = { ...everyday, ...extendedBounds(everyday) };
   const real = statesOf({ ...createPlainModel(START, bounds), seesMessages: true }, packed);
   const oracle = P.referenceStates(bounds).map(String);
-  expect(inOneOnly(real, oracle)).toEqual([]);
+  expect(sampleSymmetricDifference(real, oracle)).toEqual([]);
   // Hardly any is seen under two sets of names.
   expect(real.length).toBeLessThan(oracle.length * 1.01);
 });
@@ -73,7 +73,7 @@ test.each([
 test('with a rule off they do not', () => {
   const bounds = { term: 2, entries: 1, flights: 0 };
   const real = statesOf(createPlainModel({ ...START, unsafe: ['commitsByCount'] }, bounds), packed);
-  expect(inOneOnly(real, P.referenceStates(bounds).map(String))).not.toEqual([]);
+  expect(sampleSymmetricDifference(real, P.referenceStates(bounds).map(String))).not.toEqual([]);
 });
 
 test.each([
@@ -83,6 +83,6 @@ test.each([
 ])('within %o no state of the servers is missed where spent messages are lost at once', (bounds) => {
   const real = statesOf(createPlainModel(START, bounds), (cluster) => packed({ ...cluster, flights: [] }));
   const oracle = P.referenceStates(bounds).map((state) => P.canonical(state.slice(0, 3)).join());
-  expect(inOneOnly(real, oracle)).toEqual([]);
+  expect(sampleSymmetricDifference(real, oracle)).toEqual([]);
   expect(real.length).toBeLessThan(oracle.length);
 });

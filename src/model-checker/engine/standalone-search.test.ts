@@ -7,7 +7,7 @@ import type { CommitGhost } from './commit-ghost.ts';
 import { runStandaloneSearch } from './standalone-search.ts';
 import { StateSpace } from './state-space.ts';
 import { createPlainModel, initialOptions } from './initial-cluster.ts';
-import { inOneOnly, statesOf } from './testing/states.ts';
+import { sampleSymmetricDifference, statesOf } from './testing/states.ts';
 import { runText } from './testing/run-text.ts';
 import type { ModelCluster, RaftModel, ModelStep } from './types.ts';
 
@@ -62,7 +62,9 @@ test.each<[string, Partial<RaftModel<unknown>>]>([
       )
       .sort()
       .join(' ');
-  expect(inOneOnly(statesOf(model, outline), statesOf({ ...model, named: [1, 2, 3] }, outline))).toEqual([]);
+  expect(
+    sampleSymmetricDifference(statesOf(model, outline), statesOf({ ...model, named: [1, 2, 3] }, outline)),
+  ).toEqual([]);
 });
 
 test('in slices it comes to the same as in one go, and tells a bound on steps from the end of all states', () => {

@@ -1,5 +1,5 @@
 /** Which step of a found run to look at first. */
-import { decisiveInElection } from '../../history/describe/elections/elections.ts';
+import { findDecisiveElectionEvent } from '../../history/describe/elections/elections.ts';
 import { describeEvent } from '../../history/index.ts';
 import { becomesLeader } from '../../sim/conditions/predicates/event-tests.ts';
 import type { SimEvent } from '../../sim/index.ts';
@@ -16,7 +16,7 @@ export function findDecisiveStep(steps: readonly (readonly SimEvent[])[]): Witne
   }
   const election = events.findLast(({ event }) => becomesLeader(event));
   if (election !== undefined) {
-    const { event, rule } = decisiveInElection(election.event, steps.flat());
+    const { event, rule } = findDecisiveElectionEvent(election.event, steps.flat());
     return { step: steps.findIndex((taken) => taken.includes(event)), event: event.id, rule };
   }
   // Not the last rule that was asked: what a leader makes of an answer may have nothing to do with the question.

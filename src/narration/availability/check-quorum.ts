@@ -2,13 +2,13 @@
 import type { HappeningOf } from '../../history/describe/happening.ts';
 import { plural } from '../../sim/util/english.ts';
 import { S, say } from '../core/parts.ts';
-import { groupNamed, RULE_IS_OFF } from '../core/phrases.ts';
+import { oldOrNewLabel, RULE_IS_OFF } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const CHECK_QUORUM_SENTENCES = {
-  checksQuorum: (h, me) => solid('CQ-1', say`${S(me)} leads on`, say`${hasHeard(h)}.`),
-  resigns: (h, me) => hollow('CQ-1', say`${S(me)} steps down`, say`${hasHeard(h)}, and needs ${h.needed}.`),
+  checksQuorum: (h, me) => solidMarkSentence('CQ-1', say`${S(me)} leads on`, say`${hasHeard(h)}.`),
+  resigns: (h, me) => hollowMarkSentence('CQ-1', say`${S(me)} steps down`, say`${hasHeard(h)}, and needs ${h.needed}.`),
 } satisfies Partial<SentenceWriters>;
 
 /** `without`: the leader is no longer a voter, so it does not count itself (MC-9). */
@@ -40,7 +40,7 @@ export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
       ...template(
         ['heard', 'needed', 'outgoing'],
         (me, heard, needed, outgoing) =>
-          say`${S(me)} has heard from ${heard} of the ${groupNamed(outgoing)} members, and needs ${needed}. So it steps down.`,
+          say`${S(me)} has heard from ${heard} of the ${oldOrNewLabel(outgoing)} members, and needs ${needed}. So it steps down.`,
       ),
       ...template(
         ['heard', 'needed', 'without'],

@@ -3,19 +3,23 @@ import type { ServerId } from '../../raft/core/types.ts';
 import { formatSpan } from '../core/numbers.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const STICKINESS_SENTENCES = {
   staysLoyal: ({ candidate, leader }, me) =>
-    hollow(
+    hollowMarkSentence(
       'CQ-3',
       say`${S(me)} does not answer ${S(candidate)}`,
       whyNoOtherLeader(me, leader) ?? say`It hears ${S(leader)}, so it wants no other leader.`,
     ),
   missesLeader: ({ leader, waited, rule }, me) =>
     leader === 0
-      ? solid(rule, say`${S(me)} may vote again`, say`It has waited ${formatSpan(waited)} for any lease to end.`)
-      : solid(
+      ? solidMarkSentence(
+          rule,
+          say`${S(me)} may vote again`,
+          say`It has waited ${formatSpan(waited)} for any lease to end.`,
+        )
+      : solidMarkSentence(
           rule,
           say`${S(me)} misses ${S(leader)}`,
           say`It has not heard ${S(leader)} for ${formatSpan(waited)}, and may vote for another.`,

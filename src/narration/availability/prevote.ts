@@ -3,9 +3,9 @@ import type { ServerId, Term } from '../../raft/core/types.ts';
 import { plural } from '../../sim/util/english.ts';
 import { formatSpan } from '../core/numbers.ts';
 import { S, say, T } from '../core/parts.ts';
-import { ALREADY_VOTED_REASON, groupNamed, RULE_IS_OFF, startsTerm } from '../core/phrases.ts';
+import { ALREADY_VOTED_REASON, oldOrNewLabel, RULE_IS_OFF, startsTerm } from '../core/phrases.ts';
 import { LEADER_CONTACT, type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type Sentence, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type Sentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 import { LEADER_SILENT, whyNoOtherLeader } from './leader-stickiness.ts';
 
 export const PREVOTE_SENTENCES = {
@@ -16,18 +16,18 @@ export const PREVOTE_SENTENCES = {
       preCandidate: say`No majority said yes within ${time}.`,
       candidate: say`It did not win term ${T(term - 1)} within ${time}.`,
     };
-    return solid('PV-1', say`${S(me)} asks who would vote for it in term ${T(term)}`, why[was]);
+    return solidMarkSentence('PV-1', say`${S(me)} asks who would vote for it in term ${T(term)}`, why[was]);
   },
   wouldVote: ({ candidate }, me) =>
-    solid(
+    solidMarkSentence(
       'PV-2',
       say`${S(me)} would vote for ${S(candidate)}`,
       say`It hears no leader, and ${S(candidate)}'s log is at least as up to date.`,
     ),
   refusesPreVote: (h, me, { reasonFor }) =>
-    hollow(h.rule, say`${S(me)} would not vote for ${S(h.candidate)}`, reasonFor(h, h.candidate)),
+    hollowMarkSentence(h.rule, say`${S(me)} would not vote for ${S(h.candidate)}`, reasonFor(h, h.candidate)),
   countsPreVote: ({ from, granted, votes, needed, group }, me) =>
-    (granted ? solid : hollow)(
+    (granted ? solidMarkSentence : hollowMarkSentence)(
       'PV-4',
       say`${S(me)} hears ${granted ? 'yes' : 'no'} from ${S(from)}`,
       votes < needed
@@ -37,7 +37,7 @@ export const PREVOTE_SENTENCES = {
 } satisfies Partial<SentenceWriters>;
 
 export const electionAfterPreVote = (me: ServerId, term: Term): Sentence =>
-  solid('PV-4', startsTerm(me, term), say`A majority said that it would vote for it.`);
+  solidMarkSentence('PV-4', startsTerm(me, term), say`A majority said that it would vote for it.`);
 
 export const PREVOTE_RULE_TEXT: RuleNarrations = {
   'PV-1': {
@@ -117,7 +117,7 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
       ...template(
         ['votes', 'needed', 'outgoing'],
         (me, votes, needed, outgoing) =>
-          say`${votes} of the ${groupNamed(outgoing)} members would vote for ${S(me)}, and it needs ${needed}. Not yet.`,
+          say`${votes} of the ${oldOrNewLabel(outgoing)} members would vote for ${S(me)}, and it needs ${needed}. Not yet.`,
       ),
       ...template(
         ['votes', 'needed'],

@@ -5,22 +5,30 @@ import type { ChangeDelayText } from '../core/change-waits.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
 import { startsTerm } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type Sentence, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type Sentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const TRANSFER_SENTENCES = {
   handsOver: ({ to }, me) =>
-    solid('LT-1', say`${S(me)} hands over to ${S(to)}`, say`${S(me)} takes no commands meanwhile.`),
+    solidMarkSentence('LT-1', say`${S(me)} hands over to ${S(to)}`, say`${S(me)} takes no commands meanwhile.`),
   letsLead: ({ to }, me) =>
-    solid('LT-3', say`${S(me)} tells ${S(to)} to start an election`, say`${S(to)}'s log is level with its own.`),
+    solidMarkSentence(
+      'LT-3',
+      say`${S(me)} tells ${S(to)} to start an election`,
+      say`${S(to)}'s log is level with its own.`,
+    ),
   leadsOn: ({ to }, me) =>
-    solid('LT-4', say`${S(me)} leads on`, say`${S(to)} has not taken over in time, so ${S(me)} takes commands again.`),
+    solidMarkSentence(
+      'LT-4',
+      say`${S(me)} leads on`,
+      say`${S(to)} has not taken over in time, so ${S(me)} takes commands again.`,
+    ),
 } satisfies Partial<SentenceWriters>;
 
 export const electionAfterTransfer = (me: ServerId, term: Term, leader: ServerId): Sentence =>
-  solid('LT-3', startsTerm(me, term), say`${S(leader)} has asked it to take over.`);
+  solidMarkSentence('LT-3', startsTerm(me, term), say`${S(leader)} has asked it to take over.`);
 
 export const rejectionDuringTransfer = (headline: RichText, target: ServerId): Sentence =>
-  hollow('LT-1', headline, say`It is handing over to ${S(target)}, and takes no commands meanwhile.`);
+  hollowMarkSentence('LT-1', headline, say`It is handing over to ${S(target)}, and takes no commands meanwhile.`);
 
 /** A membership change waits until the transfer has ended. */
 export const TRANSFER_CHANGE_WAIT = {

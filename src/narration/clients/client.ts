@@ -2,7 +2,7 @@
 import { readModeOf } from '../../sim/settings/read-modes.ts';
 import { formatSpan } from '../core/numbers.ts';
 import { S, say } from '../core/parts.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 /** "x is 2". */
 export const valueText = (key: string, value: string | null): string =>
@@ -18,19 +18,19 @@ const REPEATED = {
 
 export const CLIENT_SENTENCES = {
   clientSends: ({ client, to, command, attempt }) =>
-    solid('', say`C${client} asks ${S(to)} for ${command}`, [
+    solidMarkSentence('', say`C${client} asks ${S(to)} for ${command}`, [
       attempt <= 1 ? 'It now waits for an answer.' : attemptText(attempt),
     ]),
   clientReads: ({ client, to, key, way, attempt }) =>
-    solid('', say`C${client} asks ${S(to)} for the value of ${key}`, [
+    solidMarkSentence('', say`C${client} asks ${S(to)} for the value of ${key}`, [
       attempt <= 1 ? `It reads ${readModeOf(way).how}.` : attemptText(attempt),
     ]),
   clientRegisters: ({ client, to, command }) =>
-    solid('', say`C${client} asks ${S(to)} for a session`, say`It needs one to send ${command}.`),
+    solidMarkSentence('', say`C${client} asks ${S(to)} for a session`, say`It needs one to send ${command}.`),
   clientQueues: ({ client, command }) =>
-    hollow('', say`C${client} keeps ${command} back`, say`It still waits for its session.`),
+    hollowMarkSentence('', say`C${client} keeps ${command} back`, say`It still waits for its session.`),
   clientRetries: ({ client, to, command, waited, as }) =>
-    solid(
+    solidMarkSentence(
       '',
       say`C${client} sends ${command} again, to ${S(to)}`,
       say`${waited === 0 ? 'The leader stepped down without a result' : `No answer came for ${formatSpan(waited)}`}. ${REPEATED[as]}`,
@@ -38,15 +38,31 @@ export const CLIENT_SENTENCES = {
   clientHears: ({ client, from, answer }) => {
     switch (answer) {
       case 'notLeader':
-        return hollow('', say`C${client} hears no from ${S(from)}`, say`${S(from)} has not taken its command.`);
+        return hollowMarkSentence(
+          '',
+          say`C${client} hears no from ${S(from)}`,
+          say`${S(from)} has not taken its command.`,
+        );
       case 'tooLate':
-        return hollow('', say`C${client} hears from ${S(from)} too late`, say`It no longer waits for this answer.`);
+        return hollowMarkSentence(
+          '',
+          say`C${client} hears from ${S(from)} too late`,
+          say`It no longer waits for this answer.`,
+        );
       case 'unknown':
-        return hollow('', say`C${client} gets no result from ${S(from)}`, say`${S(from)} has stopped leading.`);
+        return hollowMarkSentence(
+          '',
+          say`C${client} gets no result from ${S(from)}`,
+          say`${S(from)} has stopped leading.`,
+        );
       case 'registered':
-        return solid('', say`C${client} has a session`, say`It numbers its writes from now on.`);
+        return solidMarkSentence('', say`C${client} has a session`, say`It numbers its writes from now on.`);
       case 'expired':
-        return hollow('', say`C${client} hears that its session has expired`, say`This request was not executed.`);
+        return hollowMarkSentence(
+          '',
+          say`C${client} hears that its session has expired`,
+          say`This request was not executed.`,
+        );
     }
   },
   clientEnds: ({ client, command, outcome, result, session }) => {
@@ -64,14 +80,14 @@ export const CLIENT_SENTENCES = {
       none: 'It got no session to send it in.',
     };
     const [what, why] = ends[outcome];
-    return solid('', say`C${client} ${what}`, [session === undefined ? why : bySession[session]]);
+    return solidMarkSentence('', say`C${client} ${what}`, [session === undefined ? why : bySession[session]]);
   },
   clientSees: ({ client, from, key, value, index }) =>
-    solid(
+    solidMarkSentence(
       '',
       say`C${client} is told that ${valueText(key, value)}`,
       say`${S(from)} had applied ${index === 0 ? 'no entry' : `the log up to ${index}`}.`,
     ),
   clientStopsReading: ({ client, key, attempts }) =>
-    solid('', say`C${client} gives up reading ${key}`, say`${attempts} requests have brought no value.`),
+    solidMarkSentence('', say`C${client} gives up reading ${key}`, say`${attempts} requests have brought no value.`),
 } satisfies Partial<SentenceWriters>;

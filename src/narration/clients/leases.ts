@@ -3,18 +3,18 @@ import { formatClock } from '../core/numbers.ts';
 import { S, say, T } from '../core/parts.ts';
 import { RULE_IS_OFF } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { type SentenceWriters, solid } from '../core/sentence.ts';
+import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 import { noLeaseText } from './no-lease.ts';
 
 export const LEASE_SENTENCES = {
   renewsLease: ({ round, until }, me) =>
-    solid(
+    solidMarkSentence(
       'LL-1',
       say`${S(me)}'s lease runs to ${formatClock(until)} s on its clock`,
       say`A majority has answered its heartbeats of round ${round}.`,
     ),
   honoursLease: (_, me) =>
-    solid('LL-2', say`${S(me)} stays loyal for a while`, say`A leader's lease may still rest on it.`),
+    solidMarkSentence('LL-2', say`${S(me)} stays loyal for a while`, say`A leader's lease may still rest on it.`),
 } satisfies Partial<SentenceWriters>;
 
 const FALLS_BACK = 'So the read goes by ReadIndex.';

@@ -1,12 +1,12 @@
 /** Text for reads at a server (diss. §6.4): ReadIndex, follower reads and monotonic reads. */
 import { plural } from '../../sim/util/english.ts';
 import { S, say, T } from '../core/parts.ts';
-import { NO_LONGER_ASKED, RULE_IS_OFF, sendsAway } from '../core/phrases.ts';
+import { OBSOLETE_RESPONSE_REASON, RULE_IS_OFF, clientRedirectText } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 import { valueText } from './client.ts';
 import { noLeaseText } from './no-lease.ts';
-import { doesNotLead } from './requests.ts';
+import { notLeaderReasonText } from './requests.ts';
 
 const CONFIRMED = 'A majority has confirmed it as leader since the read came.';
 
@@ -32,19 +32,19 @@ export const READ_SENTENCES = {
       follower: "It has applied the log as far as the leader's readIndex.",
       applying: `It has now applied the log up to ${index}, far enough for this read.`,
     };
-    return solid(READ_BY[by], say`${S(me)} tells C${client} that ${valueText(key, value)}`, [why[by]]);
+    return solidMarkSentence(READ_BY[by], say`${S(me)} tells C${client} that ${valueText(key, value)}`, [why[by]]);
   },
   refusesRead: ({ client, leader, because }, me) => {
     const why = {
-      notLeader: doesNotLead(me, leader),
+      notLeader: notLeaderReasonText(me, leader),
       noReadIndex: say`It has got no readIndex for this read.`,
       tooMany: say`Too many reads wait, and this is the oldest.`,
     };
-    return hollow('CL-1', sendsAway(me, client, leader), why[because]);
+    return hollowMarkSentence('CL-1', clientRedirectText(me, client, leader), why[because]);
   },
   holdsRead: ({ client, follower, leader, waitsFor, readIndex, round, noLease }, me) => {
     if (waitsFor === 'leader')
-      return solid(
+      return solidMarkSentence(
         'RI-5',
         say`${S(me)} asks ${S(leader)} for a readIndex`,
         say`C${client}'s read must see all that is committed.`,
@@ -56,13 +56,13 @@ export const READ_SENTENCES = {
       apply: say`It must first apply the log up to ${readIndex}${client === 0 ? '' : ', which the client has seen'}.`,
     };
     const headline = say`${S(me)} lets ${whose} read wait`;
-    if (waitsFor === 'round') return solid('RI-2', headline, why.round);
-    if (waitsFor === 'commit') return hollow('RI-1', headline, why.commit);
+    if (waitsFor === 'round') return solidMarkSentence('RI-2', headline, why.round);
+    if (waitsFor === 'commit') return hollowMarkSentence('RI-1', headline, why.commit);
     // A read that has just arrived waits for entries only because its client has seen them.
-    return hollow(client === 0 ? 'RI-4' : 'RI-6', headline, why.apply);
+    return hollowMarkSentence(client === 0 ? 'RI-4' : 'RI-6', headline, why.apply);
   },
   countsRound: ({ from, round, lacking, isOld }, me) =>
-    hollow(
+    hollowMarkSentence(
       'RI-3',
       say`${S(me)} hears from ${S(from)}, but a read still waits`,
       isOld
@@ -71,12 +71,12 @@ export const READ_SENTENCES = {
     ),
   answersFollower: ({ follower, readIndex }, me) =>
     readIndex === null
-      ? hollow(
+      ? hollowMarkSentence(
           'RI-5',
           say`${S(me)} gives ${S(follower)} no readIndex`,
           say`It cannot confirm that it leads the term in which ${S(follower)} asked.`,
         )
-      : solid('RI-3', say`${S(me)} gives ${S(follower)} the readIndex ${readIndex}`, [CONFIRMED]),
+      : solidMarkSentence('RI-3', say`${S(me)} gives ${S(follower)} the readIndex ${readIndex}`, [CONFIRMED]),
 } satisfies Partial<SentenceWriters>;
 
 const applied = (index: number): string => (index === 0 ? 'has applied nothing' : `has applied all up to ${index}`);
@@ -140,7 +140,7 @@ export const READ_RULE_TEXT: RuleNarrations = {
         ? say`${S(me)} does not lead term ${T(term)}. So ${S(follower)} gets no readIndex.`
         : say`${S(follower)} asked in term ${T(term)}, but ${S(me)} is in term ${T(now)}. So it gives no readIndex.`,
     ),
-    reason: template([], () => NO_LONGER_ASKED),
+    reason: template([], () => OBSOLETE_RESPONSE_REASON),
   },
   'RI-6': {
     refused: template(

@@ -2,11 +2,11 @@
 import type { ServerId } from '../../raft/core/types.ts';
 import { rejectionDuringTransfer } from '../availability/transfer.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
-import { commandName, sendsAway } from '../core/phrases.ts';
+import { commandName, clientRedirectText } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
-export const doesNotLead = (me: ServerId, leader: ServerId): RichText =>
+export const notLeaderReasonText = (me: ServerId, leader: ServerId): RichText =>
   leader === 0
     ? say`It does not lead, and it knows no leader.`
     : say`${S(me)} does not lead. It takes ${S(leader)} for the leader.`;
@@ -14,23 +14,27 @@ export const doesNotLead = (me: ServerId, leader: ServerId): RichText =>
 export const REQUEST_SENTENCES = {
   takesCommand: ({ index, command, term, client }, me) =>
     command === ''
-      ? solid(
+      ? solidMarkSentence(
           'EL-6',
           say`${S(me)} adds a no-op as entry ${index}`,
           say`A new leader begins with an entry of its own term.`,
         )
-      : solid(
+      : solidMarkSentence(
           'LR-1',
           say`${S(me)} takes ${commandName(command)} as entry ${index}`,
           say`C${client} asked, and ${S(me)} leads term ${T(term)}.`,
         ),
   redirectsClient: ({ client, leader, transferee }, me) =>
     transferee === undefined
-      ? hollow(leader === 0 ? 'LR-1' : 'AE-9', sendsAway(me, client, leader), doesNotLead(me, leader))
-      : rejectionDuringTransfer(sendsAway(me, client, leader), transferee),
+      ? hollowMarkSentence(
+          leader === 0 ? 'LR-1' : 'AE-9',
+          clientRedirectText(me, client, leader),
+          notLeaderReasonText(me, leader),
+        )
+      : rejectionDuringTransfer(clientRedirectText(me, client, leader), transferee),
   answersClient: ({ client, command, status, result }, me) => {
     if (status === 'unknown')
-      return solid(
+      return solidMarkSentence(
         'LR-2',
         say`${S(me)} cannot tell C${client} the fate of ${commandName(command)}`,
         say`It stopped leading before the entry was applied.`,
@@ -42,7 +46,7 @@ export const REQUEST_SENTENCES = {
       expired: [`${command} is refused`, 'It can no longer tell whether this is a repeat.'],
     } as const;
     const [answer, why] = answers[status];
-    return solid('LR-2', say`${S(me)} answers C${client}: ${answer}`, [why]);
+    return solidMarkSentence('LR-2', say`${S(me)} answers C${client}: ${answer}`, [why]);
   },
 } satisfies Partial<SentenceWriters>;
 

@@ -3,13 +3,13 @@ import { plural } from '../../sim/util/english.ts';
 import { S, say } from '../core/parts.ts';
 import { RULE_IS_OFF } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const SESSION_SENTENCES = {
   opensSession: ({ session }, me) =>
-    solid('CL-2', say`${S(me)} opens session ${session}`, say`Entry ${session} registers a client.`),
+    solidMarkSentence('CL-2', say`${S(me)} opens session ${session}`, say`Entry ${session} registers a client.`),
   expiresSession: ({ session }, me) =>
-    solid(
+    solidMarkSentence(
       'CL-5',
       say`${S(me)} lets session ${session} expire`,
       say`A new one needs room, and this one was used longest ago.`,
@@ -20,7 +20,9 @@ export const SESSION_SENTENCES = {
       'CL-4': `Session ${session} has expired, so nobody can tell if entry ${index} is a repeat.`,
       'CL-7': `The client of session ${session} no longer waits for entry ${index}.`,
     };
-    return hollow(rule, say`${S(me)} does not execute ${command}${rule === 'CL-3' ? ' again' : ''}`, [why[rule]]);
+    return hollowMarkSentence(rule, say`${S(me)} does not execute ${command}${rule === 'CL-3' ? ' again' : ''}`, [
+      why[rule],
+    ]);
   },
 } satisfies Partial<SentenceWriters>;
 

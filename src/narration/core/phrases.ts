@@ -9,10 +9,10 @@ export const entries = (from: Index, to: Index): RichText =>
 export const logEnd = (index: Index, term: Term): RichText =>
   index === 0 ? say`is empty` : say`ends with ${index} of term ${T(term)}`;
 
-export const soItRefuses = (me: ServerId): RichText => say`So ${S(me)} refuses.`;
+export const rejectionConclusionText = (me: ServerId): RichText => say`So ${S(me)} refuses.`;
 
 export const RULE_IS_OFF = say`The rule against this is off.`;
-export const NO_LONGER_ASKED = say`It answers a question that is no longer asked.`;
+export const OBSOLETE_RESPONSE_REASON = say`It answers a question that is no longer asked.`;
 
 export const OLD_TERM_REASON = template(
   ['term', 'currentTerm'],
@@ -28,10 +28,10 @@ export const startsTerm = (me: ServerId, term: Term): RichText =>
   say`${S(me)} starts term ${T(term)} and votes for itself`;
 
 /** In joint consensus, the configuration that a count was about; `outgoing` is the fact of that name. */
-export const groupNamed = (outgoing: number): string => (outgoing === 1 ? 'old' : 'new');
+export const oldOrNewLabel = (outgoing: number): string => (outgoing === 1 ? 'old' : 'new');
 
 /** A command as it is named within a sentence. The log calls a new session `register`. */
 export const commandName = (command: string): string => (command === 'register' ? 'a new session' : command);
 
-export const sendsAway = (me: ServerId, client: number, leader: ServerId): RichText =>
+export const clientRedirectText = (me: ServerId, client: number, leader: ServerId): RichText =>
   leader === 0 || leader === me ? say`${S(me)} turns C${client} away` : say`${S(me)} sends C${client} to ${S(leader)}`;

@@ -20,13 +20,13 @@ export interface Sentence {
   readonly mark: SentenceMark;
 }
 
-export const solid = (rule: SentenceRule, headline: RichText, reason: RichText): Sentence => ({
+export const solidMarkSentence = (rule: SentenceRule, headline: RichText, reason: RichText): Sentence => ({
   headline,
   reason,
   rule,
   mark: 'solid',
 });
-export const hollow = (rule: SentenceRule, headline: RichText, reason: RichText): Sentence => ({
+export const hollowMarkSentence = (rule: SentenceRule, headline: RichText, reason: RichText): Sentence => ({
   headline,
   reason,
   rule,

@@ -4,17 +4,21 @@ import { electionAfterPreVote } from '../availability/prevote.ts';
 import { electionAfterTransfer } from '../availability/transfer.ts';
 import { formatSpan } from '../core/numbers.ts';
 import { S, say, T } from '../core/parts.ts';
-import { groupNamed, RULE_IS_OFF, startsTerm } from '../core/phrases.ts';
+import { oldOrNewLabel, RULE_IS_OFF, startsTerm } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const CANDIDATE_SENTENCES = {
   startsElection: ({ term, waited, again, asked, preVoted }, me) => {
     if (asked !== undefined) return electionAfterTransfer(me, term, asked);
     if (preVoted) return electionAfterPreVote(me, term);
     return again
-      ? solid('EL-4', startsTerm(me, term), say`It did not win term ${T(term - 1)} within ${formatSpan(waited)}.`)
-      : solid(
+      ? solidMarkSentence(
+          'EL-4',
+          startsTerm(me, term),
+          say`It did not win term ${T(term - 1)} within ${formatSpan(waited)}.`,
+        )
+      : solidMarkSentence(
           'EL-1',
           startsTerm(me, term),
           say`It heard no current leader and gave no vote for ${formatSpan(waited)}.`,
@@ -23,13 +27,18 @@ export const CANDIDATE_SENTENCES = {
   countsVote: ({ from, granted, votes, needed, of, group }, me) => {
     const fromGroup = group === undefined ? '' : ` from the ${group} members`;
     const progress = `has ${votes} of the ${needed} votes it needs${fromGroup}`;
-    if (!granted) return hollow('EL-3', say`${S(me)} counts a refusal from ${S(from)}`, say`It ${progress}.`);
+    if (!granted)
+      return hollowMarkSentence('EL-3', say`${S(me)} counts a refusal from ${S(from)}`, say`It ${progress}.`);
     return votes < needed
-      ? solid('EL-3', say`${S(me)} ${progress}`, say`${S(from)} voted for it.`)
-      : solid('EL-3', say`${S(me)} counts the vote of ${S(from)}`, say`It has ${votes} of ${of} votes${fromGroup}.`);
+      ? solidMarkSentence('EL-3', say`${S(me)} ${progress}`, say`${S(from)} voted for it.`)
+      : solidMarkSentence(
+          'EL-3',
+          say`${S(me)} counts the vote of ${S(from)}`,
+          say`It has ${votes} of ${of} votes${fromGroup}.`,
+        );
   },
   becomesLeader: ({ term, votes, of, both }, me) =>
-    solid(
+    solidMarkSentence(
       'EL-3',
       say`${S(me)} leads term ${T(term)}`,
       both
@@ -75,7 +84,7 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
       ...template(
         ['votes', 'needed', 'outgoing'],
         (me, votes, needed, outgoing) =>
-          say`${S(me)} has ${votes} of the ${needed} votes it needs from the ${groupNamed(outgoing)} members. Not yet.`,
+          say`${S(me)} has ${votes} of the ${needed} votes it needs from the ${oldOrNewLabel(outgoing)} members. Not yet.`,
       ),
       ...template(
         ['votes', 'needed'],

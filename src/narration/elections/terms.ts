@@ -1,22 +1,27 @@
 /** Text for terms and roles (§5.1): adopting a higher term, following a leader, and ignoring stale messages. */
 import type { RuleReport } from '../../history/describe/types.ts';
 import { S, say, T } from '../core/parts.ts';
-import { NO_LONGER_ASKED, RULE_IS_OFF, soItRefuses } from '../core/phrases.ts';
+import { OBSOLETE_RESPONSE_REASON, RULE_IS_OFF, rejectionConclusionText } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const TERM_SENTENCES = {
-  boots: (_, me) => solid('RO-1', say`${S(me)} boots`, say`It starts as a follower and waits for a leader.`),
+  boots: (_, me) =>
+    solidMarkSentence('RO-1', say`${S(me)} boots`, say`It starts as a follower and waits for a leader.`),
   adoptsTerm: ({ term, from, was }, me) =>
     was === 'follower' || was === 'preCandidate'
-      ? solid('TM-1', say`${S(me)} enters term ${T(term)}`, say`A message from ${S(from)} carries that term.`)
-      : solid(
+      ? solidMarkSentence(
+          'TM-1',
+          say`${S(me)} enters term ${T(term)}`,
+          say`A message from ${S(from)} carries that term.`,
+        )
+      : solidMarkSentence(
           'TM-1',
           say`${S(me)} sees term ${T(term)}, so it steps down`,
           say`A message from ${S(from)} ends its ${was === 'leader' ? 'leadership' : 'election'}.`,
         ),
   followsLeader: ({ leader, term, was }, me) =>
-    solid(
+    solidMarkSentence(
       was === 'follower' ? 'AE-6' : 'RO-2',
       was === 'candidate' ? say`${S(me)} gives up its election` : say`${S(me)} follows ${S(leader)}`,
       was === 'preCandidate'
@@ -24,7 +29,7 @@ export const TERM_SENTENCES = {
         : say`${S(leader)} leads term ${T(term)}.`,
     ),
   ignores: (h, me, { fired, reasonFor }) =>
-    hollow(
+    hollowMarkSentence(
       h.rule,
       fired.some(adoptsTerm)
         ? say`${S(me)} takes only the term from ${S(h.from)}'s message`
@@ -58,7 +63,7 @@ export const TERM_RULE_TEXT: RuleNarrations = {
           : say`${S(sender)} answers what ${S(me)} no longer asks in term ${T(now)}. So ${S(me)} drops it.`,
     ),
     reason: template(['term', 'currentTerm'], (_, term, now) =>
-      term < now ? say`It is an answer from an earlier term, ${T(term)}.` : NO_LONGER_ASKED,
+      term < now ? say`It is an answer from an earlier term, ${T(term)}.` : OBSOLETE_RESPONSE_REASON,
     ),
     broken: template(
       ['sender', 'term', 'currentTerm'],
@@ -76,7 +81,7 @@ export const TERM_RULE_TEXT: RuleNarrations = {
     refused: template(
       ['term', 'leaderId'],
       (me, term, leader) =>
-        say`${S(leader)} says it leads term ${T(term)}, but ${S(me)} leads as well. ${soItRefuses(me)}`,
+        say`${S(leader)} says it leads term ${T(term)}, but ${S(me)} leads as well. ${rejectionConclusionText(me)}`,
     ),
     reason: template(['term'], (_, term) => say`It leads term ${T(term)} itself.`),
   },

@@ -1,24 +1,30 @@
 /** Text for RequestVote at the voter (§5.2, §5.4.1). */
 import { S, say, T } from '../core/parts.ts';
-import { ALREADY_VOTED_REASON, logEnd, OLD_TERM_REASON, RULE_IS_OFF, soItRefuses } from '../core/phrases.ts';
+import {
+  ALREADY_VOTED_REASON,
+  logEnd,
+  OLD_TERM_REASON,
+  RULE_IS_OFF,
+  rejectionConclusionText,
+} from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const VOTER_SENTENCES = {
   votes: ({ candidate, term, again }, me) =>
     again
-      ? solid(
+      ? solidMarkSentence(
           'RV-2',
           say`${S(me)} repeats its vote for ${S(candidate)}`,
           say`It already voted for ${S(candidate)} in term ${T(term)}.`,
         )
-      : solid(
+      : solidMarkSentence(
           'RV-3',
           say`${S(me)} votes for ${S(candidate)}`,
           say`It remembers no other vote, and ${S(candidate)}'s log is at least as up to date.`,
         ),
   refusesVote: (h, me, { reasonFor }) =>
-    hollow(h.rule, say`${S(me)} refuses ${S(h.candidate)}`, reasonFor(h, h.candidate)),
+    hollowMarkSentence(h.rule, say`${S(me)} refuses ${S(h.candidate)}`, reasonFor(h, h.candidate)),
 } satisfies Partial<SentenceWriters>;
 
 export const VOTER_RULE_TEXT: RuleNarrations = {
@@ -26,7 +32,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
     refused: template(
       ['term', 'currentTerm', 'candidateId'],
       (me, term, now, candidate) =>
-        say`${S(candidate)} asks for term ${T(term)}, but ${S(me)} is in term ${T(now)}. ${soItRefuses(me)}`,
+        say`${S(candidate)} asks for term ${T(term)}, but ${S(me)} is in term ${T(now)}. ${rejectionConclusionText(me)}`,
     ),
     reason: OLD_TERM_REASON,
     rejectedAfter: ['adoptsTerm', 'startsElection'],
@@ -40,7 +46,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
     refused: template(
       ['votedFor', 'term', 'candidateId'],
       (me, votedFor, term, candidate) =>
-        say`${S(candidate)} asks for a vote in term ${T(term)}, but ${S(me)} voted for ${me === votedFor ? 'itself' : S(votedFor)}. ${soItRefuses(me)}`,
+        say`${S(candidate)} asks for a vote in term ${T(term)}, but ${S(me)} voted for ${me === votedFor ? 'itself' : S(votedFor)}. ${rejectionConclusionText(me)}`,
     ),
     reason: ALREADY_VOTED_REASON,
     rejectedAfter: ['votes', 'startsElection'],
@@ -60,7 +66,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
     refused: template(
       ['candidateId', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'],
       (me, candidate, term, index, ownTerm, ownIndex) =>
-        say`${S(candidate)}'s log ${logEnd(index, term)}, but ${S(me)}'s ${logEnd(ownIndex, ownTerm)}. ${soItRefuses(me)}`,
+        say`${S(candidate)}'s log ${logEnd(index, term)}, but ${S(me)}'s ${logEnd(ownIndex, ownTerm)}. ${rejectionConclusionText(me)}`,
     ),
     reason: template(
       ['sender', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'],

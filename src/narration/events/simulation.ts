@@ -12,7 +12,7 @@ import {
 } from '../../sim/index.ts';
 import { CLIENT, type LossReason, type MessageKind } from '../../sim/state/types.ts';
 import { type RichText, S, say, type TextPart } from '../core/parts.ts';
-import { type Sentence, type SentenceRule, type SentenceWriters, solid } from '../core/sentence.ts';
+import { type Sentence, type SentenceRule, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 import { violationText } from '../safety/violation-text.ts';
 
 export const SIMULATION_SENTENCES = {
@@ -24,7 +24,7 @@ export const SIMULATION_SENTENCES = {
     mark: 'fault',
   }),
   waits: ({ from, message, client = FIRST_CLIENT }, me) =>
-    solid(
+    solidMarkSentence(
       'slow',
       message === 'write'
         ? say`A disk write of ${S(me)} waits`

@@ -8,7 +8,7 @@ import { commandDefinition, createWorld, executeCommand, type SimEvent, takeEven
 import { randomArgs } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { runWith } from '../../sim/testing/fixtures.ts';
-import { isDisobeyed } from '../../history/testing/rule-violation-oracle.ts';
+import { deviatesFromStandardRules } from '../../history/testing/rule-violation-oracle.ts';
 import { ruleSentence } from '../events/rule-sentence.ts';
 import { plainText } from '../core/parts.ts';
 import { sentencesOf } from '../events/event-sentence.ts';
@@ -47,7 +47,7 @@ test.each(ABOUT_MEMBERS)('%s', (off) => {
     for (const event of life(seed, off)) {
       const row = describeEvent(event);
       const against = row.fired.filter((fired) => fired.off);
-      const disobeyed = isDisobeyed(event);
+      const disobeyed = deviatesFromStandardRules(event);
       // While a change waits for another reason, a server that does not let newcomers catch up does nothing wrong yet.
       if (disobeyed !== null && (off !== 'addsBehind' || !disobeyed)) expect(against.length > 0).toBe(disobeyed);
       for (const fired of against) {

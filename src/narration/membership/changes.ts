@@ -8,29 +8,29 @@ import { serverNames, serversText } from '../../sim/util/english.ts';
 import { TRANSFER_CHANGE_WAIT } from '../availability/transfer.ts';
 import type { ChangeBlockerText, ChangeDelayText, ChangeWaitText } from '../core/change-waits.ts';
 import { listOf, type RichText, S, say, T } from '../core/parts.ts';
-import { groupNamed, RULE_IS_OFF } from '../core/phrases.ts';
+import { oldOrNewLabel, RULE_IS_OFF } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 const namesOf = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
 
 export const MEMBERSHIP_SENTENCES = {
   waitsToChange: ({ rule, index }, me) =>
-    hollow(rule, say`${S(me)} does not change the members yet`, CHANGE_WAITS[rule].reason(index)),
+    hollowMarkSentence(rule, say`${S(me)} does not change the members yet`, CHANGE_WAITS[rule].reason(index)),
   beginsRound: ({ servers, round, upTo }, me) =>
-    solid(
+    solidMarkSentence(
       'MC-7',
       say`${S(me)} brings ${namesOf(servers)} up to date, round ${round}`,
       say`Before ${servers.length === 1 ? 'it becomes a voter, it gets' : 'they become voters, they get'} ${upTo === 0 ? 'the whole log' : `all up to entry ${upTo}`}.`,
     ),
   endsRounds: ({ servers, round, upTo }) =>
-    solid(
+    solidMarkSentence(
       'MC-7',
       say`${namesOf(servers)} ${servers.length === 1 ? 'has' : 'have'} caught up`,
       say`Round ${round} brought all up to entry ${upTo}, and was short enough.`,
     ),
   givesUpChange: ({ servers, round, silent }, me) =>
-    hollow(
+    hollowMarkSentence(
       'MC-7',
       say`${S(me)} gives up changing the members`,
       silent
@@ -40,18 +40,18 @@ export const MEMBERSHIP_SENTENCES = {
   changesMembers: ({ index, configuration, step }, me) => {
     const { voters, outgoing } = configuration;
     if (step === 'both')
-      return solid(
+      return solidMarkSentence(
         'JC-1',
         say`${S(me)} begins the change from ${serversText(outgoing)} to ${serversText(voters)}`,
         say`Entry ${index} says so. At first old and new members must both agree.`,
       );
     if (step === 'new')
-      return solid(
+      return solidMarkSentence(
         'JC-2',
         say`${S(me)} lets the new members decide alone`,
         say`Old and new ones have agreed. Entry ${index} names ${configurationText(configuration)}.`,
       );
-    return solid(
+    return solidMarkSentence(
       'MC-1',
       say`${S(me)} changes the members to ${configurationText(configuration)}`,
       say`Entry ${index} says so. At most one voter comes or goes.`,
@@ -59,14 +59,19 @@ export const MEMBERSHIP_SENTENCES = {
   },
   learnsMembers: ({ index, configuration }, me) => {
     const gone = say`The entry that said otherwise is gone.`;
-    if (configuration.voters.length === 0) return solid('MC-2', say`${S(me)} knows of no members any more`, gone);
+    if (configuration.voters.length === 0)
+      return solidMarkSentence('MC-2', say`${S(me)} knows of no members any more`, gone);
     const members = configurationText(configuration);
     return index === 0
-      ? solid('MC-2', say`${S(me)} goes back to the members ${members}`, gone)
-      : solid('MC-2', say`${S(me)} learns of the members ${members}`, say`Entry ${index} of its log names them.`);
+      ? solidMarkSentence('MC-2', say`${S(me)} goes back to the members ${members}`, gone)
+      : solidMarkSentence(
+          'MC-2',
+          say`${S(me)} learns of the members ${members}`,
+          say`Entry ${index} of its log names them.`,
+        );
   },
   leavesOffice: ({ index }, me) =>
-    solid(
+    solidMarkSentence(
       'MC-9',
       say`${S(me)} steps down`,
       say`It is no voter any more, and entry ${index}, which says so, is committed.`,
@@ -77,7 +82,7 @@ export const MEMBERSHIP_SENTENCES = {
       removed: say`It is no member any more.`,
       newcomer: say`It does not know of any members yet.`,
     };
-    return hollow('LN-1', say`${S(me)} starts no election`, why[because]);
+    return hollowMarkSentence('LN-1', say`${S(me)} starts no election`, why[because]);
   },
 } satisfies Partial<SentenceWriters>;
 
@@ -145,7 +150,7 @@ export const pendingChangeStatus = ({ leader, waitsFor, catchUp }: PendingChange
   waitsFor === null ? '' : CHANGE_WAITS[waitsFor].status(leader, catchUp?.servers ?? []);
 
 const few = (agreed: number, of: number, outgoing: number): RichText =>
-  say`Only ${agreed} of ${of} ${groupNamed(outgoing)} members ${agreed === 1 ? 'agrees' : 'agree'}`;
+  say`Only ${agreed} of ${of} ${oldOrNewLabel(outgoing)} members ${agreed === 1 ? 'agrees' : 'agree'}`;
 
 export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
   'MC-1': {

@@ -4,11 +4,11 @@ import type { Index } from '../../raft/core/types.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
 import { RULE_IS_OFF } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { type SentenceWriters, solid } from '../core/sentence.ts';
+import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const PERSISTENCE_SENTENCES = {
   writesDisk: ({ last }, me) =>
-    solid(
+    solidMarkSentence(
       'PS-3',
       say`${S(me)} finishes a disk write`,
       last === 0

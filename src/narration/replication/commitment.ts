@@ -1,9 +1,9 @@
 /** Text for committing entries (§5.3, §5.4.2) and applying them. */
 import { configurationText } from '../../sim/analysis/configuration.ts';
 import { S, say, T } from '../core/parts.ts';
-import { commandName, entries, groupNamed, RULE_IS_OFF } from '../core/phrases.ts';
+import { commandName, entries, oldOrNewLabel, RULE_IS_OFF } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 const copiesOf = (copies: number): string => (copies === 1 ? '1 copy' : `${copies} copies`);
 
@@ -13,14 +13,15 @@ export const COMMITMENT_SENTENCES = {
     const waits = fired.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'refused') && copies < needed;
     if (waits && as === undefined) {
       const atGroup = group === undefined ? '' : ` at the ${group} members,`;
-      return hollow(
+      return hollowMarkSentence(
         'CM-1',
         say`${S(me)} cannot advance commitIndex to ${index} yet`,
         say`It counts ${copiesOf(copies)}${atGroup} and needs ${needed}.`,
       );
     }
-    if (index === 0) return solid('LR-4', say`${S(me)} hears back from ${S(from)}`, say`The answer confirms no entry.`);
-    return solid(
+    if (index === 0)
+      return solidMarkSentence('LR-4', say`${S(me)} hears back from ${S(from)}`, say`The answer confirms no entry.`);
+    return solidMarkSentence(
       'LR-4',
       say`${S(me)} hears from ${S(from)}, which confirmed entry ${index}`,
       as === undefined
@@ -29,7 +30,7 @@ export const COMMITMENT_SENTENCES = {
     );
   },
   commits: ({ last, copies, of, term, both }, me) =>
-    solid(
+    solidMarkSentence(
       'CM-1',
       say`${S(me)} advances commitIndex to ${last}`,
       both
@@ -39,7 +40,7 @@ export const COMMITMENT_SENTENCES = {
           : say`It counts ${copies} copies on ${of} servers, and entry ${last} is of its term ${T(term)}.`,
     ),
   mustNotCommit: ({ index, term }, me) =>
-    hollow(
+    hollowMarkSentence(
       'CM-1',
       say`${S(me)} must not advance commitIndex to ${index} yet`,
       say`Entry ${index} has enough copies, but is from the earlier term ${T(term)}.`,
@@ -47,9 +48,17 @@ export const COMMITMENT_SENTENCES = {
   applies: ({ index, command, members }, me) => {
     const headline = say`${S(me)} applies entry ${index}`;
     if (members !== undefined)
-      return solid('AP-1', headline, say`It names the members ${configurationText(members)}, and changes no data.`);
-    if (command === '') return solid('AP-1', headline, say`It is a no-op, so it changes nothing.`);
-    return solid('AP-1', say`${S(me)} applies ${commandName(command)}`, say`Its commitIndex covers entry ${index}.`);
+      return solidMarkSentence(
+        'AP-1',
+        headline,
+        say`It names the members ${configurationText(members)}, and changes no data.`,
+      );
+    if (command === '') return solidMarkSentence('AP-1', headline, say`It is a no-op, so it changes nothing.`);
+    return solidMarkSentence(
+      'AP-1',
+      say`${S(me)} applies ${commandName(command)}`,
+      say`Its commitIndex covers entry ${index}.`,
+    );
   },
 } satisfies Partial<SentenceWriters>;
 
@@ -76,7 +85,7 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
       ...template(
         ['index', 'copies', 'needed', 'outgoing'],
         (me, index, copies, needed, outgoing) =>
-          say`${S(me)} counts ${copies} of ${needed} needed copies of entry ${index} at the ${groupNamed(outgoing)} members. Not yet.`,
+          say`${S(me)} counts ${copies} of ${needed} needed copies of entry ${index} at the ${oldOrNewLabel(outgoing)} members. Not yet.`,
       ),
       ...template(
         ['index', 'copies', 'needed', 'term', 'currentTerm'],

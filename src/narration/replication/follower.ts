@@ -2,13 +2,13 @@
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import { plural } from '../../sim/util/english.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
-import { entries, OLD_TERM_REASON, RULE_IS_OFF, soItRefuses } from '../core/phrases.ts';
+import { entries, OLD_TERM_REASON, RULE_IS_OFF, rejectionConclusionText } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const FOLLOWER_SENTENCES = {
   hearsHeartbeat: ({ leader, term, untimed }, me) =>
-    solid(
+    solidMarkSentence(
       'AE-6',
       say`${S(me)} hears ${S(leader)}`,
       untimed
@@ -16,7 +16,7 @@ export const FOLLOWER_SENTENCES = {
         : say`${S(leader)} leads term ${T(term)}, so the timer starts anew.`,
     ),
   stores: ({ first, last }, me) =>
-    solid(
+    solidMarkSentence(
       'AE-4',
       say`${S(me)} stores ${entries(first, last)}`,
       first === 1
@@ -24,25 +24,25 @@ export const FOLLOWER_SENTENCES = {
         : say`Entry ${first - 1} matches, so ${entries(first, last)} can follow.`,
     ),
   hasAlready: ({ last }, me) =>
-    solid(
+    solidMarkSentence(
       'AE-8',
       say`${S(me)} adds nothing to its log`,
       last === 0 ? say`The append brings no entry.` : say`It has everything up to ${last} already.`,
     ),
   refusesEntries: (h, me, { reasonFor }) =>
-    hollow(
+    hollowMarkSentence(
       h.rule,
       say`${S(me)} refuses the ${h.rule === 'SN-4' ? 'snapshot' : 'append'} from ${S(h.leader)}`,
       reasonFor(h, h.leader),
     ),
   removes: ({ first, last, terms }, me) =>
-    solid(
+    solidMarkSentence(
       'AE-3',
       say`${S(me)} removes its ${entries(first, last)}`,
       say`Entry ${first} of term ${T(terms[0] ?? 0)} conflicts with what the leader sends.`,
     ),
   learnsCommit: ({ first, last, leader }, me) =>
-    solid(
+    solidMarkSentence(
       'AE-5',
       say`${S(me)} learns that ${entries(first, last)} ${plural(last - first + 1, 'is', 'are')} committed`,
       say`${S(leader)} says so, and its message fits the log.`,
@@ -97,8 +97,8 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
     ],
     refused: template(['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'], (me, index, term, ownTerm, ownLast) =>
       index > ownLast
-        ? say`Entry ${index} must be of term ${T(term)}, but ${S(me)}'s log ${ownLast === 0 ? 'is empty' : say`ends at ${ownLast}`}. ${soItRefuses(me)}`
-        : say`Entry ${index} must be of term ${T(term)}, but ${S(me)}'s is of term ${T(ownTerm)}. ${soItRefuses(me)}`,
+        ? say`Entry ${index} must be of term ${T(term)}, but ${S(me)}'s log ${ownLast === 0 ? 'is empty' : say`ends at ${ownLast}`}. ${rejectionConclusionText(me)}`
+        : say`Entry ${index} must be of term ${T(term)}, but ${S(me)}'s is of term ${T(ownTerm)}. ${rejectionConclusionText(me)}`,
     ),
     reason: template(['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'], (_, index, term, ownTerm, ownLast) =>
       index > ownLast

@@ -2,22 +2,27 @@
 import { S, say, T } from '../core/parts.ts';
 import { entries } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { type SentenceWriters, solid } from '../core/sentence.ts';
+import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const LEADER_SENTENCES = {
   sendsHeartbeats: ({ term, entries: carried, alone }, me) => {
     const rule = carried === 0 ? 'AE-6' : 'LR-3';
-    if (alone) return solid(rule, say`${S(me)} still leads`, say`It is the only server, so there is nobody to tell.`);
+    if (alone)
+      return solidMarkSentence(
+        rule,
+        say`${S(me)} still leads`,
+        say`It is the only server, so there is nobody to tell.`,
+      );
     return carried === 0
-      ? solid(
+      ? solidMarkSentence(
           rule,
           say`${S(me)} tells everyone it still leads`,
           say`Heartbeats of term ${T(term)} restart the followers' election timers.`,
         )
-      : solid(rule, say`${S(me)} sends entries again`, say`Some servers have not confirmed them yet.`);
+      : solidMarkSentence(rule, say`${S(me)} sends entries again`, say`Some servers have not confirmed them yet.`);
   },
   stepsBack: ({ follower, nextIndex, was }, me, { fired }) =>
-    solid(
+    solidMarkSentence(
       fired.some(({ rule }) => rule === 'LR-6') ? 'LR-6' : 'LR-5',
       say`${S(me)} steps back to entry ${nextIndex} for ${S(follower)}`,
       say`${S(follower)} could not build on entry ${was - 1}.`,

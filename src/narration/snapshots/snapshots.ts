@@ -3,13 +3,13 @@ import type { Index } from '../../raft/core/types.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
 import { OLD_TERM_REASON, RULE_IS_OFF } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
-import { hollow, type SentenceWriters, solid } from '../core/sentence.ts';
+import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 const covered = (last: Index): RichText => (last === 1 ? say`entry 1` : say`entries 1 to ${last}`);
 
 export const SNAPSHOT_SENTENCES = {
   compacts: ({ last }, me) =>
-    solid(
+    solidMarkSentence(
       'SN-1',
       say`${S(me)} takes a snapshot of ${covered(last)}`,
       last === 1
@@ -19,24 +19,24 @@ export const SNAPSHOT_SENTENCES = {
   // The follower may already have entry `next`, if the leader has not received its response.
   sendsPart: ({ to, next, last, part, of, again }, me) =>
     part === 1 && !again
-      ? solid(
+      ? solidMarkSentence(
           'SN-3',
           say`${S(me)} sends ${S(to)} a snapshot`,
           say`Entry ${next} would come next, but ${S(me)} has dropped it. The snapshot covers ${covered(last)}.`,
         )
-      : solid(
+      : solidMarkSentence(
           'SN-5',
           say`${S(me)} sends ${S(to)} part ${part} of ${of} of its snapshot`,
           again ? say`${S(me)} has heard no answer to it, so it goes again.` : say`The part before it has arrived.`,
         ),
   takesPart: ({ leader, part }, me) =>
-    solid(
+    solidMarkSentence(
       'SN-5',
       say`${S(me)} gets part ${part} of the snapshot of ${S(leader)}`,
       say`Its log stays as it is until the last part is there.`,
     ),
   installs: ({ last, removed }, me) =>
-    solid(
+    solidMarkSentence(
       'SN-8',
       say`${S(me)} installs the snapshot up to entry ${last}`,
       removed === 0
@@ -44,7 +44,7 @@ export const SNAPSHOT_SENTENCES = {
         : say`All its parts are there. They take the place of the old log.`,
     ),
   needsNoSnapshot: ({ leader, last, rule }, me) =>
-    hollow(
+    hollowMarkSentence(
       rule,
       say`${S(me)} needs no snapshot from ${S(leader)}`,
       rule === 'SN-7'

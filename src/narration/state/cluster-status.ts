@@ -16,7 +16,7 @@ import {
   isolationReason as whyAloneIn,
 } from '../../sim/analysis/reachability.ts';
 import {
-  agreementAt,
+  quorumStatusForServer,
   type ClusterView,
   isRuleOff,
   configurationKnownTo,
@@ -32,11 +32,11 @@ function networkOf(view: Situation): Connectivity {
   return {
     servers: serversOf(view),
     isCut: (from, to) => cuts.has(`${from} ${to}`),
-    isEnough: (server, agreed) => hasQuorum(agreementAt(view, server, agreed)),
+    isEnough: (server, agreed) => hasQuorum(quorumStatusForServer(view, server, agreed)),
   };
 }
 
-export const reachOf = (view: Situation, id: ServerId): Reachability => reachIn(networkOf(view), id);
+export const serverReachability = (view: Situation, id: ServerId): Reachability => reachIn(networkOf(view), id);
 
 /** What keeps a leader from committing anything new; what it has heard already may still complete an older commit. */
 export const whyLeaderIsIsolated = (view: Situation, leader: ServerView): IsolationReason =>
@@ -54,12 +54,13 @@ export const hasMajority = (view: Situation): boolean => hasMajorityIn(networkOf
 
 /** Whether a server is a voter in its own configuration and reaches a majority of it that would vote for it (§5.4.1). */
 export function canWin(view: Situation, { id, lastTerm, lastIndex }: ServerView): boolean {
-  const voters = reachOf(view, id).back.filter((other) => {
+  const voters = serverReachability(view, id).back.filter((other) => {
     const voter = view.servers[other]!;
     return rules.upToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex);
   });
   return (
-    allVotersIn(configurationKnownTo(view, id).configuration).includes(id) && hasQuorum(agreementAt(view, id, voters))
+    allVotersIn(configurationKnownTo(view, id).configuration).includes(id) &&
+    hasQuorum(quorumStatusForServer(view, id, voters))
   );
 }
 
@@ -99,7 +100,7 @@ export function progressOfLeader(view: Situation, leader: ServerView): CommitPro
   return commitProgressOf({
     ...leader,
     termAt: (index) => termOf(view.logs, leader.id, index),
-    copiesAt: (index) => agreementAt(view, leader.id, holdersAt(view, leader.id, index)),
+    copiesAt: (index) => quorumStatusForServer(view, leader.id, holdersAt(view, leader.id, index)),
     anyTerm: isRuleOff(view, 'commitsByCount'),
   });
 }

@@ -154,14 +154,14 @@ export const quorumOf = ({ size, members, unsafe = [] }: Pick<ClusterView, 'size
   rulesWith(unsafe).quorum((members?.now ?? everybody(size)).voters);
 
 /** How far these servers are enough to decide something with server `id`, by the members that it goes by. */
-export const agreementAt = (
+export const quorumStatusForServer = (
   view: Pick<ClusterView, 'size' | 'members' | 'unsafe'>,
   id: ServerId,
   agreed: readonly ServerId[],
 ): QuorumStatus =>
   quorumStatusOf(rulesWith(view.unsafe ?? []), configurationKnownTo(view, id).configuration, id, agreed);
 /** The same for the cluster as a whole. */
-export const agreementNow = (
+export const quorumStatusForCluster = (
   { members, size, unsafe = [] }: Pick<ClusterView, 'size' | 'members' | 'unsafe'>,
   agreed: readonly ServerId[],
 ): QuorumStatus => quorumStatusOf(rulesWith(unsafe), members?.now ?? everybody(size), NOBODY, agreed);

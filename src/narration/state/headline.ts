@@ -13,10 +13,10 @@ import { membershipActivityOf } from './membership-headline.ts';
 import { rivalsBlockedBy, leaderActivityOf } from './leader-activity.ts';
 import { plainText, type RichText, say } from '../core/parts.ts';
 import { STATE_TEXT, type StateMessages } from './state-text.ts';
-import { isBehind, leaderOf, progressOfLeader, reachOf, whyLeaderIsIsolated } from './cluster-status.ts';
+import { isBehind, leaderOf, progressOfLeader, serverReachability, whyLeaderIsIsolated } from './cluster-status.ts';
 import {
-  agreementAt,
-  agreementNow,
+  quorumStatusForServer,
+  quorumStatusForCluster,
   type ClusterView,
   isCut,
   isRuleOff,
@@ -104,7 +104,7 @@ function sceneOf(view: ClusterView): Scene {
   const up = all.filter(({ status }) => status === 'up');
   const byTerm = (role: ServerView['role']) =>
     up.filter((server) => server.role === role).sort((a, b) => b.currentTerm - a.currentTerm || a.id - b.id);
-  const reach = ({ id }: ServerView) => agreementAt(view, id, reachOf(view, id).back);
+  const reach = ({ id }: ServerView) => quorumStatusForServer(view, id, serverReachability(view, id).back);
   return {
     votesAreFinal: !isRuleOff(view, 'votesTwice', 'forgetsVote', 'forgetsTerm', 'countsLateVotes'),
     all,
@@ -140,7 +140,7 @@ function mayStillWin(view: ClusterView, { id, currentTerm, votes }: ServerView):
   const possible = serversOf(view).filter(
     (voter) => votes[voter.id] === 1 || isFlying('voteGranted', voter.id, id) || canGive(voter),
   );
-  return hasQuorum(agreementAt(view, id, idsOf(possible)));
+  return hasQuorum(quorumStatusForServer(view, id, idsOf(possible)));
 }
 
 const headline = (term: Term, text: RichText, support: RichText): Headline => ({
@@ -172,7 +172,7 @@ function misled({ verdict }: ClusterView, { highest }: Scene): Headline | undefi
 function noMajority(view: ClusterView, scene: Scene, words: StateMessages): Headline | undefined {
   const { up, highest, leaders, candidates } = scene;
   if (candidates.some(scene.mayStillWin) || up.some(scene.isHeard)) return undefined;
-  const running = agreementNow(view, idsOf(up));
+  const running = quorumStatusForCluster(view, idsOf(up));
   const text = hasQuorum(running) ? words.fewLinks : words.fewServers(running, view.size);
   const [leader] = leaders;
   const support = leader === undefined ? words.nobodyCanWin : words.nobodyCanWinBut(leader.id, leader.currentTerm);
@@ -207,10 +207,10 @@ function election(view: ClusterView, scene: Scene, words: StateMessages): Headli
     );
   const asks = hasAsked(first!) ? words.asks(first!.id) : words.wantsVotes(first!.id);
   if (able.length === 0) return headline(term, asks, howFar(view, scene, first!, words));
-  const votes = agreementAt(view, first!.id, votersFor(first!));
+  const votes = quorumStatusForServer(view, first!.id, votersFor(first!));
   const asked = allVotersIn(configurationKnownTo(view, first!.id).configuration);
   const refused = asked.filter((id) => first!.votes[id] === 2);
-  const left = agreementAt(
+  const left = quorumStatusForServer(
     view,
     first!.id,
     asked.filter((id) => !refused.includes(id)),
@@ -241,13 +241,15 @@ function isSplit(view: ClusterView, { all, highest, candidates, votesAreFinal }:
   if (term !== highest || !votesAreFinal || all.some(({ lastTerm }) => lastTerm === term)) return false;
   const mayVote = (id: ServerId) =>
     all.filter((s) => s.currentTerm < term || s.votedFor === 0 || (s.currentTerm === term && s.votedFor === id));
-  return candidates.length > 0 && all.every(({ id }) => !hasQuorum(agreementAt(view, id, idsOf(mayVote(id)))));
+  return (
+    candidates.length > 0 && all.every(({ id }) => !hasQuorum(quorumStatusForServer(view, id, idsOf(mayVote(id)))))
+  );
 }
 
 /** How far the messages of a server get that can talk to too few, and whose answers do not get back. */
 function howFar(view: ClusterView, { all }: Scene, server: ServerView, words: StateMessages): RichText {
-  const { there, back } = reachOf(view, server.id);
-  const reached = agreementAt(view, server.id, there);
+  const { there, back } = serverReachability(view, server.id);
+  const reached = quorumStatusForServer(view, server.id, there);
   if (!hasQuorum(reached)) return words.reaches(reached, view.size);
   const { id, currentTerm, role, votes } = server;
   const mute = all.filter((other) => there.includes(other.id) && !back.includes(other.id));
@@ -318,7 +320,7 @@ function asking(view: ClusterView, { preCandidates }: Scene, words: StateMessage
   const [first] = preCandidates;
   if (first === undefined) return undefined;
   const ids = idsOf(preCandidates);
-  const votes = agreementAt(view, first.id, votersFor(first));
+  const votes = quorumStatusForServer(view, first.id, votersFor(first));
   const support = ids.length === 1 ? words.countsOn(votes, first.currentTerm + 1) : words.eachNeeds(votes);
   return headline(first.currentTerm, words.asksFirst(ids), support);
 }

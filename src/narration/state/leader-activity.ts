@@ -5,9 +5,9 @@
 import type { ServerId } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import type { RichText } from '../core/parts.ts';
-import { reachOf } from './cluster-status.ts';
+import { serverReachability } from './cluster-status.ts';
 import type { StateMessages } from './state-text.ts';
-import { agreementAt, type ClusterView, isCut, type ServerView, serversOf } from './cluster-view.ts';
+import { quorumStatusForServer, type ClusterView, isCut, type ServerView, serversOf } from './cluster-view.ts';
 
 export interface LeaderActivity {
   readonly text: RichText;
@@ -36,7 +36,7 @@ function snapshot(
   { id, lastIndex, snapshotIndex = 0, sending = [] }: ServerView,
   words: StateMessages,
 ) {
-  const near = reachOf(view, id).back;
+  const near = serverReachability(view, id).back;
   const behind = sending.filter(({ to, last }) => near.includes(to) && (view.servers[to]?.lastIndex ?? last) < last);
   const [first] = behind;
   if (first === undefined) return undefined;
@@ -59,7 +59,9 @@ function rivalry(view: ClusterView, { id, currentTerm }: ServerView, words: Stat
 const rivalsOf = (view: ClusterView): readonly ServerView[] =>
   serversOf(view).filter(
     ({ id, status, role }) =>
-      status === 'up' && /andidate$/.test(role) && hasQuorum(agreementAt(view, id, reachOf(view, id).back)),
+      status === 'up' &&
+      /andidate$/.test(role) &&
+      hasQuorum(quorumStatusForServer(view, id, serverReachability(view, id).back)),
   );
 
 /** Whom a leader keeps from being replaced although it can commit nothing itself, and who still hears it (scenario 18). */
@@ -79,9 +81,9 @@ const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.m
  */
 function isHeldBack(view: ClusterView, rival: ServerView): boolean {
   if (rival.role !== 'preCandidate' && view.network.options?.stickiness !== true) return false;
-  const near = reachOf(view, rival.id).back;
+  const near = serverReachability(view, rival.id).back;
   const may = serversOf(view).filter(({ id, role, hearsLeader = false }) => {
     return rival.votes[id] === 1 || (near.includes(id) && role !== 'leader' && !hearsLeader);
   });
-  return !hasQuorum(agreementAt(view, rival.id, idsOf(may)));
+  return !hasQuorum(quorumStatusForServer(view, rival.id, idsOf(may)));
 }

@@ -8,7 +8,7 @@ import { formatClock } from '../core/numbers.ts';
 import { type RichText, plainText, say } from '../core/parts.ts';
 import { STATE_TEXT } from './state-text.ts';
 import { whyLeaderIsIsolated } from './cluster-status.ts';
-import { agreementAt, type ClusterView, type ServerView, serversOf, votersFor } from './cluster-view.ts';
+import { quorumStatusForServer, type ClusterView, type ServerView, serversOf, votersFor } from './cluster-view.ts';
 
 /** JC-1: whose votes or answers are meant. */
 const ofGroup = (group: QuorumStatus['group']): string => (group === undefined ? '' : ` of the ${group} members`);
@@ -55,7 +55,7 @@ export function speakState(view: ClusterView, words: SpokenMessages = SPOKEN_TEX
   const [down, paused] = [idsOf('down'), idsOf('paused')];
   const { sides, cuts } = view.network;
   const { branch, behind = 0 } = view;
-  const votesFor = (server: ServerView) => agreementAt(view, server.id, votersFor(server));
+  const votesFor = (server: ServerView) => quorumStatusForServer(view, server.id, votersFor(server));
   const inFlight = view.messages.length + view.messagesLeftOut;
 
   return [
@@ -72,7 +72,7 @@ export function speakState(view: ClusterView, words: SpokenMessages = SPOKEN_TEX
         status === 'paused' ? 'is paused' : whyLeaderIsIsolated(view, server) === '' ? '' : 'can commit nothing new';
       return [
         words.leader(id, currentTerm, currentTerm < highest, but),
-        ...(heard ? [words.heard(id, agreementAt(view, id, heard))] : []),
+        ...(heard ? [words.heard(id, quorumStatusForServer(view, id, heard))] : []),
         ...(transferee === 0 ? [] : [words.handsOver(id, transferee)]),
         ...sending.map(({ to, part, of }) => words.sends(id, to, part, of)),
       ];

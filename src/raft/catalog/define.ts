@@ -21,20 +21,29 @@ export interface RuleEntry {
 }
 
 /* The worker needs the ids alone: what is marked so is left out where nobody reads it. */
-export const state = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
+export const defineStateRule = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
   entry('State', section, line, byConstruction);
-export const vote = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
-  entry('RequestVote', section, line, byConstruction);
-export const append = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
-  entry('AppendEntries', section, line, byConstruction);
-export const servers = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
+export const defineRequestVoteRule = /* @__NO_SIDE_EFFECTS__ */ (
+  section: string,
+  line: string,
+  byConstruction?: string,
+) => entry('RequestVote', section, line, byConstruction);
+export const defineAppendEntriesRule = /* @__NO_SIDE_EFFECTS__ */ (
+  section: string,
+  line: string,
+  byConstruction?: string,
+) => entry('AppendEntries', section, line, byConstruction);
+export const defineServerRule = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
   entry('Rules for servers', section, line, byConstruction);
 export const snapshot = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
   entry('InstallSnapshot', section, line, byConstruction);
 export const availability = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
   entry('Staying available', section, line, byConstruction);
-export const members = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
-  entry('Changing the members', section, line, byConstruction);
+export const defineMembershipRule = /* @__NO_SIDE_EFFECTS__ */ (
+  section: string,
+  line: string,
+  byConstruction?: string,
+) => entry('Changing the members', section, line, byConstruction);
 export const clients = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
   entry('Clients and reads', section, line, byConstruction);
 

@@ -1,13 +1,13 @@
 /** RI-5: a follower answers a read itself, once its leader has told it how far it must have applied (diss. §6.4). */
 import { sendAfterTermWrite } from '../core/durability.ts';
-import { actedOn, refused } from '../core/reports.ts';
+import { actedReportWithFacts, rejectedReport } from '../core/reports.ts';
 import { type ReadIndexRequest, readIndexRequest, type ReadIndexResponse } from '../core/messages.ts';
 import { enqueueRead, beginReadIndex, waitingReadsOf, rejectRead } from './read-index.ts';
 import { changeReads, report, type Turn } from '../core/turn.ts';
 import { NOBODY, type Options, type ServerId, type WaitingRead } from '../core/types.ts';
 
 export function requestReadIndex(turn: Turn, read: WaitingRead, options: Options): void {
-  report(turn, actedOn('RI-5', { leaderId: turn.server.volatile.leaderId }));
+  report(turn, actedReportWithFacts('RI-5', { leaderId: turn.server.volatile.leaderId }));
   sendRequest(turn, read, options);
   enqueueRead(turn, { ...read, waitsFor: 'leader' }, options);
 }
@@ -30,7 +30,7 @@ export function handleReadIndexRequest(
     beginReadIndex(turn, read, options);
     return;
   }
-  report(turn, refused('RI-5', { term, currentTerm }));
+  report(turn, rejectedReport('RI-5', { term, currentTerm }));
   rejectRead(turn, read, options);
 }
 
@@ -47,7 +47,7 @@ export function handleReadIndexResponse(turn: Turn, response: ReadIndexResponse,
   }
   const { lastApplied } = turn.server.volatile;
   const readIndex = Math.max(read.readIndex, response.readIndex);
-  if (lastApplied < readIndex) report(turn, refused('RI-4', { readIndex, lastApplied }));
+  if (lastApplied < readIndex) report(turn, rejectedReport('RI-4', { readIndex, lastApplied }));
   changeReads(turn, reads.with(place, { ...read, waitsFor: 'apply', readIndex }));
   // A question that this one has overtaken may be lost, and its read would wait for ever.
   const overtaken = reads.slice(0, place).findLast(({ waitsFor }) => waitsFor === 'leader');

@@ -5,7 +5,7 @@
 import { clientResponse } from '../core/client-responses.ts';
 import { redirectClient } from './requests.ts';
 import { sendAfterTermWrite } from '../core/durability.ts';
-import { actedOn, refused } from '../core/reports.ts';
+import { actedReportWithFacts, rejectedReport } from '../core/reports.ts';
 import { termAt } from '../core/log.ts';
 import { readIndexResponse } from '../core/messages.ts';
 import { replicate } from '../replication/leader.ts';
@@ -25,7 +25,7 @@ export const knowsCommitIndex = ({ persistent, volatile }: Server, { rules }: Op
 export function beginReadIndex(turn: Turn, read: WaitingRead, options: Options): void {
   const { persistent, volatile } = turn.server;
   if (!knowsCommitIndex(turn.server, options)) {
-    report(turn, refused('RI-1', { currentTerm: persistent.currentTerm, commitIndex: volatile.commitIndex }));
+    report(turn, rejectedReport('RI-1', { currentTerm: persistent.currentTerm, commitIndex: volatile.commitIndex }));
   }
   enqueueRead(turn, { ...read, waitsFor: 'commit' }, options);
 }
@@ -68,7 +68,7 @@ function awaitCommit(turn: Turn, read: WaitingRead, options: Options): WaitingRe
   if (!knowsCommitIndex(turn.server, options)) return read;
   const readIndex = Math.max(read.readIndex, turn.server.volatile.commitIndex);
   const round = roundsOf(turn.server).round + 1;
-  report(turn, actedOn('RI-2', { readIndex, round }));
+  report(turn, actedReportWithFacts('RI-2', { readIndex, round }));
   return awaitRound(turn, { ...read, waitsFor: 'round', readIndex, round }, options);
 }
 
@@ -77,7 +77,7 @@ function awaitRound(turn: Turn, read: WaitingRead, options: Options): WaitingRea
   const { request, follower, readIndex, round } = read;
   const { agreed, needed } = countRound(turn.server, round, options);
   if (!options.rules.stillLeads(agreed, needed)) return read;
-  report(turn, actedOn('RI-3', { round, heard: agreed, needed }));
+  report(turn, actedReportWithFacts('RI-3', { round, heard: agreed, needed }));
   if (follower === NOBODY) return awaitApply(turn, { ...read, waitsFor: 'apply' });
   sendAfterTermWrite(
     turn,
@@ -93,7 +93,7 @@ function awaitApply(turn: Turn, read: WaitingRead): WaitingRead | null {
   const { request, readIndex } = read;
   const { lastApplied } = turn.server.volatile;
   if (lastApplied < readIndex) return read;
-  if (readIndex > 0) report(turn, actedOn('RI-4', { readIndex, lastApplied }));
+  if (readIndex > 0) report(turn, actedReportWithFacts('RI-4', { readIndex, lastApplied }));
   emit(turn, clientResponse(request, { status: 'read', index: lastApplied }));
   return null;
 }

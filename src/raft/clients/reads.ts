@@ -1,6 +1,6 @@
 /** A read arrives that is to get by without an entry (§8, diss. §6.4). Its way decides what it must wait for. */
 import { redirectClient } from './requests.ts';
-import { actedOn, type Fired, refused } from '../core/reports.ts';
+import { actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { requestReadIndex } from './follower-reads.ts';
 import { enqueueRead, beginReadIndex, knowsCommitIndex } from './read-index.ts';
 import { roundsOf, usesLeases } from '../replication/heartbeat-rounds.ts';
@@ -15,7 +15,7 @@ export function handleRead(turn: Turn, request: RequestId, way: ReadMode, seen: 
     if (way === 'follower' && leaderId !== NOBODY) requestReadIndex(turn, asked, options);
     else redirectClient(turn, request, 'CL-1');
   } else if (way === 'any' || way === 'leader' || (way === 'lease' && holdsLease(turn, options))) {
-    if (seen > lastApplied) report(turn, refused('RI-6', { seen, lastApplied }));
+    if (seen > lastApplied) report(turn, rejectedReport('RI-6', { seen, lastApplied }));
     enqueueRead(turn, asked, options);
   } else {
     beginReadIndex(turn, asked, options);
@@ -26,16 +26,16 @@ export function handleRead(turn: Turn, request: RequestId, way: ReadMode, seen: 
 function holdsLease(turn: Turn, options: Options): boolean {
   const { server, clock } = turn;
   if (clock === undefined || !usesLeases(options)) {
-    report(turn, refused('LL-2', { leases: Number(options.leases === true) }));
+    report(turn, rejectedReport('LL-2', { leases: Number(options.leases === true) }));
     return false;
   }
   if (!knowsCommitIndex(server, options)) {
-    report(turn, refused('LL-3', { currentTerm: server.persistent.currentTerm }));
+    report(turn, rejectedReport('LL-3', { currentTerm: server.persistent.currentTerm }));
     return false;
   }
   const facts = { now: clock.now, leaseUntil: roundsOf(server).leaseUntil };
   const holds = facts.now < facts.leaseUntil;
-  report(turn, holds ? actedOn('LL-3', facts) : refused('LL-1', facts));
+  report(turn, holds ? actedReportWithFacts('LL-3', facts) : rejectedReport('LL-1', facts));
   return holds;
 }
 

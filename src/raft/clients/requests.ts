@@ -3,15 +3,15 @@ import { clientResponse, respondToApplied } from '../core/client-responses.ts';
 import { rejectsCommandDuringTransfer } from '../elections/leadership-transfer.ts';
 import { countOwnCopy } from '../replication/commitment.ts';
 import { changeLog } from '../core/durability.ts';
-import { acted, refused } from '../core/reports.ts';
+import { actedReport, rejectedReport } from '../core/reports.ts';
 import { append, lastIndex } from '../core/log.ts';
 import { replicate } from '../replication/leader.ts';
 import { leaderRoleOf } from '../core/state.ts';
 import { changeRole, emit, report, type Turn } from '../core/turn.ts';
 import { type Command, NOBODY, type Options, type RequestId } from '../core/types.ts';
 
-const APPENDED = acted('LR-1');
-const REDIRECTED = acted('AE-9');
+const APPENDED = actedReport('LR-1');
+const REDIRECTED = actedReport('AE-9');
 
 /** LR-1: the leader appends the command to its log and sends it on; the answer waits until it is applied (LR-2). */
 export function handleClientRequest(turn: Turn, request: RequestId, command: Command, options: Options): void {
@@ -39,7 +39,7 @@ export function handleClientRequest(turn: Turn, request: RequestId, command: Com
 /** Not the leader. The hint may be wrong, or nobody (EL-8); redirects are all that leaderId is good for (AE-9). */
 export function redirectClient(turn: Turn, request: RequestId, rule: 'LR-1' | 'CL-1'): void {
   const { leaderId } = turn.server.volatile;
-  report(turn, refused(rule, { leaderId }));
+  report(turn, rejectedReport(rule, { leaderId }));
   if (leaderId !== NOBODY) report(turn, REDIRECTED);
   emit(turn, clientResponse(request, { status: 'notLeader', leaderId }));
 }

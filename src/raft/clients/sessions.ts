@@ -3,7 +3,7 @@
  * it calls these functions as it applies entries, and keeps the sessions in its snapshots (CL-6). A check at the leader's
  * door would not do, since the first copy may lie in the log of another server.
  */
-import { actedOn, type Fired, refused } from '../core/reports.ts';
+import { actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import type { Command, Index } from '../core/types.ts';
 
 /** What a client with a session adds to each command. */
@@ -43,8 +43,8 @@ export function serialOf({ clientId, sequenceNum, firstUnanswered }: Command): S
  */
 export function registerClient(sessions: Sessions, index: Index, most: number): SessionStep {
   const all = [...sessions, { clientId: index, firstUnanswered: 1, responses: [] }];
-  const expiries = all.slice(0, -most).flatMap(({ clientId }) => actedOn('CL-5', { clientId, most }));
-  const fired = [...actedOn('CL-2', { clientId: index }), ...expiries];
+  const expiries = all.slice(0, -most).flatMap(({ clientId }) => actedReportWithFacts('CL-5', { clientId, most }));
+  const fired = [...actedReportWithFacts('CL-2', { clientId: index }), ...expiries];
   return { sessions: all.slice(-most), outcome: 'executed', response: String(index), fired };
 }
 
@@ -57,7 +57,7 @@ export function executeOnce(sessions: Sessions, serial: Serial, execute: () => s
   const facts = { clientId, sequenceNum };
   const session = sessions.find((one) => one.clientId === clientId);
   if (session === undefined || sequenceNum < session.firstUnanswered) {
-    return { sessions, outcome: 'expired', response: '', fired: refused(session ? 'CL-7' : 'CL-4', facts) };
+    return { sessions, outcome: 'expired', response: '', fired: rejectedReport(session ? 'CL-7' : 'CL-4', facts) };
   }
   const stored = session.responses.find((one) => one.sequenceNum === sequenceNum);
   const response = stored?.response ?? execute();
@@ -68,7 +68,7 @@ export function executeOnce(sessions: Sessions, serial: Serial, execute: () => s
     sessions: [...sessions.filter((one) => one !== session), { clientId, firstUnanswered, responses }],
     outcome: stored ? 'repeated' : 'executed',
     response,
-    fired: stored ? refused('CL-3', facts) : actedOn('CL-3', facts),
+    fired: stored ? rejectedReport('CL-3', facts) : actedReportWithFacts('CL-3', facts),
   };
 }
 

@@ -1,10 +1,10 @@
 /** What clients are told about the commands that a leader took. */
-import { acted } from './reports.ts';
+import { actedReport } from './reports.ts';
 import { leaderRoleOf } from './state.ts';
 import { changeRole, emit, report, type Turn } from './turn.ts';
 import type { Answer, Effect, Options, PendingRequest, RequestId } from './types.ts';
 
-const ANSWERED = acted('LR-2');
+const ANSWERED = actedReport('LR-2');
 const UNKNOWN: Answer = { status: 'unknown' };
 export const NO_PENDING_REQUESTS: readonly PendingRequest[] = [];
 

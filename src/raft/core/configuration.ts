@@ -21,7 +21,7 @@ export function configurationOf(server: Server, options: Options): Configuration
 }
 
 /** The entry that says what a server goes by; 0 where it began so, a snapshot's last entry where that says it. */
-export const inForceSince = (server: Server, options: Options): Index =>
+export const activeConfigurationIndex = (server: Server, options: Options): Index =>
   (changeInForce(server, options) ?? server.persistent.log.base).index;
 
 function changeInForce({ persistent: { log }, volatile }: Server, { membersAtApply }: Options): Entry | null {

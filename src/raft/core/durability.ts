@@ -3,16 +3,16 @@
  * server never stops for its disk: it goes on in memory, and its messages wait. Writes are numbered and complete in
  * order, so one number says how far the disk has come.
  */
-import { acted } from './reports.ts';
+import { actedReport } from './reports.ts';
 import { lastIndex, type Log } from './log.ts';
 import { persistentOf, serverOf, volatileOf, writesOf } from './state.ts';
 import { emit, report, type Turn } from './turn.ts';
 import type { Message } from './messages.ts';
 import type { Effect, Options, Persistent, ServerId, Step, Term, WriteId } from './types.ts';
 
-const TERM_FIRST = acted('PS-1');
-const VOTE_FIRST = acted('RV-4');
-const LOG_FIRST = acted('PS-3');
+const TERM_FIRST = actedReport('PS-1');
+const VOTE_FIRST = actedReport('RV-4');
+const LOG_FIRST = actedReport('PS-3');
 
 /** Changes currentTerm or votedFor, and has the disk write them (PS-1, PS-2). */
 export function changeTerm(turn: Turn, currentTerm: Term, votedFor: ServerId): void {

@@ -48,7 +48,7 @@ export const hasQuorum = ({ agreed, needed }: Pick<QuorumCount, 'agreed' | 'need
 export type QuorumGroups = readonly (readonly ServerId[])[];
 
 /** CM-1, JC-1: the highest index above `commitIndex` that a majority of every group holds; else `commitIndex`. */
-export function agreedByAll(
+export function agreedIndexOfAllGroups(
   matchIndex: ServerSlots,
   groups: QuorumGroups,
   commitIndex: Index,

@@ -2,7 +2,7 @@
 import { NO_PENDING_REQUESTS } from '../core/client-responses.ts';
 import { configurationOf, allVotersIn, membersOf, union } from '../core/configuration.ts';
 import { changeLog, changeTerm, sendAfterTermWrite } from '../core/durability.ts';
-import { acted, actedOn, refused } from '../core/reports.ts';
+import { actedReport, actedReportWithFacts, rejectedReport } from '../core/reports.ts';
 import { append, lastIndex, lastTerm, NOOP } from '../core/log.ts';
 import { requestVoteRequest, type RequestVoteRequest, type RequestVoteResponse } from '../core/messages.ts';
 import { countVotes, hasQuorum, withGroup } from '../core/quorum.ts';
@@ -13,11 +13,11 @@ import { CLEAR_ELECTION_TIMER, SET_ELECTION_TIMER } from '../core/timers.ts';
 import { changeLeaderId, changeRole, emit, report, type Turn } from '../core/turn.ts';
 import type { Options, Server, ServerId } from '../core/types.ts';
 
-const STARTED = acted('EL-1');
-const STARTED_AGAIN = acted('EL-4');
-const TIMER_DRAWN = acted('EL-2');
-const LEADING = acted('EL-5');
-const NOOP_APPENDED = acted('EL-6');
+const STARTED = actedReport('EL-1');
+const STARTED_AGAIN = actedReport('EL-4');
+const TIMER_DRAWN = actedReport('EL-2');
+const LEADING = actedReport('EL-5');
+const NOOP_APPENDED = actedReport('EL-6');
 
 /**
  * EL-1, EL-4: a new term, a vote for itself, a fresh timer. Nobody was heard of for an election timeout, or the leader
@@ -29,14 +29,14 @@ export function campaign(turn: Turn, options: Options, transfer: boolean): void 
   report(turn, volatile.role.name === 'candidate' ? STARTED_AGAIN : STARTED);
   changeTerm(turn, rules.campaignTerm(persistent.currentTerm), id);
   forgetLeader(turn, options);
-  changeRole(turn, candidateOf(emptyBallots(turn.server, options)));
+  changeRole(turn, candidateOf(emptyVoteSlots(turn.server, options)));
   startElectionTimer(turn);
   requestVote(turn, options, transfer);
   countOwnVote(turn, options);
 }
 
 /** One slot for each whose vote counts, and for the candidate, which may have been removed (MC-10). */
-export const emptyBallots = (server: Server, options: Options): readonly number[] =>
+export const emptyVoteSlots = (server: Server, options: Options): readonly number[] =>
   slotsFor(union(allVotersIn(configurationOf(server, options)), [server.id]), 0);
 
 /** EL-2: two that ask at the same time will hardly ask together again. */
@@ -93,10 +93,10 @@ function countVote(turn: Turn, from: ServerId, granted: boolean, options: Option
   const count = countVotes(ballots, groups, id, rules);
   const facts = withGroup({ votes: count.agreed, needed: count.needed }, groups, count);
   if (!hasQuorum(count)) {
-    report(turn, refused('EL-3', facts));
+    report(turn, rejectedReport('EL-3', facts));
     return;
   }
-  report(turn, actedOn('EL-3', facts));
+  report(turn, actedReportWithFacts('EL-3', facts));
   becomeLeader(turn, options);
 }
 

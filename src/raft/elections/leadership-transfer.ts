@@ -2,7 +2,7 @@
 import { configurationOf, isVoterIn } from '../core/configuration.ts';
 import { canCampaign } from '../roles/election-timer.ts';
 import { campaign } from './candidate.ts';
-import { acted, actedOn, refused } from '../core/reports.ts';
+import { actedReport, actedReportWithFacts, rejectedReport } from '../core/reports.ts';
 import { sendTimeoutNow } from '../replication/timeout-now.ts';
 import { lastIndex } from '../core/log.ts';
 import type { TimeoutNowRequest } from '../core/messages.ts';
@@ -12,7 +12,7 @@ import { SET_ELECTION_TIMER } from '../core/timers.ts';
 import { changeRole, emit, report, type Turn } from '../core/turn.ts';
 import { type Leader, NOBODY, type Options, type ServerId } from '../core/types.ts';
 
-const TIMEOUT_NOW_RECEIVED = acted('LT-3');
+const TIMEOUT_NOW_RECEIVED = actedReport('LT-3');
 
 /**
  * LT-1, LT-2: takes no more commands, and brings the log of its successor level. Naming another server takes back what was
@@ -23,15 +23,15 @@ export function transferLeadership(turn: Turn, to: ServerId, options: Options): 
   const { role, leaderId } = volatile;
   const isVoter = isVoterIn(configurationOf(turn.server, options), to);
   if (role.name !== 'leader' || !isVoter || to === extrasIn(role).transferee) {
-    report(turn, refused('LT-1', { transferee: to, leaderId }));
+    report(turn, rejectedReport('LT-1', { transferee: to, leaderId }));
     return;
   }
   const former = extrasIn(role).transferee === NOBODY ? role : abortTransfer(turn, role);
   if (to === id) {
-    report(turn, refused('LT-1', { transferee: to, leaderId }));
+    report(turn, rejectedReport('LT-1', { transferee: to, leaderId }));
     return;
   }
-  report(turn, actedOn('LT-1', { transferee: to }));
+  report(turn, actedReportWithFacts('LT-1', { transferee: to }));
   const leader = withTransferTarget(former, to);
   changeRole(turn, leader);
   emit(turn, SET_ELECTION_TIMER);
@@ -43,13 +43,13 @@ export function transferLeadership(turn: Turn, to: ServerId, options: Options): 
 export function rejectsCommandDuringTransfer(turn: Turn, leader: Leader, { rules }: Options): boolean {
   const { transferee } = extrasIn(leader);
   if (rules.takesCommandDuring(transferee)) return false;
-  report(turn, refused('LT-1', { transferee }));
+  report(turn, rejectedReport('LT-1', { transferee }));
   return true;
 }
 
 /** LT-4: nobody has taken over within an election timeout, or it was taken back: the leader goes on as before. */
 export function abortTransfer(turn: Turn, leader: Leader): Leader {
-  report(turn, actedOn('LT-4', { transferee: extrasIn(leader).transferee }));
+  report(turn, actedReportWithFacts('LT-4', { transferee: extrasIn(leader).transferee }));
   const leadsOn = withTransferTarget(leader, NOBODY);
   changeRole(turn, leadsOn);
   return leadsOn;
@@ -62,7 +62,7 @@ export function handleTimeoutNowRequest(turn: Turn, request: TimeoutNowRequest, 
   const { persistent, volatile } = turn.server;
   const mayLead = options.rules.leadsOnRequest(volatile.role.name) && canCampaign(turn.server, options);
   if (request.term !== persistent.currentTerm || !mayLead) {
-    report(turn, refused('LT-3', { term: request.term, currentTerm: persistent.currentTerm }));
+    report(turn, rejectedReport('LT-3', { term: request.term, currentTerm: persistent.currentTerm }));
     return;
   }
   report(turn, TIMEOUT_NOW_RECEIVED);

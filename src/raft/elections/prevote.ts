@@ -2,8 +2,8 @@
 import { configurationOf, allVotersIn } from '../core/configuration.ts';
 import { sendAfterTermWrite } from '../core/durability.ts';
 import { restartElectionTimer } from '../roles/election-timer.ts';
-import { campaign, startElectionTimer, emptyBallots } from './candidate.ts';
-import { acted, actedOn, refused } from '../core/reports.ts';
+import { campaign, startElectionTimer, emptyVoteSlots } from './candidate.ts';
+import { actedReport, actedReportWithFacts, rejectedReport } from '../core/reports.ts';
 import { lastIndex, lastTerm } from '../core/log.ts';
 import { clearLeaderContact, hasRecentLeaderContact } from '../roles/leader-stickiness.ts';
 import { preVoteRequest, preVoteResponse, type PreVoteRequest, type PreVoteResponse } from '../core/messages.ts';
@@ -14,8 +14,8 @@ import { changeLeaderId, changeRole, report, type Turn } from '../core/turn.ts';
 import { NOBODY, type Options, type ServerId } from '../core/types.ts';
 import { passesElectionRestriction } from './voter.ts';
 
-const ASKED = acted('PV-1');
-const TIMER_RESTARTED = acted('PV-4');
+const ASKED = actedReport('PV-1');
+const TIMER_RESTARTED = actedReport('PV-4');
 
 /**
  * PV-1: asks all others about the next term. Neither currentTerm nor votedFor changes, here or there; but whoever looks for
@@ -26,7 +26,7 @@ export function preCampaign(turn: Turn, options: Options): void {
   const { currentTerm, log } = persistent;
   report(turn, ASKED);
   clearLeaderContact(turn);
-  changeRole(turn, preCandidateOf(emptyBallots(turn.server, options)));
+  changeRole(turn, preCandidateOf(emptyVoteSlots(turn.server, options)));
   changeLeaderId(turn, NOBODY);
   startElectionTimer(turn);
   const request = preVoteRequest(options.rules.campaignTerm(currentTerm), id, lastIndex(log), lastTerm(log));
@@ -46,7 +46,7 @@ export function handlePreVoteRequest(turn: Turn, from: ServerId, request: PreVot
   }
   const { currentTerm } = turn.server.persistent;
   const term = granted ? rules.termOfPreVote(request.term, currentTerm) : currentTerm;
-  if (granted) report(turn, actedOn('PV-2', { term }));
+  if (granted) report(turn, actedReportWithFacts('PV-2', { term }));
   sendAfterTermWrite(turn, from, preVoteResponse(term, granted), options);
 }
 
@@ -56,15 +56,15 @@ function wouldVote(turn: Turn, request: PreVoteRequest, options: Options): boole
   const { leaderId } = turn.server.volatile;
   // An asker that lags behind asks about a term that has begun here, and may have its leader.
   if (hasRecentLeaderContact(turn.server) || (term === currentTerm && leaderId !== NOBODY)) {
-    report(turn, refused('PV-2', { leaderId, term }));
+    report(turn, rejectedReport('PV-2', { leaderId, term }));
     return false;
   }
   if (term < currentTerm) {
-    report(turn, refused('PV-2', { term, currentTerm }));
+    report(turn, rejectedReport('PV-2', { term, currentTerm }));
     return false;
   }
   if (term === currentTerm && !options.rules.mayVote(votedFor, candidateId)) {
-    report(turn, refused('PV-2', { term, votedFor }));
+    report(turn, rejectedReport('PV-2', { term, votedFor }));
     return false;
   }
   return passesElectionRestriction(turn, request, options);
@@ -94,9 +94,9 @@ function countPreVote(turn: Turn, from: ServerId, granted: boolean, options: Opt
   const count = countVotes(ballots, groups, id, rules);
   const facts = withGroup({ votes: count.agreed, needed: count.needed }, groups, count);
   if (!hasQuorum(count)) {
-    report(turn, refused('PV-4', facts));
+    report(turn, rejectedReport('PV-4', facts));
     return;
   }
-  report(turn, actedOn('PV-4', facts));
+  report(turn, actedReportWithFacts('PV-4', facts));
   campaign(turn, options, false);
 }

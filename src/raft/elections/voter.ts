@@ -4,16 +4,16 @@
  */
 import { changeTerm, sendAfterTermWrite, sendVote } from '../core/durability.ts';
 import { restartElectionTimer } from '../roles/election-timer.ts';
-import { acted, type Fired, refused } from '../core/reports.ts';
+import { actedReport, type Fired, rejectedReport } from '../core/reports.ts';
 import { lastIndex, lastTerm } from '../core/log.ts';
 import { requestVoteResponse, type RequestVoteRequest } from '../core/messages.ts';
 import { report, type Turn } from '../core/turn.ts';
 import type { Options, ServerId } from '../core/types.ts';
 
-const VOTE_FREE = acted('RV-2');
-const UP_TO_DATE = acted('RV-3');
-const TIMER_RESTARTED = acted('RV-5');
-const TIMER_RUNS_ON = refused('RV-5', {});
+const VOTE_FREE = actedReport('RV-2');
+const UP_TO_DATE = actedReport('RV-3');
+const TIMER_RESTARTED = actedReport('RV-5');
+const TIMER_RUNS_ON = rejectedReport('RV-5', {});
 
 export function handleRequestVoteRequest(
   turn: Turn,
@@ -44,11 +44,11 @@ function grantsVote(turn: Turn, request: RequestVoteRequest, options: Options): 
   const { term, candidateId } = request;
   const { currentTerm, votedFor } = turn.server.persistent;
   if (rules.refusesOldCandidate(term, currentTerm)) {
-    report(turn, refused('RV-1', { term, currentTerm }));
+    report(turn, rejectedReport('RV-1', { term, currentTerm }));
     return false;
   }
   if (!rules.mayVote(votedFor, candidateId)) {
-    report(turn, refused('RV-2', { votedFor, term: currentTerm }));
+    report(turn, rejectedReport('RV-2', { votedFor, term: currentTerm }));
     return false;
   }
   if (!passesElectionRestriction(turn, request, options)) return false;
@@ -67,7 +67,7 @@ export function passesElectionRestriction(
   const ownLastLogTerm = lastTerm(log);
   const ownLastLogIndex = lastIndex(log);
   if (rules.upToDate(lastLogTerm, lastLogIndex, ownLastLogTerm, ownLastLogIndex)) return true;
-  report(turn, refused('RV-3', { lastLogTerm, lastLogIndex, ownLastLogTerm, ownLastLogIndex }));
+  report(turn, rejectedReport('RV-3', { lastLogTerm, lastLogIndex, ownLastLogTerm, ownLastLogIndex }));
   return false;
 }
 

@@ -1,7 +1,7 @@
 /** Future voters first come level with the log, in rounds (diss. §4.2.1): a voter that lacks most of it would hold all up. */
 import { snapshotInFlightTo } from '../replication/snapshot-chunks.ts';
 import { membersOf } from '../core/configuration.ts';
-import { actedOn, type Fired, refused } from '../core/reports.ts';
+import { actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { lastIndex } from '../core/log.ts';
 import { sendAppendEntries } from '../replication/leader.ts';
 import { extrasIn, leaderRoleOf, slotsFor, withExtras, withSlots } from '../core/state.ts';
@@ -27,7 +27,7 @@ export function haveCaughtUp(turn: Turn, servers: readonly ServerId[], options: 
     else beginRound(turn, leader, catchUp.servers, catchUp.round + 1);
     return false;
   }
-  report(turn, actedOn('MC-7', { round: catchUp.round, upTo: catchUp.upTo }));
+  report(turn, actedReportWithFacts('MC-7', { round: catchUp.round, upTo: catchUp.upTo }));
   emit(turn, CLEAR_SILENCE_TIMER);
   changeRole(turn, withExtras(leader, { catchUp: { ...catchUp, isLevel: true } }));
   return true;
@@ -45,7 +45,7 @@ function begin(turn: Turn, leader: Leader, servers: readonly ServerId[], options
 
 function beginRound(turn: Turn, leader: Leader, servers: readonly ServerId[], round: number): void {
   const upTo = lastIndex(turn.server.persistent.log);
-  report(turn, refused('MC-7', { round, upTo }));
+  report(turn, rejectedReport('MC-7', { round, upTo }));
   emit(turn, SET_SILENCE_TIMER);
   const catchUp = { servers, round, upTo, isSlow: false, ...measure(leader, { servers, upTo }), isLevel: false };
   changeRole(turn, withExtras(leader, { catchUp }));
@@ -71,7 +71,7 @@ export function handleCatchUpTimeout(turn: Turn, leader: Leader, { rules }: Opti
 
 /** MC-7: nothing comes of this change, nor of those that were to follow: nobody is removed because another was to come (MC-14). */
 function giveUp(turn: Turn, leader: Leader, { round }: CatchUp): void {
-  report(turn, refused('MC-7', { round, givenUp: 1 }));
+  report(turn, rejectedReport('MC-7', { round, givenUp: 1 }));
   changeRole(turn, withExtras(leader, { changes: [], catchUp: null }));
 }
 

@@ -16,7 +16,7 @@ import {
   union,
 } from '../core/configuration.ts';
 import { changeLog } from '../core/durability.ts';
-import { acted, actedOn, type Fired, refused } from '../core/reports.ts';
+import { actedReport, actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { append, lastIndex, sameConfiguration, termAt } from '../core/log.ts';
 import { replicate } from '../replication/leader.ts';
 import { extrasIn, withExtras } from '../core/state.ts';
@@ -24,7 +24,7 @@ import { stepDown } from '../roles/terms.ts';
 import { changeRole, report, type Turn } from '../core/turn.ts';
 import { type Configuration, type Leader, NOBODY, type Options, type Server, type ServerId } from '../core/types.ts';
 
-const ASKED = acted('MC-6');
+const ASKED = actedReport('MC-6');
 
 /** MC-6: the leader notes what is wanted. It begins with it when the changes before are through. */
 export function changeMembership(
@@ -40,7 +40,7 @@ export function changeMembership(
     voters.length === 0 ||
     sameConfiguration(wanted, plannedConfiguration(turn.server, options))
   ) {
-    report(turn, refused('MC-6', { leaderId }));
+    report(turn, rejectedReport('MC-6', { leaderId }));
     return;
   }
   report(turn, ASKED);
@@ -70,7 +70,7 @@ export function continueChange(turn: Turn, options: Options): void {
   const index = changeIndexOf(persistent.log);
   // Removed, or a learner from now on (LN-3); JC-5: after a joint change when the new members have taken over.
   if (!isVoterIn(latest, id) && !rules.leadsOnRemoved(index, commitIndex)) {
-    report(turn, actedOn('MC-9', { index }));
+    report(turn, actedReportWithFacts('MC-9', { index }));
     // Where changes count once applied, the others still need this server until they hear that this one is committed.
     if (options.membersAtApply === true) replicate(turn, 0, options);
     stepDown(turn, options);
@@ -81,7 +81,7 @@ export function continueChange(turn: Turn, options: Options): void {
     // JC-4: also what an earlier leader has begun. MC-5 is not asked: whoever finishes the change makes the same members.
     if (transferee === NOBODY && rules.mayChangeAfter(index, commitIndex)) {
       appendConfiguration(turn, nextConfiguration(latest, latest, rules), options);
-      report(turn, actedOn('JC-2', { index: lastIndex(turn.server.persistent.log) }));
+      report(turn, actedReportWithFacts('JC-2', { index: lastIndex(turn.server.persistent.log) }));
     }
     return;
   }
@@ -99,7 +99,7 @@ function begin(turn: Turn, wanted: Configuration, options: Options): void {
   appendConfiguration(turn, next, options);
   const leader = turn.server.volatile.role as Leader;
   changeRole(turn, withExtras(leader, { changes: extrasIn(leader).changes.slice(1), catchUp: null }));
-  report(turn, actedOn(isJoint(next) ? 'JC-1' : 'MC-1', { index: lastIndex(turn.server.persistent.log) }));
+  report(turn, actedReportWithFacts(isJoint(next) ? 'JC-1' : 'MC-1', { index: lastIndex(turn.server.persistent.log) }));
 }
 
 /** MC-2: in force as soon as it is in the log. Whoever is no member any more is sent nothing from here on (MC-8). */
@@ -131,8 +131,8 @@ function reportWaiting(turn: Turn, options: Options): void {
   const { persistent, volatile } = turn.server;
   const rule = changeBlockerOf(turn.server, options);
   const { commitIndex } = volatile;
-  if (rule === 'MC-4') report(turn, refused('MC-4', { index: changeIndexOf(persistent.log), commitIndex }));
-  if (rule === 'MC-5') report(turn, refused('MC-5', { currentTerm: persistent.currentTerm, commitIndex }));
+  if (rule === 'MC-4') report(turn, rejectedReport('MC-4', { index: changeIndexOf(persistent.log), commitIndex }));
+  if (rule === 'MC-5') report(turn, rejectedReport('MC-5', { currentTerm: persistent.currentTerm, commitIndex }));
 }
 
 /** The entry that must be committed to lift a blocker: the latest configuration entry, or one from the leader's term. */

@@ -9,7 +9,7 @@ import {
 } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
-  asksVote,
+  requestVoteInput,
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
@@ -20,7 +20,7 @@ import {
   HEARTBEAT_TIMEOUT,
   leader,
   messagesOf,
-  sends,
+  appendEntriesInput,
   setsTimer,
 } from '../testing/servers.ts';
 
@@ -60,8 +60,8 @@ describe('servers and roles', () => {
   test('RO-1: a follower issues no request of its own; it answers requests', () => {
     const s1 = follower();
     expect(step(s1, HEARTBEAT_TIMEOUT, options)).toMatchObject({ server: s1, effects: [] });
-    expect(messagesOf(step(s1, asksVote(2, 1), options)).map((m) => m.type)).toEqual(['RequestVoteResponse']);
-    expect(messagesOf(step(s1, sends(2, 1, '', { first: 1 }), options)).map((m) => m.type)).toEqual([
+    expect(messagesOf(step(s1, requestVoteInput(2, 1), options)).map((m) => m.type)).toEqual(['RequestVoteResponse']);
+    expect(messagesOf(step(s1, appendEntriesInput(2, 1, '', { first: 1 }), options)).map((m) => m.type)).toEqual([
       'AppendEntriesResponse',
     ]);
   });
@@ -112,7 +112,7 @@ describe('terms', () => {
   });
 
   test('TM-4: a term far ahead is one more tick of the clock, however many were left out', () => {
-    const voteIn = (term: number) => step(follower({ term: 1 }), asksVote(2, term), options).server;
+    const voteIn = (term: number) => step(follower({ term: 1 }), requestVoteInput(2, term), options).server;
     const { persistent, volatile } = voteIn(100);
     expect(persistent).toEqual({ ...voteIn(2).persistent, currentTerm: 100 });
     expect(volatile.role).toEqual(voteIn(2).volatile.role);
@@ -173,13 +173,13 @@ describe('terms', () => {
   });
 
   test('RV-1, TM-2: a request for votes with a lower term is refused with the current term', () => {
-    const result = step(follower({ term: 5 }), asksVote(2, 4, '1 1 1'), options);
+    const result = step(follower({ term: 5 }), requestVoteInput(2, 4, '1 1 1'), options);
     expect(messagesOf(result)).toEqual([requestVoteResponse(5, false)]);
     expect(factsOf(result, 'RV-1')).toEqual({ term: 4, currentTerm: 5 });
   });
 
   test('AE-1, TM-2: entries with a lower term are refused with the current term, and name no conflict', () => {
-    const result = step(follower({ term: 5, log: '1' }), sends(2, 4, '1 1 4', { first: 3 }), options);
+    const result = step(follower({ term: 5, log: '1' }), appendEntriesInput(2, 4, '1 1 4', { first: 3 }), options);
     expect(messagesOf(result)).toEqual([appendEntriesResponse(5, false, 0, 2, 0, 0, true)]);
     expect(factsOf(result, 'AE-1')).toEqual({ term: 4, currentTerm: 5 });
   });
@@ -202,7 +202,7 @@ describe('terms', () => {
 
   test('EL-8: a new term has no known leader yet', () => {
     const s1 = follower({ term: 3, leaderId: 2 });
-    for (const input of [ELECTION_TIMEOUT, asksVote(3, 4)]) {
+    for (const input of [ELECTION_TIMEOUT, requestVoteInput(3, 4)]) {
       const result = step(s1, input, options);
       expect(result.server.volatile.leaderId).toBe(NOBODY);
       expect(firedOf(result)).toContain('EL-8');

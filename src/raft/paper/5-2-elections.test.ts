@@ -4,7 +4,7 @@ import { bootServer, defaultOptions, NOBODY, step } from '../index.ts';
 import { requestVoteRequest, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
-  asksVote,
+  requestVoteInput,
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
@@ -14,7 +14,7 @@ import {
   from,
   leader,
   messagesOf,
-  sends,
+  appendEntriesInput,
   setsTimer,
 } from '../testing/servers.ts';
 
@@ -31,20 +31,20 @@ test('RO-1: a server starts as a follower with a running election timer', () => 
 
 describe('staying a follower', () => {
   test('AE-2: whatever comes from the current leader restarts the timer, even if it does not fit', () => {
-    expect(setsTimer(step(follower(), sends(2, 1, '', { first: 1 }), options), 'election')).toBe(true);
-    expect(setsTimer(step(follower(), sends(2, 1, '1 1', { first: 3 }), options), 'election')).toBe(true);
+    expect(setsTimer(step(follower(), appendEntriesInput(2, 1, '', { first: 1 }), options), 'election')).toBe(true);
+    expect(setsTimer(step(follower(), appendEntriesInput(2, 1, '1 1', { first: 3 }), options), 'election')).toBe(true);
   });
 
   test('RV-5: granting a vote restarts the timer, refusing does not', () => {
-    expect(setsTimer(step(follower(), asksVote(2, 1), options), 'election')).toBe(true);
-    expect(setsTimer(step(follower({ votedFor: 3 }), asksVote(2, 1), options), 'election')).toBe(false);
-    expect(setsTimer(step(follower({ log: '1' }), asksVote(2, 2), options), 'election')).toBe(false);
+    expect(setsTimer(step(follower(), requestVoteInput(2, 1), options), 'election')).toBe(true);
+    expect(setsTimer(step(follower({ votedFor: 3 }), requestVoteInput(2, 1), options), 'election')).toBe(false);
+    expect(setsTimer(step(follower({ log: '1' }), requestVoteInput(2, 2), options), 'election')).toBe(false);
   });
 
   test('RV-5: a refusal is reported where a timer runs on, so not at a leader', () => {
-    expect(firedOf(step(follower({ votedFor: 3 }), asksVote(2, 1), options))).toEqual(['RV-2!', 'RV-5!']);
-    expect(firedOf(step(follower({ term: 2 }), asksVote(2, 1), options))).toEqual(['RV-1!', 'RV-5!']);
-    expect(firedOf(step(leader(options), asksVote(2, 1), options))).toEqual(['RV-2!']);
+    expect(firedOf(step(follower({ votedFor: 3 }), requestVoteInput(2, 1), options))).toEqual(['RV-2!', 'RV-5!']);
+    expect(firedOf(step(follower({ term: 2 }), requestVoteInput(2, 1), options))).toEqual(['RV-1!', 'RV-5!']);
+    expect(firedOf(step(leader(options), requestVoteInput(2, 1), options))).toEqual(['RV-2!']);
   });
 
   test('AE-6: a leader sends heartbeats to all others, again and again', () => {
@@ -103,28 +103,28 @@ describe('winning', () => {
   });
 
   test('RV-2: a server votes once in a term, for the first who asks', () => {
-    const first = step(follower({ term: 2 }), asksVote(2, 2), options);
+    const first = step(follower({ term: 2 }), requestVoteInput(2, 2), options);
     expect(messagesOf(first)).toEqual([requestVoteResponse(2, true)]);
-    const second = step(first.server, asksVote(3, 2), options);
+    const second = step(first.server, requestVoteInput(3, 2), options);
     expect(messagesOf(second)).toEqual([requestVoteResponse(2, false)]);
     expect(factsOf(second, 'RV-2')).toEqual({ votedFor: 2, term: 2 });
     expect(second.server).toBe(first.server);
   });
 
   test('RV-2: asked again by the same candidate, it says yes again', () => {
-    const first = step(follower({ term: 2 }), asksVote(2, 2), options);
-    const again = step(first.server, asksVote(2, 2), options);
+    const first = step(follower({ term: 2 }), requestVoteInput(2, 2), options);
+    const again = step(first.server, requestVoteInput(2, 2), options);
     expect(messagesOf(again)).toEqual([requestVoteResponse(2, true)]);
     expect(again.server).toBe(first.server);
   });
 
   test('RV-2: a new term is a new vote', () => {
-    const result = step(follower({ term: 2, votedFor: 2 }), asksVote(3, 3), options);
+    const result = step(follower({ term: 2, votedFor: 2 }), requestVoteInput(3, 3), options);
     expect(result.server.persistent).toMatchObject({ currentTerm: 3, votedFor: 3 });
   });
 
   test('RV-6: a voter answers a server that its own configuration does not name', () => {
-    expect(messagesOf(step(follower(), asksVote(9, 1), options))).toEqual([requestVoteResponse(1, true)]);
+    expect(messagesOf(step(follower(), requestVoteInput(9, 1), options))).toEqual([requestVoteResponse(1, true)]);
   });
 
   test('EL-5: the winner speaks up at once, and its election timer stops', () => {
@@ -149,21 +149,21 @@ describe('winning', () => {
 
 describe('losing', () => {
   test('RO-2: a candidate that hears from a leader of its term recognises it', () => {
-    const result = step(candidate(options, { term: 2 }), sends(3, 2, '', { first: 1 }), options);
+    const result = step(candidate(options, { term: 2 }), appendEntriesInput(3, 2, '', { first: 1 }), options);
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower' }, leaderId: 3 });
     expect(result.server.persistent.votedFor).toBe(1);
     expect(firedOf(result)).toContain('RO-2');
   });
 
   test('RO-2, TM-1: and so it does with a leader of a later term', () => {
-    const result = step(candidate(options, { term: 2 }), sends(3, 4, '', { first: 1 }), options);
+    const result = step(candidate(options, { term: 2 }), appendEntriesInput(3, 4, '', { first: 1 }), options);
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower' }, leaderId: 3 });
     expect(result.server.persistent.currentTerm).toBe(4);
   });
 
   test('AE-1: it refuses a leader of an earlier term and remains a candidate', () => {
     const s1 = candidate(options, { term: 2 });
-    const result = step(s1, sends(3, 1, '', { first: 1 }), options);
+    const result = step(s1, appendEntriesInput(3, 1, '', { first: 1 }), options);
     expect(result.server).toBe(s1);
     expect(messagesOf(result)).toMatchObject([{ success: false, term: 2 }]);
   });

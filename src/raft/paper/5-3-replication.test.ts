@@ -13,7 +13,7 @@ import {
   HEARTBEAT_TIMEOUT,
   leader,
   messagesOf,
-  sends,
+  appendEntriesInput,
 } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(5), noop: false };
@@ -114,7 +114,11 @@ describe('commitment', () => {
   });
 
   test('AE-5, AP-1: a follower that learns of it applies in the order of the log', () => {
-    const result = step(follower({ log: '1 1 1' }), sends(2, 1, '1 1 1', { first: 4, commit: 3 }), options);
+    const result = step(
+      follower({ log: '1 1 1' }),
+      appendEntriesInput(2, 1, '1 1 1', { first: 4, commit: 3 }),
+      options,
+    );
     expect(result.server.volatile).toMatchObject({ commitIndex: 3, lastApplied: 3 });
     expect(effectsOf(result, 'apply').map((applied) => applied.index)).toEqual([1, 2, 3]);
     expect(firedOf(result)).toEqual(['AE-2', 'AE-5', 'AP-1']);
@@ -134,38 +138,38 @@ describe('commitment', () => {
   test('CM-3: no leader that knows less takes commitIndex back, be its message late or its term new', () => {
     const server = follower({ log: '1 1 1', commitIndex: 3 });
     for (const term of [1, 2]) {
-      const result = step(server, sends(2, term, '1 1 1', { first: 4, commit: 1 }), options);
+      const result = step(server, appendEntriesInput(2, term, '1 1 1', { first: 4, commit: 1 }), options);
       expect(result.server.volatile.commitIndex).toBe(3);
       expect(firedOf(result)).toContain('CM-3!');
     }
   });
 
   test('AE-5: it commits nothing beyond the last entry that the message verified', () => {
-    const result = step(follower({ log: '1 1 1' }), sends(2, 1, '1 1', { first: 3, commit: 3 }), options);
+    const result = step(follower({ log: '1 1 1' }), appendEntriesInput(2, 1, '1 1', { first: 3, commit: 3 }), options);
     expect(result.server.volatile.commitIndex).toBe(2);
   });
 });
 
 describe('the consistency check', () => {
   test('AE-2: a follower without the entry before the new ones refuses them', () => {
-    const result = step(follower({ log: '1' }), sends(2, 2, '1 1 2', { first: 3 }), options);
+    const result = step(follower({ log: '1' }), appendEntriesInput(2, 2, '1 1 2', { first: 3 }), options);
     expect(messagesOf(result)).toMatchObject([{ success: false, prevLogIndex: 2 }]);
     expect(factsOf(result, 'AE-2')).toEqual({ prevLogIndex: 2, prevLogTerm: 1, ownTerm: 0, ownLastIndex: 1 });
   });
 
   test('AE-2: nor does the same index with another term fit', () => {
-    const result = step(follower({ term: 3, log: '1 2' }), sends(2, 3, '1 1 3', { first: 3 }), options);
+    const result = step(follower({ term: 3, log: '1 2' }), appendEntriesInput(2, 3, '1 1 3', { first: 3 }), options);
     expect(factsOf(result, 'AE-2')).toEqual({ prevLogIndex: 2, prevLogTerm: 1, ownTerm: 2, ownLastIndex: 2 });
     expect(termsOf(result.server.persistent.log)).toBe('1 2');
   });
 
   test('AE-2: before the first entry all logs agree', () => {
-    const result = step(follower({ term: 3, log: '1 2' }), sends(2, 3, '3', { first: 1 }), options);
+    const result = step(follower({ term: 3, log: '1 2' }), appendEntriesInput(2, 3, '3', { first: 1 }), options);
     expect(messagesOf(result)).toMatchObject([{ success: true, matchIndex: 1 }]);
   });
 
   test('AE-7, LR-4: success tells the leader that the logs agree up to the last entry sent', () => {
-    const result = step(follower({ log: '1 1 1' }), sends(2, 1, '1 1 1', { first: 2, last: 2 }), options);
+    const result = step(follower({ log: '1 1 1' }), appendEntriesInput(2, 1, '1 1 1', { first: 2, last: 2 }), options);
     expect(messagesOf(result)).toEqual([appendEntriesResponse(1, true, 2, 1, 0, 0)]);
     const s2 = leader(options, { id: 2, log: '1 1 1' });
     const next = step(s2, from(1, messagesOf(result)[0]!), options).server.volatile.role;
@@ -190,7 +194,7 @@ describe('bringing logs into consistency', () => {
     ['AE-8: the same request once more changes nothing', '1 1 2', '1 1 2', 2, '1 1 2', ['AE-2', 'AE-8']],
   ])('%s', (_, log, leaders, first, expected, fired) => {
     const s1 = follower({ term: 2, log });
-    const result = step(s1, sends(2, 2, leaders, { first }), options);
+    const result = step(s1, appendEntriesInput(2, 2, leaders, { first }), options);
     expect(termsOf(result.server.persistent.log)).toBe(expected);
     expect(firedOf(result)).toEqual(fired);
     expect(messagesOf(result)).toMatchObject([{ success: true, matchIndex: leaders.split(' ').length }]);
@@ -198,7 +202,7 @@ describe('bringing logs into consistency', () => {
   });
 
   test('AE-3: the report says what was removed', () => {
-    const result = step(follower({ term: 2, log: '1 1 1 1' }), sends(2, 2, '1 2', { first: 2 }), options);
+    const result = step(follower({ term: 2, log: '1 1 1 1' }), appendEntriesInput(2, 2, '1 2', { first: 2 }), options);
     expect(factsOf(result, 'AE-3')).toEqual({ from: 2, to: 4 });
   });
 
@@ -219,9 +223,13 @@ describe('bringing logs into consistency', () => {
   });
 
   test('LR-6: with the conflicting term named, it skips a term at a time', () => {
-    const short = step(follower({ term: 6, log: '1 1' }), sends(2, 6, '1 1 4 4 6', { first: 6 }), options);
+    const short = step(follower({ term: 6, log: '1 1' }), appendEntriesInput(2, 6, '1 1 4 4 6', { first: 6 }), options);
     expect(messagesOf(short)).toMatchObject([{ conflictTerm: 0, conflictIndex: 3 }]);
-    const other = step(follower({ term: 6, log: '1 2 2 2 2' }), sends(2, 6, '1 1 4 4 6', { first: 6 }), options);
+    const other = step(
+      follower({ term: 6, log: '1 2 2 2 2' }),
+      appendEntriesInput(2, 6, '1 1 4 4 6', { first: 6 }),
+      options,
+    );
     expect(messagesOf(other)).toMatchObject([{ conflictTerm: 2, conflictIndex: 2 }]);
     const s2 = leader(options, { id: 2, term: 6, log: '1 1 4 4 6' });
     const result = step(s2, from(1, messagesOf(other)[0]!), options);
@@ -245,7 +253,7 @@ describe('bringing logs into consistency', () => {
 
   test('LR-7: a leader keeps its own log, whatever arrives', () => {
     const s1 = leader(options, { term: 3, log: '1 2 3' });
-    const result = step(s1, sends(2, 3, '1 3', { first: 2 }), options);
+    const result = step(s1, appendEntriesInput(2, 3, '1 3', { first: 2 }), options);
     expect(result.server).toBe(s1);
     expect(result.effects).toEqual([]);
     expect(factsOf(result, 'RO-2')).toEqual({ leaderId: 2, term: 3 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';
 import { appendEntriesResponse, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
-import { asksVote, factsOf, firedOf, follower, from, leader, messagesOf } from '../testing/servers.ts';
+import { requestVoteInput, factsOf, firedOf, follower, from, leader, messagesOf } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(5), noop: false };
 
@@ -18,13 +18,13 @@ describe('§5.4.1, election restriction', () => {
     ['entries against none', '', '1', true],
     ['none against entries', '1', '', false],
   ])('RV-3: %s: voter %j, candidate %j: %s', (_, voter, candidate, granted) => {
-    const result = step(follower({ term: 2, log: voter }), asksVote(2, 3, candidate), options);
+    const result = step(follower({ term: 2, log: voter }), requestVoteInput(2, 3, candidate), options);
     expect(messagesOf(result)).toEqual([requestVoteResponse(3, granted)]);
     expect(firedOf(result).includes(granted ? 'RV-3' : 'RV-3!')).toBe(true);
   });
 
   test('RV-3: a refusal says what was compared', () => {
-    const result = step(follower({ term: 2, log: '1 2' }), asksVote(2, 3, '1 1 1'), options);
+    const result = step(follower({ term: 2, log: '1 2' }), requestVoteInput(2, 3, '1 1 1'), options);
     expect(factsOf(result, 'RV-3')).toEqual({
       lastLogTerm: 1,
       lastLogIndex: 3,

@@ -3,9 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { configurationOf, defaultOptions, type Input, type Server, serverFromSpec, step } from '../index.ts';
 import { appendEntriesResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
-import { membersText } from '../testing/logs.ts';
+import { formatTestConfiguration } from '../testing/logs.ts';
 import {
-  asksVote,
+  requestVoteInput,
   ELECTION_TIMEOUT,
   factsOf,
   firedOf,
@@ -13,13 +13,13 @@ import {
   from,
   leader,
   messagesOf,
-  sends,
+  appendEntriesInput,
   setsTimer,
 } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 const wants = (...voters: number[]): Input => ({ type: 'changeMembers', voters, learners: [] });
-const members = (server: Server) => membersText(configurationOf(server, options));
+const members = (server: Server) => formatTestConfiguration(configurationOf(server, options));
 const acknowledges = (id: number, index: number): Input => from(id, appendEntriesResponse(1, true, index, index, 0, 0));
 
 /** S1 leads, and has committed its first entry with S2. */
@@ -49,7 +49,7 @@ describe('a change', () => {
   test('MC-2: counts before it is committed, and no more when its entry is taken back', () => {
     const s2 = serverFromSpec({ id: 2, currentTerm: 1, log: [1, { term: 1, voters: [1, 2] }] }, options);
     expect(members(s2)).toBe('1 2');
-    const replaced = step(s2, sends(3, 2, '1 2', { first: 2 }), options);
+    const replaced = step(s2, appendEntriesInput(3, 2, '1 2', { first: 2 }), options);
     expect(firedOf(replaced)).toContain('AE-3');
     expect(members(replaced.server)).toBe('1 2 3');
   });
@@ -57,7 +57,7 @@ describe('a change', () => {
   test('MC-2: falls back to the change before, and to the snapshot when that has it', () => {
     const log = [1, { term: 1, voters: [1, 2, 3, 4] }, 1, { term: 1, voters: [1, 2, 3] }];
     const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 3 }, options);
-    const without4 = sends(3, 2, '1 1 1 2', { first: 4 });
+    const without4 = appendEntriesInput(3, 2, '1 1 1 2', { first: 4 });
     expect([s2, step(s2, without4, options).server].map(members)).toEqual(['1 2 3', '1 2 3 4']);
     const compacted = step(s2, { type: 'compact', index: 3, data: '' }, options).server;
     expect([compacted, step(compacted, without4, options).server].map(members)).toEqual(['1 2 3', '1 2 3 4']);
@@ -130,8 +130,10 @@ describe('a change', () => {
   test('MC-11: servers answer every request, whether or not its sender is a member', () => {
     const log = [1, { term: 1, voters: [1, 2] }];
     const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 2 }, options);
-    expect(messagesOf(step(s2, asksVote(3, 2, '1 1'), options))).toMatchObject([{ voteGranted: true }]);
-    expect(messagesOf(step(s2, sends(3, 2, '1 1', { first: 3 }), options))).toMatchObject([{ success: true }]);
+    expect(messagesOf(step(s2, requestVoteInput(3, 2, '1 1'), options))).toMatchObject([{ voteGranted: true }]);
+    expect(messagesOf(step(s2, appendEntriesInput(3, 2, '1 1', { first: 3 }), options))).toMatchObject([
+      { success: true },
+    ]);
   });
 });
 

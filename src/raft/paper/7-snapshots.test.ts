@@ -5,7 +5,7 @@ import { appendEntriesResponse, installSnapshotResponse } from '../core/messages
 import { Cluster, type SentMessage } from '../testing/cluster.ts';
 import { logOf, snapshotAt, termsOf } from '../testing/logs.ts';
 import {
-  asksVote,
+  requestVoteInput,
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
@@ -16,8 +16,8 @@ import {
   HEARTBEAT_TIMEOUT,
   leader,
   messagesOf,
-  sends,
-  sendsSnapshot,
+  appendEntriesInput,
+  installSnapshotInput,
   setsTimer,
 } from '../testing/servers.ts';
 
@@ -55,9 +55,9 @@ describe('taking a snapshot', () => {
     const { server } = step(follower({ term: 2, log: '1 2', commitIndex: 2 }), compact(2), options);
     expect(log(server)).toBe('[2:2]');
     expect(messagesOf(step(server, ELECTION_TIMEOUT, options))[0]).toMatchObject({ lastLogIndex: 2, lastLogTerm: 2 });
-    expect(messagesOf(step(server, asksVote(2, 3, '1 1 1'), options))).toMatchObject([{ voteGranted: false }]);
-    expect(messagesOf(step(server, asksVote(2, 3, '1 2'), options))).toMatchObject([{ voteGranted: true }]);
-    expect(log(step(server, sends(2, 2, '1 2 2', { first: 3 }), options).server)).toBe('[2:2] 2');
+    expect(messagesOf(step(server, requestVoteInput(2, 3, '1 1 1'), options))).toMatchObject([{ voteGranted: false }]);
+    expect(messagesOf(step(server, requestVoteInput(2, 3, '1 2'), options))).toMatchObject([{ voteGranted: true }]);
+    expect(log(step(server, appendEntriesInput(2, 2, '1 2 2', { first: 3 }), options).server)).toBe('[2:2] 2');
   });
 
   test('SN-2: one write brings the snapshot and takes the entries, so a crash finds either both or neither', () => {
@@ -186,7 +186,7 @@ describe('sending it', () => {
 describe('receiving it', () => {
   test('SN-4: a leader of an earlier term is refused and told the newer one; its part is no sign of life', () => {
     const s2 = follower({ id: 2, term: 3 });
-    const result = step(s2, sendsSnapshot(1, 2, [4, 1]), options);
+    const result = step(s2, installSnapshotInput(1, 2, [4, 1]), options);
     expect(result.server).toBe(s2);
     expect(messagesOf(result)).toMatchObject([{ term: 3, installed: false, oldTerm: true }]);
     expect(setsTimer(result, 'election')).toBe(false);
@@ -194,14 +194,14 @@ describe('receiving it', () => {
 
   test('SN-4, RO-2: any part from the current leader restarts the timer and ends a candidacy', () => {
     for (const s2 of [follower({ id: 2, term: 2 }), candidate(options, { id: 2, term: 2 })]) {
-      const result = step(s2, sendsSnapshot(1, 2, [4, 1], [0, 3]), options);
+      const result = step(s2, installSnapshotInput(1, 2, [4, 1], [0, 3]), options);
       expect(setsTimer(result, 'election')).toBe(true);
       expect(result.server.volatile).toMatchObject({ role: { name: 'follower' }, leaderId: 1 });
     }
   });
 
   test('SN-5: parts are taken in order; one that comes twice or too early takes nothing away', () => {
-    const part = (offset: number, end: number) => sendsSnapshot(1, 1, [4, 1], [offset, end]);
+    const part = (offset: number, end: number) => installSnapshotInput(1, 1, [4, 1], [offset, end]);
     let server = follower({ id: 2 });
     const received: unknown[] = [];
     for (const input of [part(4, 8), part(0, 4), part(0, 4), part(8, 11), part(4, 8), part(0, 4), part(8, 11)]) {
@@ -224,17 +224,17 @@ describe('receiving it', () => {
   });
 
   test('SN-5: a late part of another snapshot does not disturb the one that is coming in', () => {
-    const half = step(follower({ id: 2 }), sendsSnapshot(1, 1, [8, 1], [0, 5]), options).server;
-    const { server } = step(half, sendsSnapshot(1, 1, [4, 1], [5, 8]), options);
+    const half = step(follower({ id: 2 }), installSnapshotInput(1, 1, [8, 1], [0, 5]), options).server;
+    const { server } = step(half, installSnapshotInput(1, 1, [4, 1], [5, 8]), options);
     expect(server.volatile.role).toBe(half.volatile.role);
-    expect(log(step(server, sendsSnapshot(1, 1, [8, 1], [5, 11]), options).server)).toBe('[8:1]');
+    expect(log(step(server, installSnapshotInput(1, 1, [8, 1], [5, 11]), options).server)).toBe('[8:1]');
   });
 
   test('SN-5: a new leader, or a crash, makes it begin with the first part again', () => {
-    const half = step(follower({ id: 2 }), sendsSnapshot(1, 1, [8, 1], [0, 5]), options).server;
+    const half = step(follower({ id: 2 }), installSnapshotInput(1, 1, [8, 1], [0, 5]), options).server;
     const answers = [
-      step(half, sendsSnapshot(3, 2, [8, 1], [5, 11]), options),
-      step(step(half, { type: 'restart' }, options).server, sendsSnapshot(1, 1, [8, 1], [5, 11]), options),
+      step(half, installSnapshotInput(3, 2, [8, 1], [5, 11]), options),
+      step(step(half, { type: 'restart' }, options).server, installSnapshotInput(1, 1, [8, 1], [5, 11]), options),
     ].map(messagesOf);
     expect(answers).toMatchObject([[{ received: 0, installed: false }], [{ received: 0, installed: false }]]);
   });
@@ -242,7 +242,7 @@ describe('receiving it', () => {
   test('SN-6: what a follower has committed already it does not take from a snapshot, and says that it has it', () => {
     for (const held of ['1 1 1 1 1', '[5:1]', '[4:1] 1']) {
       const s2 = follower({ id: 2, leaderId: 1, log: held, commitIndex: 5 });
-      const result = step(s2, sendsSnapshot(1, 1, [4, 1]), options);
+      const result = step(s2, installSnapshotInput(1, 1, [4, 1]), options);
       expect(result.server).toBe(s2);
       expect(messagesOf(result)).toMatchObject([{ lastIncludedIndex: 4, installed: true }]);
       expect(factsOf(result, 'SN-6')).toEqual({ lastIncludedIndex: 4, commitIndex: 5 });
@@ -251,7 +251,7 @@ describe('receiving it', () => {
 
   test('SN-7: a log that holds the last included entry stays, with all behind it; what is covered is applied first', () => {
     const s2 = follower({ id: 2, term: 2, leaderId: 1, log: '1 1 2 2', commitIndex: 1 });
-    const result = step(s2, sendsSnapshot(1, 2, [3, 2], [0, 5]), options);
+    const result = step(s2, installSnapshotInput(1, 2, [3, 2], [0, 5]), options);
     expect(log(result.server)).toBe('1 1 2 2');
     expect(effectsOf(result, 'apply').map(({ index }) => index)).toEqual([2, 3]);
     expect(effectsOf(result, 'restore')).toEqual([]);
@@ -263,7 +263,7 @@ describe('receiving it', () => {
   test('SN-8: any other log goes, and the state machine becomes that of the snapshot', () => {
     for (const held of ['', '1 1', '1 1 1 1 1 1', '[2:1] 1 1']) {
       const s2 = follower({ id: 2, term: 3, log: held, commitIndex: held === '' ? 0 : 2 });
-      const result = step(s2, sendsSnapshot(1, 3, [4, 2]), options);
+      const result = step(s2, installSnapshotInput(1, 3, [4, 2]), options);
       expect(log(result.server)).toBe('[4:2]');
       expect(result.server.volatile).toMatchObject({ commitIndex: 4, lastApplied: 4 });
       expect(effectsOf(result, 'restore')).toEqual([{ type: 'restore', snapshot: snapshotAt(4, 2) }]);
@@ -273,7 +273,9 @@ describe('receiving it', () => {
   test('PS-3, SN-8: that it is installed is said when the disk has it; that a part has come needs no disk', () => {
     const s2 = follower({ id: 2 });
     const after = (end?: number) =>
-      effectsOf(step(s2, sendsSnapshot(1, 1, [4, 1], [0, end ?? Infinity]), options), 'send').map((sent) => sent.after);
+      effectsOf(step(s2, installSnapshotInput(1, 1, [4, 1], [0, end ?? Infinity]), options), 'send').map(
+        (sent) => sent.after,
+      );
     expect([after(), after(5)]).toEqual([[1], [0]]);
   });
 });
@@ -282,7 +284,7 @@ describe('living with it', () => {
   test('SN-9: at the snapshot’s last entry its term decides; below it everything matches', () => {
     const s2 = follower({ id: 2, term: 2, leaderId: 1, log: '[3:1] 2', commitIndex: 3 });
     const matched = (entries: string, first: number) => {
-      const result = step(s2, sends(1, 2, entries, { first }), options);
+      const result = step(s2, appendEntriesInput(1, 2, entries, { first }), options);
       return [log(result.server), messagesOf(result)[0]];
     };
     expect(matched('1 1 1 2 2', 4)).toMatchObject(['[3:1] 2 2', { success: true, matchIndex: 5 }]);

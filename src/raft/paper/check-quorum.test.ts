@@ -4,8 +4,8 @@ import { defaultOptions, NOBODY, step } from '../index.ts';
 import { appendEntriesResponse, installSnapshotResponse, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
-  asksPreVote,
-  asksVote,
+  preVoteInput,
+  requestVoteInput,
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
@@ -15,9 +15,9 @@ import {
   from,
   leader,
   messagesOf,
-  sends,
+  appendEntriesInput,
   setsTimer,
-  SILENCE,
+  SILENCE_TIMEOUT,
 } from '../testing/servers.ts';
 
 describe('a leader', () => {
@@ -95,7 +95,12 @@ describe('a loyal voter', () => {
   const s2 = follower({ id: 2, term: 3, leaderId: 3, hearsLeader: true });
 
   test('CQ-3: neither answers a candidate while it hears a leader, nor adopts its term', () => {
-    for (const input of [asksVote(1, 4), asksVote(1, 3), asksVote(1, 9, '1 1'), asksPreVote(1, 4)]) {
+    for (const input of [
+      requestVoteInput(1, 4),
+      requestVoteInput(1, 3),
+      requestVoteInput(1, 9, '1 1'),
+      preVoteInput(1, 4),
+    ]) {
       const result = step(s2, input, options);
       expect(result).toMatchObject({ server: s2, effects: [] });
       expect(firedOf(result)).toEqual(['CQ-3!']);
@@ -103,32 +108,33 @@ describe('a loyal voter', () => {
   });
 
   test('CQ-3, TM-2: tells a candidate of an earlier term that its term is over', () => {
-    expect(messagesOf(step(s2, asksVote(1, 2), options))).toEqual([requestVoteResponse(3, false)]);
+    expect(messagesOf(step(s2, requestVoteInput(1, 2), options))).toEqual([requestVoteResponse(3, false)]);
   });
 
   test('CQ-3: votes again when its leader has been silent for a minimum election timeout', () => {
-    const silent = step(s2, SILENCE, options);
+    const silent = step(s2, SILENCE_TIMEOUT, options);
     expect(firedOf(silent)).toEqual(['CQ-3']);
     expect(silent.server.volatile.leaderId).toBe(3);
-    expect(messagesOf(step(silent.server, asksVote(1, 4), options))).toEqual([requestVoteResponse(4, true)]);
+    expect(messagesOf(step(silent.server, requestVoteInput(1, 4), options))).toEqual([requestVoteResponse(4, true)]);
     // The timer has run out for good.
-    expect(step(silent.server, SILENCE, options)).toMatchObject({ server: silent.server, fired: [] });
+    expect(step(silent.server, SILENCE_TIMEOUT, options)).toMatchObject({ server: silent.server, fired: [] });
   });
 
   test('CQ-3: is loyal from the first word of a leader on, and no more in a new term or after a crash', () => {
-    const heard = step(follower({ id: 2, term: 3 }), sends(3, 3, '', { first: 1 }), options);
+    const heard = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 3, '', { first: 1 }), options);
     expect(setsTimer(heard, 'silence')).toBe(true);
-    expect(messagesOf(step(heard.server, asksVote(1, 4), options))).toEqual([]);
+    expect(messagesOf(step(heard.server, requestVoteInput(1, 4), options))).toEqual([]);
     const newer = step(heard.server, from(4, requestVoteResponse(4, false)), options).server;
     const restarted = step(heard.server, { type: 'restart' }, options).server;
-    for (const free of [newer, restarted]) expect(messagesOf(step(free, asksVote(1, 5), options))).toHaveLength(1);
+    for (const free of [newer, restarted])
+      expect(messagesOf(step(free, requestVoteInput(1, 5), options))).toHaveLength(1);
   });
 
   test('CQ-3: is the leader itself, too; who campaigns is loyal to nobody', () => {
     const s1 = leader(options, { term: 3 });
-    expect(step(s1, asksVote(2, 4), options)).toMatchObject({ server: s1, effects: [] });
+    expect(step(s1, requestVoteInput(2, 4), options)).toMatchObject({ server: s1, effects: [] });
     const tired = step(s2, ELECTION_TIMEOUT, options).server;
-    expect(messagesOf(step(tired, asksVote(1, 5), options))).toEqual([requestVoteResponse(5, true)]);
+    expect(messagesOf(step(tired, requestVoteInput(1, 5), options))).toEqual([requestVoteResponse(5, true)]);
   });
 
   test('CQ-3: lets nobody who comes back with a newer term depose the leader, until it answers the leader itself', () => {

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { defaultOptions, emptyLog, type MutantId, rulesWith, serverFromSpec, step } from '../index.ts';
 import { timeoutNowRequest } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
-import { asksVote, ELECTION_TIMEOUT, firedOf, from, messagesOf, setsTimer } from '../testing/servers.ts';
+import { requestVoteInput, ELECTION_TIMEOUT, firedOf, from, messagesOf, setsTimer } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 
@@ -62,7 +62,7 @@ describe('a learner', () => {
 
   test('LN-2: answers whoever asks for its vote: it may be a voter already and not know', () => {
     const s4 = serverFromSpec({ id: 4, currentTerm: 1, members: { voters: [1, 2, 3], learners: [4] } }, options);
-    expect(messagesOf(step(s4, asksVote(2, 2), options))).toMatchObject([{ voteGranted: true }]);
+    expect(messagesOf(step(s4, requestVoteInput(2, 2), options))).toMatchObject([{ voteGranted: true }]);
   });
 
   test('LN-3: becomes a voter, and a voter a learner, by an entry each', () => {

@@ -4,7 +4,7 @@ import { defaultOptions, step } from '../index.ts';
 import { appendEntriesResponse, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
-  asksVote,
+  requestVoteInput,
   effectsOf,
   ELECTION_TIMEOUT,
   firedOf,
@@ -12,7 +12,7 @@ import {
   from,
   leader,
   messagesOf,
-  sends,
+  appendEntriesInput,
 } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(3), noop: false };
@@ -27,20 +27,20 @@ describe('before it is said', () => {
   });
 
   test('RV-4: a vote waits for its write', () => {
-    const result = step(follower(), asksVote(2, 1), options);
+    const result = step(follower(), requestVoteInput(2, 1), options);
     expect(result.effects[0]).toMatchObject({ type: 'persist', write: 1, persistent: { votedFor: 2 } });
     expect(after(result)).toEqual([1]);
     expect(firedOf(result)).toContain('RV-4');
   });
 
   test('PS-1: a refusal waits too when it shows a term that is not on disk yet', () => {
-    const result = step(follower({ log: '1' }), asksVote(2, 4), options);
+    const result = step(follower({ log: '1' }), requestVoteInput(2, 4), options);
     expect(messagesOf(result)).toEqual([requestVoteResponse(4, false)]);
     expect(after(result)).toEqual([1]);
   });
 
   test('PS-3: an acknowledgement waits for the entries that it promises', () => {
-    const result = step(follower(), sends(2, 1, '1 1', { first: 1 }), options);
+    const result = step(follower(), appendEntriesInput(2, 1, '1 1', { first: 1 }), options);
     expect(result.effects.map((effect) => effect.type)).toEqual(['persist', 'setTimer', 'send']);
     expect(result.effects[0]).toMatchObject({ write: 1, lastIndex: 2 });
     expect(after(result)).toEqual([1]);
@@ -48,15 +48,15 @@ describe('before it is said', () => {
   });
 
   test('PS-3: so does the next one, though it brought nothing new', () => {
-    const first = step(follower(), sends(2, 1, '1 1', { first: 1 }), options);
-    expect(after(step(first.server, sends(2, 1, '1 1', { first: 3 }), options))).toEqual([1]);
+    const first = step(follower(), appendEntriesInput(2, 1, '1 1', { first: 1 }), options);
+    expect(after(step(first.server, appendEntriesInput(2, 1, '1 1', { first: 3 }), options))).toEqual([1]);
     const { server } = step(first.server, { type: 'written', write: 1, lastIndex: 2 }, options);
-    expect(after(step(server, sends(2, 1, '1 1', { first: 3 }), options))).toEqual([0]);
+    expect(after(step(server, appendEntriesInput(2, 1, '1 1', { first: 3 }), options))).toEqual([0]);
   });
 
   test('PS-1: a refusal for a mismatch promises no log and waits for the term alone', () => {
-    const entries = step(follower(), sends(2, 1, '1', { first: 1 }), options);
-    expect(after(step(entries.server, sends(2, 1, '1 1 1', { first: 3 }), options))).toEqual([0]);
+    const entries = step(follower(), appendEntriesInput(2, 1, '1', { first: 1 }), options);
+    expect(after(step(entries.server, appendEntriesInput(2, 1, '1 1 1', { first: 3 }), options))).toEqual([0]);
   });
 
   test('PS-3: a leader sends entries before its own disk has them', () => {
@@ -67,7 +67,7 @@ describe('before it is said', () => {
   });
 
   test('PS-1: whatever a step changes is one write', () => {
-    const result = step(follower({ term: 1 }), sends(2, 5, '1 1', { first: 1 }), options);
+    const result = step(follower({ term: 1 }), appendEntriesInput(2, 5, '1 1', { first: 1 }), options);
     expect(effectsOf(result, 'persist')).toHaveLength(1);
     expect(result.server.volatile.writes).toEqual({ issued: 1, written: 0, term: 1, log: 1 });
   });
@@ -110,7 +110,7 @@ describe('before it is counted', () => {
   });
 
   test('a report about a write that is known already changes nothing', () => {
-    const { server } = step(follower(), asksVote(2, 1), options);
+    const { server } = step(follower(), requestVoteInput(2, 1), options);
     const once = step(server, { type: 'written', write: 1, lastIndex: 0 }, options).server;
     expect(step(once, { type: 'written', write: 1, lastIndex: 0 }, options).server).toBe(once);
   });
@@ -132,10 +132,10 @@ describe('a crash', () => {
   });
 
   test('PS-3: a report about a write of the life before changes nothing in this one', () => {
-    const { server } = step(follower(), asksVote(2, 1), options);
+    const { server } = step(follower(), requestVoteInput(2, 1), options);
     const restarted = step({ ...server, persistent: follower().persistent }, { type: 'restart' }, options).server;
     expect(step(restarted, { type: 'written', write: 1, lastIndex: 0 }, options).server).toBe(restarted);
-    expect(after(step(restarted, asksVote(2, 1), options))).toEqual([2]);
+    expect(after(step(restarted, requestVoteInput(2, 1), options))).toEqual([2]);
   });
 
   test('PS-2, PS-6: a server that has voted says no to others after it', () => {

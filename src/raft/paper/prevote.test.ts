@@ -4,8 +4,8 @@ import { defaultOptions, NOBODY, step } from '../index.ts';
 import { preVoteRequest, preVoteResponse, requestVoteRequest, requestVoteResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
-  asksPreVote,
-  asksVote,
+  preVoteInput,
+  requestVoteInput,
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
@@ -15,10 +15,10 @@ import {
   from,
   leader,
   messagesOf,
-  sends,
-  sendsSnapshot,
+  appendEntriesInput,
+  installSnapshotInput,
   setsTimer,
-  SILENCE,
+  SILENCE_TIMEOUT,
 } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(5), noop: false, preVote: true };
@@ -63,7 +63,7 @@ describe('asking', () => {
 });
 
 describe('answering', () => {
-  const answer = (voter: ReturnType<typeof follower>, input: ReturnType<typeof asksPreVote>) => {
+  const answer = (voter: ReturnType<typeof follower>, input: ReturnType<typeof preVoteInput>) => {
     const result = step(voter, input, options);
     // PV-4: whatever the answer, the voter stays as it was, and its timer runs on.
     expect(result.server).toBe(voter);
@@ -75,44 +75,44 @@ describe('answering', () => {
 
   test('PV-2, PV-3: yes names the term that was asked about, which nobody begins by it', () => {
     const voter = follower({ id: 2, term: 3, log: '1 3' });
-    for (const term of [4, 9]) expect(answer(voter, asksPreVote(1, term, '1 3'))).toEqual(yes(term));
+    for (const term of [4, 9]) expect(answer(voter, preVoteInput(1, term, '1 3'))).toEqual(yes(term));
   });
 
   test('PV-2, RV-3: no to a log that could not win', () => {
     const voter = follower({ id: 2, term: 3, log: '1 3' });
-    for (const log of ['1', '1 1 1']) expect(answer(voter, asksPreVote(1, 4, log))).toEqual(no(3));
+    for (const log of ['1', '1 1 1']) expect(answer(voter, preVoteInput(1, 4, log))).toEqual(no(3));
   });
 
   test('PV-2: no while a leader is heard, yes once it has been silent for a minimum election timeout', () => {
     const voter = follower({ id: 2, term: 3, leaderId: 3, hearsLeader: true });
-    expect(answer(voter, asksPreVote(1, 4))).toEqual(no(3));
-    expect(factsOf(step(voter, asksPreVote(1, 4), options), 'PV-2')).toEqual({ leaderId: 3, term: 4 });
-    const silent = step(voter, SILENCE, options);
+    expect(answer(voter, preVoteInput(1, 4))).toEqual(no(3));
+    expect(factsOf(step(voter, preVoteInput(1, 4), options), 'PV-2')).toEqual({ leaderId: 3, term: 4 });
+    const silent = step(voter, SILENCE_TIMEOUT, options);
     expect(firedOf(silent)).toEqual(['PV-2']);
-    expect(answer(silent.server, asksPreVote(1, 4))).toEqual(yes(4));
+    expect(answer(silent.server, preVoteInput(1, 4))).toEqual(yes(4));
   });
 
   test('PV-2: every word from the leader counts: heartbeats, entries that do not fit, parts of a snapshot', () => {
     for (const word of [
-      sends(3, 3, '', { first: 1 }),
-      sends(3, 3, '1 1', { first: 3 }),
-      sendsSnapshot(3, 3, [4, 1], [0, 2]),
+      appendEntriesInput(3, 3, '', { first: 1 }),
+      appendEntriesInput(3, 3, '1 1', { first: 3 }),
+      installSnapshotInput(3, 3, [4, 1], [0, 2]),
     ]) {
       const result = step(follower({ id: 2, term: 3 }), word, options);
       expect(setsTimer(result, 'silence')).toBe(true);
-      expect(answer(result.server, asksPreVote(1, 4, '1 1'))).toEqual(no(3));
+      expect(answer(result.server, preVoteInput(1, 4, '1 1'))).toEqual(no(3));
     }
-    const old = step(follower({ id: 2, term: 3 }), sends(3, 2, '', { first: 1 }), options);
-    expect(answer(old.server, asksPreVote(1, 4))).toEqual(yes(4));
+    const old = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 2, '', { first: 1 }), options);
+    expect(answer(old.server, preVoteInput(1, 4))).toEqual(yes(4));
   });
 
   test('PV-2: a leader hears itself, a candidate hears nobody', () => {
-    expect(messagesOf(step(leader(options, { id: 2, term: 3 }), asksPreVote(1, 4), options))).toEqual([no(3)]);
-    expect(answer(candidate(options, { id: 2, term: 3 }), asksPreVote(1, 4))).toEqual(yes(4));
+    expect(messagesOf(step(leader(options, { id: 2, term: 3 }), preVoteInput(1, 4), options))).toEqual([no(3)]);
+    expect(answer(candidate(options, { id: 2, term: 3 }), preVoteInput(1, 4))).toEqual(yes(4));
   });
 
   test('PV-2: a term that has begun here: no if its vote is given away or it has a leader', () => {
-    const asked = asksPreVote(1, 3);
+    const asked = preVoteInput(1, 3);
     expect(answer(follower({ id: 2, term: 3 }), asked)).toEqual(yes(3));
     expect(answer(follower({ id: 2, term: 3, votedFor: 1 }), asked)).toEqual(yes(3));
     expect(answer(follower({ id: 2, term: 3, votedFor: 4 }), asked)).toEqual(no(3));
@@ -122,9 +122,9 @@ describe('answering', () => {
 
   test('PV-4: a yes binds nobody: the next who asks hears yes as well, and either may get the vote', () => {
     const voter = follower({ id: 2, term: 3 });
-    expect(answer(voter, asksPreVote(1, 4))).toEqual(yes(4));
-    expect(answer(voter, asksPreVote(3, 4))).toEqual(yes(4));
-    expect(messagesOf(step(voter, asksVote(3, 4), options))).toEqual([requestVoteResponse(4, true)]);
+    expect(answer(voter, preVoteInput(1, 4))).toEqual(yes(4));
+    expect(answer(voter, preVoteInput(3, 4))).toEqual(yes(4));
+    expect(messagesOf(step(voter, requestVoteInput(3, 4), options))).toEqual([requestVoteResponse(4, true)]);
   });
 });
 
@@ -165,7 +165,7 @@ describe('counting', () => {
   });
 
   test('PV-5: a word from the leader of its term makes it a follower again', () => {
-    const result = step(s1, sends(2, 3, '', { first: 1 }), options);
+    const result = step(s1, appendEntriesInput(2, 3, '', { first: 1 }), options);
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower', hearsLeader: true }, leaderId: 2 });
     expect(result.server.persistent).toBe(s1.persistent);
     expect(firedOf(result)).toContain('RO-2');
@@ -198,7 +198,7 @@ describe('what it is there for', () => {
   test('PV-7: a server in a newer term, which cannot win, gets out by answering the leader of the old one', () => {
     // It campaigned while PreVote was off, and others hear the leader.
     const stranded = candidate(options, { id: 3, term: 7 });
-    for (const word of [sends(1, 2, '1', { first: 2 }), sendsSnapshot(1, 2, [1, 1])]) {
+    for (const word of [appendEntriesInput(1, 2, '1', { first: 2 }), installSnapshotInput(1, 2, [1, 1])]) {
       const [answer] = messagesOf(step(stranded, word, options));
       expect(answer).toMatchObject({ term: 7 });
       const { persistent, volatile } = step(leader(options, { term: 2, log: '1' }), from(3, answer!), options).server;

@@ -4,7 +4,7 @@ import { defaultOptions, type Input, NOBODY, step } from '../index.ts';
 import { appendEntriesResponse, requestVoteResponse, timeoutNowRequest } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
 import {
-  asksVote,
+  requestVoteInput,
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
@@ -183,7 +183,7 @@ describe('the change of hands', () => {
   test('LT-1, TM-1: a newer term ends it like any leadership', () => {
     const s1 = leader(options, { term: 3, matchIndex: { 2: 0 } });
     const { server } = step(s1, transfer(3), options);
-    const result = step(server, asksVote(2, 4), options);
+    const result = step(server, requestVoteInput(2, 4), options);
     expect(messagesOf(result)).toEqual([requestVoteResponse(4, true)]);
     expect(result.server.volatile.role).toEqual({ name: 'follower' });
   });

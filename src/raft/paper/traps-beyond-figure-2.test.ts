@@ -14,9 +14,9 @@ import {
 } from '../index.ts';
 import { appendEntriesResponse } from '../core/messages.ts';
 import { Cluster } from '../testing/cluster.ts';
-import { membersText, termsOf } from '../testing/logs.ts';
+import { formatTestConfiguration, termsOf } from '../testing/logs.ts';
 import {
-  asksPreVote,
+  preVoteInput,
   candidate,
   ELECTION_TIMEOUT,
   firedOf,
@@ -24,8 +24,8 @@ import {
   from,
   leader,
   messagesOf,
-  sends,
-  sendsSnapshot,
+  appendEntriesInput,
+  installSnapshotInput,
   setsTimer,
 } from '../testing/servers.ts';
 
@@ -33,7 +33,7 @@ const options = { ...defaultOptions(3), noop: false };
 const without = (rule: MutantId) => ({ ...options, rules: rulesWith([rule]) });
 
 test('trap 37: a snapshot older than what is applied does not take the state machine back in time', () => {
-  const late = sendsSnapshot(1, 1, [3, 1]);
+  const late = installSnapshotInput(1, 1, [3, 1]);
   const s2 = follower({ id: 2, leaderId: 1, log: '[5:1] 1', commitIndex: 6 });
   expect(step(s2, late, options).server).toBe(s2);
   const back = step(s2, late, without('installsOlder'));
@@ -44,7 +44,7 @@ test('trap 37: a snapshot older than what is applied does not take the state mac
 test('trap 38: a snapshot does not take entries behind it that match, for they may have been acknowledged', () => {
   const s2 = follower({ id: 2, leaderId: 1, log: '1 1 1 1' });
   const heldAfter = (given: typeof options) =>
-    termsOf(step(s2, sendsSnapshot(1, 1, [3, 1]), given).server.persistent.log);
+    termsOf(step(s2, installSnapshotInput(1, 1, [3, 1]), given).server.persistent.log);
   expect(heldAfter(options)).toBe('1 1 1 1');
   expect(heldAfter(without('dropsLogForSnapshot'))).toBe('[3:1]');
 });
@@ -58,7 +58,7 @@ test('trap 39: a snapshot names the members as of its last entry, not those of a
 
 test('trap 40: entries that begin below the snapshot are not refused, or they would be for ever', () => {
   const s2 = follower({ id: 2, leaderId: 1, log: '[3:1]', commitIndex: 3 });
-  const entries = sends(1, 1, '1 1 1 1', { first: 3 });
+  const entries = appendEntriesInput(1, 1, '1 1 1 1', { first: 3 });
   expect(messagesOf(step(s2, entries, options))).toMatchObject([{ success: true, matchIndex: 4 }]);
   const refusal = messagesOf(step(s2, entries, without('refusesBelowSnapshot')))[0]!;
   expect(refusal).toMatchObject({ success: false });
@@ -71,7 +71,7 @@ test('trap 41: the yes of a voter that lags names the term that was asked about,
   const asking = { ...options, preVote: true };
   const s1 = step(follower({ term: 5 }), ELECTION_TIMEOUT, asking).server;
   const rolesAfter = (given: typeof options) => {
-    const [yes] = messagesOf(step(follower({ id: 2, term: 2 }), asksPreVote(1, 6), given));
+    const [yes] = messagesOf(step(follower({ id: 2, term: 2 }), preVoteInput(1, 6), given));
     return step(s1, from(2, yes!), asking).server.volatile.role.name;
   };
   expect([options, without('preVoteNamesOwnTerm')].map(rolesAfter)).toEqual(['candidate', 'preCandidate']);
@@ -79,10 +79,10 @@ test('trap 41: the yes of a voter that lags names the term that was asked about,
 
 test('trap 42: a pre-vote restarts no timer and is no vote', () => {
   const s2 = follower({ id: 2, term: 2 });
-  const result = step(s2, asksPreVote(1, 3), options);
+  const result = step(s2, preVoteInput(1, 3), options);
   expect(result.server).toBe(s2);
   expect(setsTimer(result, 'election')).toBe(false);
-  expect(setsTimer(step(s2, asksPreVote(1, 3), without('timerHearsPreVotes')), 'election')).toBe(true);
+  expect(setsTimer(step(s2, preVoteInput(1, 3), without('timerHearsPreVotes')), 'election')).toBe(true);
 });
 
 test('trap 43: loyal voters hear out the successor that their leader has chosen; else the transfer ends in an election', () => {
@@ -104,13 +104,17 @@ test('trap 43: loyal voters hear out the successor that their leader has chosen;
 
 test('trap 44: a server stranded in a newer term is answered to, not ignored for ever', () => {
   const stranded = candidate(options, { id: 3, term: 9 });
-  const refusal = step(stranded, sends(1, 2, '', { first: 1 }), { ...options, stickiness: true, checkQuorum: true });
+  const refusal = step(stranded, appendEntriesInput(1, 2, '', { first: 1 }), {
+    ...options,
+    stickiness: true,
+    checkQuorum: true,
+  });
   expect(firedOf(refusal)).toEqual(['AE-1!']);
   const s1 = step(leader(options, { term: 2 }), from(3, messagesOf(refusal)[0]!), options).server;
   expect(s1.persistent.currentTerm).toBe(9);
 });
 
-const members = (server: Server) => membersText(configurationOf(server, options));
+const members = (server: Server) => formatTestConfiguration(configurationOf(server, options));
 
 /** S1 leads four servers in term 2. */
 const four = { id: 1, role: 'leader', currentTerm: 2, members: { voters: [1, 2, 3, 4] } } as const;
@@ -122,7 +126,7 @@ test('trap 45: the members are those of the log, committed or not, and those bef
   const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 1 }, options);
   // It needs the vote of S1 now, and S3 is not asked.
   expect(messagesOf(step(s2, ELECTION_TIMEOUT, options))).toHaveLength(1);
-  const { server } = step(s2, sends(3, 2, '1 2', { first: 2 }), options);
+  const { server } = step(s2, appendEntriesInput(3, 2, '1 2', { first: 2 }), options);
   expect(messagesOf(step(server, ELECTION_TIMEOUT, options))).toHaveLength(2);
 });
 

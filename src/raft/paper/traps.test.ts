@@ -9,7 +9,7 @@ import { MUTANTS } from '../mutants/index.ts';
 import { Cluster, type SentMessage } from '../testing/cluster.ts';
 import { termsOf } from '../testing/logs.ts';
 import {
-  asksVote,
+  requestVoteInput,
   candidate,
   effectsOf,
   ELECTION_TIMEOUT,
@@ -19,7 +19,7 @@ import {
   from,
   leader,
   messagesOf,
-  sends,
+  appendEntriesInput,
   setsTimer,
 } from '../testing/servers.ts';
 
@@ -29,18 +29,20 @@ const appends = (sent: SentMessage) => sent.message.type === 'AppendEntriesReque
 
 describe('elections', () => {
   test('trap 1: a refused candidate, however often it asks, does not keep others from campaigning', () => {
-    const stale = asksVote(3, 4, '1');
+    const stale = requestVoteInput(3, 4, '1');
     const voter = follower({ term: 3, log: '1 3' });
     expect(setsTimer(step(voter, stale, options), 'election')).toBe(false);
     expect(setsTimer(step(voter, stale, without(MUTANTS.timerHearsRefusals.change)), 'election')).toBe(true);
   });
 
   test('trap 2: a leader of an earlier term is no sign of life', () => {
-    expect(setsTimer(step(follower({ term: 2 }), sends(2, 1, '', { first: 1 }), options), 'election')).toBe(false);
+    expect(
+      setsTimer(step(follower({ term: 2 }), appendEntriesInput(2, 1, '', { first: 1 }), options), 'election'),
+    ).toBe(false);
   });
 
   test('trap 3: the current leader is one, even while its entries do not fit', () => {
-    const result = step(follower({ term: 2 }), sends(2, 2, '1 2', { first: 3 }), options);
+    const result = step(follower({ term: 2 }), appendEntriesInput(2, 2, '1 2', { first: 3 }), options);
     expect(messagesOf(result)).toMatchObject([{ success: false }]);
     expect(setsTimer(result, 'election')).toBe(true);
   });
@@ -121,7 +123,7 @@ describe('elections', () => {
   });
 
   test('trap 11: a long log of an old term does not step a short one of a later term', () => {
-    expect(messagesOf(step(follower({ term: 3, log: '1 3' }), asksVote(2, 4, '1 1 1'), options))).toEqual([
+    expect(messagesOf(step(follower({ term: 3, log: '1 3' }), requestVoteInput(2, 4, '1 1 1'), options))).toEqual([
       requestVoteResponse(4, false),
     ]);
   });
@@ -142,15 +144,15 @@ describe('elections', () => {
 
 describe('AppendEntries', () => {
   test('trap 13: a heartbeat goes through the consistency check before it commits anything', () => {
-    const heartbeat = sends(2, 2, '1 1 2', { first: 4, commit: 3 });
+    const heartbeat = appendEntriesInput(2, 2, '1 1 2', { first: 4, commit: 3 });
     const lagging = follower({ term: 2, log: '1' });
     expect(step(lagging, heartbeat, options).server.volatile.commitIndex).toBe(0);
     expect(step(lagging, heartbeat, without(MUTANTS.skipsCheckOnHeartbeat.change)).server.volatile.commitIndex).toBe(3);
   });
 
   test('trap 14: a shorter request that comes late does not shorten the log', () => {
-    const one = sends(2, 1, '1', { first: 1 });
-    const two = sends(2, 1, '1 1', { first: 1 });
+    const one = appendEntriesInput(2, 1, '1', { first: 1 });
+    const two = appendEntriesInput(2, 1, '1 1', { first: 1 });
     const run = (given: typeof options) => step(step(follower(), two, given).server, one, given);
     expect(termsOf(run(options).server.persistent.log)).toBe('1 1');
     expect(firedOf(run(options))).toContain('AE-8');
@@ -159,7 +161,7 @@ describe('AppendEntries', () => {
 
   test('trap 15: an unverified tail is not committed', () => {
     const old = follower({ term: 2, log: '1 1 1' });
-    const heartbeat = sends(2, 2, '1', { first: 2, commit: 3 });
+    const heartbeat = appendEntriesInput(2, 2, '1', { first: 2, commit: 3 });
     expect(step(old, heartbeat, options).server.volatile.commitIndex).toBe(1);
     expect(step(old, heartbeat, without(MUTANTS.commitsOwnEnd.change)).server.volatile.commitIndex).toBe(3);
   });
@@ -202,13 +204,13 @@ describe('AppendEntries', () => {
   });
 
   test('trap 19: the refusal itself cannot be mistaken for a mismatch', () => {
-    const result = step(follower({ term: 3, log: '1' }), sends(2, 2, '1 2', { first: 3 }), options);
+    const result = step(follower({ term: 3, log: '1' }), appendEntriesInput(2, 2, '1 2', { first: 3 }), options);
     expect(messagesOf(result)).toMatchObject([{ conflictTerm: 0, conflictIndex: 0 }]);
   });
 
   test('trap 24: a late request with a lower leaderCommit does not move commitIndex back', () => {
     const server = follower({ log: '1 1 1', commitIndex: 3 });
-    const result = step(server, sends(2, 1, '1 1 1', { first: 4, commit: 1 }), options);
+    const result = step(server, appendEntriesInput(2, 1, '1 1 1', { first: 4, commit: 1 }), options);
     expect(result.server.volatile.commitIndex).toBe(3);
     expect(factsOf(result, 'CM-3')).toEqual({ leaderCommit: 1, commitIndex: 3 });
   });
@@ -272,7 +274,7 @@ describe('clients', () => {
   const request = { type: 'clientRequest', request: 1, command: {} } as const;
 
   test('trap 26: two followers never send a client back and forth: a new term forgets the leader', () => {
-    const s2 = step(follower({ id: 2, term: 1, leaderId: 3 }), asksVote(1, 2, ''), options).server;
+    const s2 = step(follower({ id: 2, term: 1, leaderId: 3 }), requestVoteInput(1, 2, ''), options).server;
     expect(effectsOf(step(s2, request, options), 'answer')).toMatchObject([
       { answer: { status: 'notLeader', leaderId: NOBODY } },
     ]);

@@ -1,15 +1,15 @@
 /** Starting, for the first time or again after a crash (§5.1, PS-4). */
 import { commitTo } from '../replication/commitment.ts';
 import { restartElectionTimer } from '../roles/election-timer.ts';
-import { acted } from '../core/reports.ts';
+import { actedReport } from '../core/reports.ts';
 import { lastIndex, newServerLog, snapshotOf } from '../core/log.ts';
 import { honorLease } from '../roles/leader-stickiness.ts';
 import { freshPersistent, freshVolatile, persistentOf, serverOf, writesOf } from '../core/state.ts';
 import { emit, report, type Turn } from '../core/turn.ts';
 import { NOBODY, type Options, type Persistent, type Server, type ServerId, type WriteId } from '../core/types.ts';
 
-const FORGOT = acted('PS-4');
-const FOLLOWS = acted('RO-1');
+const FORGOT = actedReport('PS-4');
+const FOLLOWS = actedReport('RO-1');
 
 /** A server before its first step: `start` starts it. `persistent` gives it a history that its disk holds. */
 export function bootServer(id: ServerId, persistent: Persistent = freshPersistent()): Server {

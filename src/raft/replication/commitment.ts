@@ -3,16 +3,16 @@ import { respondToApplied } from '../core/client-responses.ts';
 import { configurationOf } from '../core/configuration.ts';
 import { changeLog } from '../core/durability.ts';
 import { syncElectionTimer } from '../roles/election-timer.ts';
-import { acted, actedOn, type Fired, refused } from '../core/reports.ts';
+import { actedReport, actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { configurationEntryUpTo, entryAt, lastIndex, type Log, termAt, withApplied } from '../core/log.ts';
-import { agreedByAll, countQuorum, hasQuorum, withGroup } from '../core/quorum.ts';
+import { agreedIndexOfAllGroups, countQuorum, hasQuorum, withGroup } from '../core/quorum.ts';
 import { leaderRoleOf, withSlot } from '../core/state.ts';
 import { changeCommitment, changeRole, emit, report, type Turn } from '../core/turn.ts';
 import type { Index, Options } from '../core/types.ts';
 
-const OWN_COPY = acted('PS-3');
-const EARLIER_TERMS = acted('CM-2');
-const APPLIED = acted('AP-1');
+const OWN_COPY = actedReport('PS-3');
+const EARLIER_TERMS = actedReport('CM-2');
+const APPLIED = actedReport('AP-1');
 
 /** PS-3: the leader's own copy counts as far as its disk holds it; only then does it help to commit. */
 export function countOwnCopy(turn: Turn, durableIndex: Index, options: Options): void {
@@ -42,7 +42,7 @@ export function advanceCommitIndex(turn: Turn, before: Index, copied: Index, opt
   const { currentTerm, log } = persistent;
   const { matchIndex } = role;
   const groups = rules.groups(configurationOf(turn.server, options));
-  const agreed = agreedByAll(matchIndex, groups, commitIndex, id, rules);
+  const agreed = agreedIndexOfAllGroups(matchIndex, groups, commitIndex, id, rules);
   const commits = agreed > commitIndex && rules.mayCommit(log, agreed, currentTerm, commitIndex);
   // A majority that stood before this copy came has been judged before, unless others decide now (MC-2); the news is then
   // about `copied`.
@@ -50,7 +50,10 @@ export function advanceCommitIndex(turn: Turn, before: Index, copied: Index, opt
   const count = countQuorum(matchIndex, index, groups, id, rules);
   const { agreed: copies, needed } = count;
   if (commits) {
-    report(turn, actedOn('CM-1', withGroup({ from: commitIndex + 1, to: agreed, copies, needed }, groups, count)));
+    report(
+      turn,
+      actedReportWithFacts('CM-1', withGroup({ from: commitIndex + 1, to: agreed, copies, needed }, groups, count)),
+    );
     if (termAt(log, commitIndex + 1) < currentTerm) report(turn, EARLIER_TERMS);
     commitTo(turn, agreed, options);
     // Fewer may be needed from here on, and what follows may lie with them already.
@@ -58,10 +61,10 @@ export function advanceCommitIndex(turn: Turn, before: Index, copied: Index, opt
       advanceCommitIndex(turn, agreed, lastIndex(log), options);
     }
   } else if (!hasQuorum(count)) {
-    report(turn, refused('CM-1', withGroup({ index, copies, needed }, groups, count)));
+    report(turn, rejectedReport('CM-1', withGroup({ index, copies, needed }, groups, count)));
   } else {
     const older = { index, term: termAt(log, index), copies, needed, currentTerm };
-    report(turn, refused('CM-1', withGroup(older, groups, count)));
+    report(turn, rejectedReport('CM-1', withGroup(older, groups, count)));
   }
 }
 

@@ -2,7 +2,7 @@
 import { commitTo } from './commitment.ts';
 import { changeLog, sendAcknowledgment, sendAfterTermWrite } from '../core/durability.ts';
 import { syncElectionTimer, restartElectionTimer } from '../roles/election-timer.ts';
-import { acted, actedOn, type Fired, refused } from '../core/reports.ts';
+import { actedReport, actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { extend, lastIndex, termAt, truncate } from '../core/log.ts';
 import { recordLeaderContact } from '../roles/leader-stickiness.ts';
 import { appendEntriesResponse, type AppendEntriesRequest, inRound } from '../core/messages.ts';
@@ -11,11 +11,11 @@ import { changeLeaderId, report, type Turn } from '../core/turn.ts';
 import type { Options, ServerId } from '../core/types.ts';
 import type { AppendOutcome } from '../core/rules.ts';
 
-const YIELDED = acted('RO-2');
-const CONSISTENT = acted('AE-2');
-const APPENDED = acted('AE-4');
-const COMMIT_LEARNED = acted('AE-5');
-const HELD_ALREADY = acted('AE-8');
+const YIELDED = actedReport('RO-2');
+const CONSISTENT = actedReport('AE-2');
+const APPENDED = actedReport('AE-4');
+const COMMIT_LEARNED = actedReport('AE-5');
+const HELD_ALREADY = actedReport('AE-8');
 
 export function handleAppendEntriesRequest(
   turn: Turn,
@@ -26,7 +26,7 @@ export function handleAppendEntriesRequest(
   const { rules } = options;
   const { currentTerm } = turn.server.persistent;
   if (rules.refusesOldLeader(request.term, currentTerm)) {
-    report(turn, refused('AE-1', { term: request.term, currentTerm }));
+    report(turn, rejectedReport('AE-1', { term: request.term, currentTerm }));
     refuse(turn, from, request, 'old', options);
     return;
   }
@@ -35,7 +35,7 @@ export function handleAppendEntriesRequest(
   if (!rules.consistent(log, request)) {
     const { prevLogIndex, prevLogTerm } = request;
     const ownTerm = termAt(log, prevLogIndex);
-    report(turn, refused('AE-2', { prevLogIndex, prevLogTerm, ownTerm, ownLastIndex: lastIndex(log) }));
+    report(turn, rejectedReport('AE-2', { prevLogIndex, prevLogTerm, ownTerm, ownLastIndex: lastIndex(log) }));
     refuse(turn, from, request, 'mismatch', options);
     return;
   }
@@ -52,7 +52,7 @@ export function acceptLeader(turn: Turn, request: FromLeader, options: Options):
   const { role } = turn.server.volatile;
   if (role.name !== 'follower') {
     if (!options.rules.yieldsToLeader(role.name)) {
-      report(turn, refused('RO-2', { leaderId: request.leaderId, term: request.term }));
+      report(turn, rejectedReport('RO-2', { leaderId: request.leaderId, term: request.term }));
       return false;
     }
     report(turn, YIELDED);
@@ -104,7 +104,7 @@ function mergeEntries(turn: Turn, request: AppendEntriesRequest, options: Option
   const { entries } = request;
   const { log } = turn.server.persistent;
   const conflict = rules.conflict(log, request);
-  if (conflict > 0) report(turn, actedOn('AE-3', { from: conflict, to: lastIndex(log) }));
+  if (conflict > 0) report(turn, actedReportWithFacts('AE-3', { from: conflict, to: lastIndex(log) }));
   const kept = conflict > 0 ? truncate(log, conflict - 1) : log;
   const held = Math.max(0, rules.heldAlready(kept, request));
   if (held < entries.length) {
@@ -127,7 +127,7 @@ function learnCommitIndex(turn: Turn, request: AppendEntriesRequest, verified: n
   if (next !== commitIndex || next > lastApplied) {
     commitTo(turn, next, options);
   } else if (leaderCommit < commitIndex) {
-    report(turn, refused('CM-3', { leaderCommit, commitIndex }));
+    report(turn, rejectedReport('CM-3', { leaderCommit, commitIndex }));
   }
 }
 

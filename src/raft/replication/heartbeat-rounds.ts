@@ -3,13 +3,13 @@
  * when it began. ReadIndex asks for that proof after each read; a lease trusts the last one for a while.
  */
 import { configurationOf } from '../core/configuration.ts';
-import { acted, actedOn, type Fired } from '../core/reports.ts';
+import { actedReport, actedReportWithFacts, type Fired } from '../core/reports.ts';
 import { type QuorumCount, countQuorum, hasQuorum } from '../core/quorum.ts';
 import { extrasIn, withExtras, withSlots } from '../core/state.ts';
 import { changeRole, report, type Turn, turnOf } from '../core/turn.ts';
 import type { Leader, Options, Rounds, Server, ServerId } from '../core/types.ts';
 
-const LEASE_GIVEN_UP = acted('LT-5');
+const LEASE_GIVEN_UP = actedReport('LT-5');
 const NO_ROUNDS: Rounds = { round: 0, answered: [], renewals: [], leaseUntil: 0 };
 
 export function roundsOf({ volatile: { role } }: Server): Rounds {
@@ -43,7 +43,7 @@ export function recordRoundResponse(turn: Turn, from: ServerId, round: number, o
   changeRounds(turn, { answered: withSlots(answered, [from], round) });
   const renewal = renewals.findLast((one) => hasQuorum(countRound(turn.server, one.round, options)));
   if (renewal === undefined) return;
-  report(turn, actedOn('LL-1', { round: renewal.round, leaseUntil: renewal.until }));
+  report(turn, actedReportWithFacts('LL-1', { round: renewal.round, leaseUntil: renewal.until }));
   changeRounds(turn, { leaseUntil: renewal.until, renewals: renewals.filter((one) => one.round > renewal.round) });
 }
 

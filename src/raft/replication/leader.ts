@@ -4,7 +4,7 @@ import { sendSnapshotChunk, withoutObsoleteSnapshot } from './snapshot-chunks.ts
 import { advanceCommitIndex } from './commitment.ts';
 import { receiversOf } from '../core/configuration.ts';
 import { sendAfterTermWrite } from '../core/durability.ts';
-import { acted, refused } from '../core/reports.ts';
+import { actedReport, rejectedReport } from '../core/reports.ts';
 import { sendTimeoutNow } from './timeout-now.ts';
 import { entriesFrom, lastIndex, termAt } from '../core/log.ts';
 import {
@@ -20,11 +20,11 @@ import { SET_HEARTBEAT_TIMER } from '../core/timers.ts';
 import { changeRole, emit, report, type Turn } from '../core/turn.ts';
 import type { Index, Leader, Options, Server, ServerId, Term } from '../core/types.ts';
 
-const HEARTBEAT = acted('AE-6');
-const SENT = acted('LR-3');
-const MATCHED = acted('LR-4');
-const ONE_BACK = acted('LR-5');
-const TERM_BACK = acted('LR-6');
+const HEARTBEAT = actedReport('AE-6');
+const SENT = actedReport('LR-3');
+const MATCHED = actedReport('LR-4');
+const ONE_BACK = actedReport('LR-5');
+const TERM_BACK = actedReport('LR-6');
 
 /** AE-6, LR-3: to everybody, from nextIndex on; whatever is unacknowledged goes once more, for ever. */
 export function sendHeartbeats(turn: Turn, options: Options): void {
@@ -111,7 +111,7 @@ export function acceptResponse(turn: Turn, from: ServerId, term: Term, options: 
     return null;
   }
   if (!receiversOf(turn.server, volatile.role, options).includes(from)) {
-    report(turn, refused('MC-8', { server: from }));
+    report(turn, rejectedReport('MC-8', { server: from }));
     return null;
   }
   return options.checkQuorum === true ? recordResponse(turn, volatile.role, from) : volatile.role;
@@ -152,7 +152,7 @@ function backtrack(turn: Turn, leader: Leader, from: ServerId, refusal: AppendEn
   const stale = rules.staleRefusal(prevLogIndex, before);
   const next = stale ? before : rules.nextAfterRefusal(turn.server.persistent.log, before, match, refusal);
   if (next === before) {
-    report(turn, refused('LR-5', { prevLogIndex, nextIndex: before }));
+    report(turn, rejectedReport('LR-5', { prevLogIndex, nextIndex: before }));
     return;
   }
   report(turn, refusal.conflictIndex === 0 ? ONE_BACK : TERM_BACK);

@@ -1,13 +1,13 @@
 /** InstallSnapshot as the leader sends it (Figure 13): to whom, and which part. */
 import { sendAfterTermWrite } from '../core/durability.ts';
-import { acted } from '../core/reports.ts';
+import { actedReport } from '../core/reports.ts';
 import { type Snapshot, snapshotOf } from '../core/log.ts';
 import { installSnapshotRequest } from '../core/messages.ts';
 import { extrasIn, extrasWith, leaderRoleOf, NO_EXTRAS, withSlot } from '../core/state.ts';
 import { changeRole, report, type Turn } from '../core/turn.ts';
 import type { Index, Leader, LeaderExtras, Options, Sending, ServerId } from '../core/types.ts';
 
-const SNAPSHOT_NEEDED = acted('SN-3');
+const SNAPSHOT_NEEDED = actedReport('SN-3');
 const MOST_PARTS = 4;
 
 /**

@@ -1,14 +1,14 @@
 /** The last step of a transfer at the leader: its successor holds the whole log and is told to go ahead (diss. §3.10). */
 import { sendAfterTermWrite } from '../core/durability.ts';
-import { acted } from '../core/reports.ts';
+import { actedReport } from '../core/reports.ts';
 import { timeoutNowRequest } from '../core/messages.ts';
 import { giveUpLease } from './heartbeat-rounds.ts';
 import { extrasIn } from '../core/state.ts';
 import { report, type Turn } from '../core/turn.ts';
 import type { Options, ServerId } from '../core/types.ts';
 
-const TARGET_UP_TO_DATE = acted('LT-2');
-const TIMEOUT_NOW_SENT = acted('LT-3');
+const TARGET_UP_TO_DATE = actedReport('LT-2');
+const TIMEOUT_NOW_SENT = actedReport('LT-3');
 
 /** LT-2, LT-3: called when the log of `follower` is level with the leader's; again with each answer, should it be lost. */
 export function sendTimeoutNow(turn: Turn, follower: ServerId, options: Options): void {

@@ -1,6 +1,6 @@
 /** A leader that no majority answers steps down (diss. §6.2): it could commit nothing and would not know. */
 import { configurationOf } from '../core/configuration.ts';
-import { actedOn, type Fired, refused } from '../core/reports.ts';
+import { actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { countQuorum, withGroup } from '../core/quorum.ts';
 import { extrasIn, NO_EXTRAS, withExtras } from '../core/state.ts';
 import { stepDown } from './terms.ts';
@@ -27,11 +27,11 @@ export function checkQuorum(turn: Turn, leader: Leader, options: Options): void 
   const count = countQuorum(answered, 1, groups, id, rules);
   const facts = withGroup({ heard: count.agreed, needed: count.needed }, groups, count);
   if (!rules.mayLeadOn(count.agreed, count.needed)) {
-    report(turn, refused('CQ-1', facts));
+    report(turn, rejectedReport('CQ-1', facts));
     stepDown(turn, options);
     return;
   }
-  report(turn, actedOn('CQ-1', facts));
+  report(turn, actedReportWithFacts('CQ-1', facts));
   changeRole(turn, withExtras(leader, { heard: NO_EXTRAS.heard }));
   emit(turn, SET_ELECTION_TIMER);
 }

@@ -1,14 +1,14 @@
 /** Who hears a leader needs no other (§6, diss. §4.2.3). The silence after a leader's last word is a timer of its own. */
-import { acted, type Fired, refused } from '../core/reports.ts';
+import { actedReport, type Fired, rejectedReport } from '../core/reports.ts';
 import type { Message } from '../core/messages.ts';
 import { FOLLOWER, followerOf } from '../core/state.ts';
 import { CLEAR_SILENCE_TIMER, SET_SILENCE_TIMER } from '../core/timers.ts';
 import { changeRole, emit, report, type Turn } from '../core/turn.ts';
 import type { Options, Server } from '../core/types.ts';
 
-const FREE_TO_VOTE = acted('CQ-3');
-const HONORS_LEASE = acted('LL-2');
-const FREE_TO_PRE_VOTE = acted('PV-2');
+const FREE_TO_VOTE = actedReport('CQ-3');
+const HONORS_LEASE = actedReport('LL-2');
+const FREE_TO_PRE_VOTE = actedReport('PV-2');
 
 /** A follower has heard from the leader of its term: for a minimum election timeout it will remember that. */
 export function recordLeaderContact(turn: Turn, options: Options): void {
@@ -58,7 +58,7 @@ export function ignoresVoteRequest(turn: Turn, message: Message, options: Option
   if (message.term < currentTerm || !hasRecentLeaderContact(turn.server)) return false;
   const forced = message.type === 'RequestVoteRequest' && message.transfer === true;
   if (!options.rules.staysLoyal(forced)) return false;
-  report(turn, refused('CQ-3', { term: message.term, currentTerm, leaderId: turn.server.volatile.leaderId }));
+  report(turn, rejectedReport('CQ-3', { term: message.term, currentTerm, leaderId: turn.server.volatile.leaderId }));
   return true;
 }
 

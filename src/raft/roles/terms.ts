@@ -2,7 +2,7 @@
 import { respondUnknown } from '../core/client-responses.ts';
 import { changeTerm } from '../core/durability.ts';
 import { restartElectionTimer } from './election-timer.ts';
-import { acted, refused } from '../core/reports.ts';
+import { actedReport, rejectedReport } from '../core/reports.ts';
 import { clearLeaderContact, honorLease } from './leader-stickiness.ts';
 import type { Message } from '../core/messages.ts';
 import { extrasIn, FOLLOWER } from '../core/state.ts';
@@ -10,9 +10,9 @@ import { CLEAR_HEARTBEAT_TIMER, CLEAR_SILENCE_TIMER } from '../core/timers.ts';
 import { changeLeaderId, changeRole, emit, report, type Turn } from '../core/turn.ts';
 import { NOBODY, type Options, type Term } from '../core/types.ts';
 
-const ADOPTED = acted('TM-1');
-const VOTE_CLEARED = acted('PS-2');
-const LEADER_FORGOTTEN = acted('EL-8');
+const ADOPTED = actedReport('TM-1');
+const VOTE_CLEARED = actedReport('PS-2');
+const LEADER_FORGOTTEN = actedReport('EL-8');
 
 /** TM-1: a message with a higher term, request or response, makes any server a follower of that term. */
 export function updateTerm(turn: Turn, message: Message, options: Options): void {
@@ -76,5 +76,5 @@ function becomeFollower(turn: Turn, options: Options): void {
 
 /** TM-3: an answer to a question of an earlier term or role says nothing about this one. */
 export function dropStaleResponse(turn: Turn, term: Term): void {
-  report(turn, refused('TM-3', { term, currentTerm: turn.server.persistent.currentTerm }));
+  report(turn, rejectedReport('TM-3', { term, currentTerm: turn.server.persistent.currentTerm }));
 }

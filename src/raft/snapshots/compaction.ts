@@ -1,7 +1,7 @@
 /** A server drops the entries that its state machine has taken in (§7, diss. §5.1), each on its own. */
 import { configurationAt } from '../core/configuration.ts';
 import { changeLog } from '../core/durability.ts';
-import { actedOn, refused } from '../core/reports.ts';
+import { actedReportWithFacts, rejectedReport } from '../core/reports.ts';
 import { compacted, termAt } from '../core/log.ts';
 import { report, type Turn } from '../core/turn.ts';
 import type { Index, Options } from '../core/types.ts';
@@ -14,10 +14,13 @@ export function compact(turn: Turn, index: Index, data: string, options: Options
   const { persistent, volatile } = turn.server;
   const { log } = persistent;
   if (index <= log.base.index || !options.rules.mayCompact(index, volatile.lastApplied)) {
-    report(turn, refused('SN-1', { index, lastApplied: volatile.lastApplied, lastIncludedIndex: log.base.index }));
+    report(
+      turn,
+      rejectedReport('SN-1', { index, lastApplied: volatile.lastApplied, lastIncludedIndex: log.base.index }),
+    );
     return;
   }
-  report(turn, actedOn('SN-1', { index }));
+  report(turn, actedReportWithFacts('SN-1', { index }));
   const lastConfig = configurationAt(log, index, options);
   changeLog(turn, compacted(log, { index, term: termAt(log, index), lastConfig, data }));
 }

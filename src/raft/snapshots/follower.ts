@@ -3,15 +3,15 @@ import { acceptLeader } from '../replication/follower.ts';
 import { commitTo } from '../replication/commitment.ts';
 import { changeLog, sendAcknowledgment, sendAfterTermWrite } from '../core/durability.ts';
 import { syncElectionTimer, restartElectionTimer, canCampaign } from '../roles/election-timer.ts';
-import { acted, actedOn, refused } from '../core/reports.ts';
+import { actedReport, actedReportWithFacts, rejectedReport } from '../core/reports.ts';
 import { logAfter, type Snapshot } from '../core/log.ts';
 import { installSnapshotResponse, type InstallSnapshotRequest } from '../core/messages.ts';
 import { followerOf } from '../core/state.ts';
 import { changeCommitment, changeRole, emit, report, type Turn } from '../core/turn.ts';
 import type { Options, Receiving, ServerId } from '../core/types.ts';
 
-const SIGN_OF_LIFE = acted('SN-4');
-const PART_TAKEN = acted('SN-5');
+const SIGN_OF_LIFE = actedReport('SN-4');
+const PART_TAKEN = actedReport('SN-5');
 
 export function handleInstallSnapshotRequest(
   turn: Turn,
@@ -23,7 +23,7 @@ export function handleInstallSnapshotRequest(
   const { term, lastIncludedIndex, lastIncludedTerm } = request;
   const { currentTerm } = turn.server.persistent;
   if (rules.refusesOldLeader(term, currentTerm)) {
-    report(turn, refused('SN-4', { term, currentTerm }));
+    report(turn, rejectedReport('SN-4', { term, currentTerm }));
     sendAfterTermWrite(turn, from, installSnapshotResponse(currentTerm, request, 0, false, true), options);
     return;
   }
@@ -32,11 +32,11 @@ export function handleInstallSnapshotRequest(
   restartElectionTimer(turn, options);
   const { commitIndex } = turn.server.volatile;
   if (!rules.installs(lastIncludedIndex, commitIndex)) {
-    report(turn, refused('SN-6', { lastIncludedIndex, commitIndex }));
+    report(turn, rejectedReport('SN-6', { lastIncludedIndex, commitIndex }));
     acknowledge(turn, from, request, options);
   } else if (rules.keepsLog(turn.server.persistent.log, lastIncludedIndex, lastIncludedTerm)) {
     // What the snapshot covers is committed and lies in this log: it is applied from there.
-    report(turn, actedOn('SN-7', { lastIncludedIndex }));
+    report(turn, actedReportWithFacts('SN-7', { lastIncludedIndex }));
     commitTo(turn, Math.max(commitIndex, lastIncludedIndex), options);
     acknowledge(turn, from, request, options);
   } else {
@@ -54,7 +54,7 @@ function gather(turn: Turn, from: ServerId, request: InstallSnapshotRequest, opt
   if (role.name !== 'follower') return;
   const before = partsOf(role.receiving ?? null, request);
   if (!options.rules.takesPart(offset, before.length)) {
-    report(turn, refused('SN-5', { offset, received: before.length }));
+    report(turn, rejectedReport('SN-5', { offset, received: before.length }));
     ask(turn, from, request, before.length, options);
     return;
   }
@@ -77,7 +77,7 @@ function partsOf(receiving: Receiving | null, { lastIncludedIndex, lastIncludedT
 
 /** SN-8: the log conflicts with the snapshot or ends before it, so all of it goes. */
 function install(turn: Turn, snapshot: Snapshot, options: Options): void {
-  report(turn, actedOn('SN-8', { lastIncludedIndex: snapshot.index }));
+  report(turn, actedReportWithFacts('SN-8', { lastIncludedIndex: snapshot.index }));
   const stood = canCampaign(turn.server, options);
   changeLog(turn, logAfter(snapshot));
   changeCommitment(turn, snapshot.index, snapshot.index);

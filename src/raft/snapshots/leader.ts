@@ -1,6 +1,6 @@
 /** What the answers to InstallSnapshot teach the leader (§7). */
 import { snapshotInFlightTo, sendSnapshotChunk, withSnapshotInFlight } from '../replication/snapshot-chunks.ts';
-import { refused } from '../core/reports.ts';
+import { rejectedReport } from '../core/reports.ts';
 import { recordMatch, acceptResponse } from '../replication/leader.ts';
 import { extrasIn, withExtras } from '../core/state.ts';
 import { report, type Turn } from '../core/turn.ts';
@@ -27,6 +27,6 @@ export function handleInstallSnapshotResponse(
     const next = withSnapshotInFlight(extrasIn(leader), { ...sending, offset: received });
     sendSnapshotChunk(turn, withExtras(leader, { sending: next.sending }), from, options);
   } else {
-    report(turn, refused('SN-5', { offset, lastIncludedIndex }));
+    report(turn, rejectedReport('SN-5', { offset, lastIncludedIndex }));
   }
 }

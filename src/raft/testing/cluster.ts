@@ -22,7 +22,7 @@ import type {
   Server,
   ServerId,
 } from '../core/types.ts';
-import { logOf, membersText, termsOf } from './logs.ts';
+import { logOf, formatTestConfiguration, termsOf } from './logs.ts';
 import { Oracle } from './oracles.ts';
 
 export interface SentMessage {
@@ -123,7 +123,7 @@ export class Cluster {
 
   /** Whom a server takes for the members: '1 2 3', '1 2 3 -> 3 4 5' while both decide, '1 2 3 + 4' with a learner. */
   members(id: ServerId): string {
-    return membersText(configurationOf(this.server(id), this.options));
+    return formatTestConfiguration(configurationOf(this.server(id), this.options));
   }
 
   /** Whether any disk has work. */

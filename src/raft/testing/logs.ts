@@ -25,7 +25,7 @@ export function termsOf({ base, entries, length }: Log): string {
   return (base.index === 0 ? terms : [`[${base.index}:${base.term}]`, ...terms]).join(' ');
 }
 
-export function membersText({ voters, outgoing, learners }: Configuration): string {
+export function formatTestConfiguration({ voters, outgoing, learners }: Configuration): string {
   const deciding = outgoing.length === 0 ? voters.join(' ') : `${outgoing.join(' ')} -> ${voters.join(' ')}`;
   return learners.length === 0 ? deciding : `${deciding} + ${learners.join(' ')}`;
 }

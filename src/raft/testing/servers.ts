@@ -49,22 +49,22 @@ function givenBy({ id = 1, term: currentTerm = 1, log = '', ...rest }: TestServe
 export const from = (sender: ServerId, message: Message): Input => ({ type: 'message', from: sender, message });
 export const ELECTION_TIMEOUT: Input = { type: 'timeout', timer: 'election' };
 export const HEARTBEAT_TIMEOUT: Input = { type: 'timeout', timer: 'heartbeat' };
-export const SILENCE: Input = { type: 'timeout', timer: 'silence' };
+export const SILENCE_TIMEOUT: Input = { type: 'timeout', timer: 'silence' };
 
 /** RequestVote of a candidate whose log is drawn. */
-export function asksVote(candidateId: ServerId, term: Term, log = ''): Input {
+export function requestVoteInput(candidateId: ServerId, term: Term, log = ''): Input {
   const drawn = logOf(log);
   return from(candidateId, requestVoteRequest(term, candidateId, lastIndex(drawn), lastTerm(drawn)));
 }
 
 /** PreVote likewise: `term` is the one that is asked about. */
-export function asksPreVote(candidateId: ServerId, term: Term, log = ''): Input {
+export function preVoteInput(candidateId: ServerId, term: Term, log = ''): Input {
   const drawn = logOf(log);
   return from(candidateId, preVoteRequest(term, candidateId, lastIndex(drawn), lastTerm(drawn)));
 }
 
 /** A part of the snapshot that ends at `index`:`last`, from `offset` on; the whole of it unless said. */
-export function sendsSnapshot(
+export function installSnapshotInput(
   leaderId: ServerId,
   term: Term,
   [index, last]: readonly [Index, Term],
@@ -77,7 +77,7 @@ export function sendsSnapshot(
 }
 
 /** AppendEntries of a leader whose log is drawn, carrying its entries `first` to `last`. */
-export function sends(
+export function appendEntriesInput(
   leaderId: ServerId,
   term: Term,
   log: string,

@@ -6,7 +6,7 @@ import type { SimClient } from '../state/clients.ts';
 import type { ReadModeId } from '../settings/read-modes.ts';
 
 /** A number from 0 to `max`. Each client draws from a stream of its own. */
-export const drawForClient = ({ run }: World, client: SimClient, max: number): number =>
+export const drawClientRandomInt = ({ run }: World, client: SimClient, max: number): number =>
   scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.clientChoice, client.id - 1, 0), client.draws++), max);
 
 /** Whether only a leader can serve a read of this way, or a write. */
@@ -21,6 +21,6 @@ export function firstServer(world: World, client: SimClient, way: ReadModeId | n
 export function anotherServer(world: World, client: SimClient, not: ServerId): ServerId {
   const others = not === 0 ? world.nodes.length : world.nodes.length - 1;
   if (others === 0) return not;
-  const choice = 1 + drawForClient(world, client, others - 1);
+  const choice = 1 + drawClientRandomInt(world, client, others - 1);
   return not !== 0 && choice >= not ? choice + 1 : choice;
 }

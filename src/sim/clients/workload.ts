@@ -5,7 +5,7 @@ import { DueKind, enqueue } from '../state/event-queue.ts';
 import type { EventId, Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 import { SECOND } from '../util/time.ts';
-import { drawForClient } from './server-selection.ts';
+import { drawClientRandomInt } from './server-selection.ts';
 import { type SimClient, clientOf, createClient, clientSetting } from '../state/clients.ts';
 
 /** A store that grew with every write would soon be all that a snapshot is made of. */
@@ -29,7 +29,7 @@ export function scheduleNextOperation(world: World, client: SimClient, since: Mi
   client.nextWork = -1;
   if (rate === 0 || world.manual || client.busyWith !== 0) return;
   const mean = Math.round(SECOND / rate);
-  const interval = isOpenLoop(world, client) ? mean : Math.round(mean / 2) + drawForClient(world, client, mean);
+  const interval = isOpenLoop(world, client) ? mean : Math.round(mean / 2) + drawClientRandomInt(world, client, mean);
   client.nextWork = world.seq++;
   enqueue(world.queue, Math.max(world.now, since + interval), client.nextWork, DueKind.work, client.id, null);
 }
@@ -70,8 +70,8 @@ export function nextWorkloadCommand(world: World, client: SimClient): Command {
   const value = String(clients.nextOperation);
   if (isOpenLoop(world, client)) return { op: 'set', key: KEYS[clients.nextOperation % KEYS.length]!, value };
   const keys = clientSetting(dials, client, 'retries') > 0 ? [...KEYS, COUNTER] : KEYS;
-  const key = keys[drawForClient(world, client, keys.length - 1)]!;
-  if (drawForClient(world, client, rateOf(world, client) - 1) < clientSetting(dials, client, 'readRate'))
+  const key = keys[drawClientRandomInt(world, client, keys.length - 1)]!;
+  if (drawClientRandomInt(world, client, rateOf(world, client) - 1) < clientSetting(dials, client, 'readRate'))
     return { op: 'get', key };
   return key === COUNTER ? { op: 'increment', key } : { op: 'set', key, value };
 }

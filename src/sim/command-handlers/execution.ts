@@ -33,12 +33,12 @@ export function executeCommand<Name extends CommandName>(world: World, name: Nam
   const { run, nextCommand } = world;
   const command: RunCommand = { at: world.now, after: world.takenNow, ...parsed.command };
   world.run = { ...run, commands: run.commands.toSpliced(nextCommand, 0, command) };
-  takeCommand(world);
+  executeNextCommand(world);
   return world.draft;
 }
 
 /** Executes the run's next command, which `parseRun` or `executeCommand` has validated. */
-export function takeCommand(world: World): void {
+export function executeNextCommand(world: World): void {
   const command = world.run.commands[world.nextCommand++]!;
   const { name, args } = command;
   const draft = beginEvent(world);

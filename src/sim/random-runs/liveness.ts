@@ -13,7 +13,7 @@ import {
   toArray,
   type World,
 } from '../index.ts';
-import { protectsLeader } from '../settings/options.ts';
+import { preventsDisruptiveServers } from '../settings/options.ts';
 import { ACCURATE_CLOCK } from '../state/node.ts';
 import { nodeOf } from '../state/world.ts';
 import { SECOND } from '../util/time.ts';
@@ -70,7 +70,7 @@ export function checkLiveness(world: World, dice: RandomSource, changesMembers: 
  * (MC-12), so it is shut down unless PreVote or leader stickiness protects the members from it.
  */
 function settleMembership(world: World, dice: RandomSource): readonly ServerId[] {
-  const leavesOthers = protectsLeader(world.options) && dice(1) === 0;
+  const leavesOthers = preventsDisruptiveServers(world.options) && dice(1) === 0;
   const partWithOthers = (): readonly ServerId[] => {
     const members = requiredServers(world);
     if (leavesOthers) return members;

@@ -12,7 +12,7 @@ import { sameConfiguration } from '../../raft/core/log.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import { currentConfiguration, newestLeader } from '../analysis/configuration.ts';
 import type { SimNode } from '../state/node.ts';
-import { protectsLeader } from '../settings/options.ts';
+import { preventsDisruptiveServers } from '../settings/options.ts';
 import { nodeOf, type World } from '../state/world.ts';
 
 /**
@@ -61,7 +61,7 @@ export function isMembershipSettled(world: World): boolean {
 /** MC-12: whether somebody that is no member stands for election, and nothing keeps the members from listening. */
 export function hasDisruptiveServer(world: World): boolean {
   const { nodes, options } = world;
-  if (protectsLeader(options)) return false;
+  if (preventsDisruptiveServers(options)) return false;
   const members = membersIn(currentConfiguration(world));
   return nodes.some(({ id, election }) => !members.includes(id) && election.deadline !== Infinity);
 }

@@ -137,13 +137,14 @@ export function toRunOptions(on: readonly OptionId[]): RunOptionValues {
 }
 
 /** Whoever hears a leader turns other candidates down: then no server that was cut off or removed deposes it (MC-12). */
-export const protectsLeader = ({
+export const preventsDisruptiveServers = ({
   preVote,
   stickiness,
 }: Partial<Pick<OptionValues, 'preVote' | 'stickiness'>>): boolean => preVote === true || stickiness === true;
 
 /** CQ-4: without CheckQuorum, a leader that reaches only a minority keeps the servers that it reaches from electing another. */
-export const needsCheckQuorum = (values: OptionValues): boolean => protectsLeader(values) && !values.checkQuorum;
+export const needsCheckQuorum = (values: OptionValues): boolean =>
+  preventsDisruptiveServers(values) && !values.checkQuorum;
 
 export const optionOf = (id: OptionId): OptionDefinition => OPTIONS.find((option) => option.id === id)!;
 

@@ -6,7 +6,7 @@ export function termColorSlot(term: number): number {
 }
 
 /** Rims outside a bullet: none for terms up to 8, one for 9-16, two from 17 on, where the number decides alone. */
-export function termRims(term: number): 0 | 1 | 2 {
+export function termRimCount(term: number): 0 | 1 | 2 {
   if (term <= 8) return 0;
   return term <= 16 ? 1 : 2;
 }

@@ -40,7 +40,14 @@ export interface Catalog {
 
 export { MAX_SERVER_ID } from '../../sim/commands/params.ts';
 export { MAX_CLIENTS } from '../../sim/settings/settings.ts';
-export { isEarlyCheck, isFault, mainViolation, needsCheckQuorum, presetOf, protectsLeader } from '../../sim/index.ts';
+export {
+  isEarlyCheck,
+  isFault,
+  mainViolation,
+  needsCheckQuorum,
+  presetOf,
+  preventsDisruptiveServers,
+} from '../../sim/index.ts';
 
 export const catalog: Catalog = {
   commands: COMMANDS,

@@ -47,7 +47,7 @@ export {
   MAX_CLIENTS,
   needsCheckQuorum,
   presetOf,
-  protectsLeader,
+  preventsDisruptiveServers,
 } from './catalog.ts';
 export type { StoryStep, TextProblem } from '../../formats/scenario/index.ts';
 export type {

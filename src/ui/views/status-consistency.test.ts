@@ -10,7 +10,7 @@ import {
   holdersOf,
   hasWorkingLeader,
   plainText,
-  reachOf,
+  serverReachability,
   headlineOf,
 } from '../../narration/index.ts';
 import { explain } from '../../history/explain/index.ts';
@@ -55,7 +55,10 @@ function expectReach(view: PageView, world: World): void {
   const up = world.nodes.filter(({ status }) => status === 'up').map(({ id }) => id);
   for (const { id } of world.nodes) {
     const there = up.filter((other) => plainly.isLinkOpen(world, id, other));
-    expect(reachOf(view, id)).toEqual({ there, back: there.filter((other) => plainly.isLinkOpen(world, other, id)) });
+    expect(serverReachability(view, id)).toEqual({
+      there,
+      back: there.filter((other) => plainly.isLinkOpen(world, other, id)),
+    });
   }
 }
 
@@ -183,7 +186,10 @@ function expectVotes(absence: Of<'noLeader'>, view: PageView, world: World): voi
   expect(slow !== null).toBe(isSlow && candidates.length > 0);
   expect(up).toBe(world.nodes.filter(({ status }) => status === 'up').length);
   expect(most).toBe(
-    Math.max(0, ...world.nodes.filter(({ status }) => status === 'up').map(({ id }) => reachOf(view, id).back.length)),
+    Math.max(
+      0,
+      ...world.nodes.filter(({ status }) => status === 'up').map(({ id }) => serverReachability(view, id).back.length),
+    ),
   );
   if (manual) expect(next).toBe(0);
   if (next !== 0) expect(plainly.hearsLeader(world, next)).toBe(false);

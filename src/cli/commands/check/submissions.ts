@@ -16,7 +16,7 @@ export interface Submission {
 /** `name`: a link, a file with links in it, a scenario, a trace, or a folder of such files. */
 export function findSubmissions(name: string): readonly Submission[] {
   const found = name === '' ? undefined : statUserPath(resolveUserPath(name));
-  if (found === undefined) return [{ name, read: () => readAsOpened(name) }];
+  if (found === undefined) return [{ name, read: () => readSubmittedLink(name) }];
   if (!found.isDirectory()) return submissionsInFile(name);
   const files = readdirSync(resolveUserPath(name), { recursive: true, encoding: 'utf8' })
     .filter((path) => !/(^|[\\/])\./.test(path) && statUserPath(join(resolveUserPath(name), path))?.isFile() === true)
@@ -37,7 +37,7 @@ function submissionsInFile(name: string): readonly Submission[] {
   const works = text.split('\n').flatMap((line, i) =>
     linksIn(line)
       .filter((link) => !seen.has(link) && seen.add(link))
-      .map((link): Submission => ({ name: `${name}:${i + 1}`, read: () => readAsOpened(link) })),
+      .map((link): Submission => ({ name: `${name}:${i + 1}`, read: () => readSubmittedLink(link) })),
   );
   if (works.length > 0) return works;
   return [{ name, read: () => Promise.reject(new UsageError('There is no link to a run in it.')) }];
@@ -54,7 +54,7 @@ function textOf(name: string): string {
 }
 
 /** What a link shows when it is opened has been handed in, not what was tried after it. */
-export async function readAsOpened(link: string): Promise<CliInput> {
+export async function readSubmittedLink(link: string): Promise<CliInput> {
   const address = await readLink(link);
   if (address.kind !== 'run') return readSource(link);
   const { run, title, moment } = address.shared;

@@ -12,7 +12,7 @@ import { runFrom } from '../../../model-checker/problems.ts';
 import type { Term } from '../../../raft/index.ts';
 import { seekTime } from '../../../history/index.ts';
 import { commandRejectionText, executeCommand, forkWorld, parseRun, type World } from '../../../sim/index.ts';
-import { readAsOpened } from '../check/submissions.ts';
+import { readSubmittedLink } from '../check/submissions.ts';
 import { UsageError, type ParsedArguments, readDuration, readNumber, readRules } from '../../options.ts';
 import { playInput } from '../../playback.ts';
 import { asWarning, logsError, readLogs } from '../../starting-logs.ts';
@@ -42,7 +42,7 @@ export async function readSearchStart(
 
 async function worldAtMoment(name: string, at: string | undefined, terminal: Terminal): Promise<World> {
   const until = at === undefined ? undefined : readDuration('--at', at);
-  const source = await readAsOpened(name);
+  const source = await readSubmittedLink(name);
   if (source.kind === 'run' && source.end === null && until === undefined) {
     warn(impossibleStartWarning(source.run), terminal);
     return worldAfter(source.run);

@@ -67,7 +67,7 @@ export const entriesAt = (world: World, server: number): number =>
   logAt(world, server).split(' ').filter(Boolean).length;
 
 /** How many servers have an entry as far as its leader knows, the leader included. */
-export function copiesKnown(world: World, leader: number, index: number): number {
+export function countAcknowledgedCopies(world: World, leader: number, index: number): number {
   const node = world.nodes[leader - 1]!;
   const role = node.status === 'down' ? undefined : node.server.volatile.role;
   if (role?.name !== 'leader') throw new Error(`S${leader} does not lead.`);

@@ -12,7 +12,7 @@ import { clientOfEnvelope, type Envelope } from '../../../sim/state/envelope.ts'
 import type { StepAction, StepActionArgs, StepActionValue, MessageRef } from '../types.ts';
 import type { VerbContext } from '../verbs/define.ts';
 import { findVerb } from '../verbs/index.ts';
-import { awaitTurn, type ScenarioRunState } from './run-state.ts';
+import { advanceBeforeManualAction, type ScenarioRunState } from './run-state.ts';
 
 /** '' or why it was refused. */
 export function runAction(play: ScenarioRunState, { verb: name, args }: StepAction): string {
@@ -31,7 +31,7 @@ function createVerbContext(play: ScenarioRunState): VerbContext {
 
 /** What is refused by the world is an event all the same; what cannot even be asked for is none. */
 function command(play: ScenarioRunState, name: string, args: StepActionArgs): string {
-  awaitTurn(play);
+  advanceBeforeManualAction(play);
   if (play.stopReason !== '') return play.stopReason;
   const named = resolved(play.history.world, args);
   if (typeof named === 'string') return named;

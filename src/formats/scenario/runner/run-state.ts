@@ -55,7 +55,7 @@ const tooManyEvents = (most: number): string =>
   `The scenario ends here: it has taken ${most} events, and no scenario may take more.`;
 
 /** Under the manual clock, where time does not pass by itself, an act comes a little later than the one before. */
-export function awaitTurn(play: ScenarioRunState): void {
+export function advanceBeforeManualAction(play: ScenarioRunState): void {
   const { world } = play.history;
   if (world.events >= play.maxEvents) play.stopReason = tooManyEvents(play.maxEvents);
   else if (play.isOutOfTime()) play.stopReason = takesTooLong(world.events);

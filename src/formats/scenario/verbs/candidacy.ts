@@ -2,7 +2,7 @@
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
 import type { ServerId, Term } from '../../../raft/core/types.ts';
 import { type MessageId, messagesInFlight, nodeOf, type World } from '../../../sim/index.ts';
-import { protectsLeader } from '../../../sim/settings/options.ts';
+import { preventsDisruptiveServers } from '../../../sim/settings/options.ts';
 import type { StepActionArgs } from '../types.ts';
 import type { VerbContext, VerbParam } from './define.ts';
 import { deliverMessage, finishWrites, firstProblem, messagesBetween, whyUnavailable } from './messages.ts';
@@ -73,7 +73,7 @@ function holdRest(stage: VerbContext, server: ServerId, since: MessageId): strin
 
 /** It hears a leader, and so wants no other (PV-2, CQ-3). */
 export const hearsFromLeader = (world: World, server: ServerId): boolean =>
-  protectsLeader(world.options) && hasRecentLeaderContact(nodeOf(world, server).server);
+  preventsDisruptiveServers(world.options) && hasRecentLeaderContact(nodeOf(world, server).server);
 
 export const roleOf = (world: World, server: ServerId): string => nodeOf(world, server).server.volatile.role.name;
 export const termOf = (world: World, server: ServerId): Term => nodeOf(world, server).server.persistent.currentTerm;

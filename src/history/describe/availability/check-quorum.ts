@@ -3,7 +3,7 @@ import { extrasIn } from '../../../raft/core/state.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { groupField, lacksMajority, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { acted, type EventScene, type FactReader, leaderRoleIn, reportOf } from '../core/scene.ts';
+import { didRuleAct, type EventScene, type FactReader, leaderRoleIn, reportOf } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
 export function quorumCheckHappenings(event: SimEvent): Happening[] {
@@ -35,6 +35,6 @@ export const CHECK_QUORUM_READERS: RuleReaders = {
   'CQ-1': {
     acted: without,
     refused: without,
-    broken: (scene, reported) => (acted(scene, 'CQ-1') ? lacksMajority(scene, reported, 'heard') : undefined),
+    broken: (scene, reported) => (didRuleAct(scene, 'CQ-1') ? lacksMajority(scene, reported, 'heard') : undefined),
   },
 };

@@ -3,7 +3,7 @@ import type { ServerId, Term } from '../../../raft/core/types.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { type MessageDelivery, rejectionBy } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { type FactReader, onRequestVote, reportOf, senderAs } from '../core/scene.ts';
+import { type FactReader, onRequestVote, reportOf, senderFactReader } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
 /** CQ-3: the server ignored a request for its vote or pre-vote; null if it handled the request. */
@@ -25,7 +25,7 @@ export const silentLeader: FactReader = ({ before }) => ({ leaderId: before.vola
 export const STICKINESS_READERS: RuleReaders = {
   'CQ-3': {
     acted: silentLeader,
-    refused: senderAs('candidateId'),
+    refused: senderFactReader('candidateId'),
     broken: onRequestVote(({ candidateId, transfer }, scene) =>
       transfer === true && reportOf(scene, 'CQ-3') !== undefined
         ? { candidateId, leaderId: scene.before.volatile.leaderId }

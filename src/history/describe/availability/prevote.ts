@@ -3,10 +3,10 @@ import type { PreVoteRequest, PreVoteResponse } from '../../../raft/core/message
 import { rules } from '../../../raft/core/rules.ts';
 import { isVoteRejection } from '../../../raft/elections/voter.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
-import { ignored, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
+import { ignoredMessageHappenings, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
 import { groupField, lacksMajority, quorumGroupOf } from '../core/quorum-groups.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { acted, onMessage, reportOf, senderAs } from '../core/scene.ts';
+import { didRuleAct, onMessage, reportOf, senderFactReader } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 import { silentLeader } from './leader-stickiness.ts';
 
@@ -38,7 +38,7 @@ export function preVoteResponseHappenings(
 ): Happening[] {
   const count = here.fired.find(({ rule }) => rule === 'PV-4');
   const { role } = here.before.volatile;
-  if (count === undefined || role.name !== 'preCandidate') return ignored(here);
+  if (count === undefined || role.name !== 'preCandidate') return ignoredMessageHappenings(here);
   const { votes, needed } = count.facts as { votes: number; needed: number };
   const term = here.before.persistent.currentTerm + 1;
   const group = quorumGroupOf(here, count.facts);
@@ -51,11 +51,11 @@ export const PREVOTE_READERS: RuleReaders = {
   'PV-1': { acted: ({ before }) => ({ term: before.persistent.currentTerm + 1 }) },
   'PV-2': {
     acted: (scene, reported) => asked(scene, reported) ?? silentLeader(scene, reported),
-    refused: senderAs('candidateId'),
+    refused: senderFactReader('candidateId'),
     broken: onMessage('PreVoteRequest', ({ candidateId, term }, scene) => {
       const { currentTerm, votedFor } = scene.before.persistent;
       const free = term > currentTerm || rules.mayVote(votedFor, candidateId);
-      return acted(scene, 'PV-2') && !free ? { candidateId, votedFor, term } : undefined;
+      return didRuleAct(scene, 'PV-2') && !free ? { candidateId, votedFor, term } : undefined;
     }),
     rejectedFor: ({ leaderId, votedFor }) => {
       if (leaderId !== undefined) return 'leaderContact';
@@ -65,12 +65,12 @@ export const PREVOTE_READERS: RuleReaders = {
   'PV-3': {
     broken: onMessage('PreVoteRequest', ({ candidateId, term: askedTerm }, scene) => {
       const { term = askedTerm } = reportOf(scene, 'PV-2')?.facts ?? {};
-      return acted(scene, 'PV-2') && term !== askedTerm ? { candidateId, askedTerm, term } : undefined;
+      return didRuleAct(scene, 'PV-2') && term !== askedTerm ? { candidateId, askedTerm, term } : undefined;
     }),
   },
   'PV-4': {
     broken: (scene, reported) => {
-      if (!acted(scene, 'PV-4')) return undefined;
+      if (!didRuleAct(scene, 'PV-4')) return undefined;
       if (scene.envelope?.body.type === 'PreVoteRequest') return { candidateId: scene.envelope.from };
       return lacksMajority(scene, reported, 'votes');
     },

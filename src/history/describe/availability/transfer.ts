@@ -2,9 +2,9 @@
 import { lastIndex } from '../../../raft/core/log.ts';
 import { NOBODY, type Server, type ServerId } from '../../../raft/core/types.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
-import { ignored, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
+import { ignoredMessageHappenings, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { type EventScene, leaderRoleIn, reportOf, senderAs } from '../core/scene.ts';
+import { type EventScene, leaderRoleIn, reportOf, senderFactReader } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
 /** LT-1, LT-3: a transfer begins. If the target is already up to date, the leader sends TimeoutNow immediately. */
@@ -21,7 +21,7 @@ export const timeoutNowSent = ({ fired, from }: MessageDelivery): Happening[] =>
 
 /** An accepted TimeoutNow is described by the election that it starts. */
 export const timeoutNowHappenings = (here: MessageDelivery): Happening[] =>
-  rejectionBy(here, 'LT-3') === null ? [] : ignored(here);
+  rejectionBy(here, 'LT-3') === null ? [] : ignoredMessageHappenings(here);
 
 /** LT-4: the leader's election timer expired before the target took over. */
 export function transferTimeoutHappenings(event: SimEvent): Happening[] {
@@ -58,9 +58,9 @@ export const TRANSFER_READERS: RuleReaders = {
     // At the leader that says it, and at the successor that hears it.
     acted: (scene, reported) =>
       scene.envelope?.body.type === 'TimeoutNowRequest'
-        ? senderAs('leaderId')(scene, reported)
+        ? senderFactReader('leaderId')(scene, reported)
         : { transferee: targetOf(scene) },
-    refused: senderAs('leaderId'),
+    refused: senderFactReader('leaderId'),
     rejectedFor: () => 'role',
   },
   'LT-4': {

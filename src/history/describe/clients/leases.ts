@@ -4,7 +4,7 @@ import { hasSentTimeoutNow } from '../../../raft/replication/heartbeat-rounds.ts
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { NoLeaseReason } from '../client-happening.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { acted } from '../core/scene.ts';
+import { didRuleAct } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
 export function leaseHappenings({ fired }: SimEvent): Happening[] {
@@ -16,7 +16,7 @@ export function leaseHappenings({ fired }: SimEvent): Happening[] {
 }
 
 /** Why the read that arrived in this event could not use a lease; null if it used one or did not ask for one. */
-export function noLeaseIn({ fired, after }: SimEvent): NoLeaseReason | null {
+export function noLeaseReasonOf({ fired, after }: SimEvent): NoLeaseReason | null {
   const refusal = fired.find(({ rule, verdict }) => rule.startsWith('LL-') && verdict === 'refused');
   if (refusal === undefined || after === null) return null;
   if (refusal.rule === 'LL-2') return refusal.facts['leases'] === 0 ? 'leasesOff' : 'stickinessOff';
@@ -26,7 +26,7 @@ export function noLeaseIn({ fired, after }: SimEvent): NoLeaseReason | null {
 }
 
 /** LL-2: in this event the server began to ignore candidates, because a lease may still depend on it. */
-export const startsHonoringLease = (event: SimEvent): boolean => acted(event, 'LL-2');
+export const startsHonoringLease = (event: SimEvent): boolean => didRuleAct(event, 'LL-2');
 
 export const LEASE_READERS: RuleReaders = {
   'LL-1': { refused: ({ after }) => (hasSentTimeoutNow(after) ? { sentTimeoutNow: 1 } : undefined) },
@@ -35,7 +35,7 @@ export const LEASE_READERS: RuleReaders = {
       const { leases = false, stickiness = false } = scene.options;
       if (scene.command?.name === 'restart')
         return leases && stickiness && !scene.options.rules.waitsAfterRestart() ? { restarted: 1 } : undefined;
-      return (acted(scene, 'LL-1') || acted(scene, 'LL-3')) && !rules.mayLease(stickiness) ? {} : undefined;
+      return (didRuleAct(scene, 'LL-1') || didRuleAct(scene, 'LL-3')) && !rules.mayLease(stickiness) ? {} : undefined;
     },
   },
 };

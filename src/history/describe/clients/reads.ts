@@ -10,9 +10,9 @@ import { clientOfEnvelope } from '../../../sim/state/envelope.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { MessageDelivery } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { acted, senderAs } from '../core/scene.ts';
+import { didRuleAct, senderFactReader } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
-import { leaseHappenings, noLeaseIn } from './leases.ts';
+import { leaseHappenings, noLeaseReasonOf } from './leases.ts';
 
 export function readHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
   return [
@@ -40,7 +40,7 @@ function held(event: SimEvent, before: Server, after: Server): Happening[] {
   if (read === undefined) return [];
   const { request: _, ...wait } = read;
   const client = event.envelope === null ? 0 : clientOfEnvelope(event.envelope);
-  return [{ what: 'holdsRead', client, leader: after.volatile.leaderId, noLease: noLeaseIn(event), ...wait }];
+  return [{ what: 'holdsRead', client, leader: after.volatile.leaderId, noLease: noLeaseReasonOf(event), ...wait }];
 }
 
 function counted(event: SimEvent, after: Server): Happening[] {
@@ -48,7 +48,7 @@ function counted(event: SimEvent, after: Server): Happening[] {
   const read = waitingReadsOf(after).find(({ waitsFor }) => waitsFor === 'round');
   if (read === undefined || envelope?.body.type !== 'AppendEntriesResponse') return [];
   const { term, round = 0 } = envelope.body;
-  if (term !== after.persistent.currentTerm || acted(event, 'RI-2') || acted(event, 'RI-3')) return [];
+  if (term !== after.persistent.currentTerm || didRuleAct(event, 'RI-2') || didRuleAct(event, 'RI-3')) return [];
   const { agreed, needed } = countRound(after, read.round, options);
   return [
     {
@@ -73,7 +73,7 @@ function toFollowers(event: SimEvent, before: Server, after: Server): Happening[
     .filter(({ follower }) => follower !== NOBODY)
     .map(({ follower, waitsFor, readIndex }) => {
       const noted = waitsFor === 'round' ? readIndex : after.volatile.commitIndex;
-      return { what: 'answersFollower', follower, readIndex: acted(event, 'RI-3') ? noted : null };
+      return { what: 'answersFollower', follower, readIndex: didRuleAct(event, 'RI-3') ? noted : null };
     });
 }
 
@@ -85,7 +85,7 @@ function questionIn({ envelope }: SimEvent): WaitingRead[] {
 export const READ_READERS: RuleReaders = {
   'RI-1': {
     broken: (scene) => {
-      if (!acted(scene, 'RI-2') && !scene.fired.some(isLeaseRead)) return undefined;
+      if (!didRuleAct(scene, 'RI-2') && !scene.fired.some(isLeaseRead)) return undefined;
       const { currentTerm, log } = scene.after.persistent;
       return rules.mayReadIn(currentTerm, termAt(log, scene.after.volatile.commitIndex)) ? undefined : { currentTerm };
     },
@@ -93,7 +93,7 @@ export const READ_READERS: RuleReaders = {
   },
   'RI-3': {
     broken: (scene, { heard = 0, needed = 0 }) =>
-      acted(scene, 'RI-3') && !rules.stillLeads(heard, needed) ? { needed } : undefined,
+      didRuleAct(scene, 'RI-3') && !rules.stillLeads(heard, needed) ? { needed } : undefined,
   },
-  'RI-5': { refused: senderAs('follower') },
+  'RI-5': { refused: senderFactReader('follower') },
 };

@@ -5,7 +5,7 @@ import type { Command, Index } from '../../../raft/core/types.ts';
 import { clientCommandText } from '../../../sim/state/state-machine.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { acted, onMessage } from '../core/scene.ts';
+import { didRuleAct, onMessage } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
 /** Each numbered command from `first` to `last` has one report, in the order of the log. */
@@ -36,7 +36,7 @@ export const SESSION_READERS: RuleReaders = {
   'CL-3': {
     broken: onMessage('ClientRequest', ({ command }, scene) => {
       const serial = serialOf(command);
-      if (serial === null || !acted(scene, 'LR-1') || serialOf(scene.options.rules.logged(command)) !== null)
+      if (serial === null || !didRuleAct(scene, 'LR-1') || serialOf(scene.options.rules.logged(command)) !== null)
         return undefined;
       return { clientId: serial.clientId, sequenceNum: serial.sequenceNum };
     }),

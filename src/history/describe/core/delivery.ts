@@ -21,7 +21,7 @@ export function followsLeader({ before, after }: MessageDelivery, leader: Server
 }
 
 /** The message changed nothing here: the rule that refused it says why; TM-1 alone means it only brought a term. */
-export function ignored(here: MessageDelivery): Happening[] {
+export function ignoredMessageHappenings(here: MessageDelivery): Happening[] {
   const refusal = here.fired.find(({ verdict }) => verdict === 'refused');
   if (refusal === undefined) return [];
   return [{ what: 'ignores', from: here.from, rule: refusal.rule, facts: refusal.facts }];

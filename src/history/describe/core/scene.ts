@@ -31,11 +31,11 @@ type Body<Type extends Envelope['body']['type']> = Extract<Envelope['body'], { t
 /** What a rule has reported; `undefined` where it was not asked. */
 export const reportOf = ({ fired }: Pick<EventScene, 'fired'>, rule: RuleId): Fired | undefined =>
   fired.find((one) => one.rule === rule);
-export const acted = (scene: Pick<EventScene, 'fired'>, rule: RuleId): boolean =>
+export const didRuleAct = (scene: Pick<EventScene, 'fired'>, rule: RuleId): boolean =>
   reportOf(scene, rule)?.verdict === 'acted';
 
 /** The log in which an entry that was committed in the event is still to be seen: a snapshot may have taken it at once. */
-export const logWith = ({ after, uncompacted }: EventScene, index: Index): Log =>
+export const logContainingIndex = ({ after, uncompacted }: EventScene, index: Index): Log =>
   (index < after.persistent.log.base.index && uncompacted !== null ? uncompacted : after).persistent.log;
 
 export const leaderRoleIn = ({ volatile }: Server): Leader | null =>
@@ -81,7 +81,7 @@ export const onAppendEntries = (
 ): FactReader => onMessage('AppendEntriesRequest', read);
 
 /** Who has sent the message. */
-export const senderAs: (name: string) => FactReader =
+export const senderFactReader: (name: string) => FactReader =
   (name) =>
   ({ envelope }) =>
     envelope === null ? undefined : { [name]: envelope.from };

@@ -5,10 +5,10 @@ import type { RequestVoteRequest, RequestVoteResponse } from '../../../raft/core
 import { rules } from '../../../raft/core/rules.ts';
 import type { Server } from '../../../raft/core/types.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
-import { ignored, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
+import { ignoredMessageHappenings, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
 import { groupField, lacksMajority, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { acted, type EventScene, newestEntry, onRequestVote, reportOf, senderAs } from '../core/scene.ts';
+import { didRuleAct, type EventScene, newestEntry, onRequestVote, reportOf, senderFactReader } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
 /** The election timer of a follower or candidate expired. */
@@ -36,7 +36,7 @@ export function voteResponseHappenings(
   const { from, before, fired } = here;
   const count = fired.find(({ rule }) => rule === 'EL-3');
   const { role } = before.volatile;
-  if (count === undefined || role.name !== 'candidate') return ignored(here);
+  if (count === undefined || role.name !== 'candidate') return ignoredMessageHappenings(here);
   const { votes, needed } = count.facts as { votes: number; needed: number };
   const group = quorumGroupOf(here, count.facts);
   return [{ what: 'countsVote', from, granted, votes, needed, of: group.of, term, ...groupField(group) }];
@@ -72,7 +72,10 @@ export function termAndRoleHappenings(event: SimEvent, before: Server, after: Se
  * The event and the rule that best explain why a candidate won. If the deciding vote is among `events`, that is the vote
  * and the election restriction, because they show why the winner's log was good enough. Otherwise it is the vote count.
  */
-export function decisiveInElection(won: SimEvent, events: readonly SimEvent[]): { event: SimEvent; rule: RuleId } {
+export function findDecisiveElectionEvent(
+  won: SimEvent,
+  events: readonly SimEvent[],
+): { event: SimEvent; rule: RuleId } {
   const vote = events.find(({ id, server }) => id === won.cause && server !== won.server);
   return vote === undefined ? { event: won, rule: 'EL-3' } : { event: vote, rule: 'RV-3' };
 }
@@ -98,7 +101,7 @@ function ballotsIn(scene: EventScene): readonly number[] {
   return slots;
 }
 
-const candidate = senderAs('candidateId');
+const candidate = senderFactReader('candidateId');
 
 export const ELECTION_READERS: RuleReaders = {
   'RV-1': {
@@ -111,7 +114,7 @@ export const ELECTION_READERS: RuleReaders = {
     broken: onRequestVote(({ candidateId, term }, scene) => {
       const { votedFor, currentTerm } = scene.before.persistent;
       const free = term > currentTerm || rules.mayVote(votedFor, candidateId);
-      return acted(scene, 'RV-2') && !free ? { candidateId, votedFor, term } : undefined;
+      return didRuleAct(scene, 'RV-2') && !free ? { candidateId, votedFor, term } : undefined;
     }),
     rejectedFor: () => 'vote',
   },
@@ -130,7 +133,7 @@ export const ELECTION_READERS: RuleReaders = {
       const own = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
       const refused = reportOf(scene, 'RV-3')?.verdict === 'refused';
       // Whoever would vote has looked at the log as well.
-      if (!refused && !acted(scene, 'RV-3') && !acted(scene, 'PV-2')) return undefined;
+      if (!refused && !didRuleAct(scene, 'RV-3') && !didRuleAct(scene, 'PV-2')) return undefined;
       const upToDate = rules.upToDate(lastLogTerm, lastLogIndex, own.ownLastLogTerm, own.ownLastLogIndex);
       if (refused !== upToDate) return undefined;
       return upToDate ? { candidateId } : { candidateId, lastLogTerm, lastLogIndex, ...own };
@@ -143,7 +146,7 @@ export const ELECTION_READERS: RuleReaders = {
     refused: candidate,
     broken: onRequestVote((_, scene) => {
       const refuses = scene.happenings.some(({ what }) => what === 'refusesVote');
-      return refuses && acted(scene, 'RV-5') ? {} : undefined;
+      return refuses && didRuleAct(scene, 'RV-5') ? {} : undefined;
     }),
   },
   'EL-1': {
@@ -155,7 +158,9 @@ export const ELECTION_READERS: RuleReaders = {
       return votes === undefined ? { currentTerm } : { currentTerm, votes };
     },
   },
-  'EL-3': { broken: (scene, reported) => (acted(scene, 'EL-3') ? lacksMajority(scene, reported, 'votes') : undefined) },
+  'EL-3': {
+    broken: (scene, reported) => (didRuleAct(scene, 'EL-3') ? lacksMajority(scene, reported, 'votes') : undefined),
+  },
   'EL-4': {
     acted: ({ before, after }) => ({
       term: before.persistent.currentTerm,

@@ -2,7 +2,7 @@
 import { isIgnoredVoteRequest } from '../../../raft/roles/leader-stickiness.ts';
 import { carriesProposedTerm } from '../../../raft/roles/terms.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { reportOf, senderAs } from '../core/scene.ts';
+import { reportOf, senderFactReader } from '../core/scene.ts';
 
 export const TERM_READERS: RuleReaders = {
   'TM-1': {
@@ -22,7 +22,7 @@ export const TERM_READERS: RuleReaders = {
     },
   },
   'TM-3': {
-    refused: senderAs('sender'),
+    refused: senderFactReader('sender'),
     broken: (scene) => {
       const { before, envelope } = scene;
       const { currentTerm } = before.persistent;

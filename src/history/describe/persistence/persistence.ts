@@ -3,7 +3,7 @@ import { lastIndex } from '../../../raft/core/log.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Server } from '../../../raft/core/types.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { acted, type EventScene, leaderRoleIn } from '../core/scene.ts';
+import { didRuleAct, type EventScene, leaderRoleIn } from '../core/scene.ts';
 
 const lostTail = restarted(({ persistent, volatile }, after) => {
   const last = lastIndex(persistent.log);
@@ -60,6 +60,6 @@ function unwrittenCopy(scene: EventScene): Facts | undefined {
   const { after, written } = scene;
   const { writes } = after.volatile;
   const copy = leaderRoleIn(after)?.matchIndex[after.id] ?? 0;
-  const counted = acted(scene, 'PS-3') && writes.log > writes.written && copy > written;
+  const counted = didRuleAct(scene, 'PS-3') && writes.log > writes.written && copy > written;
   return counted ? { matchIndex: copy } : undefined;
 }

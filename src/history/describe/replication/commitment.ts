@@ -9,7 +9,14 @@ import { sessionHappenings } from '../clients/sessions.ts';
 import { type MessageDelivery, rejectionBy } from '../core/delivery.ts';
 import { groupField, lacksMajority, nonVoterField, quorumGroupOf, type QuorumTally } from '../core/quorum-groups.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { acted, type EventScene, leaderRoleIn, logWith, onAppendEntries, reportOf } from '../core/scene.ts';
+import {
+  didRuleAct,
+  type EventScene,
+  leaderRoleIn,
+  logContainingIndex,
+  onAppendEntries,
+  reportOf,
+} from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
 /** Whether the copy of entry `index` that was confirmed helps to commit it, and how many do by now. */
@@ -93,7 +100,7 @@ export function copyTally(scene: EventScene): QuorumTally | null {
 export const COMMITMENT_READERS: RuleReaders = {
   'CM-1': {
     acted: (scene, { to = 0 }) => ({
-      term: termAt(logWith(scene, to), to),
+      term: termAt(logContainingIndex(scene, to), to),
       currentTerm: scene.after.persistent.currentTerm,
     }),
     refused: ({ after }, { index = 0 }) => {
@@ -102,12 +109,12 @@ export const COMMITMENT_READERS: RuleReaders = {
       return term === currentTerm ? undefined : { term, currentTerm };
     },
     broken: (scene, reported) => {
-      if (!acted(scene, 'CM-1')) return undefined;
+      if (!didRuleAct(scene, 'CM-1')) return undefined;
       const { to = 0, copies = 0 } = reported;
       const few = lacksMajority(scene, reported, 'copies', to);
       if (few !== undefined) return { to, ...few };
       const { currentTerm } = scene.after.persistent;
-      const log = logWith(scene, to);
+      const log = logContainingIndex(scene, to);
       const may = rules.mayCommit(log, to, currentTerm, scene.before.volatile.commitIndex);
       return may ? undefined : { to, copies, term: termAt(log, to), currentTerm };
     },

@@ -4,9 +4,9 @@ import type { AppendEntriesRequest } from '../../../raft/core/messages.ts';
 import { rules } from '../../../raft/core/rules.ts';
 import type { ServerId } from '../../../raft/core/types.ts';
 import { canCampaign } from '../../../raft/roles/election-timer.ts';
-import { followsLeader, ignored, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
+import { followsLeader, ignoredMessageHappenings, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { acted, type EventScene, onAppendEntries, reportOf } from '../core/scene.ts';
+import { didRuleAct, type EventScene, onAppendEntries, reportOf } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
 export function appendRequestHappenings(
@@ -18,7 +18,7 @@ export function appendRequestHappenings(
   const followed = followsLeader(here, leader, term);
   if (refusal !== null)
     return [...followed, { what: 'refusesEntries', leader, rule: refusal.rule, facts: refusal.facts }];
-  if (rejectionBy(here, 'RO-2') !== null) return ignored(here);
+  if (rejectionBy(here, 'RO-2') !== null) return ignoredMessageHappenings(here);
   // Only with a broken rule does a heartbeat change a log, or is the same log written anew.
   const changes = before.persistent.log === after.persistent.log ? [] : changesOfLog(here, leader);
   if (entries.length === 0) {
@@ -60,7 +60,7 @@ export const FOLLOWER_READERS: RuleReaders = {
     }),
     broken: onAppendEntries((request, scene) => {
       const { log } = scene.before.persistent;
-      if (!acted(scene, 'AE-2') || rules.consistent(log, request)) return undefined;
+      if (!didRuleAct(scene, 'AE-2') || rules.consistent(log, request)) return undefined;
       const { prevLogIndex, prevLogTerm } = request;
       const ownLastIndex = lastIndex(log);
       return prevLogIndex > ownLastIndex
@@ -82,7 +82,7 @@ export const FOLLOWER_READERS: RuleReaders = {
       return stored && { from: stored.first, to: stored.last };
     },
     broken: onAppendEntries((request, scene) =>
-      acted(scene, 'AE-4') && deletesMatching(request, scene) ? { from: request.prevLogIndex + 1 } : undefined,
+      didRuleAct(scene, 'AE-4') && deletesMatching(request, scene) ? { from: request.prevLogIndex + 1 } : undefined,
     ),
   },
   'AE-5': {
@@ -104,18 +104,18 @@ export const FOLLOWER_READERS: RuleReaders = {
     })),
     broken: onAppendEntries((request, scene) => {
       const kept = keptConflict(request, scene);
-      return kept > 0 && acted(scene, 'AE-8') ? { kept } : undefined;
+      return kept > 0 && didRuleAct(scene, 'AE-8') ? { kept } : undefined;
     }),
   },
 };
 
 /** The first entry that conflicts with the leader's and is kept; 0 where there is none. */
 function keptConflict(request: AppendEntriesRequest, scene: EventScene): number {
-  if (!acted(scene, 'AE-2') || acted(scene, 'AE-3')) return 0;
+  if (!didRuleAct(scene, 'AE-2') || didRuleAct(scene, 'AE-3')) return 0;
   return rules.conflict(scene.before.persistent.log, request);
 }
 
 function deletesMatching(request: AppendEntriesRequest, scene: EventScene): boolean {
-  if (!acted(scene, 'AE-3')) return false;
+  if (!didRuleAct(scene, 'AE-3')) return false;
   return reportOf(scene, 'AE-3')!.facts['from'] !== rules.conflict(scene.before.persistent.log, request);
 }

@@ -6,9 +6,9 @@ import type { Leader, Server } from '../../../raft/core/types.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { timeoutNowSent } from '../availability/transfer.ts';
-import { ignored, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
+import { ignoredMessageHappenings, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
-import { type EventScene, leaderRoleIn, recipientsOf, senderAs } from '../core/scene.ts';
+import { type EventScene, leaderRoleIn, recipientsOf, senderFactReader } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 import { countsCopy } from './commitment.ts';
 
@@ -30,11 +30,11 @@ export function appendResponseHappenings(
   const { from, before, after } = here;
   const was = before.volatile.role;
   const is = after.volatile.role;
-  if (was.name !== 'leader' || is.name !== 'leader') return ignored(here);
-  if (isFromNonMember(here)) return ignored(here);
+  if (was.name !== 'leader' || is.name !== 'leader') return ignoredMessageHappenings(here);
+  if (isFromNonMember(here)) return ignoredMessageHappenings(here);
   if (success) return [...timeoutNowSent(here), countsCopy(here, Math.max(matchIndex, is.matchIndex[from]!))];
   const nextIndex = is.nextIndex[from]!;
-  if (nextIndex === was.nextIndex[from]) return ignored(here);
+  if (nextIndex === was.nextIndex[from]) return ignoredMessageHappenings(here);
   return [{ what: 'stepsBack', follower: from, nextIndex, was: was.nextIndex[from]! }];
 }
 
@@ -66,7 +66,7 @@ export const LEADER_READERS: RuleReaders = {
   },
   'LR-5': {
     acted: steppedBack,
-    refused: senderAs('follower'),
+    refused: senderFactReader('follower'),
   },
   'LR-6': { acted: steppedBack },
 };

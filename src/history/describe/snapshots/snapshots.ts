@@ -6,7 +6,7 @@ import type { Server } from '../../../raft/core/types.ts';
 import { snapshotInFlightTo } from '../../../raft/replication/snapshot-chunks.ts';
 import type { SimEvent } from '../../../sim/state/types.ts';
 import { timeoutNowSent } from '../availability/transfer.ts';
-import { followsLeader, ignored, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
+import { followsLeader, ignoredMessageHappenings, type MessageDelivery, rejectionBy } from '../core/delivery.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { type EventScene, leaderRoleIn, onAppendEntries, onMessage, recipientsOf, reportOf } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
@@ -24,7 +24,7 @@ export function snapshotRequestHappenings(here: MessageDelivery, request: Instal
   const { before, fired } = here;
   const refusal = rejectionBy(here, 'SN-4');
   if (refusal !== null) return [{ what: 'refusesEntries', leader, rule: refusal.rule, facts: refusal.facts }];
-  if (rejectionBy(here, 'RO-2') !== null) return ignored(here);
+  if (rejectionBy(here, 'RO-2') !== null) return ignoredMessageHappenings(here);
   const followed = followsLeader(here, leader, term);
   const needless = fired.find(({ rule }) => rule === 'SN-6' || rule === 'SN-7');
   if (needless !== undefined) return [...followed, { what: 'needsNoSnapshot', leader, last, rule: needless.rule }];
@@ -32,7 +32,7 @@ export function snapshotRequestHappenings(here: MessageDelivery, request: Instal
     const removed = before.persistent.log.length;
     return [...followed, { what: 'installs', leader, last, removed }];
   }
-  if (rejectionBy(here, 'SN-5') !== null) return [...followed, ...ignored(here)];
+  if (rejectionBy(here, 'SN-5') !== null) return [...followed, ...ignoredMessageHappenings(here)];
   // All parts are equally long but the last, which ends in an installation.
   return [...followed, { what: 'takesPart', leader, last, part: offset / data.length + 1 }];
 }
@@ -42,7 +42,8 @@ export function snapshotResponseHappenings(
   { lastIncludedIndex: last, installed }: InstallSnapshotResponse,
 ): Happening[] {
   const { role } = here.after.volatile;
-  if (role.name !== 'leader' || rejectionBy(here, 'SN-5') !== null || isFromNonMember(here)) return ignored(here);
+  if (role.name !== 'leader' || rejectionBy(here, 'SN-5') !== null || isFromNonMember(here))
+    return ignoredMessageHappenings(here);
   // Else it sends the next part, which is told as such.
   if (!installed) return [];
   return [...timeoutNowSent(here), countsCopy(here, last)];

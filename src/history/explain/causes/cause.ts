@@ -10,7 +10,7 @@ import { CLIENT, type EventId, EventMark, type SimEvent } from '../../../sim/sta
 import { cutThatDropped, isCommand } from '../lookup/faults.ts';
 import { arrivalOf } from '../lookup/operations.ts';
 import { creationOf, electionOf, eventOf, lastEventWhere, termAfter } from '../lookup/events.ts';
-import { answersStoppedBy, silenceBefore } from './silence.ts';
+import { findMissingResponseCauses, findTimeoutCause } from './silence.ts';
 import { snapshotTransferStart } from './snapshots.ts';
 import type { CausalLink, CausalLinkKind } from '../types.ts';
 
@@ -81,7 +81,7 @@ function ofLostSign(history: History, event: SimEvent): CausalStep | null {
 /** Most settings of an election timer say nothing: a heartbeat came. Those that follow from an election do. */
 function ofElectionTimer(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
   if (hasTried(event)) return ofRepeatedElection(history, event, next);
-  const silence = silenceBefore(history, event);
+  const silence = findTimeoutCause(history, event);
   if (silence !== null) return { event: silence, by: 'silence' };
   const set = eventOf(history, event.cause);
   const heard = set?.envelope?.body.type === 'AppendEntriesRequest' || set?.kind === 'boot';
@@ -92,13 +92,13 @@ function ofElectionTimer(history: History, event: SimEvent, next: SimEvent | nul
 function ofSilence(history: History, event: SimEvent): CausalStep | null {
   // LL-2: it has waited for a lease to end, and for no leader.
   if (event.before?.volatile.leaderId === NOBODY) return step(history, event.cause, 'timer');
-  return stepTo(silenceBefore(history, event), 'silence');
+  return stepTo(findTimeoutCause(history, event), 'silence');
 }
 
 /** CQ-1, LT-4: no answers came, or nobody took over. */
 function ofLeadersTimer(history: History, event: SimEvent): CausalStep | null {
   if (event.fired.some(({ rule }) => rule === 'LT-4')) return step(history, event.cause, 'timer');
-  const [silence] = answersStoppedBy(history, event);
+  const [silence] = findMissingResponseCauses(history, event);
   return silence === undefined ? null : { event: silence, by: 'silence' };
 }
 

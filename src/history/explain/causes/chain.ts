@@ -4,12 +4,12 @@ import { cachedEventRow } from '../../record/event-rows.ts';
 import type { EventId, SimEvent } from '../../../sim/state/types.ts';
 import { causeOf, type CausalStep } from './cause.ts';
 import { relatedClientEvents } from './client-events.ts';
-import { decidingEvents, eventsBehindRejection } from './deciding-events.ts';
+import { decidingEvents, findRejectionCauses } from './deciding-events.ts';
 import { eventOf } from '../lookup/events.ts';
-import { degradationBehind } from '../lookup/degradations.ts';
+import { findDegradationCause } from '../lookup/degradations.ts';
 import { snapshotCauses } from './snapshots.ts';
 import type { CausalLink } from '../types.ts';
-import { eventsBehindViolation } from './violation.ts';
+import { findViolationCauses } from './violation.ts';
 
 /** With more a chain is no explanation any more. */
 const MAX_LINKS = 16;
@@ -23,8 +23,8 @@ type Links = Map<EventId, CausalStep>;
 /** Oldest first, the event itself last; it begins at a timer, a client, a fault or an act. */
 export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
   const links: Links = new Map([[event.id, { event, by: 'self' }]]);
-  const contradicted = eventsBehindViolation(history, event);
-  const refused = eventsBehindRejection(history, event);
+  const contradicted = findViolationCauses(history, event);
+  const refused = findRejectionCauses(history, event);
   const ofClient = contradicted.length > 0 ? [] : relatedClientEvents(history, event);
   const most = MAX_LINKS - 1 - (contradicted.length > 0 ? contradicted.length + FOR_THE_BEGINNING : 0);
   const path = mainPath(history, event, refused.length > 0 || ofClient.length > 0, most);
@@ -38,7 +38,7 @@ export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
   for (const other of [...refused, ...decidingEvents(history, event)]) addBranch(history, links, other);
   addAside(history, links, event);
   for (const step of [...links.values()]) {
-    const setting = degradationBehind(history, step.event);
+    const setting = findDegradationCause(history, step.event);
     if (setting !== null) addIfRoom(links, { event: setting, by: 'setting' }, 0);
   }
   return [...links.values()].sort((a, b) => a.event.id - b.event.id).map((step) => toCausalLink(history, step));

@@ -7,7 +7,7 @@ import { hasSentTimeoutNow, isLeaseRenewal } from '../../../raft/replication/hea
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import { describeEvent } from '../../describe/event-row.ts';
-import { noLeaseIn } from '../../describe/clients/leases.ts';
+import { noLeaseReasonOf } from '../../describe/clients/leases.ts';
 import type { History } from '../../record/history.ts';
 import { type EventId, EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import { cutThatDropped, lastCommand, activeSeparation } from '../lookup/faults.ts';
@@ -19,7 +19,7 @@ import {
   operationSentIn,
 } from '../lookup/operations.ts';
 import { creationOf, electionOf, eventOf, lastEventAtServer, lastEventWhere, termAfter } from '../lookup/events.ts';
-import { driftOf, poorLinkOf } from '../lookup/degradations.ts';
+import { driftOf, findLinkDegradationEvent } from '../lookup/degradations.ts';
 import { firstExecutionIndex, logBeforeCompaction, explainStaleRead, writeObservedBy } from '../lookup/reads.ts';
 
 type Found = readonly (SimEvent | null)[];
@@ -59,8 +59,8 @@ function ofRead(history: History, answering: ServerResponse): Found {
     heard,
     elected ?? (source === server ? electionOf(history, server, termAfter(event), id) : null),
     apart ??
-      poorLinkOf(history, id, 'slowLink', source, server) ??
-      poorLinkOf(history, id, 'flakyLink', source, server),
+      findLinkDegradationEvent(history, id, 'slowLink', source, server) ??
+      findLinkDegradationEvent(history, id, 'flakyLink', source, server),
     ...lease,
     ...own,
   ];
@@ -85,7 +85,7 @@ function ofLease(history: History, { fired, previous }: SimEvent): SimEvent | nu
 
 /** LT-5: the first TimeoutNow of the term, which ended the lease that a read asked for. */
 function ofTimeoutNow(history: History, arrival: SimEvent): SimEvent | null {
-  if (noLeaseIn(arrival) !== 'sentTimeoutNow') return null;
+  if (noLeaseReasonOf(arrival) !== 'sentTimeoutNow') return null;
   return lastEventAtServer(history, arrival.previous, ({ before }) => before !== null && !hasSentTimeoutNow(before));
 }
 

@@ -7,7 +7,7 @@ import { RULE_READERS } from '../../describe/facts.ts';
 import type { History } from '../../record/history.ts';
 import { EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import { lastCommand, lastCrash } from '../lookup/faults.ts';
-import { answersStoppedBy } from './silence.ts';
+import { findMissingResponseCauses } from './silence.ts';
 import {
   becameLeader,
   creationOf,
@@ -31,13 +31,13 @@ export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
     waited ? lastCommand(history, id, ({ name, args }) => name === 'resume' && args['server'] === server) : null,
     ...(becameLeader(event) ? voteEventsOf(history, event).slice(0, MAX_VOTERS) : []),
     ofCommit(history, event),
-    ...answersStoppedBy(history, event),
+    ...findMissingResponseCauses(history, event),
   ];
   return found.filter((other) => other !== null);
 }
 
 /** Of an event in which something was refused: what made the state that the refusing rules looked at. */
-export function eventsBehindRejection(history: History, event: SimEvent): SimEvent[] {
+export function findRejectionCauses(history: History, event: SimEvent): SimEvent[] {
   return event.fired
     .filter(({ verdict }) => verdict === 'refused')
     .map((fired) => ofRejection(history, event, fired))

@@ -6,7 +6,7 @@ import { messagesInFlight } from '../../../sim/network/network.ts';
 import { EventMark, type SimEvent } from '../../../sim/state/types.ts';
 import type { EventRow } from '../../describe/types.ts';
 import { eventOf } from '../lookup/events.ts';
-import { silenceBefore } from './silence.ts';
+import { findTimeoutCause } from './silence.ts';
 import type { Explanation } from '../types.ts';
 
 const MAX_EFFECTS = 8;
@@ -24,7 +24,7 @@ export function effectsOf(history: History, event: SimEvent): EventRow[] {
     let follows = other.cause === event.id;
     if (!follows && silences < MAX_SILENCES && other.timer === 'election') {
       silences++;
-      follows = silenceBefore(history, other)?.id === event.id;
+      follows = findTimeoutCause(history, other)?.id === event.id;
     }
     if (follows) found.push(cachedEventRow(history, other));
   }

@@ -1,6 +1,6 @@
 /** The event that answers a question: it appended the entry, gave the role, sent the message, elected the leader. */
 import { type Index, NOBODY, type ServerId, type Term } from '../../../raft/core/types.ts';
-import { inForceSince } from '../../../raft/core/configuration.ts';
+import { activeConfigurationIndex } from '../../../raft/core/configuration.ts';
 import { termAt } from '../../../raft/core/log.ts';
 import { configurationStepOf } from '../../../raft/membership/changes.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
@@ -106,7 +106,7 @@ function ofChange(history: History): SimEvent | null {
 function ofMembers(history: History, server: ServerId): SimEvent | null {
   const { world } = history;
   const node = nodeOf(world, server);
-  const index = inForceSince(node.server, world.options);
+  const index = activeConfigurationIndex(node.server, world.options);
   const { log } = node.server.persistent;
   return index <= log.base.index ? null : ofEntry(history, server, index, termAt(log, index));
 }

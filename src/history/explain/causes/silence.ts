@@ -11,10 +11,10 @@ import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
 import { type EventId, EventMark, type Micros, NO_EVENT, type SimEvent } from '../../../sim/state/types.ts';
 import { cutsLink, isCommand, lastCommand, lastCut, reconnects, separates, stopsServer } from '../lookup/faults.ts';
 import { eventOf, lastEventWhere } from '../lookup/events.ts';
-import { driftOf, poorLinkOf } from '../lookup/degradations.ts';
+import { driftOf, findLinkDegradationEvent } from '../lookup/degradations.ts';
 
 /** The event that kept the server from hearing what would have restarted its timer; null when there is none. */
-export function silenceBefore(history: History, timeout: SimEvent): SimEvent | null {
+export function findTimeoutCause(history: History, timeout: SimEvent): SimEvent | null {
   const { before, server, id } = timeout;
   const awaited = before === null ? NOBODY : awaitedBy(before);
   if (awaited === NOBODY || awaited === server) return null;
@@ -36,7 +36,7 @@ export function silenceBefore(history: History, timeout: SimEvent): SimEvent | n
     stopped ??
     single ??
     deposed ??
-    poorLinkOf(history, id, 'slowLink', awaited, server) ??
+    findLinkDegradationEvent(history, id, 'slowLink', awaited, server) ??
     slowClock(history, id, awaited) ??
     slowed(history, timeout)
   );
@@ -56,7 +56,7 @@ function removalOf(history: History, { id, server }: SimEvent, since: EventId): 
  * CQ-1: what has kept a majority's answers from a leader that steps down, newest first: acts, or else a loss since its last
  * check.
  */
-export function answersStoppedBy(history: History, event: SimEvent): readonly SimEvent[] {
+export function findMissingResponseCauses(history: History, event: SimEvent): readonly SimEvent[] {
   const { before, server, id, since, fired } = event;
   const role = before?.volatile.role;
   if (role?.name !== 'leader' || !fired.some(isQuorumLoss)) return [];

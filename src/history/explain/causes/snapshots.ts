@@ -91,7 +91,7 @@ function behindSnapshot(history: History, { id, server, after }: SimEvent, to: S
 }
 
 /** The act that kept one of `lacking` away when `packing` put what it needs within a snapshot. */
-export function faultBehindLag(
+export function findFaultCausingLag(
   history: History,
   packing: SimEvent,
   lacking: readonly MissingCopy[],

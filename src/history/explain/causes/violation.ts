@@ -10,7 +10,7 @@ import { eventOf } from '../lookup/events.ts';
 const MAX_EVENTS = 6;
 
 /** In the order of their importance. */
-export function eventsBehindViolation(history: History, event: SimEvent): SimEvent[] {
+export function findViolationCauses(history: History, event: SimEvent): SimEvent[] {
   if ((event.marks & EventMark.violation) === 0) return [];
   const violations = toArray(history.end.violations).filter((violation) => violation.event === event.id);
   const against = violations.map((violation) => eventOf(history, violation.against));

@@ -3,7 +3,7 @@ import { catchUpBlockerOf, laggingServers } from '../../../raft/membership/catch
 import {
   changeIndexOf,
   configurationOf,
-  inForceSince,
+  activeConfigurationIndex,
   isJoint,
   latestConfiguration,
   membersIn,
@@ -14,11 +14,11 @@ import { awaitedEntryOf, changeBlockerOf, commitRuleOf } from '../../../raft/mem
 import { isCommitted } from '../../../sim/analysis/commitment.ts';
 import { currentConfiguration, newestLeader, memberStatusIn } from '../../../sim/analysis/configuration.ts';
 import type { SimNode } from '../../../sim/state/node.ts';
-import { protectsLeader } from '../../../sim/settings/options.ts';
+import { preventsDisruptiveServers } from '../../../sim/settings/options.ts';
 import { nodeOf, type World } from '../../../sim/state/world.ts';
 import { missingCopies } from './progress.ts';
 import { stillHearsLeader } from './missing-votes.ts';
-import { whyNoCopy } from './missing-acks.ts';
+import { diagnoseMissingCopy } from './missing-acks.ts';
 import { progressOfLeader, leaderStateOf, replicatesTo } from '../lookup/leaders.ts';
 import type { Diagnosis, MembershipChangeWait } from '../types.ts';
 
@@ -40,7 +40,7 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
     const catchUp = extras.catchUp!;
     const { round, upTo, servers } = catchUp;
     const behind = laggingServers(leaderStateOf(leader)!, catchUp);
-    const missing = behind.map((id) => whyNoCopy(world, leader, nodeOf(world, id), upTo));
+    const missing = behind.map((id) => diagnoseMissingCopy(world, leader, nodeOf(world, id), upTo));
     return { leader: leader.id, rule: catchUpRule, index: upTo, round, servers, missing };
   }
   const rule = changeBlockerOf(leader.server, world.options);
@@ -100,7 +100,7 @@ function wasMember({ nodes, run, options }: World, { id }: SimNode): boolean {
 function disturbs(world: World, node: SimNode): 'deposes' | 'ignored' | '' {
   const { options } = world;
   if (node.status !== 'up' || !canCampaign(node.server, options) || stillHearsLeader(world, node)) return '';
-  return protectsLeader(options) ? 'ignored' : 'deposes';
+  return preventsDisruptiveServers(options) ? 'ignored' : 'deposes';
 }
 
 /** MC-2: why a server goes by other members than the leader; null where it does not, or nobody leads. */
@@ -110,7 +110,10 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
   if (leader === null || leader === node) return null;
   const [own, now] = [configurationOf(node.server, options), configurationOf(leader.server, options)];
   if (sameConfiguration(own, now)) return null;
-  const [since, leaderSince] = [inForceSince(node.server, options), inForceSince(leader.server, options)];
+  const [since, leaderSince] = [
+    activeConfigurationIndex(node.server, options),
+    activeConfigurationIndex(leader.server, options),
+  ];
   const about = {
     kind: 'configurationDiffers' as const,
     server: node.id,
@@ -133,5 +136,9 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
         : isSent
           ? 'behind'
           : 'removed';
-  return { ...about, because, missing: because === 'behind' ? whyNoCopy(world, leader, node, leaderSince) : null };
+  return {
+    ...about,
+    because,
+    missing: because === 'behind' ? diagnoseMissingCopy(world, leader, node, leaderSince) : null,
+  };
 }

@@ -17,7 +17,7 @@ export interface WaitReason<Because extends string = MissingCopyReason> {
 }
 
 /** Why `leader` has not heard that `node` holds its entry `index`. */
-export const whyNoCopy = (world: World, leader: SimNode, node: SimNode, index: Index): MissingCopy => ({
+export const diagnoseMissingCopy = (world: World, leader: SimNode, node: SimNode, index: Index): MissingCopy => ({
   server: node.id,
   ...whyNotAcknowledged(world, leader, node, index),
 });
@@ -47,7 +47,7 @@ function whyNotAcknowledged(world: World, leader: SimNode, node: SimNode, index:
 }
 
 /** RI-3: why `leader` has no answer of `node` to this round of heartbeats, or a later one. */
-export function whyNotAnswered(world: World, leader: SimNode, node: SimNode, round: number): WaitReason {
+export function whyNoHeartbeatResponse(world: World, leader: SimNode, node: SimNode, round: number): WaitReason {
   const { currentTerm, log } = leader.server.persistent;
   const counts = (body: Envelope['body']) => 'round' in body && body.term === currentTerm && body.round >= round;
   const obstacle = whyNotHeard(world, leader, node, counts);

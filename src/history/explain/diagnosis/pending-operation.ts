@@ -5,7 +5,7 @@ import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { WaitingRead } from '../../../raft/core/types.ts';
 import type { SimOperation } from '../../../sim/state/operation.ts';
 import { clientOf } from '../../../sim/state/clients.ts';
-import { noLeaseIn } from '../../describe/clients/leases.ts';
+import { noLeaseReasonOf } from '../../describe/clients/leases.ts';
 import type { Envelope } from '../../../sim/state/envelope.ts';
 import type { History } from '../../record/history.ts';
 import { clientCommandText } from '../../../sim/state/state-machine.ts';
@@ -16,7 +16,7 @@ import { EventMark, type Micros, type SimEvent } from '../../../sim/state/types.
 import { nodeOf, type World } from '../../../sim/state/world.ts';
 import { missingCopies } from './progress.ts';
 import { lastCrash } from '../lookup/faults.ts';
-import { whyNotAnswered, whyCommitUnknown } from './missing-acks.ts';
+import { whyNoHeartbeatResponse, whyCommitUnknown } from './missing-acks.ts';
 import { isAboutRequest } from '../lookup/operations.ts';
 import { leadersOf, progressOfLeader, leaderStateOf } from '../lookup/leaders.ts';
 import { lastEventWhere } from '../lookup/events.ts';
@@ -27,7 +27,7 @@ export function diagnosePendingOperation(history: History, operation: SimOperati
   const until = patienceEnds(history.world, operation);
   const wait = waitOf(history, operation);
   const arrival = operation.way === 'lease' && wait.for === 'round' ? arrivalOf(history, operation) : null;
-  const noLease = arrival && noLeaseIn(arrival);
+  const noLease = arrival && noLeaseReasonOf(arrival);
   return {
     kind: 'noAnswer',
     client,
@@ -114,7 +114,7 @@ function ofRead(world: World, node: SimNode, { waitsFor, request, round, readInd
       const { answered } = roundsOf(node.server);
       const missing = allVotersIn(configurationOf(node.server, world.options))
         .filter((id) => id !== server && (answered[id] ?? 0) < round)
-        .map((id) => ({ server: id, ...whyNotAnswered(world, node, nodeOf(world, id), round) }));
+        .map((id) => ({ server: id, ...whyNoHeartbeatResponse(world, node, nodeOf(world, id), round) }));
       return { server, for: 'round', number: round, leader: server, missing };
     }
     case 'apply': {

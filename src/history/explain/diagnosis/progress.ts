@@ -22,10 +22,10 @@ import { reachabilityOf } from '../../../sim/analysis/reachability.ts';
 import { isCut, nodeOf, type World } from '../../../sim/state/world.ts';
 import { entrySafetyOf } from './entry-safety.ts';
 import { isOnEveryServer } from './full-replication.ts';
-import { indefiniteWait, whyNoCopy, whyCommitUnknown } from './missing-acks.ts';
+import { indefiniteWait, diagnoseMissingCopy, whyCommitUnknown } from './missing-acks.ts';
 import { candidacyOf, stillHearsLeader } from './missing-votes.ts';
 import {
-  clusterAgreement,
+  clusterQuorumStatus,
   clusterVoters,
   whyLeaderIsStuck,
   leaderOf,
@@ -84,7 +84,7 @@ function packed(world: World, node: SimNode, index: Index): Diagnosis {
     index,
     last: log.base.index,
     leads,
-    missing: leads ? world.nodes.filter(lacks).map((other) => whyNoCopy(world, node, other, index)) : [],
+    missing: leads ? world.nodes.filter(lacks).map((other) => diagnoseMissingCopy(world, node, other, index)) : [],
   };
 }
 
@@ -100,7 +100,7 @@ export function diagnoseTransfer(world: World, node: SimNode): Diagnosis | null 
     leader: node.id,
     to,
     at: world.manual ? Infinity : node.election.deadline,
-    missing: isLevel ? null : whyNoCopy(world, node, nodeOf(world, to), last),
+    missing: isLevel ? null : diagnoseMissingCopy(world, node, nodeOf(world, to), last),
   };
 }
 
@@ -148,7 +148,7 @@ function notCommitted(
 ): Extract<Diagnosis, { kind: 'notCommitted' }> {
   const { world } = history;
   const { index, term } = entry;
-  const { agreed: copies, needed, group } = clusterAgreement(world, holdersOf(world, entry));
+  const { agreed: copies, needed, group } = clusterQuorumStatus(world, holdersOf(world, entry));
   const about = {
     ...{ kind: 'notCommitted' as const, index, term, copies, needed, ...(group && { group }) },
     ...leading(leader),
@@ -210,7 +210,7 @@ export function missingCopies(world: World, leader: SimNode, index: Index): Miss
   return [
     ...allVotersIn(members)
       .filter((id) => (matchIndex[id] ?? 0) < index)
-      .map((id) => whyNoCopy(world, leader, nodeOf(world, id), index)),
+      .map((id) => diagnoseMissingCopy(world, leader, nodeOf(world, id), index)),
     ...members.learners.map((server) => ({ server, ...indefiniteWait('learner' as const) })),
   ];
 }
@@ -231,7 +231,7 @@ export function diagnoseElection(world: World, only?: SimNode): Diagnosis {
   const leader = leaderOf(world);
   const stuck = leader !== null && whyLeaderIsStuck(world, leader) !== '' ? leader : null;
   const next = nextToTimeOut(world, up);
-  const { agreed: running, needed, group } = clusterAgreement(world, idsOf(up), world.options.rules);
+  const { agreed: running, needed, group } = clusterQuorumStatus(world, idsOf(up), world.options.rules);
   const together = up.map((node) => quorumStatusAt(world, node, reachabilityOf(network, node.id).back));
   const deadlock = findElectionDeadlock(world);
   return {

@@ -6,12 +6,15 @@ import type { EventId, RunCommand, SimEvent } from '../../../sim/state/types.ts'
 import { lastCommand, reconnects } from './faults.ts';
 
 /** The act that this event has felt: its timer ran by that clock, its message took that link. */
-export function degradationBehind(history: History, { id, kind, server, envelope, lost }: SimEvent): SimEvent | null {
+export function findDegradationCause(
+  history: History,
+  { id, kind, server, envelope, lost }: SimEvent,
+): SimEvent | null {
   if (kind === 'timeout') return driftOf(history, id, server);
   if (envelope === null) return null;
   const { sentBy, from, to } = envelope;
-  if (lost === 'loss') return poorLinkOf(history, sentBy, 'flakyLink', from, to);
-  return kind === 'deliver' ? poorLinkOf(history, sentBy, 'slowLink', from, to) : null;
+  if (lost === 'loss') return findLinkDegradationEvent(history, sentBy, 'flakyLink', from, to);
+  return kind === 'deliver' ? findLinkDegradationEvent(history, sentBy, 'slowLink', from, to) : null;
 }
 
 /** Null where the server's clock ran right just before `before`. */
@@ -21,7 +24,7 @@ export function driftOf(history: History, before: EventId, server: ServerId): Si
 }
 
 /** Null where that direction has been healed since. */
-export function poorLinkOf(
+export function findLinkDegradationEvent(
   history: History,
   before: EventId,
   fault: 'flakyLink' | 'slowLink',

@@ -13,8 +13,11 @@ import { type IsolationReason, isolationReason } from '../../../sim/analysis/rea
 import type { World } from '../../../sim/state/world.ts';
 
 /** Whether these servers are enough for the cluster as a whole. By the published rules: what truly commits an entry. */
-export const clusterAgreement = (world: World, agreed: readonly ServerId[], rules: Rules = published): QuorumStatus =>
-  quorumStatusOf(rules, currentConfiguration(world), NOBODY, agreed);
+export const clusterQuorumStatus = (
+  world: World,
+  agreed: readonly ServerId[],
+  rules: Rules = published,
+): QuorumStatus => quorumStatusOf(rules, currentConfiguration(world), NOBODY, agreed);
 
 /** Whose agreement matters to the cluster as a whole. */
 export function clusterVoters(world: World): readonly SimNode[] {

@@ -11,7 +11,7 @@ export function statesOf(model: RaftModel<unknown>, textOf: (cluster: ModelClust
 }
 
 /** A few of those that only one of the two has. */
-export function inOneOnly(a: readonly string[], b: readonly string[]): readonly string[] {
+export function sampleSymmetricDifference(a: readonly string[], b: readonly string[]): readonly string[] {
   const [inA, inB] = [new Set(a), new Set(b)];
   return [...a.filter((text) => !inB.has(text)), ...b.filter((text) => !inA.has(text))].slice(0, 3);
 }

@@ -3,7 +3,7 @@ import { sessionEventOf } from '../../../raft/clients/sessions.ts';
 import { isLeaseRenewal } from '../../../raft/replication/heartbeat-rounds.ts';
 import { FIRST_CLIENT } from '../../commands/params.ts';
 import { EventMark } from '../../state/types.ts';
-import { isAt } from './event-tests.ts';
+import { isEventAtServer } from './event-tests.ts';
 import type { ConditionPredicates } from './types.ts';
 
 export const CLIENT_PREDICATES = {
@@ -24,12 +24,12 @@ export const CLIENT_PREDICATES = {
   clientRetries: (_, { id, operation }) => operation?.askedBy === id && operation.search === 'repeats',
   readWaits: (_, event, args) => {
     const reads = event.after?.volatile.reads;
-    if (reads === undefined || !isAt(event, args.server)) return false;
+    if (reads === undefined || !isEventAtServer(event, args.server)) return false;
     const before = event.before?.volatile.reads ?? [];
     return reads.some((read) => (args.for === 'any' || read.waitsFor === args.for) && !before.includes(read));
   },
-  leaseRenewed: (_, event, { server }) => isAt(event, server) && event.fired.some(isLeaseRenewal),
+  leaseRenewed: (_, event, { server }) => isEventAtServer(event, server) && event.fired.some(isLeaseRenewal),
   /** Sessions are part of the state machine, so this holds at each server when it applies the entry. */
   session: (_, event, { step, server }) =>
-    isAt(event, server) && event.fired.some((report) => sessionEventOf(report) === step),
+    isEventAtServer(event, server) && event.fired.some((report) => sessionEventOf(report) === step),
 } satisfies Partial<ConditionPredicates>;

@@ -2,16 +2,16 @@
 import { isVoteRejection } from '../../../raft/elections/voter.ts';
 import type { Server } from '../../../raft/index.ts';
 import { EventMark } from '../../state/types.ts';
-import { becomesLeader, isAt, isLeader, reaches } from './event-tests.ts';
+import { becomesLeader, isEventAtServer, isLeader, reaches } from './event-tests.ts';
 import { isSplitVote } from './split-vote.ts';
 import type { ConditionPredicates } from './types.ts';
 
 export const ELECTION_PREDICATES = {
-  leaderElected: (_, event, { server }) => isAt(event, server) && becomesLeader(event),
+  leaderElected: (_, event, { server }) => isEventAtServer(event, server) && becomesLeader(event),
   /** It increments its term and votes for itself (EL-1), after a timeout, a PreVote round or TimeoutNow. */
   startsElection: (_, event, { server }) => {
     const { before, after } = event;
-    if (before === null || after === null || before.persistent === after.persistent || !isAt(event, server))
+    if (before === null || after === null || before.persistent === after.persistent || !isEventAtServer(event, server))
       return false;
     const { currentTerm, votedFor } = after.persistent;
     return currentTerm > before.persistent.currentTerm && votedFor === after.id;
@@ -20,11 +20,14 @@ export const ELECTION_PREDICATES = {
   asksFirst: (_, event, { server }) => {
     const { timer, before, after } = event;
     return (
-      timer === 'election' && isAt(event, server) && before !== after && after?.volatile.role.name === 'preCandidate'
+      timer === 'election' &&
+      isEventAtServer(event, server) &&
+      before !== after &&
+      after?.volatile.role.name === 'preCandidate'
     );
   },
   /** For an older term (RV-1), another candidate (RV-2) or a log that ends too early (RV-3). */
-  voteRefused: (_, event, { server }) => isAt(event, server) && event.fired.some(isVoteRejection),
+  voteRefused: (_, event, { server }) => isEventAtServer(event, server) && event.fired.some(isVoteRejection),
   /** True for the vote that leaves every candidate short of a majority (§5.2). */
   voteSplits: (world, { marks, before, after }) => {
     if ((marks & EventMark.vote) === 0 || before === null || after === null) return false;
@@ -47,12 +50,12 @@ export const ELECTION_PREDICATES = {
   /** CheckQuorum. Stepping down because of a higher term doesn't count. */
   leaderResigns: (_, event, { server }) => {
     const { timer, before, after } = event;
-    return timer === 'election' && isAt(event, server) && isLeader(before) && !isLeader(after);
+    return timer === 'election' && isEventAtServer(event, server) && isLeader(before) && !isLeader(after);
   },
   /** The target of a leadership transfer (LT-3). */
   successorStarts: (_, event, { server }) => {
     const { envelope, before, after } = event;
-    return envelope?.body.type === 'TimeoutNowRequest' && isAt(event, server) && before !== after;
+    return envelope?.body.type === 'TimeoutNowRequest' && isEventAtServer(event, server) && before !== after;
   },
   termReaches: (_, event, { term }) => reaches(event, term, ({ persistent }) => persistent.currentTerm),
 } satisfies Partial<ConditionPredicates>;

@@ -5,7 +5,7 @@ import type { CommandName } from '../../commands/index.ts';
 import type { SimEvent } from '../../state/types.ts';
 
 /** `wanted` is a server, or 0 for any server. */
-export const isAt = ({ server }: SimEvent, wanted: ServerId): boolean => wanted === 0 || wanted === server;
+export const isEventAtServer = ({ server }: SimEvent, wanted: ServerId): boolean => wanted === 0 || wanted === server;
 
 /** Whether the event executes one of these commands. */
 export const executes = ({ command, refusal }: SimEvent, ...names: readonly CommandName[]): boolean =>

@@ -2,19 +2,19 @@
 import { endsMessage } from '../../network/message-end.ts';
 import { messageKind } from '../../network/message-kind.ts';
 import { partitionSides } from '../../network/network.ts';
-import { executes, isAt } from './event-tests.ts';
+import { executes, isEventAtServer } from './event-tests.ts';
 import type { ConditionPredicates } from './types.ts';
 
 export const NETWORK_PREDICATES = {
   /** Also holds at a paused server, where the message waits. */
   messageArrives: (_, event, { kind, server }) => {
     const { envelope, lost } = event;
-    if (envelope === null || lost !== null || event.server === 0 || !isAt(event, server)) return false;
+    if (envelope === null || lost !== null || event.server === 0 || !isEventAtServer(event, server)) return false;
     const arrived = messageKind(envelope);
     return endsMessage(event) && (arrived === 'oldTerm' ? 'mismatch' : arrived) === kind;
   },
-  serverCrashes: (_, event, { server }) => executes(event, 'crash') && isAt(event, server),
-  serverRestarts: (_, event, { server }) => executes(event, 'restart') && isAt(event, server),
+  serverCrashes: (_, event, { server }) => executes(event, 'crash') && isEventAtServer(event, server),
+  serverRestarts: (_, event, { server }) => executes(event, 'restart') && isEventAtServer(event, server),
   /** Some servers can no longer reach each other, not even through other servers. */
   networkParts: (world, event) => executes(event, 'partition', 'cut', 'cutOneWay') && partitionSides(world).length > 1,
   networkHeals: ({ cut }, event) =>

@@ -3,23 +3,23 @@ import { lastIndex, lastTerm, sameConfiguration } from '../../../raft/core/log.t
 import type { Configuration, Server, ServerId } from '../../../raft/core/types.ts';
 import { lacksOwnTermEntry } from '../../../raft/replication/commitment.ts';
 import { EventMark } from '../../state/types.ts';
-import { committedConfigurationChange, isAt, reaches } from './event-tests.ts';
+import { committedConfigurationChange, isEventAtServer, reaches } from './event-tests.ts';
 import type { ConditionPredicates } from './types.ts';
 
 export const REPLICATION_PREDICATES = {
   commits: (_, event, { server, index }) =>
-    isAt(event, server) && reaches(event, index, ({ volatile }) => volatile.commitIndex),
+    isEventAtServer(event, server) && reaches(event, index, ({ volatile }) => volatile.commitIndex),
   applies: (_, event, { server, index }) =>
-    isAt(event, server) && reaches(event, index, ({ volatile }) => volatile.lastApplied),
+    isEventAtServer(event, server) && reaches(event, index, ({ volatile }) => volatile.lastApplied),
   logsAgree: ({ nodes }, { marks }) =>
     (marks & EventMark.apply) !== 0 &&
     haveAppliedSameLog(nodes.filter(({ status }) => status === 'up').map(({ server }) => server)),
   /** The entry conflicts with the leader's log (AE-3). */
-  entryRemoved: (_, event, { server }) => (event.marks & EventMark.truncate) !== 0 && isAt(event, server),
+  entryRemoved: (_, event, { server }) => (event.marks & EventMark.truncate) !== 0 && isEventAtServer(event, server),
   /** The last chunk of InstallSnapshot has arrived (SN-8). A snapshot that the server takes by itself doesn't count. */
   snapshotInstalled: (_, event, { server }) => {
     const { envelope, before, after } = event;
-    if (envelope?.body.type !== 'InstallSnapshotRequest' || !isAt(event, server)) return false;
+    if (envelope?.body.type !== 'InstallSnapshotRequest' || !isEventAtServer(event, server)) return false;
     return before?.persistent.log.base !== after?.persistent.log.base;
   },
   /** Figure 8: the entry is of an older term, so the leader waits for one of its own (CM-1). */

@@ -7,7 +7,7 @@ import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { overviewSpan } from '../../geometry/timeline/overview.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import { actions, live, useStore, type State } from '../../store/index.ts';
-import { SmallRun } from '../../views/spacetime/MiniMap.tsx';
+import { RunThumbnail } from '../../views/spacetime/MiniMap.tsx';
 import styles from './EmbedLayout.module.css';
 import { isRunEmpty, isPlaybackOver } from './playback.ts';
 import { embedText } from './text.ts';
@@ -105,7 +105,7 @@ function EmbedTimeline() {
       {...timeSliderProps({ label: embedText.timeline, clock, end, place })}
       {...useDrag(scale)}
     >
-      {row > 0 && <SmallRun ids={ids} width={width} row={row} top={EDGE} until={end} scale={scale} />}
+      {row > 0 && <RunThumbnail ids={ids} width={width} row={row} top={EDGE} until={end} scale={scale} />}
       <i ref={now} className={styles.now} />
     </div>
   );

@@ -5,7 +5,7 @@ import { selectShowsVerdicts, selectLessonPhase } from '../../components/questio
 import { lessonPlayerText } from '../../views/lesson-player/text.ts';
 import { QuestionAside } from '../../views/projector/QuestionAside.tsx';
 import { selectShowsQuestion } from '../../views/projector/question-state.ts';
-import { ProjectorClock, ProjectorEnding, ProjectorWhy } from '../../views/projector/overlays.tsx';
+import { ProjectorClock, ProjectorEnding, ProjectorExplanationPanel } from '../../views/projector/overlays.tsx';
 import { selectProjectorShowsLogs } from '../../views/projector/logs-visibility.ts';
 import { ProjectorCaption, ProjectorHeadline } from '../../views/projector/ProjectorHeadline.tsx';
 import { ProjectorWindow } from '../../views/projector/ProjectorWindow.tsx';
@@ -91,7 +91,7 @@ export function ProjectorLayout() {
         data-clients={hasClients || undefined}
       >
         <ProjectorEnding />
-        <ProjectorWhy />
+        <ProjectorExplanationPanel />
       </Frame>
     </ProjectorWindow>
   );

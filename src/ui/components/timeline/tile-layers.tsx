@@ -98,7 +98,7 @@ export const TileMarks = memo(function TileMarks(props: TileProps & { until?: nu
 });
 
 /** Where the messages of a tile that are under way will land, as dots beyond the now-line. */
-export const TileFuture = memo(function TileFuture({ tile, scale, x, ids, row }: TileProps) {
+export const TilePendingArrivals = memo(function TileFuture({ tile, scale, x, ids, row }: TileProps) {
   const paths = useMemo(() => {
     const flying = tile.timeline.messages.filter(({ end }) => end === 'flying');
     const stretch = { from: tile.from, to: tile.to, scale };

@@ -6,7 +6,7 @@ import { crossesPath } from '../paths.ts';
 import { distanceToSegment, type Point } from '../plane.ts';
 import { type FoldedRounds, foldRounds, roundsAreClose } from '../timeline/heartbeat-rounds.ts';
 import {
-  endOfLost,
+  lostMessageEndY,
   isHeartbeatTraffic,
   strokeStyleOf,
   type StopY,
@@ -71,7 +71,7 @@ export function placeStrokes({
     const x1 = Number.isFinite(stroke.endAt)
       ? (stroke.endAt - base) * scale
       : Math.max(x0 + HELD, next === null ? 0 : (next - base) * scale);
-    const y = lost ? endOfLost(lost, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
+    const y = lost ? lostMessageEndY(lost, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
     placed.push({ stroke, a: { x: x0, y: y0 }, b: { x: x1, y }, look: lost ? 'lost' : strokeStyleOf(stroke.kind) });
   }
   const x = (at: Micros) => (at - base) * scale;

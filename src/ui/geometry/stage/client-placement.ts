@@ -2,7 +2,7 @@
 import { range } from 'd3';
 import type { PartitionBand } from './partition.ts';
 import { boxesOverlap, distanceToBox, distanceToSegment, segmentMeetsBox, type Box, type Point } from '../plane.ts';
-import { TOKEN_REACH, type RingLayout } from './ring.ts';
+import { TOKEN_CLEARANCE_RADII, type RingLayout } from './ring.ts';
 
 export interface ClientPlacement extends Box {
   readonly id: number;
@@ -81,7 +81,7 @@ function cheaper(
       let cost = away;
       for (const to of tokens) {
         const met = tokens.filter(
-          (other) => other !== to && distanceToSegment(other, middle, to) < radius * TOKEN_REACH,
+          (other) => other !== to && distanceToSegment(other, middle, to) < radius * TOKEN_CLEARANCE_RADII,
         );
         cost += SERVER * met.length + LABEL * texts.filter((text) => segmentMeetsBox(middle, to, text)).length;
       }
@@ -98,7 +98,7 @@ export function isFreeForClient({ ring, tokens, texts, band }: ClientProblem, bo
   const around = { left: box.left - gap, top: box.top - gap, right: box.right + gap, bottom: box.bottom + gap };
   return (
     !texts.some((text) => boxesOverlap(text, around)) &&
-    tokens.every((token) => distanceToBox(token, around) >= ring.radius * TOKEN_REACH) &&
+    tokens.every((token) => distanceToBox(token, around) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
     // Messages fly on the links, of which none is farther out than those between neighbours.
     !tokens.some((token, i) => segmentMeetsBox(token, tokens[(i + 1) % tokens.length]!, box, MESSAGE)) &&
     !(band && segmentMeetsBox(band.a, band.b, around, 10))

@@ -1,7 +1,7 @@
 /** The way from a client to a server bows around the other servers: through one of them, it would seem to end there. */
 import { range, sum } from 'd3';
 import { type Box, distance, distanceToBox, distanceToSegment, type Point } from '../plane.ts';
-import { TOKEN_REACH } from './ring.ts';
+import { TOKEN_CLEARANCE_RADII } from './ring.ts';
 import { routeSegments, pointOnRoute, createRoute, type MessageRoute } from './routes.ts';
 
 export interface DetourProblem {
@@ -50,7 +50,7 @@ function bowed({ from, to, edge }: DetourProblem, share: number): MessageRoute {
 }
 
 function costOf(way: MessageRoute, { tokens, radius, boxes, frame }: DetourProblem): number {
-  const reach = radius * TOKEN_REACH;
+  const reach = radius * TOKEN_CLEARANCE_RADII;
   const pieces = routeSegments(way);
   const tooNear = (p: Point) => reach - Math.min(reach, ...pieces.map(({ a, b }) => distanceToSegment(p, a, b)));
   const crossed = pieces.filter(({ b }) => boxes.some((box) => distanceToBox(b, box) === 0));

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { placeLinkLabel } from './link-labels.ts';
 import { boxesOverlap, distanceToBox, segmentMeetsBox } from '../plane.ts';
-import { layOutRing, TOKEN_REACH } from './ring.ts';
+import { layOutRing, TOKEN_CLEARANCE_RADII } from './ring.ts';
 
 const frame = { left: 0, top: 0, right: 1020, bottom: 520 };
 const problemOf = (servers: number, from: number, to: number) => {
@@ -9,7 +9,18 @@ const problemOf = (servers: number, from: number, to: number) => {
   const tokens = positions.slice(1);
   const links = tokens.flatMap((a, i) => tokens.slice(i + 1).map((b) => ({ a, b })));
   const [a, b] = [positions[from]!, positions[to]!];
-  return { a, b, width: 200, height: 48, frame, centre, tokens, reach: radius * TOKEN_REACH, texts: [], links };
+  return {
+    a,
+    b,
+    width: 200,
+    height: 48,
+    frame,
+    centre,
+    tokens,
+    reach: radius * TOKEN_CLEARANCE_RADII,
+    texts: [],
+    links,
+  };
 };
 
 test('words stand outside the ring, beside their own link, and on no token and no link', () => {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { pointBetween, distance, distanceToSegment, sideOfLine, type Box } from '../plane.ts';
-import { bandShare, BAND_WIDTH, placeStopSigns, separatingBand, STOP_RADIUS } from './partition.ts';
-import { layOutRing, TOKEN_REACH } from './ring.ts';
+import { bandCrossingFraction, BAND_WIDTH, placeStopSigns, separatingBand, STOP_RADIUS } from './partition.ts';
+import { layOutRing, TOKEN_CLEARANCE_RADII } from './ring.ts';
 
 const frame: Box = { left: 0, top: 0, right: 1020, bottom: 462 };
 const groups = (servers: number, inside: readonly number[]) => {
@@ -48,8 +48,8 @@ describe('the band', () => {
 
   test('tells where a way meets it', () => {
     const band = { a: { x: 50, y: 0 }, b: { x: 50, y: 100 } };
-    expect(bandShare({ x: 0, y: 50 }, { x: 200, y: 50 }, band)).toBe(0.25);
-    expect(bandShare({ x: 60, y: 50 }, { x: 200, y: 50 }, band)).toBeNull();
+    expect(bandCrossingFraction({ x: 0, y: 50 }, { x: 200, y: 50 }, band)).toBe(0.25);
+    expect(bandCrossingFraction({ x: 60, y: 50 }, { x: 200, y: 50 }, band)).toBeNull();
   });
 });
 
@@ -59,7 +59,7 @@ describe('stop discs', () => {
     const a = [1, 3, 5, 9];
     const tokens = positions.slice(1);
     const links = a.flatMap((from) => [2, 4, 6, 7, 8].map((to) => ({ from: positions[from]!, to: positions[to]! })));
-    const shares = placeStopSigns(links, tokens, [], radius * TOKEN_REACH);
+    const shares = placeStopSigns(links, tokens, [], radius * TOKEN_CLEARANCE_RADII);
     const discs = links.map(({ from, to }, i) => pointBetween(from, to, shares[i]!));
     for (const disc of discs)
       for (const token of tokens) expect(distance(disc, token)).toBeGreaterThan(radius + STOP_RADIUS);

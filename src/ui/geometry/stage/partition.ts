@@ -42,7 +42,7 @@ export function separatingBand(
 }
 
 /** Where the way from a to b comes within `before` pixels of the band, as a share of the way; null when it does not cross. */
-export function bandShare(a: Point, b: Point, band: PartitionBand, before = 0): number | null {
+export function bandCrossingFraction(a: Point, b: Point, band: PartitionBand, before = 0): number | null {
   const length = distance(band.a, band.b);
   const [da, db] = [sideOfLine(band.a, band.b, a) / length, sideOfLine(band.a, band.b, b) / length];
   if (da * db >= 0) return null;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { distance, type Box } from '../plane.ts';
-import { layOutRing, TOKEN_REACH, MAX_RING_ASPECT } from './ring.ts';
+import { layOutRing, TOKEN_CLEARANCE_RADII, MAX_RING_ASPECT } from './ring.ts';
 
 const frames: Readonly<Record<string, Box>> = {
   desk: { left: 0, top: 0, right: 1020, bottom: 462 },
@@ -38,8 +38,8 @@ test('the ring fills its stage from top to bottom, off the headline above it', (
   for (const servers of [3, 4, 5, 8, 9]) {
     const { positions, radius } = layOutRing(servers, frames.desk!);
     const ys = positions.slice(1).map(({ y }) => y);
-    expect(Math.min(...ys) - radius * TOKEN_REACH).toBeCloseTo(16, 0);
-    expect(Math.max(...ys) + radius * TOKEN_REACH).toBeCloseTo(458, 0);
+    expect(Math.min(...ys) - radius * TOKEN_CLEARANCE_RADII).toBeCloseTo(16, 0);
+    expect(Math.max(...ys) + radius * TOKEN_CLEARANCE_RADII).toBeCloseTo(458, 0);
   }
 });
 

@@ -7,7 +7,7 @@ import type { Box, Point } from '../plane.ts';
 
 export const MAX_RING_ASPECT = 1.9;
 /** What a token needs around its middle, in radii: a candidate's timer ring. */
-export const TOKEN_REACH = 1.7;
+export const TOKEN_CLEARANCE_RADII = 1.7;
 
 /** The grid begins below the caption of the run; a ring leaves the corner free anyway. */
 const CAPTION_HEIGHT = 62;
@@ -38,7 +38,7 @@ export function layOutRing(servers: number, frame: Box): RingLayout {
   if (servers > 25) return grid(servers, { ...frame, top: frame.top + CAPTION_HEIGHT });
   const radius = tokenRadius(servers, width, height);
   const mode = servers > 9 ? 'tokens' : 'ring';
-  const reach = radius * (mode === 'ring' ? TOKEN_REACH : 1.45);
+  const reach = radius * (mode === 'ring' ? TOKEN_CLEARANCE_RADII : 1.45);
 
   // The ring touches the frame at the top and at its lowest server, which for odd numbers is not its lowest point.
   const angles = range(servers).map((i) => (2 * Math.PI * i) / servers);

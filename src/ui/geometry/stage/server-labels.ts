@@ -14,7 +14,7 @@ import {
   type Point,
 } from '../plane.ts';
 import type { PartitionBand } from './partition.ts';
-import { TOKEN_REACH } from './ring.ts';
+import { TOKEN_CLEARANCE_RADII } from './ring.ts';
 
 export interface LabelSlot extends Box {
   /** Where the text begins: at the left edge, at the right edge, or around the middle. */
@@ -164,7 +164,7 @@ function isFree(problem: LabelProblem, id: number, slot: LabelSlot, slots: reado
     boxContains(frame, slot) &&
     !obstacles.some((box) => boxesOverlap(slot, box)) &&
     !(band && segmentMeetsBox(band.a, band.b, slot, 10)) &&
-    positions.every((p, other) => other === 0 || distanceToBox(p, slot) >= radius * TOKEN_REACH) &&
+    positions.every((p, other) => other === 0 || distanceToBox(p, slot) >= radius * TOKEN_CLEARANCE_RADII) &&
     belongs(positions, id, slot) &&
     slots.every((taken, other) => other === id || taken.lines === 0 || !boxesOverlap(slot, taken))
   );
@@ -188,7 +188,7 @@ function candidates(problem: LabelProblem, id: number, { size, where }: Attempt)
   const { radius, centre, rx, ry, scale, offLinks = false } = problem;
   const p = problem.positions[id]!;
   const [width, height] = [size.width * scale, size.height * scale];
-  const reach = radius * TOKEN_REACH + GAP;
+  const reach = radius * TOKEN_CLEARANCE_RADII + GAP;
   const away = Math.hypot(p.x - centre.x, p.y - centre.y) || 1;
   const [ux, uy] = [(p.x - centre.x) / away, (p.y - centre.y) / away];
   // Beside the token the first two lines are centred on its middle.

@@ -70,7 +70,7 @@ export function layOutTileStrokes(
     }
     if (y1 === undefined) continue;
     const lost = stroke.end !== 'arrived' && stroke.end !== 'flying';
-    const stop = lost ? endOfLost(stroke.end as LossReason, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
+    const stop = lost ? lostMessageEndY(stroke.end as LossReason, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
     // A held message has no end yet: it leaves its row and waits.
     const x1 = Number.isFinite(stroke.endAt) ? (stroke.endAt - from) * scale : x0 + 12;
     if (stroke.kind === 'stored' && !lost && x1 - x0 < STEEP) continue;
@@ -152,7 +152,7 @@ export function preVoteSigns(
   return dropOverlappingSigns(signs, ASKS_APART);
 }
 
-export function endOfLost(why: LossReason, y0: number, y1: number, stop: number): number {
+export function lostMessageEndY(why: LossReason, y0: number, y1: number, stop: number): number {
   if (why === 'down') return y1;
   if (why === 'cut') return stop;
   return y0 + (y1 - y0) * LOST_AT;

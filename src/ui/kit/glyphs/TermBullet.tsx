@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import { termRims, termColorSlot } from '../term-colors.ts';
+import { termRimCount, termColorSlot } from '../term-colors.ts';
 import styles from './glyphs.module.css';
 
 interface ShapeProps {
@@ -23,12 +23,12 @@ const fillHalf = (term: number, radius: number): number =>
 const RIM = 3;
 
 /** From the middle of a bullet to its left or right end, rims included. */
-export const termBulletHalfWidth = (term: number, radius: number, rims = termRims(term)): number =>
+export const termBulletHalfWidth = (term: number, radius: number, rims = termRimCount(term)): number =>
   fillHalf(term, radius) + rims * RIM + 1;
 
 /** Numbered bullet of a term inside a drawing, around (x, y). */
 export const TermBulletShape = memo(function TermBulletShape(props: ShapeProps) {
-  const { term, radius, x = 0, y = 0, rims = termRims(term) } = props;
+  const { term, radius, x = 0, y = 0, rims = termRimCount(term) } = props;
   const half = fillHalf(term, radius);
   const size = numberSize(radius);
   return (
@@ -68,7 +68,7 @@ export const TermBullet = memo(function TermBullet({
   size?: number;
   label?: string;
 }) {
-  const rims = size < LEAST_WITH_RIMS ? 0 : termRims(term);
+  const rims = size < LEAST_WITH_RIMS ? 0 : termRimCount(term);
   const radius = size / 2 - 1 - rims * RIM;
   const width = 2 * termBulletHalfWidth(term, radius, rims);
   return (

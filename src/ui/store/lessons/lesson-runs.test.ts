@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { type Lesson, LESSONS } from '../../../content/lessons/index.ts';
-import { advanceToPhase, LESSON, standing, until } from '../testing/lessons.ts';
+import { advanceToPhase, LESSON, currentLessonPosition, until } from '../testing/lessons.ts';
 import { findLeader, type TestStore, startTestStore } from '../testing/test-store.ts';
 import { FakeStorage } from '../testing/environment.ts';
 import type { DueQuizItem } from '../../../content/quiz/review-schedule.ts';
@@ -21,7 +21,7 @@ test('tasks are done by the reader’s own hands, one after the other', async ()
   await comeToTask(scene);
   expect(state()).toMatchObject({ hold: null, playing: false });
   await actions.continueLesson();
-  expect(standing(scene), 'nothing was done yet').toMatchObject({ step: 0, phase: 'doing' });
+  expect(currentLessonPosition(scene), 'nothing was done yet').toMatchObject({ step: 0, phase: 'doing' });
   actions.play();
   await advanceToPhase(scene, 'reading');
   expect(state().playing).toBe(false);
@@ -37,16 +37,16 @@ test('tasks are done by the reader’s own hands, one after the other', async ()
   expect(findLeader(state())!.id).not.toBe(leader.id);
   await actions.continueLesson();
   await comeToTask(scene);
-  expect(standing(scene).step).toBe(3);
+  expect(currentLessonPosition(scene).step).toBe(3);
   await actions.skipTask();
   await comeToTask(scene);
-  expect(standing(scene).step).toBe(4);
+  expect(currentLessonPosition(scene).step).toBe(4);
 
   // What was done cannot be had again, so it begins again.
   await actions.leaveLesson();
   await actions.openLesson('tour');
   await comeToTask(scene);
-  expect(standing(scene).step).toBe(0);
+  expect(currentLessonPosition(scene).step).toBe(0);
 });
 
 test('what happens after an act of the reader is played', async () => {
@@ -62,7 +62,7 @@ test('what happens after an act of the reader is played', async () => {
   expect(await actions.command('write', { target: 0, op: 'set', key: 'x', value: '1' })).toBe('');
   await scene.environment.pass(100);
   expect(state().playing).toBe(true);
-  expect(standing(scene).phase).toBe('doing');
+  expect(currentLessonPosition(scene).phase).toBe('doing');
 });
 
 test('a lesson of several runs changes between them, and none of them is an act to undo', async () => {
@@ -81,7 +81,7 @@ test('a lesson of several runs changes between them, and none of them is an act 
   expect(environment.entries).toHaveLength(1);
   await actions.backInLesson();
   await advanceToPhase(scene, 'reading', 'asking', 'doing', 'explaining');
-  expect(standing(scene).step).toBe(other - 1);
+  expect(currentLessonPosition(scene).step).toBe(other - 1);
 });
 
 test('every step of every lesson can be come to by its link', { tags: ['slow'] }, async () => {

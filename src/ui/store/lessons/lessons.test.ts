@@ -11,7 +11,7 @@ import {
   LESSON,
   openTestLesson,
   questionAt,
-  standing,
+  currentLessonPosition,
   stepOf,
   until,
 } from '../testing/lessons.ts';
@@ -24,7 +24,7 @@ test('a lesson opens at its start, held before its first question, in an entry o
   const scene = await openTestLesson();
   const { state, environment } = scene;
   expect(state()).toMatchObject({ page: 'run', playing: false, scenario: { story: [] } });
-  expect(standing(scene)).toMatchObject({ step: 0, phase: 'reading' });
+  expect(currentLessonPosition(scene)).toMatchObject({ step: 0, phase: 'reading' });
   expect(state().hold).not.toBeNull();
   expect(state().end.events).toBeLessThanOrEqual(state().hold!.events);
   await environment.pass(1000);
@@ -46,7 +46,7 @@ test('a question holds the run until it is answered, and a wrong look brings a s
   const { actions, state } = scene;
   const asked = questionAt('s3-is-asked-twice');
   const before = state().events;
-  expect(standing(scene).phase).toBe('asking');
+  expect(currentLessonPosition(scene).phase).toBe('asking');
   expect(await actions.command('crash', { server: 1 })).toContain('Answer the question first.');
   actions.goToEnd();
   actions.step();
@@ -55,22 +55,22 @@ test('a question holds the run until it is answered, and a wrong look brings a s
 
   actions.submitAnswer();
   await scene.environment.pass(100);
-  expect(standing(scene).phase, 'nothing was chosen').toBe('asking');
+  expect(currentLessonPosition(scene).phase, 'nothing was chosen').toBe('asking');
   const wrong = wrongAnswers(asked.prompt, 5).at(-1)!;
   await actions.draftAnswer(wrong);
   expect(state().lesson!.draft).toEqual(wrong);
   await actions.submitAnswer();
-  expect(standing(scene).phase).toBe('watching');
+  expect(currentLessonPosition(scene).phase).toBe('watching');
   await advanceToPhase(scene, 'observing');
   const after = state().events;
   expect(after).toBeGreaterThan(before);
   await actions.submitObservation(wrongObservation(asked));
-  expect(standing(scene).phase).toBe('replaying');
+  expect(currentLessonPosition(scene).phase).toBe('replaying');
   await scene.until(({ events }) => events === before);
   await advanceToPhase(scene, 'observing');
   expect(state().events).toBe(after);
   await actions.submitObservation(rightObservation(asked));
-  expect(standing(scene)).toMatchObject({
+  expect(currentLessonPosition(scene)).toMatchObject({
     phase: 'explaining',
     observed: [wrongObservation(asked), rightObservation(asked)],
   });
@@ -202,7 +202,7 @@ test('a worker that dies is followed by one that holds the run just the same', a
   await until(() => expect(environment.workers).toHaveLength(2));
   await until(() => expect(state().notices.at(-1)?.text).toContain('started again'));
   await until(() => expect(state()).toMatchObject({ phase: 'ready', events, hold, end }));
-  expect(standing(scene).phase).toBe('asking');
+  expect(currentLessonPosition(scene).phase).toBe('asking');
 });
 
 describe('links', () => {
@@ -219,7 +219,7 @@ describe('links', () => {
   test('an unknown step is told, and the lesson begins at its start', async () => {
     const scene = await startTestStore((environment) => (environment.hash = `lesson/${LESSON_ID}/candidatess`));
     await advanceToPhase(scene, 'reading');
-    expect(standing(scene).step).toBe(0);
+    expect(currentLessonPosition(scene).step).toBe(0);
     expect(scene.state().notices.at(-1)?.text).toBe(
       'This lesson has no step “candidatess”; the nearest is “candidates”. It begins at its start.',
     );
@@ -293,7 +293,7 @@ test('a scenario is a lesson of its own notes and questions, of which nothing is
   await advanceToPhase(scene, 'reading', 'asking');
   expect(state().lesson).toMatchObject({ fromScenario: true, lesson: { title: state().scenario!.title } });
   expect(state().lesson!.lesson.steps).toHaveLength(story.length);
-  expect(standing(scene).step, 'where one stands').toBe(1);
+  expect(currentLessonPosition(scene).step, 'where one stands').toBe(1);
   expect(state().lesson!.previousStepTime, 'what is older than the step before is past').toBe(story[0]!.moment.now);
   const asks = story.findIndex(({ question }) => question !== null);
   await actions.goToLessonStep(asks);

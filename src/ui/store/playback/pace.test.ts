@@ -1,7 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { EventMark } from '../../../sim/state/types.ts';
-import { getAutoSpeed, type ManualStep, getManualStepDuration, KEY_FLIGHT_MS, type AutoSpeedInput } from './pace.ts';
+import {
+  getAutoSpeed,
+  type ManualStep,
+  getManualStepDuration,
+  MIN_KEY_MESSAGE_FLIGHT_MS,
+  type AutoSpeedInput,
+} from './pace.ts';
 import { message } from '../testing/frames.ts';
 
 const FRAME = 1000 / 60;
@@ -59,7 +65,7 @@ describe('Follow', () => {
               () => ({ messages }),
               speed,
             );
-            expect(wall).toBeGreaterThanOrEqual(KEY_FLIGHT_MS - 1);
+            expect(wall).toBeGreaterThanOrEqual(MIN_KEY_MESSAGE_FLIGHT_MS - 1);
           },
         ),
       );

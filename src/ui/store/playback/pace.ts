@@ -21,7 +21,7 @@ export interface AutoSpeedInput {
 }
 
 /** A key message flies at least so many wall milliseconds. */
-export const KEY_FLIGHT_MS = 800;
+export const MIN_KEY_MESSAGE_FLIGHT_MS = 800;
 /** Any other message, while nothing is quiet yet. */
 const ROUTINE_FLIGHT = 420;
 /** A wait is skimmed in at most so many wall milliseconds. */
@@ -80,7 +80,7 @@ function lookingTime(note: string, marks: number, lead: number): number {
 
 /** The speed for the next frame under Follow. */
 export function getAutoSpeed(moment: AutoSpeedInput): number {
-  const key = shortestFlight(moment, true) / ms(KEY_FLIGHT_MS);
+  const key = shortestFlight(moment, true) / ms(MIN_KEY_MESSAGE_FLIGHT_MS);
   const routine = shortestFlight(moment, false) / ms(ROUTINE_FLIGHT);
   const calm = Math.min(1 + moment.quiet / CALM, MOST_CALM);
   const nothingFlies = routine === Infinity && key === Infinity;

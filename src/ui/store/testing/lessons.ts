@@ -10,8 +10,8 @@ export const LESSON: Lesson = LESSONS.find(({ id }) => id === 'one-leader-per-te
 export const LESSON_ID = LESSON.id;
 export const questionAt = (step: string): LessonQuestion => LESSON.steps.find(({ id }) => id === step)!.question!;
 
-export const standing = ({ state }: TestStore): LessonPosition => state().lesson!.position;
-export const stepOf = (scene: TestStore): string => LESSON.steps[standing(scene).step]!.id;
+export const currentLessonPosition = ({ state }: TestStore): LessonPosition => state().lesson!.position;
+export const stepOf = (scene: TestStore): string => LESSON.steps[currentLessonPosition(scene).step]!.id;
 
 /** Pictures pass until the lesson stands in one of these phases. */
 export async function advanceToPhase(scene: TestStore, ...phases: readonly string[]): Promise<void> {

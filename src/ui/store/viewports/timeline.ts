@@ -29,7 +29,7 @@ export const selectAway = ({ away }: TimelineViewport) => away;
 let origin: Micros = 0;
 
 /** The present, and how far the run is known. */
-export function getTimelineReach(): RunExtent {
+export function getTimelineRunExtent(): RunExtent {
   const { events, end } = useStore.getState();
   const now = live.playhead;
   return { now, end: events >= end.events ? now : Math.max(now, end.now) };
@@ -37,7 +37,7 @@ export function getTimelineReach(): RunExtent {
 
 /** The time at the usual place of the now-line. Every mover may ask in every frame. */
 export function getTimelineOrigin(time: TimelineScale): Micros {
-  const reach = getTimelineReach();
+  const reach = getTimelineRunExtent();
   if (useTimelineViewport.getState().away) {
     origin = Math.min(origin, reach.end);
     // The present has come into the window: it need not be fetched.
@@ -56,7 +56,7 @@ function moved(time: TimelineScale, zoom: number): void {
 }
 
 export function panTimeline(pixels: number, time: TimelineScale): void {
-  origin = panOrigin(origin, pixels / time.scale, timelineLimits(getTimelineReach().end, time));
+  origin = panOrigin(origin, pixels / time.scale, timelineLimits(getTimelineRunExtent().end, time));
   moved(time, useTimelineViewport.getState().zoom);
 }
 
@@ -64,7 +64,7 @@ export function panTimeline(pixels: number, time: TimelineScale): void {
 export function zoomTimeline(zoom: number, x: number, from: TimelineScale, to: TimelineScale): void {
   const nowX = xOfTime(live.playhead, origin, from);
   const follows = !useTimelineViewport.getState().away && nowX >= from.nowX - 0.5;
-  origin = zoomOrigin(origin, follows ? from.nowX : x, from, to, timelineLimits(getTimelineReach().end, to));
+  origin = zoomOrigin(origin, follows ? from.nowX : x, from, to, timelineLimits(getTimelineRunExtent().end, to));
   moved(to, zoom);
 }
 
@@ -75,7 +75,7 @@ export function followPlayhead(): void {
 
 /** What a pointer means at x pixels from the left edge of the plot, within what is known. */
 export function getTimeAtX(x: number, time: TimelineScale): Micros {
-  return Math.max(0, Math.min(getTimelineReach().end, timeAt(x, origin, time)));
+  return Math.max(0, Math.min(getTimelineRunExtent().end, timeAt(x, origin, time)));
 }
 
 /** x = 0 of the plot lies here. */

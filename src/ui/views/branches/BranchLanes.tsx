@@ -9,7 +9,7 @@ import { SlidingStrip } from '../../components/time-axis/SlidingStrip.tsx';
 import { useTranslateX } from '../../components/time-axis/use-translate-x.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { type BranchId, type BranchInfo, isFault } from '../../store/index.ts';
-import { getTimelineOrigin, getTimelineReach } from '../../store/viewports/timeline.ts';
+import { getTimelineOrigin, getTimelineRunExtent } from '../../store/viewports/timeline.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 import { showLeftOf } from '../../geometry/time-axis/clipping.ts';
 import styles from './Branches.module.css';
@@ -95,7 +95,7 @@ function useLaneMoves(time: TimelineScale) {
     const origin = getTimelineOrigin(time);
     const wanted = Math.max(0, Math.floor(leftEdge(origin, time) / stretch)) * stretch;
     if (wanted !== base) setBase(wanted);
-    const { now, end } = getTimelineReach();
+    const { now, end } = getTimelineRunExtent();
     const x = (at: Micros) => Math.round(xOfTime(at, origin, time));
     const [known, knownStrip] = showLeftOf(Math.min(x(end), time.width), x(base), time.width);
     return { strip: x(base), known, knownStrip, now: x(now) };

@@ -11,7 +11,7 @@ import { libraryText } from './text.ts';
 import styles from '../../components/page/Sidebar.module.css';
 
 /** Stands for the reader's own among the ids of packs. */
-export const SAVED_PACK_ID = '/saved';
+export const SAVED_SCENARIOS_GROUP_ID = '/saved';
 const MINUTES = [5, 10];
 
 /** The editor takes it, and its last text can be had back there. */
@@ -78,8 +78,8 @@ export function LibrarySidebar(props: {
             title={libraryText.saved}
             count={saved.length}
             name={libraryText.packName(libraryText.saved, saved.length, false)}
-            isChosen={pack === SAVED_PACK_ID}
-            onChoose={() => onPack(SAVED_PACK_ID)}
+            isChosen={pack === SAVED_SCENARIOS_GROUP_ID}
+            onChoose={() => onPack(SAVED_SCENARIOS_GROUP_ID)}
           />
         </ul>
       </div>

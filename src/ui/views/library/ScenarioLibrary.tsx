@@ -16,7 +16,7 @@ import { useSavedScenarios } from '../editor/use-saved-scenarios.ts';
 import { ScenarioCards, type ScenarioCardGroup } from './ScenarioCards.tsx';
 import { ScenarioDetails } from './ScenarioDetails.tsx';
 import { NO_FILTER, scenarioMatches, type LibraryFilter } from './filter.ts';
-import { SAVED_PACK_ID, LibrarySidebar } from './LibrarySidebar.tsx';
+import { SAVED_SCENARIOS_GROUP_ID, LibrarySidebar } from './LibrarySidebar.tsx';
 import { libraryText } from './text.ts';
 import cardStyles from '../../components/page/CardList.module.css';
 import styles from '../../components/page/OverlayPage.module.css';
@@ -71,7 +71,7 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
   const shownPack = packs.some(({ id, cards }) => id === pack && cards.length === 0) ? '' : pack;
   const groups = packs.filter(({ id, cards }) => cards.length > 0 && (shownPack === '' || id === shownPack));
   const hits = groups.flatMap(({ cards }) => cards);
-  const opened = (pack === SAVED_PACK_ID ? library.cards : hits).find(({ name }) => name === open);
+  const opened = (pack === SAVED_SCENARIOS_GROUP_ID ? library.cards : hits).find(({ name }) => name === open);
   const card = (showsFirst ? undefined : opened) ?? hits[0];
 
   /** Words are looked for in all packs; without any, what the reader has opened is shown again in its pack. */
@@ -136,7 +136,7 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
             <p role="status" className="visually-hidden">
               {searching && libraryText.hits(packs.flatMap(({ cards }) => cards).length)}
             </p>
-            {pack === SAVED_PACK_ID ? (
+            {pack === SAVED_SCENARIOS_GROUP_ID ? (
               <Saved saved={saved} />
             ) : groups.length > 0 ? (
               <ScenarioCards

@@ -15,7 +15,7 @@ export function ProjectorClock() {
 }
 
 /** The reason, over the picture's right side; the picture goes on beside it. */
-export function ProjectorWhy() {
+export function ProjectorExplanationPanel() {
   if (!useStore((state) => state.projectorWhy)) return null;
   return (
     <section className={styles.why} aria-label={projectorText.why}>

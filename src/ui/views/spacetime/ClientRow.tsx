@@ -48,7 +48,7 @@ export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
 });
 
 /** The client in the gutter. */
-export function ClientHead({ layout }: { readonly layout: DiagramLayout }) {
+export function ClientRowLabel({ layout }: { readonly layout: DiagramLayout }) {
   const name = useStore(selectClientName);
   const selected = useStore((state) => state.selection.kind === 'client');
   const { gutter, clientRow, row } = layout;

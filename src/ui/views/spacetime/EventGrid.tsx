@@ -9,7 +9,7 @@ import { actions, type TimelineEvent, type Selection, useStore } from '../../sto
 import { type RovingCell, useSparseRovingGrid } from '../../hooks/use-roving-grid.ts';
 import { useRowHeader } from '../../components/timeline/server-rows.tsx';
 import { timelineText } from '../../components/timeline/text.ts';
-import { ClientHead } from './ClientRow.tsx';
+import { ClientRowLabel } from './ClientRow.tsx';
 import type { SpaceTimeData, DiagramEvent } from './diagram.ts';
 import { bringIntoView, holdWindow, panBy, visibleWindow } from '../../store/viewports/space-time.ts';
 import { windowRange } from '../../geometry/spacetime/window.ts';
@@ -89,7 +89,11 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters
             onClick={() => actions.select(selectionOf(id))}
             {...cellProps(id, HEAD)}
           >
-            {id === CLIENT_ROW_ID ? <ClientHead layout={layout} /> : <Head id={id} layout={layout} letters={letters} />}
+            {id === CLIENT_ROW_ID ? (
+              <ClientRowLabel layout={layout} />
+            ) : (
+              <Head id={id} layout={layout} letters={letters} />
+            )}
           </span>
           {(rows.get(id) ?? []).map((dot) => (
             <span

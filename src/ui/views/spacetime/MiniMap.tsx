@@ -70,7 +70,7 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
         frameWidth={wide}
         {...{ clock, end, place, width, places, onDrag }}
       >
-        <SmallRun ids={ids} width={width} row={row} top={7} until={end} scale={scale} />
+        <RunThumbnail ids={ids} width={width} row={row} top={7} until={end} scale={scale} />
       </OverviewSlider>
     </div>
   );
@@ -94,7 +94,7 @@ interface SmallRunProps {
 const MOST_STROKES = 400;
 
 /** All that is known of the run in rows of a few pixels: who was what, what was sent, what was cut. */
-export const SmallRun = memo(function SmallRun({ ids, width, row, top, until, scale }: SmallRunProps) {
+export const RunThumbnail = memo(function SmallRun({ ids, width, row, top, until, scale }: SmallRunProps) {
   const timeline = useWholeRunTimeline(MOST_STROKES);
   const diagram = useMemo(() => diagramOf(timeline ? [{ ...timeline, to: until }] : []), [timeline, until]);
   const place = { diagram, ids, row, base: 0, scale };

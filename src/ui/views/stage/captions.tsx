@@ -4,7 +4,7 @@ import { DisabledRuleChip } from '../../components/rules/DisabledRuleChip.tsx';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { branchName, quorumOf } from '../../../narration/index.ts';
-import { agreementNow } from '../../../narration/state/cluster-view.ts';
+import { quorumStatusForCluster } from '../../../narration/state/cluster-view.ts';
 import { actions, type State, useStore } from '../../store/index.ts';
 import { sideLetter } from './layout/arrangement.ts';
 import type { StageContent } from './Scene.tsx';
@@ -75,7 +75,7 @@ export const SideCaptions = memo(function SideCaptions(props: Pick<StageContent,
   return network.sides.map((side, i) => {
     const box = arrangement.captions[i];
     if (!box) return null;
-    const { agreed, needed, of } = agreementNow({ size, members }, side);
+    const { agreed, needed, of } = quorumStatusForCluster({ size, members }, side);
     const major = agreed >= needed;
     // The band tells the sides apart; without it their letters do.
     const { band, compact } = arrangement;

@@ -11,7 +11,7 @@ import { TimelineCommitFlags } from './overlays.tsx';
 import { TimelineHeader, markLabel } from '../../components/timeline/TimelineHeader.tsx';
 import { Timeline } from './Timeline.tsx';
 import { TimelineGrid } from './TimelineGrid.tsx';
-import { TileFuture, TileLines, TileMarks } from '../../components/timeline/tile-layers.tsx';
+import { TilePendingArrivals, TileLines, TileMarks } from '../../components/timeline/tile-layers.tsx';
 import type { TimelineTile } from '../../components/timeline/tiles.ts';
 import { timelineText } from '../../components/timeline/text.ts';
 
@@ -114,7 +114,7 @@ describe('a tile', () => {
   });
 
   test('shows beyond now only what is under way', () => {
-    expect(renderToStaticMarkup(<TileFuture {...props} />).match(/<path/g)).toHaveLength(1);
+    expect(renderToStaticMarkup(<TilePendingArrivals {...props} />).match(/<path/g)).toHaveLength(1);
   });
 });
 

@@ -15,8 +15,13 @@ import { type State, useStore } from '../../store/index.ts';
 import { pointerPositionIn } from '../../components/pointer-position.ts';
 import { TimelineHeader, HeaderMarks } from '../../components/timeline/TimelineHeader.tsx';
 import type { ServerRows } from '../../components/timeline/server-rows.tsx';
-import { getLeftEdgeTime, getTimelineOrigin, getTimelineReach, getTimeAtX } from '../../store/viewports/timeline.ts';
-import { TileFuture, TileLines, TileMarks } from '../../components/timeline/tile-layers.tsx';
+import {
+  getLeftEdgeTime,
+  getTimelineOrigin,
+  getTimelineRunExtent,
+  getTimeAtX,
+} from '../../store/viewports/timeline.ts';
+import { TilePendingArrivals, TileLines, TileMarks } from '../../components/timeline/tile-layers.tsx';
 import {
   stripOrigin,
   cutsOf,
@@ -176,7 +181,7 @@ export const TimelinePlot = memo(function TimelinePlot({
           <g transform={`translate(0 ${header})`}>
             {hatching}
             {tiles.map((tile) => (
-              <TileFuture key={tile.index} {...placed(tile)} />
+              <TilePendingArrivals key={tile.index} {...placed(tile)} />
             ))}
           </g>
         </SlidingStrip>
@@ -231,7 +236,7 @@ function placesOf(
       told = true;
       edge.passed();
     }
-    const { now, end } = getTimelineReach();
+    const { now, end } = getTimelineRunExtent();
     const baseX = Math.round(xOfTime(base, origin, time));
     const nowX = Math.round(xOfTime(now, origin, time));
     // The frame of what is known ends there, or beyond the edge of the plot.

@@ -6,7 +6,7 @@ import { timeAt } from '../../geometry/time-axis/scale.ts';
 import type { TimelineScale } from '../../geometry/timeline/viewport.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions, type Bookmark } from '../../store/index.ts';
-import { getTimelineOrigin, panTimeline, getTimelineReach, getTimeAtX } from '../../store/viewports/timeline.ts';
+import { getTimelineOrigin, panTimeline, getTimelineRunExtent, getTimeAtX } from '../../store/viewports/timeline.ts';
 import { timelineRowY } from '../../components/timeline/tile-layers.tsx';
 import { commitsOf, marksOf, snapshotsOf } from '../../components/timeline/tiles.ts';
 import type { Point } from '../../geometry/plane.ts';
@@ -34,7 +34,7 @@ export function useTimelinePointer(time: TimelineScale, onTap: (point: Point) =>
     },
     onDragStart(x) {
       const at = timeAt(x, getTimelineOrigin(time), time);
-      drag.current = at < 0 || at > getTimelineReach().end + SLACK / time.scale ? 'pan' : 'scrub';
+      drag.current = at < 0 || at > getTimelineRunExtent().end + SLACK / time.scale ? 'pan' : 'scrub';
     },
     onDrag(x, previousX) {
       if (drag.current === 'pan') panTimeline(previousX - x, time);
@@ -89,10 +89,11 @@ export function seekToClicked({ at, y, tiles, ids, row, scale, bookmarks }: Clic
     (id) => timelineRowY(ids, row, id),
     scale,
   );
-  if (!hit) return actions.seek(Math.min(at, getTimelineReach().end));
+  if (!hit) return actions.seek(Math.min(at, getTimelineRunExtent().end));
   const { id, sentBy, endedBy } = hit.stroke;
   const event = endedBy >= 0 && hit.share > 0.5 ? endedBy : sentBy;
-  if (endedBy < 0 && getTimelineReach().now >= getTimelineReach().end) actions.select({ kind: 'message', message: id });
+  if (endedBy < 0 && getTimelineRunExtent().now >= getTimelineRunExtent().end)
+    actions.select({ kind: 'message', message: id });
   else actions.seekEvent(event);
 }
 

@@ -30,7 +30,7 @@ import { networkDependencies, networkState } from './network-state.ts';
 import type { Frame, FrameViewport } from './types.ts';
 import { persistentStateOf, serverState, inspectedSnapshot } from './server-state.ts';
 import { readsAndSessionsState, sessionsAt } from './reads-and-sessions.ts';
-import { createStoreSampler } from './key-value-stores.ts';
+import { createKeyValueSampler } from './key-value-stores.ts';
 import { takeChangedNodes, sameList, type SentState } from './sent-state.ts';
 
 interface FrameContext {
@@ -145,7 +145,7 @@ function newServers(sent: SentState, world: World, { inspected }: FrameViewport,
   if (sent.inspected !== inspected) sent.servers[inspected] = [];
   sent.inspected = inspected;
   const nodes = takeChangedNodes(sent, world);
-  const store = createStoreSampler(nodes, inspected);
+  const store = createKeyValueSampler(nodes, inspected);
   const members = displayedConfiguration(world);
   return nodes.map((node) => {
     const state = {

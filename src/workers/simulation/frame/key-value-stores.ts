@@ -8,7 +8,7 @@ const KEYS_INSPECTED = 60;
 const KEYS_OF_OTHERS = 48;
 
 /** Servers with the same machine get the same value. */
-export function createStoreSampler(nodes: readonly SimNode[], inspected: ServerId): (node: SimNode) => KeyValues {
+export function createKeyValueSampler(nodes: readonly SimNode[], inspected: ServerId): (node: SimNode) => KeyValues {
   const others = new Set(nodes.filter(({ id }) => id !== inspected).map(({ machine }) => machine));
   const room = Math.floor(KEYS_OF_OTHERS / Math.max(1, others.size));
   const made = new Map<StateMachine, KeyValues>();

@@ -3,7 +3,7 @@ import {
   changeIndexOf,
   configurationAt,
   configurationOf,
-  inForceSince,
+  activeConfigurationIndex,
   isJoint,
   latestConfiguration,
 } from '../../../raft/core/configuration.ts';
@@ -20,7 +20,7 @@ export function membershipState(world: World): MembershipState {
   const known: KnownConfiguration[] = [];
   const goesBy = nodes.map(({ server }) => {
     const configuration = configurationOf(server, options);
-    const index = inForceSince(server, options);
+    const index = activeConfigurationIndex(server, options);
     const place = known.findIndex((one) => sameConfiguration(one.configuration, configuration));
     if (place < 0) return known.push({ index, configuration }) - 1;
     if (index < known[place]!.index) known[place] = { index, configuration };
@@ -45,7 +45,7 @@ function changeStep(world: World): MembershipChangeStep | null {
   const { log } = server.persistent;
   const [now, latest] = [configurationOf(server, options), latestConfiguration(log, options)];
   if (isJoint(now)) return { now: 'both', isJoint: true };
-  const since = inForceSince(server, options);
+  const since = activeConfigurationIndex(server, options);
   if (since > server.volatile.commitIndex) {
     return { now: 'new', isJoint: isJoint(configurationAt(log, since - 1, options)) };
   }
@@ -81,8 +81,8 @@ export function displayedConfiguration(world: World): Configuration {
   const now = currentConfiguration(world);
   const leader = newestLeader(world);
   if (unsafe.length === 0 || leader === null) return now;
-  const since = inForceSince(leader.server, options);
-  const newer = nodes.filter(({ server }) => inForceSince(server, options) > since);
+  const since = activeConfigurationIndex(leader.server, options);
+  const newer = nodes.filter(({ server }) => activeConfigurationIndex(server, options) > since);
   const others = new Set(newer.flatMap(({ server }) => configurationOf(server, options).voters));
   return { ...now, voters: [...now.voters, ...[...others].filter((id) => memberStatusIn(now, id) === 'none')] };
 }
@@ -91,7 +91,7 @@ export function displayedConfiguration(world: World): Configuration {
 export const membershipDependencies = (world: World): readonly unknown[] => [
   ...listsOf(currentConfiguration(world)),
   ...world.nodes.flatMap(({ server }) => [
-    inForceSince(server, world.options),
+    activeConfigurationIndex(server, world.options),
     ...listsOf(configurationOf(server, world.options)),
   ]),
   ...changeParts(world),

@@ -19,7 +19,7 @@ import {
 } from '../../../sim/index.ts';
 import { displayedConfiguration } from '../frame/membership-state.ts';
 import { persistentStateOf, serverState } from '../frame/server-state.ts';
-import { createStoreSampler } from '../frame/key-value-stores.ts';
+import { createKeyValueSampler } from '../frame/key-value-stores.ts';
 import type { EventDetail } from '../protocol.ts';
 
 /** Entries of the two logs that are told, the newest. */
@@ -50,7 +50,7 @@ export function eventDetail(history: History, id: EventId): EventDetail | null {
 }
 
 const stateOf = (world: World, node: SimNode) =>
-  serverState(node, world.options, displayedConfiguration(world), 0, createStoreSampler([node], node.id)(node));
+  serverState(node, world.options, displayedConfiguration(world), 0, createKeyValueSampler([node], node.id)(node));
 
 function timerLeft({ now }: World, { status, election: { remaining, deadline } }: SimNode): Micros {
   if (status === 'down') return Infinity;

@@ -16,7 +16,7 @@ import {
   actions,
   type EventDetail,
   live,
-  protectsLeader,
+  preventsDisruptiveServers,
   type ServerState,
   type State,
   useStore,
@@ -205,7 +205,7 @@ function Volatile(both: ServerWithPrevious) {
     useMemo(() => (state: State) => configurationKnownTo(state, server.id).configuration, [server.id]),
   );
   const unsafe = useStore((state) => state.unsafe);
-  const isLoyal = useStore(({ network }) => protectsLeader(network.options));
+  const isLoyal = useStore(({ network }) => preventsDisruptiveServers(network.options));
   const groups = (agreed: readonly number[]): readonly Group[] =>
     quorumRows(members, agreed).map((row) => ({
       name: labels.groups[row.group],

@@ -1,7 +1,7 @@
 import { useShallow } from 'zustand/shallow';
 import { unawareRemovedServers } from '../../../components/membership/replacement.ts';
 import { Button } from '../../../kit/controls/index.ts';
-import { protectsLeader, useStore } from '../../../store/index.ts';
+import { preventsDisruptiveServers, useStore } from '../../../store/index.ts';
 import { scrollFormIntoView, useCommand } from '../shared/CommandButtons.tsx';
 import { RejectionMessage } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
@@ -24,7 +24,7 @@ export function RemovedServerNotice({ server }: { readonly server?: number }) {
   const options = useStore((state) => state.network.options);
   const { checkQuorum, stickiness } = options;
   const { run, problem } = useCommand();
-  const isProtected = protectsLeader(options);
+  const isProtected = preventsDisruptiveServers(options);
   const ignore = async () => {
     if (!checkQuorum) await run('setOption', { option: 'checkQuorum', state: 'on' });
     if (!stickiness) await run('setOption', { option: 'stickiness', state: 'on' });

@@ -5,7 +5,7 @@ import { extraParameterOf } from '../../../components/commands/available-command
 import { AmountForm } from '../../../components/commands/AmountForm.tsx';
 import { LazyMenu, LazyPopup } from '../../../kit/controls/lazy-popups.ts';
 import { actions, type CatalogCommand, useStore } from '../../../store/index.ts';
-import { menuActionsFor, type StageAction, modelCheckQueriesFor, selectHasPages } from './available-actions.ts';
+import { menuActionsFor, type StageAction, modelCheckQueriesFor, selectCanOpenPages } from './available-actions.ts';
 import styles from '../Stage.module.css';
 import type { StageTarget, StageActionContext } from './targets.ts';
 import { stageText } from '../text.ts';
@@ -24,7 +24,7 @@ interface ContextMenuProps {
 /** What can be done to a server, a client, a message or a link; everything here is also a button in the side panel. */
 export function ContextMenu({ thing, world, at, chosen, onClose, say }: ContextMenuProps) {
   const [asking, setAsking] = useState(chosen?.act.kind === 'ask' ? chosen.act : null);
-  const hasPages = useStore(selectHasPages);
+  const hasPages = useStore(selectCanOpenPages);
   const entries = [...menuActionsFor(thing, world), ...(hasPages ? modelCheckQueriesFor(thing) : [])];
   const name = stageText.thing(thing);
 

@@ -14,7 +14,7 @@ import {
   type Box,
   type Point,
 } from '../../../geometry/plane.ts';
-import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
+import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { pointOnRoute } from '../../../geometry/stage/routes.ts';
 import type { MessageInFlight } from '../../../store/index.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
@@ -113,7 +113,7 @@ function placeAtTarget(thing: StageTarget, buttons: readonly Size[], around: Aro
     isFree: (box: Box) =>
       boxContains(room, box) &&
       !boxes.some((other) => boxesOverlap(box, other)) &&
-      tokens.every((p) => distanceToBox(p, box) >= ring.radius * TOKEN_REACH) &&
+      tokens.every((p) => distanceToBox(p, box) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
       stops.every((p) => distanceToBox(p, box) > STOP_RADIUS + GAP) &&
       !(band && segmentMeetsBox(band.a, band.b, box, BAND_WIDTH / 2 + GAP)) &&
       !(line && segmentMeetsBox(...line, box, LANE)) &&
@@ -164,7 +164,7 @@ function homesOf(thing: StageTarget, { positions, slots, ring }: Arrangement): H
   if (thing.kind !== 'server' || ring.mode !== 'ring') return [];
   const slot = slots[thing.server];
   const { x, y } = positions[thing.server]!;
-  const reach = ring.radius * TOKEN_REACH;
+  const reach = ring.radius * TOKEN_CLEARANCE_RADII;
   const token: Home = {
     home: { left: x - reach, right: x + reach, top: y - reach, bottom: y + reach },
     anchor: 'middle',

@@ -74,7 +74,7 @@ export function availableActionsFor(thing: StageTarget, world: StageActionContex
 }
 
 /** An embed and a presentation have no other pages. */
-export const selectHasPages = ({ embedded, presenting }: State): boolean => !embedded && !presenting;
+export const selectCanOpenPages = ({ embedded, presenting }: State): boolean => !embedded && !presenting;
 
 /** What can be asked about a thing in all runs. */
 export function modelCheckQueriesFor(thing: StageTarget): StageAction[] {

@@ -11,7 +11,7 @@ import {
   type Box,
   type Point,
 } from '../../../geometry/plane.ts';
-import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
+import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import type { NetworkState } from '../../../store/index.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
 import type { LinkFaultArrow } from '../network/link-fault-arrows.ts';
@@ -117,7 +117,7 @@ function freest(middles: readonly Point[], { width, height }: Size, arrangement:
       boxContains(frame, box) &&
       [...texts, ...taken].every((other) => !boxesOverlap(box, other)) &&
       links.every(({ stop }) => !stop || distanceToBox(stop, box) > STOP_RADIUS) &&
-      positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_REACH * 0.9),
+      positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_CLEARANCE_RADII * 0.9),
   );
   return greatest(free, (box) => {
     const room = Math.min(40, ...positions.slice(1).map((p) => distanceToBox(p, box)));

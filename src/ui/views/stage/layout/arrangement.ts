@@ -6,7 +6,7 @@ import { hullSpine } from '../../../geometry/stage/hulls.ts';
 import { placeServerLabels, type LabelSlot } from '../../../geometry/stage/server-labels.ts';
 import { BAND_WIDTH, separatingBand, type PartitionBand } from '../../../geometry/stage/partition.ts';
 import { boxesOverlap, distanceToBox, type Box, type Point } from '../../../geometry/plane.ts';
-import { layOutRing, TOKEN_REACH, type RingLayout } from '../../../geometry/stage/ring.ts';
+import { layOutRing, TOKEN_CLEARANCE_RADII, type RingLayout } from '../../../geometry/stage/ring.ts';
 import { linkShapes } from './link-shapes.ts';
 
 export interface ArrangementInput {
@@ -174,7 +174,7 @@ function arrangeAround(input: ArrangementInput, home: ClientPlacement | null, li
       sides: sides.map(pointsOf),
       groups: counted ? groups.map(pointsOf) : [],
       tokens,
-      reach: radius * TOKEN_REACH,
+      reach: radius * TOKEN_CLEARANCE_RADII,
       // A list that reaches into the corners moves them inwards.
       frame: compact || listed.some(({ top }) => top < MARGIN + CAPTION.height) ? rest : frame,
       obstacles,
@@ -255,7 +255,7 @@ function placeButton({ radius }: RingLayout, tokens: readonly Point[], { right, 
   const { width, height } = BUTTON;
   const lefts = [(right - width) / 2, right - width - 4, 4];
   const boxes = lefts.map((left) => ({ left, right: left + width, top: bottom - height - 4, bottom: bottom - 4 }));
-  return boxes.find((box) => tokens.every((p) => distanceToBox(p, box) >= radius * TOKEN_REACH)) ?? null;
+  return boxes.find((box) => tokens.every((p) => distanceToBox(p, box) >= radius * TOKEN_CLEARANCE_RADII)) ?? null;
 }
 
 /** From the tools to the next words. */

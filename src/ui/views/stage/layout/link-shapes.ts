@@ -2,7 +2,7 @@
 import { isDirectionCut } from '../../../components/commands/available-commands.ts';
 import { type PartitionBand, placeStopSigns } from '../../../geometry/stage/partition.ts';
 import { pointBetween, type Box, type Point } from '../../../geometry/plane.ts';
-import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
+import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import type { ArrangementInput, LinkShape } from './arrangement.ts';
 
 export function linkShapes(
@@ -28,7 +28,7 @@ export function linkShapes(
     cut.map(({ a, b }) => ({ from: a, to: b })),
     positions.slice(1),
     texts,
-    radius * TOKEN_REACH,
+    radius * TOKEN_CLEARANCE_RADII,
   );
   return shapes.map((shape) => {
     const i = cut.indexOf(shape);

@@ -7,7 +7,7 @@ import type { MessageInFlight } from '../../../store/index.ts';
 import { type Arrangement, serverClearance } from './arrangement.ts';
 
 /** Half the height of a message glyph. */
-export const MESSAGE_UNIT = 11;
+export const MESSAGE_GLYPH_HALF_HEIGHT = 11;
 /** Each direction of a link keeps this many pixels to the right, so that opposite messages never overlap. */
 const LANE = 6;
 /** The gap between a client and its messages. */
@@ -36,7 +36,11 @@ export function routeBetween(
           from === 0 ? edgeOfClient(client, a, b) : there,
           to === 0 ? edgeOfClient(client, b, a) : here,
         ))
-      : shortenRoute(createRoute(a, b, 0), from === 0 ? 0 : there + MESSAGE_UNIT, to === 0 ? 0 : here + MESSAGE_UNIT);
+      : shortenRoute(
+          createRoute(a, b, 0),
+          from === 0 ? 0 : there + MESSAGE_GLYPH_HALF_HEIGHT,
+          to === 0 ? 0 : here + MESSAGE_GLYPH_HALF_HEIGHT,
+        );
   return fate === 'lose' ? { ...whole, length: whole.length * ROUTE_MIDPOINT } : whole;
 }
 

@@ -10,7 +10,7 @@ import {
 } from '../../../components/membership/planned-configuration.ts';
 import { Button, recoverFocus, focusPassively } from '../../../kit/controls/index.ts';
 import { leaderOf, pendingChangeStatus, serversText } from '../../../../narration/index.ts';
-import { actions, protectsLeader, type State, useStore } from '../../../store/index.ts';
+import { actions, preventsDisruptiveServers, type State, useStore } from '../../../store/index.ts';
 import styles from './MembershipCard.module.css';
 import { membershipCardText } from './text.ts';
 
@@ -31,7 +31,8 @@ const selectWaiting = (state: State): string => {
   }
   if (step?.now === 'both') return membershipCardText.both;
   const [unaware] = unawareRemovedServers(state);
-  if (unaware !== undefined) return membershipCardText.unaware(unaware, protectsLeader(state.network.options));
+  if (unaware !== undefined)
+    return membershipCardText.unaware(unaware, preventsDisruptiveServers(state.network.options));
   if (change) return pendingChangeStatus(change);
   const replacement = currentReplacement(state);
   return replacement?.step === 'done' ? membershipCardText.replaced(replacement.old, replacement.fresh) : '';

@@ -3,7 +3,14 @@ import { flushSync } from 'react-dom';
 import { recoverFocus } from '../../../kit/controls/index.ts';
 import { type MessageInFlight, type Selection, useStore } from '../../../store/index.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
-import { boxOfPile, isOldMessage, type MessagePile, pileKey, placePiles, selectOldUntil } from './pile-placement.ts';
+import {
+  boxOfPile,
+  isOldMessage,
+  type MessagePile,
+  pileKey,
+  placePiles,
+  selectOldMessageCutoff,
+} from './pile-placement.ts';
 import styles from '../Stage.module.css';
 import { stageText } from '../text.ts';
 
@@ -11,7 +18,7 @@ const NONE: readonly never[] = [];
 
 /** The messages without those that lie in piles, and the picture with room for these. A pile stays open for one step. */
 export function useMessagePiles(flying: readonly MessageInFlight[], arrangement: Arrangement, selection: Selection) {
-  const until = useStore(selectOldUntil);
+  const until = useStore(selectOldMessageCutoff);
   const acts = useStore((state) => state.scenario?.acts ?? NONE);
   const [opened, setOpened] = useState<{ readonly until: number; readonly links: readonly string[] }>({
     until,

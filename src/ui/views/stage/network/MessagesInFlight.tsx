@@ -5,7 +5,7 @@ import { FaultShape, MessageShape } from '../../../kit/glyphs/index.ts';
 import { colorTermOfMessage, termColorSlot } from '../../../kit/term-colors.ts';
 import { byLabelPriority, chooseLabeledMessages } from '../../../geometry/message-priority.ts';
 import { layOutQueues } from '../../../geometry/stage/message-queues.ts';
-import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
+import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import {
   routeOffsetAt,
   localRoutePath,
@@ -21,7 +21,7 @@ import type { Arrangement } from '../layout/arrangement.ts';
 import type { StageAnimator } from '../layout/animator.ts';
 import styles from './network.module.css';
 import type { SnapshotNote } from '../servers/snapshot-notes.ts';
-import { isClientMessage, MESSAGE_UNIT, routeBetween } from '../layout/message-routes.ts';
+import { isClientMessage, MESSAGE_GLYPH_HALF_HEIGHT, routeBetween } from '../layout/message-routes.ts';
 import { selectPausedTime } from './use-messages.ts';
 
 const LABEL_SIZE = 13.5;
@@ -71,7 +71,11 @@ export const MessagesInFlight = memo(function MessagesInFlight(props: MessagesIn
       return [{ id, group: `${from} ${kind}`, way, along, width }];
     });
     const { positions, ring, texts } = arrangement;
-    return placeRestingLabels(list, { tokens: positions.slice(1), reach: ring.radius * TOKEN_REACH, boxes: texts });
+    return placeRestingLabels(list, {
+      tokens: positions.slice(1),
+      reach: ring.radius * TOKEN_CLEARANCE_RADII,
+      boxes: texts,
+    });
   }, [messages, snapshots, arrangement, glyphs, named, stands, counts, folded, rest]);
   // Numbers lie over the lines of those that have a glyph.
   const inOrder = [...messages.filter(({ id }) => !folded.has(id)), ...messages.filter(({ id }) => folded.has(id))];
@@ -161,7 +165,7 @@ const FlightView = memo(function FlightView(props: FlightProps) {
     if (text === '' || rested) return rested;
     const { positions, ring, texts } = arrangement;
     // They keep off a candidate's timer ring and its term too.
-    const found = placeMessageLabel(route, width, positions.slice(1), ring.radius * TOKEN_REACH, texts);
+    const found = placeMessageLabel(route, width, positions.slice(1), ring.radius * TOKEN_CLEARANCE_RADII, texts);
     // Where other words stand they wait until they are asked for.
     return found.isFree || selected ? found : null;
   }, [text, width, rested, route, arrangement, selected]);
@@ -198,9 +202,15 @@ const FlightView = memo(function FlightView(props: FlightProps) {
       {still && !isFolded && <path className={styles.arrow} d="M0,0l-9,5.5v-11Z" transform={tipOf(route)} />}
       <g ref={glyph}>
         <g transform={upright}>
-          {selected && <circle className={styles.selection} r={MESSAGE_UNIT * 2} />}
+          {selected && <circle className={styles.selection} r={MESSAGE_GLYPH_HALF_HEIGHT * 2} />}
           {!isFolded && (
-            <MessageShape kind={kind} term={term} count={count} unit={MESSAGE_UNIT} direction={route.angle} />
+            <MessageShape
+              kind={kind}
+              term={term}
+              count={count}
+              unit={MESSAGE_GLYPH_HALF_HEIGHT}
+              direction={route.angle}
+            />
           )}
           {isFolded && folded > 0 && <Count of={folded} />}
           {!isFolded && fate === 'held' && !manual && <Held />}
@@ -226,7 +236,7 @@ function tipOf(route: MessageRoute): string {
 
 function Held() {
   return (
-    <g transform={`translate(0 ${-MESSAGE_UNIT * 2.1})`}>
+    <g transform={`translate(0 ${-MESSAGE_GLYPH_HALF_HEIGHT * 2.1})`}>
       <circle className={styles.plate} r="8" />
       <FaultShape kind="pause" unit={6} />
     </g>
@@ -239,11 +249,11 @@ function Count({ of }: { readonly of: number }) {
     <>
       <rect
         className={styles.count}
-        x={-MESSAGE_UNIT - 3}
-        y={-MESSAGE_UNIT}
-        width={2 * MESSAGE_UNIT + 6}
-        height={2 * MESSAGE_UNIT}
-        rx={MESSAGE_UNIT}
+        x={-MESSAGE_GLYPH_HALF_HEIGHT - 3}
+        y={-MESSAGE_GLYPH_HALF_HEIGHT}
+        width={2 * MESSAGE_GLYPH_HALF_HEIGHT + 6}
+        height={2 * MESSAGE_GLYPH_HALF_HEIGHT}
+        rx={MESSAGE_GLYPH_HALF_HEIGHT}
       />
       <text className={styles.number} y="4.6" textAnchor="middle">
         +{of}

@@ -1,7 +1,7 @@
 /** Faulty links beside the cuts between servers: directions that are flaky or slow, and cut links of clients. */
 import { isDirectionCut, describeDegradation } from '../../../components/commands/available-commands.ts';
 import { type Box, boxesOverlap, distanceToBox } from '../../../geometry/plane.ts';
-import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
+import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { pointOnRoute, type MessageRoute } from '../../../geometry/stage/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import type { NetworkState } from '../../../store/index.ts';
@@ -39,7 +39,7 @@ export function linkFaultArrows(
   const flaws: LinkFaultArrow[] = [];
   const isFree = (box: Box) =>
     ![...texts, ...flaws.map((flaw) => flaw.box)].some((other) => boxesOverlap(box, other)) &&
-    positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_REACH);
+    positions.slice(1).every((p) => distanceToBox(p, box) > ring.radius * TOKEN_CLEARANCE_RADII);
   for (const link of faulty) {
     const way = routeBetween({ ...link, fate: 'arrive', duplicate: false }, arrangement);
     if (!way) continue;

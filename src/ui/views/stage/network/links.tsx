@@ -3,7 +3,12 @@ import { memo, useEffect, useRef, useState } from 'react';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
 import { FaultShape } from '../../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../../kit/term-colors.ts';
-import { BAND_WIDTH, STOP_RADIUS, type PartitionBand, bandShare } from '../../../geometry/stage/partition.ts';
+import {
+  BAND_WIDTH,
+  STOP_RADIUS,
+  type PartitionBand,
+  bandCrossingFraction,
+} from '../../../geometry/stage/partition.ts';
 import { horizontalLinesPath, segmentsPath } from '../../../geometry/paths.ts';
 import { pointBetween, distance, type Point } from '../../../geometry/plane.ts';
 import { createRoute, pointOnRoute, flightProgress, shortenRoute } from '../../../geometry/stage/routes.ts';
@@ -143,7 +148,7 @@ export function BlockedMessages({ blocked, arrangement }: BlockedProps) {
     const [a, b] = [positions[from], positions[to]];
     if (!a || !b) return null;
     const stop = links.find((shape) => linkKey(shape.from, shape.to) === linkKey(from, to))?.stop;
-    const atBand = band && bandShare(a, b, band, STOP_RADIUS + 9);
+    const atBand = band && bandCrossingFraction(a, b, band, STOP_RADIUS + 9);
     const share = atBand ?? (stop ? distance(a, stop) / distance(a, b) : null);
     if (share === null) return null;
     const start = pointBetween(a, b, Math.min(share, serverClearance(arrangement, from) / distance(a, b)));

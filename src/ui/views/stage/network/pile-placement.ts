@@ -5,7 +5,7 @@
 import { group, least, sum } from 'd3';
 import { distance, distanceToBox, pointBetween, type Box, type Point } from '../../../geometry/plane.ts';
 import { layOutQueues } from '../../../geometry/stage/message-queues.ts';
-import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
+import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { pointOnRoute } from '../../../geometry/stage/routes.ts';
 import { hasLeftScenario, type MessageInFlight, getCurrentStep, type State } from '../../../store/index.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
@@ -25,7 +25,7 @@ export const pileKey = ({ from, to }: Pick<MessageInFlight, 'from' | 'to'>): str
   from < to ? `${from} ${to}` : `${to} ${from}`;
 
 /** Whatever was sent up to here is old; -1 where nobody tells a story, or the reader goes on with it alone. */
-export function selectOldUntil(state: State): number {
+export function selectOldMessageCutoff(state: State): number {
   if (state.lesson !== null) return state.lesson.previousStepTime ?? -1;
   if (state.scenario === null || hasLeftScenario(state)) return -1;
   return state.scenario.story[getCurrentStep(state) - 1]?.moment.now ?? -1;
@@ -84,7 +84,9 @@ export function placePiles(
     );
     const covers = (at: (typeof spots)[number]) =>
       at.cost +
-      COVERED * positions.slice(1).filter((token) => distance(token, at) < ring.radius * TOKEN_REACH + REACH.y).length +
+      COVERED *
+        positions.slice(1).filter((token) => distance(token, at) < ring.radius * TOKEN_CLEARANCE_RADII + REACH.y)
+          .length +
       COVERED * texts.filter((box) => distanceToBox(at, box) < REACH.x).length +
       sum(taken, (glyph) => Math.max(0, APART - distance(glyph, at)));
     const at = least(spots, covers)!;

@@ -10,7 +10,7 @@ import {
   type Box,
   type Point,
 } from '../../../geometry/plane.ts';
-import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
+import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { pointOnRoute } from '../../../geometry/stage/routes.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import { useStoreFields } from '../../../hooks/use-store-fields.ts';
@@ -126,7 +126,7 @@ function besideDot({ x, y }: Point, notes: readonly UnansweredNote[], arrangemen
     const isFree =
       boxContains(frame, box) &&
       texts.every((text) => !boxesOverlap(text, box)) &&
-      positions.slice(1).every((token) => distanceToBox(token, box) >= ring.radius * TOKEN_REACH) &&
+      positions.slice(1).every((token) => distanceToBox(token, box) >= ring.radius * TOKEN_CLEARANCE_RADII) &&
       notes.every(({ start, dot }) => distanceToBox(dot, box) >= DOT && !(start && segmentMeetsBox(start, dot, box))) &&
       links.every(({ a, b }) => !segmentMeetsBox(a, b, box));
     if (isFree) return { at, box };

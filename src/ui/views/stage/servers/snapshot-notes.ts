@@ -1,7 +1,7 @@
 /** What is said of a snapshot on its way: beside the link that it takes, where there is room. */
 import { placeLinkLabel } from '../../../geometry/stage/link-labels.ts';
 import type { Box } from '../../../geometry/plane.ts';
-import { TOKEN_REACH } from '../../../geometry/stage/ring.ts';
+import { TOKEN_CLEARANCE_RADII } from '../../../geometry/stage/ring.ts';
 import { textWidth } from '../../../geometry/text-width.ts';
 import type { Selection } from '../../../store/index.ts';
 import type { Arrangement } from '../layout/arrangement.ts';
@@ -50,7 +50,13 @@ const readSnapshot = (line: string): StageSnapshotTransfer => {
 export function placeSnapshotNotes(snapshots: string, arrangement: Arrangement): readonly SnapshotNote[] {
   const { frame, ring, positions, texts, links } = arrangement;
   const notes: SnapshotNote[] = [];
-  const stage = { frame, links, centre: ring.centre, tokens: positions.slice(1), reach: ring.radius * TOKEN_REACH };
+  const stage = {
+    frame,
+    links,
+    centre: ring.centre,
+    tokens: positions.slice(1),
+    reach: ring.radius * TOKEN_CLEARANCE_RADII,
+  };
   for (const snapshot of snapshots.split('\n').filter(Boolean).map(readSnapshot)) {
     const ends = { a: positions[snapshot.from]!, b: positions[snapshot.to]! };
     const taken = [...texts, ...notes.map(({ box }) => box)];

@@ -5,11 +5,11 @@ import {
   formatClock,
   progressOfLeader,
   quorumRows,
-  reachOf,
+  serverReachability,
   whyLeaderIsIsolated,
 } from '../../../../narration/index.ts';
 import { canWin } from '../../../../narration/state/cluster-status.ts';
-import { agreementAt, agreementNow, isCut } from '../../../../narration/state/cluster-view.ts';
+import { quorumStatusForServer, quorumStatusForCluster, isCut } from '../../../../narration/state/cluster-view.ts';
 import type { ServerState, State } from '../../../store/index.ts';
 import { readStatusLines } from './read-status-lines.ts';
 import { tokenStyleOf, quorumAt, membershipLine, membershipLabel } from './membership-status.ts';
@@ -171,22 +171,24 @@ export function partitionSideLine(side: readonly number[], cluster: StageCluster
   const leader = running.filter(({ role }) => role === 'leader').sort((a, b) => b.currentTerm - a.currentTerm)[0];
   // Each server counts by its own configuration, which may differ from the one that the newest leader uses.
   if (leader && whyLeaderIsIsolated(cluster, leader) === '') return stageText.side.leads(leader.id);
-  if (lackingIn(agreementNow(cluster, side)) > 0) {
+  if (lackingIn(quorumStatusForCluster(cluster, side)) > 0) {
     if (leader) return stageText.side.stillLeads(leader.id);
     return running.some((server) => canWin(cluster, server)) ? stageText.side.canElect : stageText.side.cannot;
   }
-  const here = agreementNow(
+  const here = quorumStatusForCluster(
     cluster,
     running.map(({ id }) => id),
   );
   const lacking = lackingIn(here);
   if (lacking > 0) return stageText.side.needs(lacking);
   if (leader && !isOvertaken(leader, cluster)) return stageText.side.stillLeads(leader.id);
-  const isAlone = ({ id }: ServerState) => lackingIn(agreementAt(cluster, id, reachOf(cluster, id).back)) > 0;
+  const isAlone = ({ id }: ServerState) =>
+    lackingIn(quorumStatusForServer(cluster, id, serverReachability(cluster, id).back)) > 0;
   if (running.every(isAlone)) return stageText.side.cannot;
   return here.agreed === here.needed && side.length > 3
     ? stageText.side.canElectIfAll(here.needed)
     : stageText.side.canElect;
 }
 
-const lackingIn = ({ agreed, needed }: ReturnType<typeof agreementNow>): number => Math.max(0, needed - agreed);
+const lackingIn = ({ agreed, needed }: ReturnType<typeof quorumStatusForCluster>): number =>
+  Math.max(0, needed - agreed);
