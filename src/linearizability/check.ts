@@ -5,7 +5,7 @@ import { StepBudget, defaultBudget } from './budget.ts';
 import { addToGroup } from './collections.ts';
 import { type RegisterFailure, firstFailure, findBestEffortOrder, shrinkConflict } from './conflict.ts';
 import { decideRegister, type RegisterDecision } from './decision.ts';
-import { linearizationPointsOf } from './points.ts';
+import { linearizationPointsOf } from './linearization-points.ts';
 import { createRegister, type Register } from './register.ts';
 import type {
   LinearizabilityOptions,

@@ -1,6 +1,6 @@
 /** What the page does before all else of it is run. The lecturer's own window needs no simulation. */
 import './early.css';
-import { prestartSimulationWorker } from '../store/first-worker.ts';
+import { prestartSimulationWorker } from '../store/prestarted-worker.ts';
 
 if (!('popover' in HTMLElement.prototype && 'canParse' in URL)) {
   document.getElementById('too-old')!.removeAttribute('popover');

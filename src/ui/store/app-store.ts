@@ -24,7 +24,7 @@ import { createNotices, type NoticeActions } from './notices/notices.ts';
 import { createPages, type PageActions } from './playback/pages.ts';
 import { createPlayback, type PlaybackActions } from './playback/playback.ts';
 import { createPlayer, type Player } from './playback/player.ts';
-import { createSearch, type SearchActions } from './playback/search.ts';
+import { createSearch, type SearchActions } from './playback/time-search.ts';
 import { createSeek, type SeekActions } from './playback/seek.ts';
 import { persistPreferences } from './preferences.ts';
 import { createHandCount, type HandCountActions } from './presentation/hand-count.ts';

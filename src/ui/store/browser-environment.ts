@@ -1,5 +1,5 @@
 /** The environment of a page. */
-import { takeSimulationWorker } from './first-worker.ts';
+import { takeSimulationWorker } from './prestarted-worker.ts';
 import type { StoreEnvironment } from './environment.ts';
 
 export const browserEnvironment: StoreEnvironment = {

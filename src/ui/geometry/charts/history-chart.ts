@@ -1,6 +1,6 @@
 /** Lays out recorded operations as bars, one row per client. The x axis keeps the order of events, but not their distances. */
 import { ascending, group, max } from 'd3';
-import { linearizationPointsOf } from '../../../linearizability/points.ts';
+import { linearizationPointsOf } from '../../../linearizability/linearization-points.ts';
 import {
   BAR_ARROW_WIDTH,
   BAR_BADGE_SIZE,

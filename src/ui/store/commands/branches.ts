@@ -5,7 +5,7 @@ import type { BranchChange, MoveRequest } from '../../../workers/simulation/prot
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
 import type { Player } from '../playback/player.ts';
-import type { SearchActions } from '../playback/search.ts';
+import type { SearchActions } from '../playback/time-search.ts';
 import type { LessonPolicy } from '../run/lesson-policy.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';

@@ -6,7 +6,7 @@ import type { EventList } from '../commentary/event-list.ts';
 import type { HintActions } from '../commentary/hint.ts';
 import type { LifecycleState } from '../lifecycle/state.ts';
 import type { Notices } from '../notices/notices.ts';
-import type { SearchActions } from '../playback/search.ts';
+import type { SearchActions } from '../playback/time-search.ts';
 import type { LessonPolicy } from '../run/lesson-policy.ts';
 import type { WorkerSession } from '../run/session.ts';
 import type { RunState } from '../run/state.ts';

@@ -3,7 +3,7 @@ import type { Notices } from '../notices/notices.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import type { Player } from './player.ts';
-import type { SearchActions } from './search.ts';
+import type { SearchActions } from './time-search.ts';
 import { MANUAL_SPEEDS, type PlaybackState, SPEEDS } from './state.ts';
 
 export interface PlaybackActions {

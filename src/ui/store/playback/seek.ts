@@ -12,7 +12,7 @@ import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
 import type { ViewState } from '../view/state.ts';
 import type { Player } from './player.ts';
-import type { SearchActions } from './search.ts';
+import type { SearchActions } from './time-search.ts';
 
 export interface SeekActions {
   /** One event forward, one back. */

@@ -1,7 +1,7 @@
 /** One press of a clicker: to the next step of a lesson or, without one, to the next key event; likewise back. */
 import type { LessonActions } from '../lessons/lesson-player.ts';
 import type { LessonState, OpenLesson } from '../lessons/state.ts';
-import type { SearchActions } from '../playback/search.ts';
+import type { SearchActions } from '../playback/time-search.ts';
 import type { RunState } from '../run/state.ts';
 
 export type ClickerLessonAction =

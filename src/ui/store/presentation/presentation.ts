@@ -7,7 +7,7 @@ import type { Syllabus, SyllabusActions } from '../lessons/syllabus.ts';
 import type { RunCapture } from '../lifecycle/run-capture.ts';
 import type { Runs } from '../lifecycle/runs.ts';
 import type { Notices } from '../notices/notices.ts';
-import type { SearchActions } from '../playback/search.ts';
+import type { SearchActions } from '../playback/time-search.ts';
 import type { RunState } from '../run/state.ts';
 import type { SliceStore } from '../slice.ts';
 import { storeText } from '../text.ts';
