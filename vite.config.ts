@@ -5,12 +5,14 @@ import { defineConfig } from 'vitest/config';
 import { serviceWorker } from './src/dev/build/service-worker.ts';
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
+import { fastExports } from './src/dev/testing/fast-exports.ts';
+import { filesWithSlowTests } from './src/dev/testing/slow-files.ts';
 
 /**
- * What the page begins with is one file, and so is what the worker begins with: in a dozen small ones it compresses
- * worse, and every new panel or question cuts it anew. Likewise what comes right after it.
+ * The code for the first paint is one chunk, in the page and in each worker, because many small chunks compress worse. The
+ * timeline and the logs, which load right after it, are a second one.
  */
-const beginsWithOneFile: BuildEnvironmentOptions['rolldownOptions'] = {
+const groupedChunks: BuildEnvironmentOptions['rolldownOptions'] = {
   output: {
     codeSplitting: {
       groups: [
@@ -20,33 +22,33 @@ const beginsWithOneFile: BuildEnvironmentOptions['rolldownOptions'] = {
     },
   },
 };
-/** All that would come later is there from the start. */
-const isOneFile: BuildEnvironmentOptions['rolldownOptions'] = {
+
+const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
   output: { format: 'iife', codeSplitting: false },
-  // Vite hands it to the loader of parts that come later, of which there are none.
+  // Only Vite's chunk loader reads `import.meta`, and there are no chunks to load.
   checks: { emptyImportMeta: false },
 };
 
-/** For any static host: relative addresses, so that it works under any path. */
-const forHosts: UserConfig = {
+/** `npm run build`: for any static host, under any path. */
+const hostedBuild: UserConfig = {
   plugins: [contentSecurityPolicy, serviceWorker()],
   build: {
-    // Inlined assets would be data: addresses, which the policy refuses.
+    // Inlined assets would be data: URLs, which the Content Security Policy blocks.
     assetsInlineLimit: 0,
     chunkSizeWarningLimit: 700,
-    // Every browser that runs this preloads by itself. What later parts need in their turn they ask for when they come:
-    // its list would be in the first picture, and the service worker has most of it by then.
+    // Every supported browser has modulepreload. Lazy chunks preload nothing, because the lists of their dependencies would
+    // enlarge the first download, and the service worker has cached most of them by then.
     modulePreload: {
       polyfill: false,
       resolveDependencies: (_, deps, { hostType }) => (hostType === 'html' ? deps : []),
     },
-    rolldownOptions: beginsWithOneFile,
+    rolldownOptions: groupedChunks,
   },
-  worker: { format: 'es', rolldownOptions: beginsWithOneFile },
+  worker: { format: 'es', rolldownOptions: groupedChunks },
 };
 
-/** `npm run build:single`: one file that works by a double click. */
-const forSticks: UserConfig = {
+/** `npm run build:single`: one file that opens with a double click. */
+const singleFileBuild: UserConfig = {
   plugins: singleFile(),
   define: { 'import.meta.env.VITE_SINGLE': 'true' },
   publicDir: false,
@@ -56,28 +58,30 @@ const forSticks: UserConfig = {
     cssCodeSplit: false,
     modulePreload: false,
     chunkSizeWarningLimit: Infinity,
-    rolldownOptions: isOneFile,
+    rolldownOptions: oneChunk,
   },
-  worker: { format: 'iife', rolldownOptions: isOneFile },
+  worker: { format: 'iife', rolldownOptions: oneChunk },
 };
 
 export default defineConfig(({ mode }) => {
-  const { plugins, build, ...rest } = mode === 'single' ? forSticks : forHosts;
+  const { plugins, build, ...rest } = mode === 'single' ? singleFileBuild : hostedBuild;
+  const testFiles = (ending: string): string[] =>
+    mode === 'slow' ? filesWithSlowTests(ending) : [`src/**/*${ending}`];
   return {
     ...rest,
-    plugins: [react(), plugins],
+    plugins: [react(), fastExports, plugins],
     base: './',
     build: { target: 'es2022', ...build },
     test: {
       // `maxWorkers: 0` makes a project follow the top-level value, which the command line can override.
       projects: [
-        { extends: true, test: { name: 'node', maxWorkers: 0, include: ['src/**/*.test.ts'] } },
+        { extends: true, test: { name: 'node', maxWorkers: 0, include: testFiles('.test.ts') } },
         {
           extends: true,
           test: {
             name: 'dom',
             maxWorkers: 0,
-            include: ['src/**/*.test.tsx'],
+            include: testFiles('.test.tsx'),
             setupFiles: ['src/ui/testing/setup.ts'],
             environment: 'happy-dom',
             environmentOptions: { happyDOM: { width: 1440, height: 900 } },
@@ -85,8 +89,7 @@ export default defineConfig(({ mode }) => {
         },
       ],
       setupFiles: ['src/dev/testing/setup.ts'],
-      // Test files share their modules: to load them for each anew takes longer than all tests. So what a test leaves
-      // behind meets the next one, and spies end with their test.
+      // Test files share their modules, because reloading them for each file would take longer than the tests.
       isolate: false,
       restoreMocks: true,
       maxWorkers: availableParallelism(),

@@ -126,7 +126,7 @@ describe('long histories', { timeout: 60_000 }, () => {
     expect(findVerdictError(history, null, checkHistory(history))).toBeNull();
   });
 
-  test('100,000 operations on one key need no deep stack, and 100 steps each', () => {
+  test('100,000 operations on one key need no deep stack, and 100 steps each', { tags: ['slow'] }, () => {
     const history = Array.from({ length: 100_000 }, (_, i) => at(increment(`${i + 1}`), i, i + 3));
     expect(checkHistory(history, { budget: 100 * history.length }).kind).toBe('linearizable');
   });

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import { cases } from '../dev/testing/cases.ts';
 import { checkHistory } from './check.ts';

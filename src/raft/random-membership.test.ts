@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /**
  * Changes of the members in any order of events, each event a whole one: an election among some servers, a follower brought
  * up to date. What is on its way is lost in between. That leads sooner to rare states than messages one by one do.

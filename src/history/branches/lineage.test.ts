@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** However branches are made, taken back and exchanged, each comes from one that is listed and that has its past. */
 import { describe, expect, test } from 'vitest';
 import { randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Whatever happens in random lives can be asked for, and every answer is a story: in order, with a beginning. */
 import { describe, expect, test } from 'vitest';
 import { MS } from '../../sim/util/time.ts';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 // What is said of clients in random lives is compared with the messages that were really sent.
 import { describe, expect, test } from 'vitest';
 import { explain } from '../../history/explain/index.ts';

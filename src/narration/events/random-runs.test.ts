@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import type { Log } from '../../raft/core/log.ts';
 import { entryHeldAt } from '../../sim/analysis/commitment.ts';

@@ -22,22 +22,26 @@ describe('whatever happens, nothing is broken, and a majority that is mended has
   });
 });
 
-test('the members change in these lives, also by way of both majorities, and some changes end under another leader', () => {
-  const seen = { changes: 0, joint: 0, inherited: 0 };
-  for (let seed = 1; seed <= 100; seed++) {
-    let rows: readonly CommittedRecord[] = [];
-    simulateFaultRun(seed, { watch: ({ ghost }) => void (rows = toArray(ghost!.ledger)) });
-    for (const { entry, committedIn } of rows) {
-      if (entry.payload.kind !== 'configuration') continue;
-      seen.changes++;
-      if (isJoint(entry.payload.configuration)) seen.joint++;
-      if (committedIn > entry.term) seen.inherited++;
+test(
+  'the members change in these lives, also by way of both majorities, and some changes end under another leader',
+  { tags: ['slow'] },
+  () => {
+    const seen = { changes: 0, joint: 0, inherited: 0 };
+    for (let seed = 1; seed <= 100; seed++) {
+      let rows: readonly CommittedRecord[] = [];
+      simulateFaultRun(seed, { watch: ({ ghost }) => void (rows = toArray(ghost!.ledger)) });
+      for (const { entry, committedIn } of rows) {
+        if (entry.payload.kind !== 'configuration') continue;
+        seen.changes++;
+        if (isJoint(entry.payload.configuration)) seen.joint++;
+        if (committedIn > entry.term) seen.inherited++;
+      }
     }
-  }
-  expect(seen.changes).toBeGreaterThan(50);
-  expect(seen.joint).toBeGreaterThan(3);
-  expect(seen.inherited).toBeGreaterThan(1);
-});
+    expect(seen.changes).toBeGreaterThan(50);
+    expect(seen.joint).toBeGreaterThan(3);
+    expect(seen.inherited).toBeGreaterThan(1);
+  },
+);
 
 /**
  * What a swarm this small does not meet: the first two need a coincidence of messages that a scenario arranges, the others

@@ -1,8 +1,8 @@
 /** Runs before each component test file (`*.test.tsx`). */
 import '@testing-library/jest-dom/vitest';
 import { cleanup } from '@testing-library/react';
-import { afterAll, afterEach } from 'vitest';
+import { afterEach, beforeAll } from 'vitest';
 import { installBrowserBehavior } from './browser-behavior.ts';
 
-afterAll(installBrowserBehavior());
+beforeAll(installBrowserBehavior);
 afterEach(cleanup);

@@ -223,7 +223,7 @@ function expectWords(explanation: Explanation, world: World): void {
     expect(text).not.toMatch(/-\d|undefined|NaN|Infinity|S0/);
 }
 
-test('what is said of random moments is so, in every place', { timeout: 60_000 }, () => {
+test('what is said of random moments is so, in every place', { tags: ['slow'] }, () => {
   const met = new Set<string>();
   for (let seed = 1; seed <= cases(12); seed++) {
     let read = 0;

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** A rule is broken, a property falls: the chain of the violation leads to the step that Raft would not have taken. */
 import { describe, expect, test } from 'vitest';
 import { lastIndex, lastTerm, termAt } from '../../../raft/core/log.ts';

@@ -41,7 +41,7 @@ test('nothing is claimed for impossible logs, or after a rule was turned off', (
   expect(safetyAt(history, 3, 3, 2)).toBe('undecided');
 });
 
-test('once an entry is called safe, every later leader holds it', () => {
+test('once an entry is called safe, every later leader holds it', { tags: ['slow'] }, () => {
   const verdicts = new Set<string>();
   for (let seed = 1; seed <= 40; seed++) {
     const logs = seed % 2 === 0 ? EXAM : FIGURE_8_C;

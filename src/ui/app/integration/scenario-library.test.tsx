@@ -19,7 +19,7 @@ async function openLibrary(): Promise<void> {
   await press('Shift+S');
 }
 
-test('a keyboard user searches, moves through the results and starts a scenario', async () => {
+test('a keyboard user searches, moves through the results and starts a scenario', { tags: ['slow'] }, async () => {
   await openCluster();
   await stepEvents(3);
   const time = clock();
