@@ -27,3 +27,15 @@ test('a log that begins behind a snapshot is read by keys and by ear, entry by e
   await expect(grid.getByText('snapshot 1–8', { exact: true })).toBeInViewport({ ratio: 1 });
   await expectAccessible(page);
 });
+
+test('once a snapshot is taken, the next key presses no other act', async ({ page }) => {
+  await page.goto(PACKED);
+  const leader = page.getByRole('button', { name: /^S1, leader/ });
+  await leader.click();
+  const take = page.getByRole('toolbar', { name: 'S1' }).getByRole('button', { name: /^Take a snapshot/ });
+  await take.click();
+  await expect(take).toHaveCount(0);
+  await expect(leader).toBeFocused();
+  await page.keyboard.press('Space');
+  await expect(leader).toHaveAccessibleName(/^S1, leader/);
+});

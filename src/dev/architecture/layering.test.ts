@@ -35,6 +35,7 @@ describe('the layer check', () => {
     ['a side effect of a higher layer', 'raft/a.ts', `import '../ui/app/main.tsx';`],
     ['simulation code in a view', 'ui/views/A.tsx', `import { step } from '../../raft/step.ts';`],
     ['simulation code among types in a view', 'ui/views/A.tsx', `import { type A, b } from '../../sim/types.ts';`],
+    ['a lower layer in the UI kit', 'ui/kit/a.ts', `import type { X } from '../../raft/types.ts';`],
     ['a package in the protocol', 'raft/a.ts', `import * as v from 'valibot';`],
     ['React in a worker', 'workers/a.ts', `import { useState } from 'react';`],
     ['a test helper in source code', 'sim/a.ts', `import { x } from './testing/runs.ts';`],

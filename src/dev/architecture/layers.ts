@@ -23,6 +23,16 @@ export const LAYERS: readonly string[] = [
   'dev',
 ];
 
+/** Layers that need less than everything below them. Each may import only from the layers listed here. */
+const ALLOWED_LAYERS: Readonly<Record<string, readonly string[]>> = {
+  linearizability: [],
+  formats: ['raft', 'linearizability', 'sim', 'history'],
+  workers: ['raft', 'linearizability', 'sim', 'history', 'formats', 'model-checker', 'content'],
+  'ui/kit': [],
+  'ui/geometry': ['raft', 'linearizability', 'sim', 'history', 'ui/kit'],
+  cli: ['raft', 'linearizability', 'sim', 'history', 'narration', 'formats', 'model-checker', 'content'],
+};
+
 /** The packages that a layer may import. A layer without an entry may import any. */
 const ALLOWED_PACKAGES: Readonly<Record<string, RegExp>> = {
   raft: /^$/,
@@ -76,6 +86,8 @@ function checkImport({ from, to, isPackage, typeOnly }: SourceImport): string | 
   const imported = layerOf(to);
   if (imported === undefined) return 'the imported file is in no layer';
   if (LAYERS.indexOf(imported) > LAYERS.indexOf(importer)) return `${imported} is a higher layer than ${importer}`;
+  if (imported !== importer && ALLOWED_LAYERS[importer]?.includes(imported) === false)
+    return `${importer} must not depend on ${imported}`;
   if (DRAWING_LAYERS.includes(importer) && SIMULATION_LAYERS.includes(imported) && !typeOnly)
     return `${importer} may import only types from ${imported}`;
 

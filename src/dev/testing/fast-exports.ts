@@ -14,8 +14,8 @@ const EPILOGUE = `
 for (const name of Object.keys(${EXPORTS})) {
   Object.defineProperty(${EXPORTS}, name, { value: ${EXPORTS}[name], writable: true });
 }
-// V8 gives an object a fast layout once properties are looked up through it as a prototype.
-for (let i = 0, child = Object.create(${EXPORTS}); i < 10; i++) child.missing;
+// V8 gives an object a fast layout when it is enumerated as a prototype.
+for (const name in Object.create(${EXPORTS})) break;
 `;
 
 export const fastExports: Plugin = {

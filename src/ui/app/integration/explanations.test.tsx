@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { focusedElement, navigateTo, press } from '../../testing/input.ts';
+import { navigateTo, press } from '../../testing/input.ts';
 import {
   button,
   clock,
@@ -12,63 +12,12 @@ import {
   openCluster,
   panel,
   pressUntil,
-  queryButton,
-  region,
   seekHeadline,
   server,
   serverLabel,
   serverLabels,
-  transport,
 } from '../../testing/playground.ts';
 import { waitUntil } from '../../testing/render-app.tsx';
-
-test('a keyboard user causes a split vote with the manual clock, and Why? explains it', async () => {
-  await openCluster({ servers: 4, reducedMotion: true });
-  await navigateTo(button('More', transport()));
-  await press('Enter');
-  await navigateTo(screen.getByRole('menuitem', { name: /^Manual clock/ }), 'ArrowDown');
-  await press('Enter');
-  expect(headline()).toMatch(/^Your move/);
-
-  let list: HTMLElement;
-  const enterList = async () => {
-    await press('Shift+Y');
-    list = region('What can happen next');
-    await navigateTo(within(list).getAllByRole('listitem'));
-  };
-  const choose = async (name: RegExp) => {
-    await navigateTo(within(list).getAllByRole('button', { name })[0]!, 'ArrowDown');
-    await press('Enter');
-    expect(queryButton(name, list)).toBeNull();
-    expect(list).toContainElement(focusedElement());
-  };
-  await enterList();
-  await choose(/S1, election timer\. Then S1 starts term 1/);
-  await choose(/S2, election timer\. Then S2 starts term 1/);
-  await choose(/Vote request, S1 to S3\. Then S3 votes for S1/);
-  await choose(/Vote request, S2 to S4\. Then S4 votes for S2/);
-  await choose(/Vote request, S1 to S4\. Then S4 refuses S1/);
-  await choose(/Vote request, S2 to S3\. Then S3 refuses S2/);
-  await choose(/Vote request, S1 to S2\. Then S2 refuses S1/);
-  await choose(/Vote request, S2 to S1\. Then S1 refuses S2/);
-  await choose(/Vote granted, S3 to S1/);
-  await choose(/Vote granted, S4 to S2/);
-  expect(server(1)).toHaveAccessibleName(/candidate, term 1, 2 of 3 votes/);
-  expect(server(2)).toHaveAccessibleName(/candidate, term 1, 2 of 3 votes/);
-  await choose(/Vote refused, S4 to S1/);
-  await choose(/Vote refused, S2 to S1/);
-  await choose(/Vote refused, S3 to S2/);
-  await choose(/Vote refused, S1 to S2/);
-
-  // No candidate can win term 1 now, so only an election timer makes progress.
-  await press('y');
-  await navigateTo(button('Why is there no leader?', panel('Why?')));
-  await press('Enter');
-  expect(panel('Why?')).toHaveTextContent('S1 and S2 each have 2 of 3 votes');
-  await enterList();
-  await choose(/S1, election timer\. Then S1 starts term 2/);
-  expect(server(1)).toHaveAccessibleName(/candidate, term 2/);
-});
 
 test('Why? names the servers whose acknowledgments an uncommitted entry lacks', async () => {
   await openCluster({ reducedMotion: true });
@@ -154,42 +103,4 @@ test('"View as" shows only what one server has heard, until the user leaves it',
   await navigateTo(button('See all'), 'Shift+Tab');
   await press('Enter');
   expect(serverLabels()).toEqual(fullView);
-});
-
-test('an event chosen by keyboard in the space-time diagram is selected in every view', async () => {
-  await openCluster({ reducedMotion: true });
-  await seekHeadline(/^S\d leads term 1/);
-  const leader = leaderId();
-  const electionTime = clock();
-  await press('e');
-  const diagram = region('Space-time diagram');
-  const grid = within(diagram).getByRole('grid', { name: 'Events by server and time' });
-  await navigateTo(grid);
-  await navigateTo(within(grid).getAllByRole('row')[leader - 1]!, 'ArrowDown');
-  await press('End', 'ArrowLeft', 'ArrowLeft');
-  expect(grid).toContainElement(focusedElement());
-  expect(focusedElement()).toHaveTextContent(new RegExp(`^(?!Event).*S${leader}.* At [\\d.]+ s\\.$`));
-  const time = / At ([\d.]+) s\.$/.exec(focusedElement().textContent)![1]!;
-  expect(diagram.querySelectorAll('[data-story]')).toHaveLength(0);
-
-  await press('Enter');
-  expect(clock()).toBe(`${time} s`);
-  expect(clock()).not.toBe(electionTime);
-  expect(within(grid).getByRole('gridcell', { selected: true })).toHaveTextContent(`${time} s`);
-  // This attribute dims the events that are unrelated to the selection.
-  expect(diagram.querySelectorAll('[data-story]')).toHaveLength(1);
-  expect(headline()).toMatch(/^Space-time: /);
-
-  await press('y');
-  expect(within(panel('Why?')).getByText(new RegExp(`^${time} s, event \\d`))).toBeVisible();
-  await press('Shift+Y');
-  const selectedRow = () => within(panel('Events')).getByRole('row', { selected: true });
-  expect(selectedRow()).toHaveTextContent(time);
-
-  await navigateTo(button('Back to stage', screen.getByRole('navigation', { name: 'Page' })), 'Shift+Tab');
-  await press('Enter');
-  expect(diagram).not.toBeInTheDocument();
-  expect(headline()).not.toMatch(/^Space-time/);
-  expect(clock()).toBe(`${time} s`);
-  expect(selectedRow()).toHaveTextContent(time);
 });

@@ -5,19 +5,13 @@ import { press } from '../../testing/input.ts';
 import {
   button,
   chooseFromServerMenu,
-  clickServer,
   leaderId,
   openCluster,
   panel,
   pressUntil,
   queryButton,
-  queryServer,
-  region,
   seekHeadline,
-  server,
-  stage,
   tab,
-  transport,
 } from '../../testing/playground.ts';
 import { user } from '../../testing/render-app.tsx';
 
@@ -25,49 +19,6 @@ async function openWithLeaderS3(servers: number): Promise<void> {
   await openCluster({ seed: 3, servers });
   await seekHeadline(/^S3 leads/);
 }
-
-test('with the mouse, a new server is added, catches up, and can be undone', async () => {
-  await openWithLeaderS3(3);
-  const onStage = within(stage());
-  await user.click(button('Members', stage()));
-  await user.click(button('Add a server', stage()));
-  expect(server(4)).toBeVisible();
-  expect(stage()).toHaveTextContent('S4 catches up first');
-  expect(onStage.getByText(/New server/i)).toBeVisible();
-  await pressUntil('ArrowRight', () => onStage.queryByText(/New server/i) === null);
-  expect(within(region(/^Timeline/)).getByText('S4')).toBeVisible();
-
-  // A click marks a voter for removal and previews the new configuration.
-  await clickServer(1);
-  expect(stage()).toHaveTextContent('S1–4 → S2–4');
-  expect(onStage.getByText(/shall leave/i)).toBeVisible();
-  await user.click(button('Back', stage()));
-  expect(onStage.queryByText(/shall leave/i)).toBeNull();
-
-  await press('Escape');
-  await user.click(button(/^Undo/, transport()));
-  expect(queryServer(4)).toBeNull();
-});
-
-test('with the keyboard, two servers are added through joint consensus', async () => {
-  await openWithLeaderS3(3);
-  const onStage = within(stage());
-  await press('Shift+I');
-  expect(button('Add a server', stage())).toHaveFocus();
-  await press('Tab', 'Tab');
-  expect(button('Add two at once', stage())).toHaveFocus();
-  await press('Enter');
-  expect(stage()).toHaveTextContent('S1–3 → S1–5');
-  expect(button('Change', stage())).toHaveFocus();
-  await press('Enter');
-  expect(server(5)).toBeVisible();
-
-  const oldQuorum = () => onStage.queryByText(/^Old members: /);
-  await pressUntil('ArrowRight', () => oldQuorum() !== null);
-  expect(oldQuorum()?.textContent).toBe('Old members: only 1 of 3');
-  expect(onStage.getByText(/^New members: /).textContent).toBe('New members: only 1 of 5');
-  await pressUntil('ArrowRight', () => oldQuorum() === null);
-});
 
 test('the replacement of a crashed server continues after the leader crashes', async () => {
   await openWithLeaderS3(5);

@@ -4,18 +4,15 @@ import { expect, test } from 'vitest';
 import { focusedElement, press } from '../../testing/input.ts';
 import {
   button,
-  clickServer,
   leaderId,
   logSummary,
   openCluster,
   panel,
   pressUntil,
-  queryButton,
   seekHeadline,
-  server,
   tab,
 } from '../../testing/playground.ts';
-import { renderApp, user } from '../../testing/render-app.tsx';
+import { user } from '../../testing/render-app.tsx';
 
 test('a follower that missed ten entries receives a snapshot of eight, then the remaining entries', async () => {
   await openCluster({ servers: 3 });
@@ -43,15 +40,4 @@ test('a follower that missed ten entries receives a snapshot of eight, then the 
   await press('h');
   await pressUntil('Shift+ArrowRight', () => logSummary(isolated).startsWith('log to 11'));
   expect(rowHeader(isolated)).toHaveTextContent('Entries 1 to 8, in a snapshot.');
-});
-
-test('after "Take a snapshot" disappears, the focus returns to the server and Space triggers no other action', async () => {
-  await renderApp('#install-snapshot?at=0.060.1&view=logs');
-  await clickServer(1);
-  const toolbar = screen.getByRole('toolbar', { name: 'S1' });
-  await user.click(button(/^Take a snapshot/, toolbar));
-  expect(queryButton(/^Take a snapshot/, toolbar)).toBeNull();
-  expect(server(1)).toHaveFocus();
-  await press('Space');
-  expect(server(1)).toHaveAccessibleName(/^S1, leader/);
 });

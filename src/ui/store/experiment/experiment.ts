@@ -118,6 +118,7 @@ export function createExperimentStore(
       },
       async fetchTrial(setting, seed) {
         const reply = await client.request({ type: 'getTrialScenario', experiment: id, setting, seed });
+        if (reply?.error) fail();
         return reply?.value ?? null;
       },
     },

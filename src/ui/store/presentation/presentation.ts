@@ -71,6 +71,8 @@ export function createPresentation(
   let channel: PresentationChannel | null = null;
   /** Null until its code has loaded, even if the channel is open. */
   let connection: ProjectorConnection | null = null;
+  /** True if the connection's code could not be loaded. */
+  let connectionFailed = false;
   let syllabus: Syllabus | null = null;
   let isWatchingPage = false;
 
@@ -130,6 +132,7 @@ export function createPresentation(
     if (opened === null) return;
     const loaded = await import('./projector-connection.ts').catch(() => null);
     if (channel !== opened) return;
+    connectionFailed = loaded === null;
     if (loaded === null) return notices.show('problem', storeText.partMissing);
     connection = loaded.createProjectorConnection({
       channel,
@@ -186,6 +189,7 @@ export function createPresentation(
     openNotesWindow() {
       const name = browser.presentationName();
       if (channel === null) return presentationText.noLine;
+      if (connectionFailed) return storeText.partMissing;
       return browser.openWindow(`?speaker=${name}`, `speaker-${name}`) ? '' : presentationText.blocked;
     },
   };

@@ -69,7 +69,7 @@ describe('the panel of a lesson', () => {
     expect(screen.getByRole('heading', { name: 'Predict' })).toBeVisible();
     expect(screen.getByRole('radio', { name: /It has not voted yet\./ })).not.toBeChecked();
     expect(lockIn()).toHaveAttribute('aria-disabled', 'true');
-    expect(view).not.toHaveTextContent('had its vote');
+    expect(view.innerHTML).not.toContain('had its vote');
   });
   test('draws the term and the rule of a text as such', () => {
     const view = panel(opened('asking'));
@@ -83,7 +83,7 @@ describe('the panel of a lesson', () => {
   });
   test('tells nothing of what is right while one watches and says what was seen', () => {
     for (const phase of ['watching', 'observing'] as const)
-      expect(panel(opened(phase))).not.toHaveTextContent('Common mistake');
+      expect(panel(opened(phase)).innerHTML).not.toContain('Common mistake');
   });
   test('sets what was said beside what was, and names what lies behind it', () => {
     const view = panel(opened('explaining'));
@@ -93,7 +93,7 @@ describe('the panel of a lesson', () => {
   test('has nothing to disprove where the answer is right', () => {
     const view = panel(opened('explaining', { kind: 'choice', option: 0 }));
     expect(screen.getByRole('button', { name: 'Show the event that proves it' })).toBeVisible();
-    expect(view).not.toHaveTextContent('disproves');
+    expect(view.innerHTML).not.toContain('disproves');
   });
   test('shows how the hands of a class fell', () => {
     panel(opened('explaining', { kind: 'hands', hands: [6, 11] }));

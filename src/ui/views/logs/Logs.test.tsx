@@ -90,7 +90,7 @@ describe('the logs', () => {
 
   test('tell of a selected leader where it stands with each follower', () => {
     show();
-    expect(shownText()).not.toContain('matchIndex at S1');
+    expect(document.body.innerHTML).not.toContain('matchIndex at S1');
     show({ selection: { kind: 'server', server: 1 } });
     expect(shownText()).toContain('matchIndex at S1');
     expect(shownText()).toContain('nextIndex at S1');
@@ -147,7 +147,7 @@ describe('the logs', () => {
     expect(cell('Entry 6 at S4, term 4, set y to 1, committed.')).toBeVisible();
     expect(screen.getByText('will be removed')).toBeVisible();
     withRival(true, 'asking');
-    expect(shownText()).not.toContain('will be removed');
+    expect(document.body.innerHTML).not.toContain('will be removed');
     expect(cell(/will be removed/)).toBeNull();
     withRival(true, 'explaining');
     expect(cell('Entry 6 at S2, term 3, set x to 4, not committed, will be removed.')).toBeVisible();
@@ -207,7 +207,7 @@ describe('a log that begins behind a snapshot', () => {
     showing(leader(sending), makeServer(5, lagging));
     expect(shownText()).toContain('0 of 4 parts are here');
     showing(leader(sending), makeServer(5, { commitIndex: 4 }));
-    expect(shownText()).not.toContain('is arriving');
+    expect(document.body.innerHTML).not.toContain('is arriving');
   });
 });
 
@@ -247,7 +247,7 @@ describe('beside other branches and clocks', () => {
 
   test('the logs say which branch they are of, as soon as there are two', () => {
     show({ branch: 1, branches: [branch(1)] });
-    expect(shownText()).not.toContain('branch 1');
+    expect(document.body.innerHTML).not.toContain('branch 1');
     show({ branch: 2, branches: [branch(1), branch(2)] });
     expect(shownText()).toContain('branch 2');
   });
@@ -265,7 +265,7 @@ describe('beside other branches and clocks', () => {
     expect(screen.getAllByText('in memory, not on disk')).toHaveLength(1);
     expect(screen.getAllByText('on disk')).toHaveLength(4);
     show({ logs, network: slow, manual: false });
-    expect(shownText()).not.toContain('on disk');
+    expect(document.body.innerHTML).not.toContain('on disk');
   });
 
   test('through the eyes of a leader the others are dim, and what it believes of them is marked', () => {

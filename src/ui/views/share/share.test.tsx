@@ -75,7 +75,7 @@ test('a code that is too dense says so, and one that is impossible says what to 
 
 test('a title with markup stays text in the embed code', () => {
   const view = renderView(<EmbedSection link={linkOf(60)} title={'</textarea><img src=x>'} />);
-  expect(screen.getByRole<HTMLTextAreaElement>('textbox').value).toContain('img src=x');
+  expect(screen.getByRole<HTMLTextAreaElement>('textbox').value).toContain('&lt;img src=x');
   expect(view.querySelector('img')).toBeNull();
 });
 

@@ -68,8 +68,10 @@ export function createOnDemandMethods(context: MethodContext) {
     compareBranches: (params) => compareBranches(requireSession(context).branches, params.with),
     getStateHash: () => stateHash(history().world),
     async exportScenario(params) {
+      // The user may open another run while the code loads.
+      const exported = history();
       const { exportScenario } = await import('../queries/scenario-export.ts');
-      return exportScenario(history(), params);
+      return exportScenario(exported, params);
     },
     exportTrace: ({ from, limit }) => traceSlice(history(), from, limit),
     exportEventRows: ({ from }) => exportEventRows(history(), from),
