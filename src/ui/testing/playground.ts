@@ -100,7 +100,6 @@ async function pointAtServer(id: number, keys: string): Promise<void> {
   ]);
 }
 
-export const clickServer = (id: number): Promise<void> => pointAtServer(id, '[MouseLeft]');
 export const doubleClickServer = (id: number): Promise<void> => pointAtServer(id, '[MouseLeft][MouseLeft]');
 
 /** Opens a server's context menu and clicks the items that lead to an action. */

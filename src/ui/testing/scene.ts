@@ -4,15 +4,7 @@
  */
 import { DEFAULT_SETTINGS, type Settings } from '../../sim/settings/settings.ts';
 import { MS } from '../../sim/util/time.ts';
-import type {
-  ClientOperationState,
-  LiveState,
-  LogCell,
-  LogWindow,
-  MessageInFlight,
-  ServerState,
-  State,
-} from '../store/index.ts';
+import type { ClientOperationState, LogCell, LogWindow, MessageInFlight, ServerState, State } from '../store/index.ts';
 import { DEFAULT_OPTIONS } from '../../sim/settings/options.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { initialState } from '../store/state.ts';
@@ -323,16 +315,3 @@ export const scene: State = {
   completedScenarios: [],
   embedded: false,
 };
-
-/** Timers as [setAt, deadline]: what is left of each ring is as in the picture of the main screen. */
-export const sceneLive: LiveState = {
-  playhead: SCENE_NOW,
-  playing: false,
-  speed: 0.05,
-  messages: sceneMessages,
-  timers: Float64Array.of(...[Number.NaN, Number.NaN], ...ring(0.86), ...ring(0.97), ...ring(0.9), ...ring(0.26)),
-};
-
-function ring(left: number): [number, number] {
-  return [SCENE_NOW - (1 - left) * 200 * MS, SCENE_NOW + left * 200 * MS];
-}

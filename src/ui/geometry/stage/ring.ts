@@ -16,10 +16,6 @@ const ABOVE = 18;
 const ABOVE_SHARE = 0.035;
 const BELOW = 4;
 
-export interface StageSize {
-  readonly width: number;
-  readonly height: number;
-}
 export interface RingLayout {
   readonly mode: 'ring' | 'tokens' | 'grid';
   /** Of a token. */

@@ -1,9 +1,6 @@
 /** The choices in their groups, and timers of one kind together where there are many. */
 import type { NextEventChoice, Selection } from '../../../store/index.ts';
 
-export type ChoiceOfKind<Kind extends NextEventChoice['what']['kind']> = NextEventChoice & {
-  readonly what: { readonly kind: Kind };
-};
 interface Groups {
   readonly messages: readonly NextEventChoice[];
   readonly writes: readonly NextEventChoice[];
