@@ -11,7 +11,14 @@ import { DEFAULT_SETTINGS, toRunSettings } from './settings/settings.ts';
 import { createEventDraft } from './state/event-draft.ts';
 import { createApplyCache } from './state/state-machine.ts';
 import { createNode } from './state/node.ts';
-import { optionValuesOf, PRESET_OPTIONS, type PresetId, presetNamed, toRunOptions } from './settings/options.ts';
+import {
+  DEFAULT_OPTIONS,
+  optionValuesOf,
+  PRESET_OPTIONS,
+  type PresetId,
+  presetNamed,
+  toRunOptions,
+} from './settings/options.ts';
 import { createQueue, DueKind, enqueue } from './state/event-queue.ts';
 import { emptyList } from './util/append-only-list.ts';
 import { type InitialServer, NO_EVENT, type Run, type RunOptions, SIMULATOR_VERSION } from './state/types.ts';
@@ -81,10 +88,15 @@ export function createWorld(run: Run, { unsafe: more = [], checks = true }: Worl
   return world;
 }
 
-/** Every option gets a value, so that the engine always sees the same object shape. */
+/**
+ * Every world's options are a copy of this object. That keeps their shape the same and alive between runs, so V8 doesn't
+ * discard the optimized code that reads them.
+ */
+const OPTIONS_TEMPLATE: World['options'] = { ...defaultOptions(1), ...DEFAULT_OPTIONS };
+
 function optionsOf(given: RunOptions, voters: readonly ServerId[], rules: Rules): World['options'] {
   const { maxEntries, snapshotParts } = given;
-  const options = { voters, maxEntries, rules, ...optionValuesOf({ options: given }) };
+  const options = { ...OPTIONS_TEMPLATE, voters, maxEntries, rules, ...optionValuesOf({ options: given }) };
   return snapshotParts === undefined ? options : { ...options, snapshotParts };
 }
 
