@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Each kind of question: a run that is found shows it in the simulator, and what cannot be judged is refused. */
 import { describe, expect, test } from 'vitest';
 import { predicateFor } from '../sim/conditions/predicates/index.ts';

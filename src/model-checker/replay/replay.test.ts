@@ -1,3 +1,4 @@
+/** @module-tag slow */
 /** Random steps from the middle of random lives: the simulator must do each, and judge it as the search does. */
 import { expect, test } from 'vitest';
 import { createRandomSource, type RandomSource } from '../../sim/random-runs/random-source.ts';

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { expect, test } from 'vitest';
 import type { Facts, Fired } from '../../raft/core/reports.ts';
 import { type RuleEntry, type RuleId, RULES } from '../../raft/catalog/index.ts';

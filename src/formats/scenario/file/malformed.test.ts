@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { cases } from '../../../dev/testing/cases.ts';
 import { createRandomSource, type RandomSource } from '../../../sim/random-runs/random-source.ts';
@@ -32,7 +33,7 @@ test.each([
   ['a prototype', '{"raftarium":1,"title":"T","steps":[],"__proto__":{"a":1},"constructor":1}'],
   ['control characters', '\u0000\u0001\uFFFF'],
   ['half a pair', `{"raftarium":1,"title":"\uD800","steps":[{"note":"\uDC00"}]}`],
-])('%s is refused in sentences', { tags: ['slow'] }, (_, text) => {
+])('%s is refused in sentences', (_, text) => {
   expect(readScenario(text).ok).toBe(false);
   expectAnswer(text);
 });

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { fill, press } from '../../testing/input.ts';
@@ -19,7 +20,7 @@ async function openLibrary(): Promise<void> {
   await press('Shift+S');
 }
 
-test('a keyboard user searches, moves through the results and starts a scenario', { tags: ['slow'] }, async () => {
+test('a keyboard user searches, moves through the results and starts a scenario', async () => {
   await openCluster();
   await stepEvents(3);
   const time = clock();

@@ -1,3 +1,4 @@
+/** @module-tag slow */
 import { describe, expect, test } from 'vitest';
 import { plainText } from '../../../narration/core/parts.ts';
 import { sentencesOf, spokenSentence } from '../../../narration/events/event-sentence.ts';

@@ -1,10 +1,10 @@
 import jsQR from 'jsqr';
 import type { Page } from 'playwright/test';
 import { PNG } from 'pngjs';
-import { Cluster } from '../support/cluster.ts';
-import { expectAccessible } from '../support/axe.ts';
-import { expect, test } from '../support/test.ts';
-import { Presentation } from '../support/presentation.ts';
+import { Cluster } from '../../support/cluster.ts';
+import { expectAccessible } from '../../support/axe.ts';
+import { expect, test } from '../../support/test.ts';
+import { Presentation } from '../../support/presentation.ts';
 
 // A run in front of a class, on a projector; `projector-questions.spec.ts` has the lessons.
 test.use({ viewport: { width: 1920, height: 1080 } });
