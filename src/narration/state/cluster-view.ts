@@ -148,7 +148,7 @@ const everybody = (size: number): Configuration => ({
 
 /**
  * The votes and copies that servers ask for: a majority of the members, or what they take for enough where that rule is off
- * (EL-3). While old and new members both decide, of the new ones: see `agreementAt`.
+ * (EL-3). While old and new members both decide, of the new ones: see `quorumStatusForServer`.
  */
 export const quorumOf = ({ size, members, unsafe = [] }: Pick<ClusterView, 'size' | 'members' | 'unsafe'>): number =>
   rulesWith(unsafe).quorum((members?.now ?? everybody(size)).voters);
