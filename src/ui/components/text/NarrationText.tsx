@@ -1,13 +1,14 @@
 import { Fragment, memo } from 'react';
 import { TermBullet } from '../../kit/glyphs/index.ts';
 import type { RichText } from '../../../narration/index.ts';
+import { SubscriptText } from './SubscriptText.tsx';
 
 /** A sentence of the narration, with its terms drawn as bullets. */
 export const NarrationText = memo(function Said({ parts, bullets = false }: { parts: RichText; bullets?: boolean }) {
   return parts.map((part, i) => (
     <Fragment key={i}>
       {typeof part === 'string' ? (
-        part
+        <SubscriptText text={part} />
       ) : 'server' in part ? (
         `S${part.server}`
       ) : bullets ? (

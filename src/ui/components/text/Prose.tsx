@@ -4,6 +4,7 @@ import { rulesByBox } from '../../../narration/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import { actions } from '../../store/index.ts';
 import styles from './Prose.module.css';
+import { SubscriptText } from './SubscriptText.tsx';
 
 /** Words around a text that names rules. */
 export const proseText = { openRule: (id: string): string => `What rule ${id} says` };
@@ -17,7 +18,7 @@ export const Prose = memo(function Prose({ text, plain = false }: { readonly tex
 });
 
 function Piece({ part, plain }: { readonly part: ParsedProse; readonly plain: boolean }) {
-  if (typeof part === 'string') return part;
+  if (typeof part === 'string') return <SubscriptText text={part} />;
   switch (part.kind) {
     case 'server':
       return <b className={styles.server}>{`S${part.server}`}</b>;

@@ -1,0 +1,35 @@
+import { Fragment, type ReactNode } from 'react';
+import styles from './SubscriptText.module.css';
+
+interface SubscriptTextProps {
+  readonly text: string;
+  /** Set this inside an SVG `<text>` element, where `<sub>` doesn't exist. */
+  readonly inSvg?: boolean;
+}
+
+/** Splitting at this pattern puts the subscripts at the odd positions. */
+const CONFIGURATION_SUBSCRIPT = /\bC_(old,new|old|new)\b/;
+/** How far an SVG subscript is lowered. Not every browser supports `baseline-shift`. */
+const SVG_SHIFT = 3;
+
+/** Draws text, with real subscripts in the paper's configuration names C_old, C_old,new and C_new. */
+export function SubscriptText({ text, inSvg = false }: SubscriptTextProps): ReactNode {
+  const pieces = text
+    .split(CONFIGURATION_SUBSCRIPT)
+    .map((piece, i, all) => (i % 2 === 0 && i < all.length - 1 ? `${piece}C` : piece));
+  if (pieces.length === 1) return text;
+  if (inSvg)
+    return pieces.map((piece, i) => (
+      <tspan key={i} dy={i === 0 ? undefined : i % 2 === 1 ? SVG_SHIFT : -SVG_SHIFT}>
+        {piece}
+      </tspan>
+    ));
+  // One wrapper keeps the pieces together when the parent is a flex or grid container.
+  return (
+    <span>
+      {pieces.map((piece, i) => (
+        <Fragment key={i}>{i % 2 === 1 ? <sub className={styles.subscript}>{piece}</sub> : piece}</Fragment>
+      ))}
+    </span>
+  );
+}
