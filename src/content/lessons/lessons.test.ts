@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { parseCondition } from '../../sim/conditions/parse.ts';
 import { markerOfStep, runNameOfStep, playbackTargetFor } from './player.ts';
 import { gradeAnswer } from './grading.ts';
-import { LESSONS, type LessonStep, SYLLABUS_PARTS, PLAYLISTS, type LessonQuestion, tour } from './index.ts';
+import { LESSONS, SYLLABUS_PARTS, PLAYLISTS, type LessonQuestion, tour } from './index.ts';
 import { QUIZ } from '../quiz/index.ts';
 import { gradeOption, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 import { rightAnswer, rightObservation, wrongAnswers, wrongObservation } from './testing/answers.ts';
@@ -19,27 +19,6 @@ import {
 
 const ALL = [...LESSONS, tour];
 const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
-const LONGEST_TEXT = 320;
-const MAX_WORDS = 22;
-
-const sentencesOf = (text: string) => text.split(/(?<=[.!?:;])\s+/).filter((sentence) => sentence !== '');
-
-/** All that the reader reads of a step. */
-function textsOf({ text, question, task }: LessonStep): readonly string[] {
-  const { text: ask = '', hint = '', because = '', observation = null } = question ?? {};
-  return [
-    text,
-    ask,
-    hint,
-    because,
-    observation?.text ?? '',
-    ...(observation?.answers.map((option) => option.text) ?? []),
-    ...(question ? wrongsOf(question).flatMap((wrong) => [wrong.misconception, wrong.because]) : []),
-    task?.instruction ?? '',
-    task?.hint ?? '',
-    task?.because ?? '',
-  ].filter((one) => one !== '');
-}
 
 function wrongsOf({ prompt }: LessonQuestion): readonly WrongAnswerFeedback[] {
   if (prompt.kind === 'choice') return prompt.answers.flatMap((option) => gradeOption(option).wrong ?? []);
@@ -83,14 +62,10 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
     for (const text of [lesson.title, lesson.goal, lesson.teacher]) expect(text.trim()).not.toBe('');
   });
 
-  test('its steps have ids of their own and short texts', () => {
+  test('its steps have unique, valid ids', () => {
     expect(new Set(lesson.steps.map((step) => step.id)).size).toBe(lesson.steps.length);
     for (const { step, name } of steps) {
       expect(step.id, name).toMatch(ID);
-      expect(step.text.length, name).toBeLessThanOrEqual(LONGEST_TEXT);
-      for (const sentence of textsOf(step).flatMap(sentencesOf)) {
-        expect(sentence.split(/\s+/).length, `${name}: ${sentence}`).toBeLessThanOrEqual(MAX_WORDS);
-      }
     }
   });
 

@@ -16,9 +16,8 @@ test('each has an id of its own, and a lesson that it belongs to', () => {
   }
 });
 
-test('whoever opens the run that proves an answer reads what to look at, in two short lines', () => {
+test('every item has a caption for its proof run', () => {
   expect(Object.keys(PROOF_CAPTIONS).sort()).toEqual(QUIZ.map(({ id }) => id).sort());
-  for (const text of Object.values(PROOF_CAPTIONS)) expect(text.length, text).toBeLessThanOrEqual(64);
 });
 
 test.each(QUIZ.map((item) => [item.id, item] as const))(

@@ -1,5 +1,5 @@
 /** Words that speak of more than the run that is shown. */
-const GENERAL = /\b(always|never|at most|only|cannot)\b/i;
+const GENERAL = /\b(always|never|at most|only|cannot|can[’']t)\b/i;
 
 /** Every sentence in a piece of data, at any depth, except for the ids of claims. */
 export function sentencesIn(data: unknown): readonly string[] {
