@@ -20,6 +20,6 @@ export const formatCount = (count: number): string => String(count).replace(/\B(
 /** All entries up to one: '1–49,000'. */
 export const formatUpTo = (last: number): string => (last === 1 ? '1' : `1–${formatCount(last)}`);
 
-/** Parts per thousand as percent: 125 is '12.5 %'. */
+/** Parts per thousand as a percentage: 125 is '12.5%'. */
 export const formatPerMille = (perMille: number): string =>
-  `${perMille % 10 === 0 ? perMille / 10 : (perMille / 10).toFixed(1)} %`;
+  `${perMille % 10 === 0 ? perMille / 10 : (perMille / 10).toFixed(1)}%`;

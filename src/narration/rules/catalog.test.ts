@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { RULES } from '../../raft/catalog/index.ts';
 import { rulesByBox, ruleText } from './catalog.ts';
 
-test('Figure 2 is told in its four boxes, then what lies beyond it, every rule once', () => {
+test('lists every rule once, in the four boxes of Figure 2 and then the extensions', () => {
   const boxes = rulesByBox();
   expect(boxes.map(({ box }) => box)).toEqual([
     'State',
@@ -18,22 +18,27 @@ test('Figure 2 is told in its four boxes, then what lies beyond it, every rule o
   expect([...ids].sort()).toEqual(Object.keys(RULES).sort());
 });
 
-/** After the dissertation: they name the thread in which they were. */
+test('every rule has a unique name', () => {
+  const names = rulesByBox().flatMap(({ rules }) => rules.map(({ name }) => name));
+  expect(new Set(names).size).toBe(Object.keys(RULES).length);
+  expect(ruleText('RV-3')?.name).toBe('Election restriction');
+});
+
+/** These rules are newer than the dissertation, so they cite the thread that introduced them. */
 const FOUND_LATER: ReadonlySet<string> = new Set(['MC-5', 'LN-4']);
 
-test('each says where it comes from, and fits into two lines of a narrow panel', () => {
+test('every rule cites its source', () => {
   for (const { rules } of rulesByBox()) {
-    for (const { id, section, line } of rules) {
+    for (const { id, section } of rules) {
       if (!FOUND_LATER.has(id)) {
         expect(section, id).toMatch(/^(§\d[\d.]*, )*(diss\. )?§[\dB][\d.]*$/);
         if (id !== 'JC-5') expect(section, id).toContain('diss. ');
       }
-      expect(line.length, id).toBeLessThanOrEqual(90);
     }
   }
 });
 
-test('what is no rule has no text', () => {
+test('an event source that is not a rule has no text', () => {
   expect(ruleText('cut')).toBeUndefined();
   expect(ruleText('CM-1')?.section).toBe('§5.3, §5.4.2, diss. §3.6.2');
 });

@@ -1,46 +1,51 @@
-/** What the rules say, for whoever may not look into `raft` itself. */
+/** The text of the rules, for views that may not import `raft`. */
 import { type RuleBox, type RuleEntry, type RuleId, RULES } from '../../raft/catalog/index.ts';
 
 export interface RuleText {
-  /** Section of the extended paper, and of the dissertation: "§5.3, diss. §3.5". */
+  /** "Consistency check" */
+  readonly name: string;
+  /** The sections of the extended paper and of the dissertation: "§5.3, diss. §3.5". */
   readonly section: string;
   readonly line: string;
 }
 
-/** `undefined` for what is no rule: you, cut, lost. */
+/** Returns `undefined` for an event source that is not a rule, such as `you`, `cut` or `lost`. */
 export function ruleText(rule: string): RuleText | undefined {
   return rule in RULES ? RULES[rule as RuleId] : undefined;
 }
 
 export interface RuleRow extends RuleText {
   readonly id: RuleId;
-  /** Where the rule lives when no event can report it; '' for the others. */
+  /** Why no event reports the rule; '' for rules that events do report. */
   readonly byConstruction: string;
 }
 
 export interface RulesOfBox {
+  /** A key, not for display. */
   readonly box: RuleBox;
+  readonly title: string;
   readonly rules: readonly RuleRow[];
 }
 
-const BOXES: readonly RuleBox[] = [
-  'State',
-  'RequestVote',
-  'AppendEntries',
-  'Rules for servers',
-  'InstallSnapshot',
-  'Staying available',
-  'Changing the members',
-  'Clients and reads',
-];
+const BOX_TITLES: Readonly<Record<RuleBox, string>> = {
+  State: 'State',
+  RequestVote: 'RequestVote RPC',
+  AppendEntries: 'AppendEntries RPC',
+  'Rules for servers': 'Rules for servers',
+  InstallSnapshot: 'Snapshots and log compaction',
+  'Staying available': 'Availability',
+  'Changing the members': 'Membership changes',
+  'Clients and reads': 'Client interaction',
+};
 
-/** The boxes of Figure 2, then what lies beyond it, each with its rules. */
+/** The boxes of Figure 2 and then the extensions, each with its rules. */
 export function rulesByBox(): readonly RulesOfBox[] {
   const all = Object.entries(RULES) as [RuleId, RuleEntry][];
-  return BOXES.map((box) => ({
+  return (Object.entries(BOX_TITLES) as [RuleBox, string][]).map(([box, title]) => ({
     box,
+    title,
     rules: all
       .filter(([, rule]) => rule.box === box)
-      .map(([id, { section, line, byConstruction = '' }]) => ({ id, section, line, byConstruction })),
+      .map(([id, { name, section, line, byConstruction = '' }]) => ({ id, name, section, line, byConstruction })),
   }));
 }

@@ -2,49 +2,85 @@
 import { availability, type RuleEntry } from './define.ts';
 
 export const AVAILABILITY_RULES = {
-  'PV-1': availability('diss. §9.6', 'A server asks whether it would be elected before it begins a term.'),
-  'PV-2': availability(
+  'PV-1': availability(
+    'PreVote phase',
     'diss. §9.6',
-    'It hears yes from those who could vote for it and have not heard a leader lately.',
+    'Before a server increments its term, it sends PreVote requests to find out whether it could win an election.',
+  ),
+  'PV-2': availability(
+    'Pre-vote conditions',
+    'diss. §9.6',
+    'A server grants a pre-vote only if it could vote for the sender and has not heard from a leader within the minimum election timeout.',
   ),
   'PV-3': availability(
+    'No term change on PreVote',
     'diss. §9.6',
-    'The question and a yes to it change nobody’s term.',
-    'Neither is a message of the term that it names.',
+    'Neither a PreVote request nor a granted pre-vote changes any server’s currentTerm.',
+    'Both messages carry the proposed term, which the receiver never adopts.',
   ),
-  'PV-4': availability('diss. §9.6', 'When a majority says yes, the election begins. A yes is not yet a vote.'),
-  'PV-5': availability(
+  'PV-4': availability(
+    'Pre-vote majority',
     'diss. §9.6',
-    'Who hears a leader of its term stops asking.',
-    'Reported as RO-2, like the end of a candidacy.',
+    'A server starts a real election once a majority has granted it a pre-vote. A pre-vote is not binding and does not count as a vote.',
+  ),
+  'PV-5': availability(
+    'PreVote cancellation',
+    'diss. §9.6',
+    'A pre-candidate becomes a follower again when it hears from the leader of its current term.',
+    'This case is reported under Leader recognition (RO-2).',
   ),
   'PV-6': availability(
+    'No PreVote after TimeoutNow',
     'diss. §3.10',
-    'An election that the leader asks for needs no question before it.',
-    'TimeoutNow begins the election itself.',
+    'The target of a leadership transfer skips the PreVote phase.',
+    'The TimeoutNow handler starts the election directly.',
   ),
   'PV-7': availability(
+    'Reply to a stale leader',
     '§5.1, diss. §3.3',
-    'A leader of an earlier term is answered, so a server in a newer one is not left out.',
-    'Every refusal names the term of the server that refuses (AE-1).',
+    'A server replies to a leader from an earlier term instead of ignoring it, so that a server with a higher term can rejoin the cluster.',
+    'Every rejection includes the server’s currentTerm and is reported under Stale AppendEntries (AE-1).',
   ),
-  'CQ-1': availability('diss. §6.2', 'A leader that no majority has answered for an election timeout steps down.'),
-  'CQ-2': availability(
+  'CQ-1': availability(
+    'CheckQuorum',
     'diss. §6.2',
-    'Each check begins a new count, in which the leader counts itself.',
-    'The count is a part of CQ-1 and is reported with it.',
+    'A leader steps down if it has not heard from a majority of the cluster within an election timeout.',
+  ),
+  'CQ-2': availability(
+    'CheckQuorum interval',
+    'diss. §6.2',
+    'After each quorum check, the leader starts a new count of the servers that have replied. It includes itself if it is a voter.',
+    'The count is reported under CheckQuorum (CQ-1).',
   ),
   'CQ-3': availability(
+    'Leader stickiness',
     '§6, diss. §4.2.3',
-    'Who heard a leader within the shortest election timeout ignores other candidates.',
+    'A server ignores RequestVote if it has heard from a leader within the minimum election timeout.',
   ),
   'CQ-4': availability(
+    'Need for CheckQuorum',
     'diss. §6.2',
-    'PreVote and loyal voters need CheckQuorum, or a leader cut off from most can block all.',
-    'A demand on whoever chooses the options. It was found after the dissertation (Howard and Abraham, 2020).',
+    'PreVote and leader stickiness both need CheckQuorum. Without it, a leader that cannot reach a majority can prevent the election of a new leader.',
+    'This is a requirement on how the cluster is configured. Howard and Abraham described the problem in 2020, after the dissertation was published.',
   ),
-  'LT-1': availability('diss. §3.10', 'A leader that hands over takes no more commands.'),
-  'LT-2': availability('diss. §3.10', 'It first brings the log of its successor level with its own.'),
-  'LT-3': availability('diss. §3.10', 'Then the successor starts an election at once, and loyal voters let it.'),
-  'LT-4': availability('diss. §3.10', 'If nobody has taken over after an election timeout, the leader leads on.'),
+  'LT-1': availability(
+    'No commands during transfer',
+    'diss. §3.10',
+    'A leader stops accepting client commands while it is transferring leadership.',
+  ),
+  'LT-2': availability(
+    'Transfer target catch-up',
+    'diss. §3.10',
+    'Before a leader transfers leadership, it brings the target’s log fully up to date.',
+  ),
+  'LT-3': availability(
+    'TimeoutNow',
+    'diss. §3.10',
+    'A server that receives TimeoutNow starts an election immediately, and leader stickiness does not apply to that election.',
+  ),
+  'LT-4': availability(
+    'Transfer timeout',
+    'diss. §3.10',
+    'If a leadership transfer does not finish within an election timeout, the leader aborts it and accepts client commands again.',
+  ),
 } as const satisfies Record<string, RuleEntry>;

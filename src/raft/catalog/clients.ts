@@ -1,32 +1,91 @@
-/** What clients can rely on: sessions, ReadIndex, leases. */
+/** The rules for client interaction: sessions, ReadIndex and leases. */
 import { clients, type RuleEntry } from './define.ts';
 
 export const CLIENT_RULES = {
-  'CL-1': clients('§8, diss. §6.2', 'A server that cannot serve a client names the leader, if it knows one.'),
-  'CL-2': clients('diss. §6.3', 'A client opens its session with an entry. The index of that entry is its id.'),
+  'CL-1': clients(
+    'Client redirection',
+    '§8, diss. §6.2',
+    'A server that cannot handle a client’s request rejects it and identifies the leader, if it knows of one.',
+  ),
+  'CL-2': clients(
+    'Session registration',
+    'diss. §6.3',
+    'A client opens a session through a log entry, and the index of that entry becomes the client’s ID.',
+  ),
   'CL-3': clients(
+    'Duplicate detection',
     '§8, diss. §6.3',
-    'Each command of a session is executed at most once. A repeat gets the stored answer.',
+    'The state machine executes each command in a session at most once. For a duplicate, it returns the saved response.',
   ),
   'CL-4': clients(
+    'Expired session',
     'diss. §6.3',
-    'A request whose session has expired is refused. An earlier copy may have been executed.',
+    'The state machine rejects a command whose session has expired, although an earlier attempt may already have been executed.',
   ),
-  'CL-5': clients('diss. §6.3', 'Sessions expire by the log alone: the least recently used makes room for a new one.'),
+  'CL-5': clients(
+    'Deterministic session expiry',
+    'diss. §6.3',
+    'Session expiry depends only on the log: when the session table is full, a new session evicts the least recently used one.',
+  ),
   'CL-6': clients(
+    'Sessions in snapshots',
     'diss. §5.1',
-    'A snapshot holds the sessions too.',
-    'Sessions are part of the state machine, and a snapshot is all of that.',
+    'A snapshot includes the client sessions.',
+    'Sessions are part of the state machine, and a snapshot captures the entire state machine.',
   ),
-  'CL-7': clients('diss. §6.3', 'Answers that a client no longer waits for are dropped, and their commands refused.'),
-  'RI-1': clients('§8, diss. §6.4', 'A read waits until the leader has committed an entry of its own term.'),
-  'RI-2': clients('diss. §6.4', 'Then the leader notes its commitIndex as the readIndex.'),
-  'RI-3': clients('§8, diss. §6.4', 'A majority must answer heartbeats that were sent after the readIndex was noted.'),
-  'RI-4': clients('diss. §6.4', 'A read is answered once the log is applied up to its readIndex.'),
-  'RI-5': clients('diss. §6.4', 'A follower asks the leader for a readIndex, and answers the read itself.'),
-  'RI-6': clients('diss. §6.4.1', 'A client names the highest index it has seen. A server that is behind it waits.'),
-  'LL-1': clients('diss. §6.4.1', 'Heartbeats that a majority answers give a lease, counted from when they were sent.'),
-  'LL-2': clients('diss. §6.4.1', 'A lease needs voters that stay loyal, after a restart too, and little clock drift.'),
-  'LL-3': clients('diss. §6.4.1', 'A leader with a lease and a commit in its own term answers reads at once.'),
-  'LT-5': clients('diss. §6.4.1', 'A leader gives up its lease before it tells a successor to take over.'),
+  'CL-7': clients(
+    'Discarding old responses',
+    'diss. §6.3',
+    'The state machine discards saved responses that the client is no longer waiting for, and rejects any later duplicates of those commands.',
+  ),
+  'RI-1': clients(
+    'Commit before reading',
+    '§8, diss. §6.4',
+    'A leader does not serve reads until it has committed an entry from its current term.',
+  ),
+  'RI-2': clients(
+    'Recording readIndex',
+    'diss. §6.4',
+    'The leader records its current commitIndex as the readIndex for a read.',
+  ),
+  'RI-3': clients(
+    'Leadership confirmation',
+    '§8, diss. §6.4',
+    'The leader confirms that it is still the leader: a majority must acknowledge heartbeats that it sent after recording the readIndex.',
+  ),
+  'RI-4': clients(
+    'Apply before reading',
+    'diss. §6.4',
+    'A server responds to a read only after lastApplied has reached the readIndex.',
+  ),
+  'RI-5': clients(
+    'Follower read',
+    'diss. §6.4',
+    'A follower requests a readIndex from the leader and then serves the read from its own state machine.',
+  ),
+  'RI-6': clients(
+    'Monotonic reads',
+    'diss. §6.4.1',
+    'A client includes the highest index it has seen in each read, and the server waits until lastApplied reaches that index.',
+  ),
+  'LL-1': clients(
+    'Leader lease',
+    'diss. §6.4.1',
+    'When a majority acknowledges a round of heartbeats, the leader gets a lease that is measured from the time it sent them.',
+  ),
+  'LL-2': clients(
+    'Lease assumptions',
+    'diss. §6.4.1',
+    'A lease is safe only if clock drift is bounded and every voter observes leader stickiness, even right after a restart.',
+  ),
+  'LL-3': clients(
+    'Lease read',
+    'diss. §6.4.1',
+    'A leader that holds a lease and has committed an entry from its current term serves reads without contacting other servers.',
+  ),
+  'LT-5': clients(
+    'Lease release on transfer',
+    'diss. §6.4.1',
+    'A leader gives up its lease before it sends TimeoutNow.',
+  ),
 } as const satisfies Record<string, RuleEntry>;

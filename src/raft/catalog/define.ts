@@ -1,4 +1,6 @@
-/** What is said of a rule, and a maker for each box. */
+/** The description of a rule, and a function that defines one for each box. */
+
+/** These values are released, so they serve as keys. The page shows the titles from `narration/rules/catalog.ts`. */
 export type RuleBox =
   | 'State'
   | 'RequestVote'
@@ -10,43 +12,33 @@ export type RuleBox =
   | 'Clients and reads';
 
 export interface RuleEntry {
-  /** The box of Figure 2 that the rule stands in, or comes closest to; Figure 13; or what lies beyond both. */
+  /** The box of Figure 2 that the rule belongs to or is closest to, Figure 13, or an extension. */
   readonly box: RuleBox;
-  /** Section of the extended paper, and of the dissertation ("diss."); of one alone where the other is silent. */
+  /** A short, unique noun phrase: "Election restriction". */
+  readonly name: string;
+  /** The sections of the extended paper and of the dissertation ("diss.") that cover the rule. */
   readonly section: string;
-  /** The rule in one sentence. At most 90 characters: two lines of a narrow panel. */
+  /** The statement of the rule. */
   readonly line: string;
-  /** Where it lives when no moment of a run could report it, because the code has no other way to behave. */
+  /** Why no event reports the rule, usually because the code has no other way to behave. */
   readonly byConstruction?: string;
 }
 
-/* The worker needs the ids alone: what is marked so is left out where nobody reads it. */
-export const defineStateRule = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
-  entry('State', section, line, byConstruction);
-export const defineRequestVoteRule = /* @__NO_SIDE_EFFECTS__ */ (
-  section: string,
-  line: string,
-  byConstruction?: string,
-) => entry('RequestVote', section, line, byConstruction);
-export const defineAppendEntriesRule = /* @__NO_SIDE_EFFECTS__ */ (
-  section: string,
-  line: string,
-  byConstruction?: string,
-) => entry('AppendEntries', section, line, byConstruction);
-export const defineServerRule = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
-  entry('Rules for servers', section, line, byConstruction);
-export const snapshot = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
-  entry('InstallSnapshot', section, line, byConstruction);
-export const availability = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
-  entry('Staying available', section, line, byConstruction);
-export const defineMembershipRule = /* @__NO_SIDE_EFFECTS__ */ (
-  section: string,
-  line: string,
-  byConstruction?: string,
-) => entry('Changing the members', section, line, byConstruction);
-export const clients = /* @__NO_SIDE_EFFECTS__ */ (section: string, line: string, byConstruction?: string) =>
-  entry('Clients and reads', section, line, byConstruction);
+type RuleFields = [name: string, section: string, line: string, byConstruction?: string];
 
-function entry(box: RuleBox, section: string, line: string, byConstruction?: string): RuleEntry {
-  return byConstruction === undefined ? { box, section, line } : { box, section, line, byConstruction };
+/* The annotations let the bundler drop the text from bundles that never read it, such as the worker. */
+export const defineStateRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) => entry('State', fields);
+export const defineRequestVoteRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) => entry('RequestVote', fields);
+export const defineAppendEntriesRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) =>
+  entry('AppendEntries', fields);
+export const defineServerRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) =>
+  entry('Rules for servers', fields);
+export const snapshot = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) => entry('InstallSnapshot', fields);
+export const availability = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) => entry('Staying available', fields);
+export const defineMembershipRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) =>
+  entry('Changing the members', fields);
+export const clients = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) => entry('Clients and reads', fields);
+
+function entry(box: RuleBox, [name, section, line, byConstruction]: RuleFields): RuleEntry {
+  return byConstruction === undefined ? { box, name, section, line } : { box, name, section, line, byConstruction };
 }

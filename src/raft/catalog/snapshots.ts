@@ -3,31 +3,56 @@ import { type RuleEntry, snapshot } from './define.ts';
 
 export const SNAPSHOT_RULES = {
   'SN-1': snapshot(
+    'Log compaction',
     '§7, diss. §5.1',
-    'A server puts a snapshot in place of entries that it has applied, and of no others.',
+    'A server compacts its log by replacing entries with a snapshot. The snapshot covers only entries that the server has applied.',
   ),
   'SN-2': snapshot(
+    'Persist before compacting',
     '§7, diss. §5.1.3',
-    'Entries go only when the snapshot that stands for them is on disk.',
-    'One write puts the snapshot on disk and takes the entries off it.',
+    'A server discards log entries only after the snapshot that covers them is on stable storage.',
+    'A single atomic disk write stores the snapshot and discards the entries that it covers.',
   ),
-  'SN-3': snapshot('§7, diss. §5.1', 'A follower whose next entry the leader has dropped is sent the snapshot.'),
-  'SN-4': snapshot('§7, diss. §5.1', 'Each part of a snapshot is a sign of life, unless its term is over.'),
-  'SN-5': snapshot('§7, diss. §5.1', 'Parts are taken in order; the next is sent when the one before has arrived.'),
-  'SN-6': snapshot('diss. §5.1', 'A snapshot that ends at or before the server’s commitIndex changes nothing.'),
-  'SN-7': snapshot(
+  'SN-3': snapshot(
+    'Snapshot transfer',
     '§7, diss. §5.1',
-    'A log with the snapshot’s last entry keeps later entries and may delete the covered ones.',
+    'The leader sends InstallSnapshot when it has already compacted the next entry that a follower needs.',
   ),
-  'SN-8': snapshot('§7, diss. §5.1', 'Any other log goes, and the snapshot takes its place.'),
+  'SN-4': snapshot(
+    'InstallSnapshot term check',
+    '§7, diss. §5.1',
+    'A follower rejects InstallSnapshot from an earlier term. Otherwise, each chunk resets the follower’s election timer.',
+  ),
+  'SN-5': snapshot(
+    'Snapshot chunks',
+    '§7, diss. §5.1',
+    'A follower accepts snapshot chunks in order, and the leader sends the next chunk after the previous one is acknowledged.',
+  ),
+  'SN-6': snapshot(
+    'Stale snapshot',
+    'diss. §5.1',
+    'A follower ignores a snapshot whose lastIncludedIndex is at or below its own commitIndex.',
+  ),
+  'SN-7': snapshot(
+    'Log suffix retention',
+    '§7, diss. §5.1',
+    'If a follower’s log contains the last entry that a snapshot covers, the follower keeps the entries after it and may discard the covered ones.',
+  ),
+  'SN-8': snapshot(
+    'Snapshot installation',
+    '§7, diss. §5.1',
+    'If a follower’s log does not contain the last entry that a snapshot covers, the follower discards its entire log and loads the snapshot.',
+  ),
   'SN-9': snapshot(
+    'Consistency check after compaction',
     'diss. §5.1.3',
-    'What a snapshot covers matches whatever a leader sends.',
-    'The consistency check takes it so, and is reported as AE-2.',
+    'In the consistency check, a follower treats the entries covered by its snapshot as matching the leader’s log.',
+    'This case is reported under Consistency check (AE-2).',
   ),
   'SN-10': snapshot(
+    'Independent compaction',
     '§7, diss. §5.1',
-    'A leader may drop entries that a follower still lacks.',
-    'Nobody asks about followers when a server takes a snapshot.',
+    'A leader may compact entries that a follower has not received yet.',
+    'A server does not check any follower’s progress before it takes a snapshot.',
   ),
 } as const satisfies Record<string, RuleEntry>;
