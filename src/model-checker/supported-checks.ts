@@ -38,7 +38,7 @@ export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, Condit
 /** Those that speak of a state. The others count events, or follow clients. */
 export const SUPPORTED_EXPECTATIONS: readonly string[] = [
   ...(['log', 'leader', 'leaders', 'role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const),
-  ...(['lastIncludedIndex', 'nextIndex', 'matchIndex', 'members', 'learners', 'goesBy', 'committed'] as const),
+  ...(['lastIncludedIndex', 'nextIndex', 'matchIndex', 'members', 'learners', 'configuration', 'committed'] as const),
   ...(['store', 'holds', 'breaks'] as const),
 ] satisfies readonly ExpectationName[];
 

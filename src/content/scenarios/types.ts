@@ -15,16 +15,16 @@ export interface LibraryScenario {
 
 /** In teaching order. */
 export const SCENARIO_GROUPS = [
-  { id: 'basics', title: 'First steps' },
-  { id: 'elections', title: 'Elections' },
-  { id: 'logs', title: 'Logs' },
-  { id: 'commit', title: 'Commit and safety' },
+  { id: 'basics', title: 'Introduction to Raft' },
+  { id: 'elections', title: 'Leader election' },
+  { id: 'logs', title: 'Log replication and repair' },
+  { id: 'commit', title: 'Commitment and safety' },
   { id: 'faults', title: 'Faults' },
-  { id: 'availability', title: 'Staying available' },
-  { id: 'snapshots', title: 'Snapshots' },
-  { id: 'membership', title: 'Changing the members' },
+  { id: 'availability', title: 'Availability' },
+  { id: 'snapshots', title: 'Snapshots and log compaction' },
+  { id: 'membership', title: 'Membership changes' },
   { id: 'reads', title: 'Reads' },
-  { id: 'retries', title: 'Retries and sessions' },
+  { id: 'retries', title: 'Retries and client sessions' },
   { id: 'leases', title: 'Leases and clocks' },
 ] as const;
 export type ScenarioGroupId = (typeof SCENARIO_GROUPS)[number]['id'];

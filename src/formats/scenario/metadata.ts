@@ -3,7 +3,7 @@ export interface ScenarioMetadata {
   readonly title: string;
   /** What whoever goes through it will have seen. */
   readonly goal: string;
-  /** What many believe instead, continuing "Many think ..."; '' where it attacks none. */
+  /** A false belief that the scenario disproves; '' if there is none. */
   readonly misconception: string;
   /** Why that is wrong, and what is true. */
   readonly correction: string;

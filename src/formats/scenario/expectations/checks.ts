@@ -12,11 +12,13 @@ const names = (id: string, description: string) =>
 
 export const holds = defineExpectation({
   id: 'holds',
-  schema: names('holds', 'Safety properties and early checks that have held all along.'),
+  schema: names('holds', 'Safety properties and stricter checks that must not have been violated so far.'),
   check: (history, wanted) =>
     wanted
       .map((check) => firstOf(history, check))
-      .flatMap((broken) => (broken ? [violationSentence(broken)] : []))
+      .flatMap((broken) =>
+        broken ? [`${checkOf(broken.check).label}: expected no violation, got one. ${violationSentence(broken)}`] : [],
+      )
       .join(' '),
 });
 
@@ -24,14 +26,14 @@ export const breaks = defineExpectation({
   id: 'breaks',
   schema: names(
     'breaks',
-    'Safety properties and early checks that are broken by now. In a list that names neither commitRule nor applyOrder, stateMachineSafety also covers those two.',
+    'Safety properties and stricter checks that must have been violated by this point. If the list contains neither commitRule nor applyOrder, stateMachineSafety also covers those two.',
   ),
   check: ({ world }, wanted) => {
     const isExact = wanted.some(isEarlyCheck);
     const failed = toArray(world.violations).map(({ check }) => check);
     return wanted
       .filter((named) => !failed.some((check) => (isExact ? check === named : isCoveredBy(check, named))))
-      .map((named) => `${checkOf(named).label} should be broken by now, and holds.`)
+      .map((named) => `${checkOf(named).label}: expected a violation, got none.`)
       .join(' ');
   },
 });

@@ -14,28 +14,28 @@ export const clients = defineExpectation({
   id: 'clients',
   schema: v.pipe(
     listSchema('“clients”', keywordSchema('An outcome', OUTCOMES), MAX_COUNT),
-    v.description('What clients know of their writes and reads, in the order in which they were made.'),
+    v.description('The outcome of each client operation, in the order that the operations were submitted.'),
   ),
   check: ({ world }, wanted) =>
-    describeMismatch('What clients know', list(wanted), list(operationsOf(world).map(({ outcome }) => outcome))),
+    describeMismatch('Client outcomes', list(wanted), list(operationsOf(world).map(({ outcome }) => outcome))),
 });
 
-export const answer = defineExpectation({
-  id: 'answer',
+export const response = defineExpectation({
+  id: 'response',
   schema: v.pipe(
     recordSchema(
-      '“answer”',
-      clientSchema('Each name in “answer”'),
-      v.nullable(textSchema('An answer')),
+      '“response”',
+      clientSchema('Each key in “response”'),
+      v.nullable(textSchema('A response')),
       '{ "C1": "2" }',
     ),
-    v.description('What each client was told for its last operation; null for a read of a key without a value.'),
+    v.description('The result of each client’s last operation. Use null for a read of a key that has no value.'),
   ),
   check: ({ world }, wanted) =>
     Object.entries(wanted)
       .map(([name, value]) => {
         const last = operationsOf(world).findLast((operation) => operation.client === clientId(name));
-        return describeMismatch(`The answer to ${name}`, valueText(value), answerText(last));
+        return describeMismatch(`Response to ${name}`, valueText(value), responseText(last));
       })
       .filter((sentence) => sentence !== '')
       .join(' '),
@@ -43,10 +43,13 @@ export const answer = defineExpectation({
 
 export const waiting = defineExpectation({
   id: 'waiting',
-  schema: v.pipe(clientListSchema('“waiting”'), v.description('These clients, and no others, wait for an answer.')),
+  schema: v.pipe(
+    clientListSchema('“waiting”'),
+    v.description('The complete list of clients that are waiting for a response.'),
+  ),
   check: ({ world }, wanted) =>
     describeMismatch(
-      'Who waits',
+      'Waiting clients',
       namesText(wanted.map(clientId)),
       namesText(world.clients.open.map((one) => one.client)),
     ),
@@ -56,22 +59,22 @@ export const waiting = defineExpectation({
 const operationsOf = ({ clients: { closed, open } }: World): SimOperation[] =>
   [...toArray(closed), ...open].sort((a, b) => a.id - b.id);
 
-const NO_ANSWER: Readonly<Record<Exclude<OperationOutcome, 'done'>, string>> = {
-  pending: 'missing: it still waits',
-  unknown: 'missing: the outcome is unknown',
-  gaveUp: 'missing: it has given up',
+const NO_RESPONSE: Readonly<Record<Exclude<OperationOutcome, 'done'>, string>> = {
+  pending: 'no response (the client is still waiting)',
+  unknown: 'no response (the outcome is unknown)',
+  gaveUp: 'no response (the client gave up)',
 };
 
-function answerText(operation: SimOperation | undefined): string {
-  if (operation === undefined) return 'missing: it has asked nothing';
+function responseText(operation: SimOperation | undefined): string {
+  if (operation === undefined) return 'no response (the client has sent no request)';
   const { outcome, remark, result } = operation;
-  return outcome === 'done' ? valueText(remark === 'noValue' ? null : result) : NO_ANSWER[outcome];
+  return outcome === 'done' ? valueText(remark === 'noValue' ? null : result) : NO_RESPONSE[outcome];
 }
 
 const valueText = (value: string | null): string => (value === null ? 'no value' : `“${value}”`);
-const list = (outcomes: readonly string[]): string => outcomes.join(', ') || 'nothing';
+const list = (outcomes: readonly string[]): string => outcomes.join(', ') || 'none';
 const namesText = (ids: readonly number[]): string =>
   [...new Set(ids)]
     .sort((a, b) => a - b)
     .map(clientName)
-    .join(' ') || 'nobody';
+    .join(' ') || 'none';

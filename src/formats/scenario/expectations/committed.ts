@@ -7,13 +7,16 @@ import { describeMismatch, quoted } from './helpers.ts';
 /** Whether or not anybody knows. An entry that a broken rule made somebody take for committed is not. */
 export const committed = defineExpectation({
   id: 'committed',
-  schema: v.pipe(logSchema('What is committed'), v.description('The terms of all committed entries, known or not.')),
+  schema: v.pipe(
+    logSchema('“committed”'),
+    v.description('The terms of all committed entries, whether or not any server knows that they are committed.'),
+  ),
   check({ world: { ghost } }, wanted) {
     const rows = ghost === null ? [] : toArray(ghost.ledger);
     const claimed = rows.findIndex((row) => row.claimed);
     const really = claimed < 0 ? rows : rows.slice(0, claimed);
     return describeMismatch(
-      'What is committed',
+      'Terms of the committed entries',
       quoted(wanted),
       quoted(really.map(({ entry }) => entry.term).join(' ')),
     );

@@ -12,22 +12,30 @@ function number<const Id extends string>(id: Id, description: string, of: (node:
     schema: perServerSchema(id, description, integerSchema(id, 0, HIGHEST)),
     check: (history, wanted) =>
       checkEachServer(history, wanted, (node, expected, name) =>
-        describeMismatch(`${id} of ${name}`, expected, of(node)),
+        describeMismatch(`${name}’s ${id}`, expected, of(node)),
       ),
   });
 }
 
-export const currentTerm = number('currentTerm', 'The term of each server.', ({ server }) => {
+export const currentTerm = number('currentTerm', 'The currentTerm of each server.', ({ server }) => {
   return server.persistent.currentTerm;
 });
-export const commitIndex = number('commitIndex', 'What each server knows to be committed.', ({ server }) => {
-  return server.volatile.commitIndex;
-});
-export const lastApplied = number('lastApplied', 'How far each server has applied its log.', ({ server }) => {
-  return server.volatile.lastApplied;
-});
+export const commitIndex = number(
+  'commitIndex',
+  'The highest index that each server knows to be committed.',
+  ({ server }) => {
+    return server.volatile.commitIndex;
+  },
+);
+export const lastApplied = number(
+  'lastApplied',
+  'The highest index that each server has applied to its state machine.',
+  ({ server }) => {
+    return server.volatile.lastApplied;
+  },
+);
 export const lastIncludedIndex = number(
   'lastIncludedIndex',
-  'The last entry that the snapshot of each server stands for; 0 where it has none.',
+  'The index of the last entry in each server’s snapshot, or 0 if the server has no snapshot.',
   (node) => serverLog(node).base.index,
 );

@@ -3,12 +3,16 @@ import { toArray, type World } from '../../../sim/index.ts';
 import { applyEntry, clientCommandText, EMPTY_STATE_MACHINE } from '../../../sim/state/state-machine.ts';
 import { MAX_NUMBER, lenientSchema, recordSchema, integerSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
+import { describeMismatch } from './helpers.ts';
 
 /** A write as a log shows it. Blanks around its sign do not count. */
 const write = lenientSchema(
   v.pipe(
     v.string(),
-    v.regex(/^(\S+=.*|\S+\+1|del \S+)$/, ({ input }) => `A write is "x=1", "x+1" or "del x", not “${input}”.`),
+    v.regex(
+      /^(\S+=.*|\S+\+1|del \S+)$/,
+      ({ input }) => `A write must look like "x=1", "x+1" or "del x", not “${input}”.`,
+    ),
   ),
   (value) => tidy(String(value)),
 );
@@ -17,17 +21,17 @@ const tidy = (text: string): string => text.trim().replace(/ ?([=+]) ?/, '$1');
 export const executed = defineExpectation({
   id: 'executed',
   schema: v.pipe(
-    recordSchema('“executed”', write, integerSchema('How often', 0, MAX_NUMBER), '{ "x+1": 1 }'),
-    v.description('How often the committed entries execute each of these writes, whichever client has sent it.'),
+    recordSchema('“executed”', write, integerSchema('The number of executions', 0, MAX_NUMBER), '{ "x+1": 1 }'),
+    v.description(
+      'The number of times that the committed entries execute each write, regardless of which client sent it.',
+    ),
   ),
   check({ world }, wanted) {
     const all = executedCommands(world);
     return Object.entries(wanted)
       .flatMap(([text, expected]) => {
         const actual = all.filter((one) => one === text).length;
-        return actual === expected
-          ? []
-          : `${text} should be executed ${times(expected)}, and is executed ${times(actual)}.`;
+        return describeMismatch(`Executions of ${text}`, expected, actual) || [];
       })
       .join(' ');
   },
@@ -44,5 +48,3 @@ function executedCommands({ ghost }: World): string[] {
   }
   return texts;
 }
-
-const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);

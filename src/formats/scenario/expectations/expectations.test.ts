@@ -1,6 +1,7 @@
 /** What can be expected: each kind holds where it is so, and says what is where it is not. */
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
+import { RULES } from '../../../raft/catalog/index.ts';
 import { MANUAL_CLUSTER, play, problemsOf } from '../testing/scenarios.ts';
 import { EXPECTATIONS, type ExpectationName } from './index.ts';
 
@@ -15,37 +16,37 @@ const after = (expected: object) => problemsOf(play(MANUAL_CLUSTER, STEPS, expec
 const atTheEnd = (problem: string) => [`At the end: ${problem}`];
 
 const CASES: Record<ExpectationName, readonly [is: unknown, isNot: unknown, problem: string]> = {
-  log: [{ S1: '1 1', S3: '' }, { S2: '1 1' }, 'The log of S2 should be “1 1”, and is “1”.'],
-  leader: ['S1', null, 'The leader should be nobody, and is S1.'],
-  leaders: [{ 1: 'S1', 2: null }, { 1: null }, 'The leader of term 1 should be nobody, and is S1.'],
-  role: [{ S1: 'leader', S2: 'follower' }, { S2: 'candidate' }, 'The role of S2 should be candidate, and is follower.'],
-  currentTerm: [{ S1: 1, S3: 0 }, { S3: 1 }, 'currentTerm of S3 should be 1, and is 0.'],
-  votedFor: [{ S2: 'S1', S3: null }, { S2: null }, 'votedFor of S2 should be nobody, and is S1.'],
-  commitIndex: [{ S1: 1, S2: 0 }, { S2: 1 }, 'commitIndex of S2 should be 1, and is 0.'],
-  lastApplied: [{ S1: 1 }, { S1: 2 }, 'lastApplied of S1 should be 2, and is 1.'],
-  lastIncludedIndex: [{ S1: 0 }, { S1: 1 }, 'lastIncludedIndex of S1 should be 1, and is 0.'],
-  nextIndex: [{ S1: { S2: 2, S3: 1 } }, { S1: { S3: 2 } }, 'nextIndex of S1 for S3 should be 2, and is 1.'],
-  matchIndex: [{ S1: { S2: 1 } }, { S2: { S1: 1 } }, 'S2 should lead, and it is a follower.'],
-  members: ['S1-S3', 'S1 S2', 'The members should be S1 S2, and are S1 S2 S3.'],
-  learners: [[], 'S4', 'The learners should be S4, and are nobody.'],
-  goesBy: [
+  log: [{ S1: '1 1', S3: '' }, { S2: '1 1' }, 'S2’s log: expected “1 1”, got “1”.'],
+  leader: ['S1', null, 'Leader: expected none, got S1.'],
+  leaders: [{ 1: 'S1', 2: null }, { 1: null }, 'Leader of term 1: expected none, got S1.'],
+  role: [{ S1: 'leader', S2: 'follower' }, { S2: 'candidate' }, 'S2’s role: expected candidate, got follower.'],
+  currentTerm: [{ S1: 1, S3: 0 }, { S3: 1 }, 'S3’s currentTerm: expected 1, got 0.'],
+  votedFor: [{ S2: 'S1', S3: null }, { S2: null }, 'S2’s votedFor: expected none, got S1.'],
+  commitIndex: [{ S1: 1, S2: 0 }, { S2: 1 }, 'S2’s commitIndex: expected 1, got 0.'],
+  lastApplied: [{ S1: 1 }, { S1: 2 }, 'S1’s lastApplied: expected 2, got 1.'],
+  lastIncludedIndex: [{ S1: 0 }, { S1: 1 }, 'S1’s lastIncludedIndex: expected 1, got 0.'],
+  nextIndex: [{ S1: { S2: 2, S3: 1 } }, { S1: { S3: 2 } }, 'S1’s nextIndex for S3: expected 2, got 1.'],
+  matchIndex: [{ S1: { S2: 1 } }, { S2: { S1: 1 } }, 'S2’s role: expected leader, got follower.'],
+  members: ['S1-S3', 'S1 S2', 'Voting members: expected S1 S2, got S1 S2 S3.'],
+  learners: [[], 'S4', 'Learners: expected S4, got none.'],
+  configuration: [
     { S1: 'S1 S2 S3', S3: ['S3', 1, 's2'] },
     { S2: '{S1,S2}->{S3}' },
-    'Who decides in the eyes of S2 should be S1 S2 -> S3, and is S1 S2 S3.',
+    'S2’s configuration: expected S1 S2 -> S3, got S1 S2 S3.',
   ],
-  committed: ['1', '1 1', 'What is committed should be “1 1”, and is “1”.'],
-  store: [{ S1: { x: '1' }, S2: {} }, { S1: { x: '1', y: '2' } }, 'The store of S1 should be x=1, y=2, and is x=1.'],
-  clients: [['pending', 'pending'], ['done'], 'What clients know should be done, and is pending, pending.'],
-  answer: [{}, { C1: '2' }, 'The answer to C1 should be “2”, and is missing: it still waits.'],
-  waiting: ['c1', [], 'Who waits should be nobody, and is C1.'],
-  executed: [{ 'x = 1': 1, 'y=2': 0 }, { 'x=1': 2 }, 'x=1 should be executed 2 times, and is executed once.'],
-  linearizable: [true, false, 'The history should not be linearizable, and it is.'],
-  fires: [['EL-3', 'CM-1'], ['AE-3'], 'AE-3 should have acted by now, and has not.'],
-  refuses: [['EL-3', 'CM-1'], ['RV-3'], 'RV-3 should have refused by now, and has not.'],
-  mismatches: [{ S2: 0, S3: 0 }, { S2: 1 }, 'Entries that S2 refused should be 1, and is 0.'],
+  committed: ['1', '1 1', 'Terms of the committed entries: expected “1 1”, got “1”.'],
+  store: [{ S1: { x: '1' }, S2: {} }, { S1: { x: '1', y: '2' } }, 'S1’s key-value store: expected x=1, y=2, got x=1.'],
+  clients: [['pending', 'pending'], ['done'], 'Client outcomes: expected done, got pending, pending.'],
+  response: [{}, { C1: '2' }, 'Response to C1: expected “2”, got no response (the client is still waiting).'],
+  waiting: ['c1', [], 'Waiting clients: expected none, got C1.'],
+  executed: [{ 'x = 1': 1, 'y=2': 0 }, { 'x=1': 2 }, 'Executions of x=1: expected 2, got 1.'],
+  linearizable: [true, false, 'Client history: expected not linearizable, got linearizable.'],
+  fires: [['EL-3', 'CM-1'], ['AE-3'], `${RULES['AE-3'].name} (AE-3): expected at least one firing, got none.`],
+  rejects: [['EL-3', 'CM-1'], ['RV-3'], 'Election restriction (RV-3): expected at least one rejection, got none.'],
+  mismatches: [{ S2: 0, S3: 0 }, { S2: 1 }, 'Failed consistency checks at S2: expected 1, got 0.'],
   // What is broken is told by the check's own sentence: see below.
   holds: [['logMatching'], null, ''],
-  breaks: [[], ['logMatching'], 'Log matching should be broken by now, and holds.'],
+  breaks: [[], ['logMatching'], 'Log Matching: expected a violation, got none.'],
 };
 
 describe.each(EXPECTATIONS)('$id', ({ id, schema }) => {
@@ -81,9 +82,9 @@ test('holds: what was broken is told in its own words', () => {
 
 test('every server that differs is told by itself, and one that does not exist', () => {
   expect(after({ currentTerm: { S1: 2, S2: 1, S3: 5, S9: 0 } })).toEqual([
-    ...atTheEnd('currentTerm of S1 should be 2, and is 1.'),
-    ...atTheEnd('currentTerm of S3 should be 5, and is 0.'),
-    ...atTheEnd('There is no S9: the last server is S3.'),
+    ...atTheEnd('S1’s currentTerm: expected 2, got 1.'),
+    ...atTheEnd('S3’s currentTerm: expected 5, got 0.'),
+    ...atTheEnd('There is no S9: the highest server id is S3.'),
   ]);
 });
 

@@ -19,15 +19,15 @@ export function checkEachServer<Value>(
   const said = Object.entries(wanted).map(([name, value]) => {
     const node = world.nodes[serverId(name) - 1];
     return node === undefined
-      ? `There is no ${name}: the last server is S${world.nodes.length}.`
+      ? `There is no ${name}: the highest server id is S${world.nodes.length}.`
       : judge(node, value, name);
   });
   return said.filter((sentence) => sentence !== '').join(' ');
 }
 
-/** '' where both are the same. */
-export function describeMismatch(what: string, expected: string | number, actual: string | number, is = 'is'): string {
-  return expected === actual ? '' : `${what} should be ${expected}, and ${is} ${actual}.`;
+/** "S1’s commitIndex: expected 3, got 2." Returns '' if the two values are the same. */
+export function describeMismatch(what: string, expected: string | number, actual: string | number): string {
+  return expected === actual ? '' : `${what}: expected ${expected}, got ${actual}.`;
 }
 
 /** What its disk holds is all that is left of a server that is down. */
@@ -41,10 +41,10 @@ export const logTermsText = ({ entries, length }: Log): string =>
     .map(({ term }) => term)
     .join(' ');
 
-export const quoted = (terms: string): string => (terms === '' ? 'empty' : `“${terms}”`);
-export const serverOrNobody = (server: number): string => (server === 0 ? 'nobody' : `S${server}`);
+export const quoted = (terms: string): string => (terms === '' ? 'no entries' : `“${terms}”`);
+export const serverOrNone = (server: number): string => (server === 0 ? 'none' : `S${server}`);
 
-export const serverListText = (ids: readonly ServerId[]): string => ids.map(serverOrNobody).join(' ') || 'nobody';
+export const serverListText = (ids: readonly ServerId[]): string => ids.map(serverOrNone).join(' ') || 'none';
 /** As files write it. */
 export const configurationText = ({ voters, outgoing }: Pick<Configuration, 'voters' | 'outgoing'>): string =>
   (outgoing.length === 0 ? [voters] : [outgoing, voters]).map(serverListText).join(' -> ');

@@ -1,6 +1,6 @@
 /** All kinds of expectation, in the order in which the README explains them. */
 import { breaks, holds } from './checks.ts';
-import { answer, clients, waiting } from './clients.ts';
+import { clients, response, waiting } from './clients.ts';
 import { committed } from './committed.ts';
 import type { AnyExpectation } from './define.ts';
 import { executed } from './executed.ts';
@@ -14,7 +14,7 @@ import { learners, members } from './members.ts';
 import { mismatches } from './mismatches.ts';
 import { commitIndex, currentTerm, lastApplied, lastIncludedIndex } from './counters.ts';
 import { role } from './role.ts';
-import { fires, refuses } from './rules.ts';
+import { fires, rejects } from './rules.ts';
 import { store } from './store.ts';
 import { votedFor } from './voted-for.ts';
 
@@ -36,12 +36,12 @@ export const EXPECTATIONS = [
   committed,
   store,
   clients,
-  answer,
+  response,
   waiting,
   executed,
   linearizable,
   fires,
-  refuses,
+  rejects,
   mismatches,
   holds,
   breaks,

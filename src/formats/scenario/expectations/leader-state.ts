@@ -9,17 +9,24 @@ const HIGHEST = 1_000_000_000;
 function slots<const Id extends 'nextIndex' | 'matchIndex'>(id: Id, description: string) {
   return defineExpectation({
     id,
-    schema: perServerSchema(id, description, perServerSchema(id, 'By server.', integerSchema(id, 0, HIGHEST))),
+    schema: perServerSchema(
+      id,
+      description,
+      perServerSchema(id, 'The value for each follower.', integerSchema(id, 0, HIGHEST)),
+    ),
     check: (history, wanted) =>
       checkEachServer(history, wanted, ({ server }, of, leader) => {
         const { role } = server.volatile;
-        if (role.name !== 'leader') return `${leader} should lead, and it is a ${role.name}.`;
+        if (role.name !== 'leader') return describeMismatch(`${leader}’s role`, 'leader', role.name);
         return checkEachServer(history, of, ({ id: follower }, expected, name) =>
-          describeMismatch(`${id} of ${leader} for ${name}`, expected, (role as Leader)[id][follower]!),
+          describeMismatch(`${leader}’s ${id} for ${name}`, expected, (role as Leader)[id][follower]!),
         );
       }),
   });
 }
 
-export const nextIndex = slots('nextIndex', 'By leader: the index it sends each server next.');
-export const matchIndex = slots('matchIndex', 'By leader: the index up to which each server has its log.');
+export const nextIndex = slots('nextIndex', 'For each leader, the index of the next entry to send to each follower.');
+export const matchIndex = slots(
+  'matchIndex',
+  'For each leader, the highest index known to be replicated on each follower.',
+);

@@ -1,17 +1,20 @@
 import * as v from 'valibot';
 import { serverSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
-import { describeMismatch, serverOrNobody } from './helpers.ts';
+import { describeMismatch, serverOrNone } from './helpers.ts';
 
 /** Of several leaders the one of the highest term is meant. */
 export const leader = defineExpectation({
   id: 'leader',
-  schema: v.pipe(v.nullable(serverSchema('The leader')), v.description('Who leads; null for nobody.')),
+  schema: v.pipe(
+    v.nullable(serverSchema('The leader')),
+    v.description('The current leader, or null if there is none.'),
+  ),
   check({ world }, wanted) {
     const leaders = world.nodes.filter(({ status, server }) => {
       return status === 'up' && server.volatile.role.name === 'leader';
     });
     leaders.sort((a, b) => b.server.persistent.currentTerm - a.server.persistent.currentTerm);
-    return describeMismatch('The leader', wanted ?? 'nobody', serverOrNobody(leaders[0]?.id ?? 0));
+    return describeMismatch('Leader', wanted ?? 'none', serverOrNone(leaders[0]?.id ?? 0));
   },
 });

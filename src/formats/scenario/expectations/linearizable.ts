@@ -9,15 +9,16 @@ export const linearizable = defineExpectation({
   id: 'linearizable',
   schema: v.pipe(
     booleanSchema('“linearizable”'),
-    v.description('Whether one order of the operations explains all that clients have been told so far.'),
+    v.description('Whether the history of client operations so far is linearizable.'),
   ),
   check({ world }, wanted) {
     const { operations, recorded } = clientHistory(world);
     const verdict = checkHistory(recorded);
     if (verdict.kind === 'undecided') return 'The check could not decide whether the history is linearizable.';
-    if (verdict.kind === 'linearizable') return wanted ? '' : 'The history should not be linearizable, and it is.';
+    if (verdict.kind === 'linearizable')
+      return wanted ? '' : 'Client history: expected not linearizable, got linearizable.';
     if (!wanted) return '';
     const { client, command, returnedAt } = operations[verdict.conflict.operations.at(-1)!]!;
-    return `The history should be linearizable, and no order explains the answer to C${client}’s “${clientCommandText(command)}” at ${returnedAt / 1000} ms.`;
+    return `Client history: expected linearizable, got not linearizable. No ordering of the operations explains the response to C${client}’s “${clientCommandText(command)}” at ${returnedAt / 1000} ms.`;
   },
 });

@@ -6,14 +6,14 @@ export const log = defineExpectation({
   id: 'log',
   schema: perServerSchema(
     'log',
-    'The terms of each log from index 1 on; where a snapshot stands for its beginning, of what follows that.',
+    'The terms of the entries in each server’s log, starting at index 1 or just after the server’s snapshot.',
     logSchema('A log'),
   ),
   check: (history, wanted) =>
     checkEachServer(history, wanted, (node, expected, name) => {
       const held = serverLog(node);
       const { index } = held.base;
-      const what = index === 0 ? `The log of ${name}` : `The log of ${name} after entry ${index}`;
+      const what = index === 0 ? `${name}’s log` : `${name}’s log after index ${index}`;
       return describeMismatch(what, quoted(expected), quoted(logTermsText(held)));
     }),
 });

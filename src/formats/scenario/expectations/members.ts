@@ -9,22 +9,17 @@ export const members = defineExpectation({
   id: 'members',
   schema: v.pipe(
     configurationSchema('“members”'),
-    v.description('The voters of the cluster; "S1 S2 S3 -> S3 S4 S5" while old and new ones must both agree.'),
+    v.description('The voting members of the cluster. Write a joint configuration as "S1 S2 S3 -> S3 S4 S5".'),
   ),
   check: ({ world }, wanted) =>
-    describeMismatch('The members', wanted || 'nobody', configurationText(currentConfiguration(world)), 'are'),
+    describeMismatch('Voting members', wanted || 'none', configurationText(currentConfiguration(world))),
 });
 
 export const learners = defineExpectation({
   id: 'learners',
-  schema: v.pipe(serverListSchema('“learners”'), v.description('Members that have no vote yet.')),
+  schema: v.pipe(serverListSchema('“learners”'), v.description('The learners (non-voting members) of the cluster.')),
   check({ world }, wanted) {
     const ids = wanted.map((name) => Number(name.slice(1))).sort((a, b) => a - b);
-    return describeMismatch(
-      'The learners',
-      serverListText(ids),
-      serverListText(currentConfiguration(world).learners),
-      'are',
-    );
+    return describeMismatch('Learners', serverListText(ids), serverListText(currentConfiguration(world).learners));
   },
 });

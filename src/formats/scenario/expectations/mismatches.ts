@@ -10,18 +10,18 @@ export const mismatches = defineExpectation({
   id: 'mismatches',
   schema: perServerSchema(
     'mismatches',
-    'How often each server has refused entries that its log did not fit.',
-    integerSchema('A number', 0, MAX_COUNT),
+    'The number of AppendEntries requests that each server has rejected because the consistency check failed.',
+    integerSchema('The number of mismatches', 0, MAX_COUNT),
   ),
   check(history, wanted) {
-    const refusals = new Map<number, number>();
+    const rejections = new Map<number, number>();
     for (const { server, fired, id } of eventsFrom(history, 0)) {
       if (id >= history.world.events) break;
       if (!fired.some(isLogMismatch)) continue;
-      refusals.set(server, (refusals.get(server) ?? 0) + 1);
+      rejections.set(server, (rejections.get(server) ?? 0) + 1);
     }
     return checkEachServer(history, wanted, ({ id }, expected, name) =>
-      describeMismatch(`Entries that ${name} refused`, expected, refusals.get(id) ?? 0),
+      describeMismatch(`Failed consistency checks at ${name}`, expected, rejections.get(id) ?? 0),
     );
   },
 });

@@ -6,9 +6,9 @@ const ROLES = ['follower', 'preCandidate', 'candidate', 'leader', 'down'] as con
 
 export const role = defineExpectation({
   id: 'role',
-  schema: perServerSchema('role', 'What each server is now.', keywordSchema('A role', ROLES)),
+  schema: perServerSchema('role', 'The current role of each server.', keywordSchema('A role', ROLES)),
   check: (history, wanted) =>
     checkEachServer(history, wanted, ({ status, server }, expected, name) =>
-      describeMismatch(`The role of ${name}`, expected, status === 'down' ? 'down' : server.volatile.role.name),
+      describeMismatch(`${name}’s role`, expected, status === 'down' ? 'down' : server.volatile.role.name),
     ),
 });

@@ -7,6 +7,7 @@ import { listSchema, keywordSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
 
 const RULE_IDS = Object.keys(RULES) as readonly RuleId[];
+const COUNTED = { acted: 'firing', refused: 'rejection' } as const;
 
 function rules<const Id extends string>(id: Id, verdict: keyof RuleCount & ('acted' | 'refused'), description: string) {
   return defineExpectation({
@@ -18,10 +19,16 @@ function rules<const Id extends string>(id: Id, verdict: keyof RuleCount & ('act
     check(history, wanted) {
       const counts = countRuleFirings(history);
       const missing = wanted.filter((rule) => !counts.some((count) => count.rule === rule && count[verdict] > 0));
-      return missing.map((rule) => `${rule} should have ${verdict} by now, and has not.`).join(' ');
+      return missing
+        .map((rule) => `${RULES[rule].name} (${rule}): expected at least one ${COUNTED[verdict]}, got none.`)
+        .join(' ');
     },
   });
 }
 
-export const fires = rules('fires', 'acted', 'Rules that have acted by now.');
-export const refuses = rules('refuses', 'refused', 'Rules that have refused something by now.');
+export const fires = rules('fires', 'acted', 'Rules that must have fired by this point.');
+export const rejects = rules(
+  'rejects',
+  'refused',
+  'Rules that must have rejected a request or blocked an action by this point.',
+);

@@ -3,19 +3,19 @@ import { configurationSchema } from '../values/servers.ts';
 import { defineExpectation } from './define.ts';
 import { perServerSchema, describeMismatch, configurationText, checkEachServer } from './helpers.ts';
 
-/** Servers may differ in it: that is what makes a change of the members hard. */
+/** Servers can use different configurations at the same time, which is what makes membership changes hard. */
 export const serverConfiguration = defineExpectation({
-  id: 'goesBy',
+  id: 'configuration',
   schema: perServerSchema(
-    'goesBy',
-    'Who the voters are in the eyes of each server.',
-    configurationSchema('The members'),
+    'configuration',
+    'The voters in the configuration that each server currently uses.',
+    configurationSchema('A configuration'),
   ),
   check: (history, wanted) =>
     checkEachServer(history, wanted, ({ server }, expected, name) =>
       describeMismatch(
-        `Who decides in the eyes of ${name}`,
-        expected || 'nobody',
+        `${name}’s configuration`,
+        expected || 'none',
         configurationText(configurationOf(server, history.world.options)),
       ),
     ),

@@ -7,15 +7,19 @@ export const store = defineExpectation({
   id: 'store',
   schema: perServerSchema(
     'store',
-    'All that the key-value store of each server holds.',
-    recordSchema('A store', v.string(), textSchema('A value')),
+    'The complete contents of each server’s key-value store.',
+    recordSchema('A key-value store', v.string(), textSchema('A value')),
   ),
   check: (history, wanted) =>
     checkEachServer(history, wanted, ({ machine: { keys, values } }, expected, name) => {
       const pairs = Object.entries(expected).sort(([a], [b]) => (a < b ? -1 : 1));
-      return describeMismatch(`The store of ${name}`, written(pairs), written(keys.map((key, i) => [key, values[i]!])));
+      return describeMismatch(
+        `${name}’s key-value store`,
+        written(pairs),
+        written(keys.map((key, i) => [key, values[i]!])),
+      );
     }),
 });
 
 const written = (pairs: readonly (readonly [string, string])[]): string =>
-  pairs.length === 0 ? 'empty' : pairs.map(([key, value]) => `${key}=${value}`).join(', ');
+  pairs.length === 0 ? 'no keys' : pairs.map(([key, value]) => `${key}=${value}`).join(', ');

@@ -1,17 +1,17 @@
 import * as v from 'valibot';
 import { serverSchema } from '../values/schemas.ts';
 import { defineExpectation } from './define.ts';
-import { perServerSchema, describeMismatch, serverOrNobody, checkEachServer } from './helpers.ts';
+import { perServerSchema, describeMismatch, serverOrNone, checkEachServer } from './helpers.ts';
 
 export const votedFor = defineExpectation({
   id: 'votedFor',
   schema: perServerSchema(
     'votedFor',
-    'Whom each server has voted for in its term; null for nobody.',
+    'The candidate that each server voted for in its current term, or null if it has not voted.',
     v.nullable(serverSchema('votedFor')),
   ),
   check: (history, wanted) =>
     checkEachServer(history, wanted, (node, expected, name) =>
-      describeMismatch(`votedFor of ${name}`, expected ?? 'nobody', serverOrNobody(node.server.persistent.votedFor)),
+      describeMismatch(`${name}’s votedFor`, expected ?? 'none', serverOrNone(node.server.persistent.votedFor)),
     ),
 });

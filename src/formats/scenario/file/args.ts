@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { MAX_SERVER_ID } from '../../../sim/commands/params.ts';
 import { findSetting, FIRST_CLIENT, type Micros, SETTINGS } from '../../../sim/index.ts';
+import { standardName, withStandardKeys } from '../../former-names.ts';
 import type { VerbParam } from '../verbs/define.ts';
 import type { StepActionArgs, StepActionValue, MessageRef } from '../types.ts';
 import { clientSchema, clientId, clientName } from '../values/clients.ts';
@@ -52,7 +53,9 @@ export function readArgs({ id, params }: Parameterized, args: FileArgs): StepAct
 /** What stands for nothing is left out: no server in particular, no servers, no index, "" and "none". */
 export function writeArgs({ id, params }: Parameterized, args: StepActionArgs): FileArgs {
   const told = params.filter((param) => defaultOf(param) === undefined || !isEmptyValue(args[param.name]));
-  const file = Object.fromEntries(told.map((param) => [param.name, writeValue(param, args[param.name]!)]));
+  const file = withStandardKeys(
+    Object.fromEntries(told.map((param) => [param.name, writeValue(param, args[param.name]!)])),
+  );
   if (!changesSetting(id) || !countsMillis(args['dial'])) return file;
   return { ...file, value: toMilliseconds(args['value'] as Micros) };
 }
@@ -68,14 +71,14 @@ const changesSetting = (id: string): boolean => id === 'setDial' || id === 'setC
 const isSettingValue = (id: string, param: VerbParam): boolean => changesSetting(id) && param.name === 'value';
 const countsMillis = (dial: unknown): boolean => findSetting(String(dial))?.unit === 'ms';
 const settingValue = v.pipe(
-  millisecondsSchema('Value', 0, toMilliseconds(Math.max(...SETTINGS.map(({ max }) => max)))),
+  millisecondsSchema('“value”', 0, toMilliseconds(Math.max(...SETTINGS.map(({ max }) => max)))),
   v.description(
-    'Milliseconds, except for those that count something else: parts per thousand, times a second, entries, clients, retries, sessions.',
+    'The new value, in the unit of the setting: milliseconds, parts per thousand, operations per second, or a count.',
   ),
 );
 
 function paramSchema(param: VerbParam): v.GenericSchema {
-  const name = `“${param.name}”`;
+  const name = `“${standardName(param.name)}”`;
   switch (param.type) {
     case 'server':
     case 'target':
@@ -93,7 +96,7 @@ function paramSchema(param: VerbParam): v.GenericSchema {
     case 'text':
       return textSchema(name);
     case 'sides':
-      return listSchema(name, serverListSchema('A side'), MAX_SERVER_ID);
+      return listSchema(name, serverListSchema('Each side'), MAX_SERVER_ID);
     case 'servers':
       return serverListSchema(name);
     case 'index':
@@ -102,11 +105,11 @@ function paramSchema(param: VerbParam): v.GenericSchema {
 }
 
 function hintOf(param: VerbParam): string {
-  if (param.type === 'target') return `${param.label}: a server; left out, ${param.zero}.`;
-  if (param.type === 'client') return `${param.label}, such as "C2"; left out, C1.`;
+  if (param.type === 'target') return `${param.label}: a server such as "S1". Default: ${param.zero}.`;
+  if (param.type === 'client') return `${param.label}, such as "C2". Default: C1.`;
   if (param.type === 'message') return `${param.label}: ${MESSAGE_FORM}.`;
   if (param.type === 'duration') return `${param.label}, in milliseconds.`;
-  if (param.type === 'index') return `${param.label}: an index of the log; may be left out.`;
+  if (param.type === 'index') return `${param.label}: a log index. Optional.`;
   return `${param.label}.`;
 }
 
@@ -153,6 +156,8 @@ function writeValue(param: VerbParam, value: StepActionValue): unknown {
       return (value as number[][]).map((side) => side.map(serverName));
     case 'servers':
       return (value as number[]).map(serverName);
+    case 'choice':
+      return standardName(value as string);
     default:
       return value;
   }

@@ -10,6 +10,7 @@ import {
   type Settings,
   toRunSettings,
 } from '../../../sim/index.ts';
+import { standardName, withStandardKeys } from '../../former-names.ts';
 import type { FileCluster, FileServer } from './types.ts';
 import { parseLogTerms } from '../values/log-terms.ts';
 import type { ProblemReporter } from './problem-reporter.ts';
@@ -63,25 +64,25 @@ export function readCluster(cluster: FileCluster, report: ProblemReporter): Run 
   return said.size === 0 ? run : null;
 }
 
-export function writeCluster({ simulatorVersion, seed, clock, options, initial }: Run): FileCluster {
+export function writeCluster({ simulatorVersion, seed, clock, options, initial }: Run): object {
   const { servers, dials, unsafe, ...others } = options;
   const fresh = defaultRun(seed, servers);
   const changed = Object.entries(others).filter(([name, value]) => fresh.options[name as 'noop'] !== value);
   // What the way of reading would switch on must be said even where it is off.
   const implied = Object.keys(optionsRequiredBy(options.reads ?? DEFAULT_READ_MODE)).map((id) => [id, false] as const);
   const turned = SETTINGS.filter(({ id, default: usual }) => (dials[id] ?? usual) !== usual);
-  return {
+  return withStandardKeys({
     simulatorVersion,
     servers,
     seed,
     ...(clock === fresh.clock ? {} : { clock }),
     ...Object.fromEntries([...implied, ...changed]),
-    ...(unsafe === undefined || unsafe.length === 0 ? {} : { unsafe }),
+    ...(unsafe === undefined || unsafe.length === 0 ? {} : { unsafe: unsafe.map(standardName) }),
     ...(turned.length === 0
       ? {}
-      : { dials: Object.fromEntries(turned.map(({ id }) => [id, writeSetting(id, dials[id]!)])) }),
+      : { dials: Object.fromEntries(turned.map(({ id }) => [standardName(id), writeSetting(id, dials[id]!)])) }),
     ...(initial === undefined ? {} : { initial: Object.fromEntries(initial.map(writeServer)) }),
-  };
+  });
 }
 
 const withOptions = <R extends { readonly options: object }>(run: R, options: object) => ({

@@ -23,7 +23,7 @@ export function decodeText(bytes: Uint8Array): DecodedText {
   // The decoder puts U+FFFD in the place of what it cannot read.
   const [sound = ''] = new TextDecoder(encoding).decode(bytes).split(/[\0\uFFFD]/, 1);
   const lines = withNewlines(sound).split('\n');
-  const problem = 'What stands here is not UTF-8. Save the file as text in the encoding UTF-8.';
+  const problem = 'The file is not valid UTF-8 at this position. Save it as plain text with UTF-8 encoding.';
   return { ok: false, problem: { line: lines.length, column: lines.at(-1)!.length + 1, path: '', problem } };
 }
 

@@ -10,7 +10,7 @@ export function locateFailure(
 ): TextProblem[] {
   const read = failures.length > 0 ? parseJson(text) : null;
   return failures.map(({ path, problem }) => {
-    const place = read?.ok === true && path.length > 0 ? read.place(path, 'value') : { line: 0, column: 0 };
-    return { ...place, path: formatJsonPath(path), problem };
+    const isLocated = read?.ok === true && path.length > 0;
+    return { ...(isLocated ? read.place(path, 'value') : { line: 0, column: 0, path: formatJsonPath(path) }), problem };
   });
 }

@@ -8,6 +8,7 @@ import {
   printParseErrorCode,
 } from 'jsonc-parser';
 import { showValue } from '../../../sim/util/validation.ts';
+import { otherName, standardName } from '../../former-names.ts';
 import { toPlainText } from '../values/plain-text.ts';
 import type { TextProblem } from './problem.ts';
 
@@ -24,16 +25,19 @@ export interface TextPosition {
   readonly column: number;
 }
 
+/** A position, with its path spelled as in the file. */
+type PathPosition = TextPosition & Pick<TextProblem, 'path'>;
+
 export type ParsedJson =
-  | { readonly ok: true; readonly value: unknown; place(path: JsonPath, of: 'key' | 'value'): TextPosition }
+  | { readonly ok: true; readonly value: unknown; place(path: JsonPath, of: 'key' | 'value'): PathPosition }
   | { readonly ok: false; readonly problems: readonly TextProblem[] };
 
 export function parseJson(raw: string): ParsedJson {
   if (raw.length > MAX_TEXT) {
-    return whole(`The file may have at most ${MAX_TEXT} characters, and this has ${raw.length}.`);
+    return whole(`A scenario file can have at most ${MAX_TEXT} characters, but this one has ${raw.length}.`);
   }
   const text = toPlainText(raw);
-  if (text.trim() === '') return whole('The file is empty. A scenario begins with “{ "raftarium": 1, ... }”.');
+  if (text.trim() === '') return whole('The file is empty. A scenario starts with “{ "raftarium": 1, ... }”.');
   const tooDeep = depthProblem(text);
   if (tooDeep !== null) return { ok: false, problems: [tooDeep] };
   const errors: ParseError[] = [];
@@ -41,7 +45,22 @@ export function parseJson(raw: string): ParsedJson {
   const problems = errors.slice(0, MAX_ERRORS).map((error) => syntaxProblem(text, error));
   if (tree !== undefined && problems.length === 0) problems.push(...twice(text, tree));
   if (tree === undefined || problems.length > 0) return { ok: false, problems: firstOfEachLine(problems) };
-  return { ok: true, value: valueOf(tree), place: (path, of) => placeIn(text, tree, path, of) };
+  const place = (path: JsonPath, of: 'key' | 'value'): PathPosition => {
+    const written = pathAsWritten(tree, path);
+    return { ...placeIn(text, tree, written, of), path: formatJsonPath(written) };
+  };
+  return { ok: true, value: valueOf(tree), place };
+}
+
+/** A file can use the standard or the former name of a field. A field that the file lacks gets its standard name. */
+function pathAsWritten(tree: Node, path: JsonPath): JsonPath {
+  const written: (string | number)[] = [];
+  for (const key of path) {
+    const names = typeof key === 'string' ? [key, otherName(key)] : [key];
+    const found = names.find((name) => findNodeAtLocation(tree, [...written, name]) !== undefined);
+    written.push(found ?? (typeof key === 'string' ? standardName(key) : key));
+  }
+  return written;
 }
 
 /** `steps[3].server` */
@@ -60,7 +79,7 @@ function depthProblem(text: string): TextProblem | null {
     const first = text[offset]!;
     if ('}]'.includes(first)) depth--;
     if ('{['.includes(first) && ++depth > MAX_DEPTH) {
-      const problem = `Lists and objects lie in each other deeper than ${MAX_DEPTH} levels here; a scenario never does.`;
+      const problem = `Lists and objects are nested too deeply here. The limit is ${MAX_DEPTH} levels.`;
       return { ...placeAt(text, offset), path: '', problem };
     }
   }
@@ -68,25 +87,25 @@ function depthProblem(text: string): TextProblem | null {
 }
 
 const SYNTAX: Readonly<Record<string, string>> = {
-  InvalidSymbol: 'This is no JSON: words stand in double quotes, except true, false and null.',
-  InvalidNumberFormat: 'This is no number as JSON has it, such as 5 or 1288.5.',
-  PropertyNameExpected: 'A name in double quotes is expected here.',
-  ValueExpected: 'A value is expected here.',
-  ColonExpected: 'A “:” is expected here, between a name and its value.',
-  CommaExpected: 'A “,” is expected here, between two values.',
-  CloseBraceExpected: 'A “}” is expected here: the object that was opened ends nowhere.',
-  CloseBracketExpected: 'A “]” is expected here: the list that was opened ends nowhere.',
-  EndOfFileExpected: 'The scenario ends before this; nothing may follow it.',
-  UnexpectedEndOfComment: 'This comment does not end; “*/” ends it.',
-  UnexpectedEndOfString: 'This text has no closing double quote on its line.',
-  UnexpectedEndOfNumber: 'This number ends too early.',
-  InvalidUnicode: 'After “\\u” four digits from 0 to f are expected.',
-  InvalidEscapeCharacter: 'After “\\” one of " \\ / b f n r t u is expected.',
-  InvalidCharacter: 'A control character stands in this text; write it as “\\n” or “\\t”.',
+  InvalidSymbol: 'Invalid JSON: text must be in double quotes, except for true, false and null.',
+  InvalidNumberFormat: 'Invalid number. Expected a number such as 5 or 1288.5.',
+  PropertyNameExpected: 'Expected a field name in double quotes.',
+  ValueExpected: 'Expected a value.',
+  ColonExpected: 'Expected “:” between the field name and its value.',
+  CommaExpected: 'Expected “,” between two values.',
+  CloseBraceExpected: 'Expected “}” to close the object.',
+  CloseBracketExpected: 'Expected “]” to close the list.',
+  EndOfFileExpected: 'Unexpected text after the end of the scenario.',
+  UnexpectedEndOfComment: 'Unterminated comment. Close it with “*/”.',
+  UnexpectedEndOfString: 'Unterminated string. Add a closing double quote on this line.',
+  UnexpectedEndOfNumber: 'Incomplete number. Expected more digits.',
+  InvalidUnicode: 'Expected four hexadecimal digits after “\\u”.',
+  InvalidEscapeCharacter: 'Invalid escape sequence. Expected one of " \\ / b f n r t u after the backslash.',
+  InvalidCharacter: 'This string contains a control character. Write it as an escape sequence such as “\\n” or “\\t”.',
 };
 
 function syntaxProblem(text: string, { error, offset }: ParseError): TextProblem {
-  const problem = causeAt(text, offset) ?? SYNTAX[printParseErrorCode(error)] ?? 'This is no JSON.';
+  const problem = causeAt(text, offset) ?? SYNTAX[printParseErrorCode(error)] ?? 'Invalid JSON.';
   return { ...placeAt(text, offset), path: '', problem };
 }
 
@@ -94,14 +113,14 @@ function syntaxProblem(text: string, { error, offset }: ParseError): TextProblem
 function causeAt(text: string, offset: number): string | null {
   const [rest = ''] = text.slice(offset).split('\n', 1);
   if (text.slice(0, offset).trim() === '' && !rest.startsWith('{')) {
-    return `A scenario begins with “{”, and this begins with “${showValue(rest.trim())}”.`;
+    return `A scenario must start with “{”, but this text starts with “${showValue(rest.trim())}”.`;
   }
   if (/^[“”„«»‘’]/.test(rest))
-    return `This quote, ${rest[0]}, is typographic. Names and texts stand in straight ones, ".`;
+    return `${rest[0]} is a typographic quotation mark. Use straight double quotes (") around names and strings.`;
   const [before] = /\d+,$/.exec(text.slice(Math.max(0, offset - 20), offset)) ?? [];
   const [behind] = /^\d+/.exec(rest) ?? [];
   if (before === undefined || behind === undefined) return null;
-  return `“${before}${behind}” has a comma. Decimals stand behind a point, as in 1288.5, and nothing between thousands.`;
+  return `“${before}${behind}” contains a comma. Use a period for decimals, as in 1288.5, and no thousands separator.`;
 }
 
 /** One mistake makes others behind it; on the lines after it they may be real. */
@@ -120,7 +139,7 @@ function twice(text: string, tree: Node): TextProblem[] {
       const [key, value] = node.type === 'object' ? child.children! : [undefined, child];
       const here = [...path, key === undefined ? i : String(key.value)];
       if (key !== undefined && seen.has(key.value)) {
-        const problem = `“${showValue(key.value)}” stands twice in this object. Once is allowed.`;
+        const problem = `“${showValue(key.value)}” appears twice in this object. Remove one of the two.`;
         found.push({ ...placeAt(text, key.offset), path: formatJsonPath(here), problem });
       }
       seen.add(key?.value);

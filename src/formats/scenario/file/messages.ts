@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { CLIENT, type MessageId } from '../../../sim/index.ts';
 import { showValue } from '../../../sim/util/validation.ts';
+import { standardName } from '../../former-names.ts';
 import type { MessageRef } from '../types.ts';
 import { clientSchema, clientId, clientName } from '../values/clients.ts';
 import {
@@ -31,14 +32,17 @@ const MESSAGE_TYPES = [
   'ClientAnswer',
 ] as const satisfies readonly MessageRef['type'][];
 
-export const MESSAGE_FORM = `"m7", or { "type": "RequestVote", "from": "S1", "to": "S3" }`;
+export const MESSAGE_FORM = `an id such as "m7", or a description such as { "type": "RequestVote", "from": "S1", "to": "S3" }`;
 const messageProblem = ({ input }: { readonly input: unknown }): string =>
-  `A message is ${MESSAGE_FORM} with a type of ${MESSAGE_TYPES.join(', ')}, not “${showValue(input)}”.`;
+  `A message must be ${MESSAGE_FORM}, not “${showValue(input)}”. The message types are ${MESSAGE_TYPES.map(standardName).join(', ')}.`;
 
 /** A bare number is a server. */
-const end = v.union([serverSchema('An end'), clientSchema('An end'), v.literal('client')], messageProblem);
+const end = v.union(
+  [serverSchema('A sender or receiver'), clientSchema('A sender or receiver'), v.literal('client')],
+  messageProblem,
+);
 const messageRef = objectSchema('A message', {
-  type: keywordSchema('The type of a message', MESSAGE_TYPES),
+  type: keywordSchema('The message type', MESSAGE_TYPES),
   from: end,
   to: end,
 });
@@ -60,9 +64,9 @@ export function readMessage(message: FileMessage): MessageId | MessageRef {
   return { type, from: readEnd(from), to: readEnd(to), ...(named !== undefined && { client: clientId(named) }) };
 }
 
-export function writeMessage(message: MessageId | MessageRef): FileMessage {
+export function writeMessage(message: MessageId | MessageRef): string | object {
   if (typeof message === 'number') return `m${message}`;
   const outside = message.client === undefined ? 'client' : clientName(message.client);
   const writeEnd = (id: number): string => (id === CLIENT ? outside : serverName(id));
-  return { type: message.type, from: writeEnd(message.from), to: writeEnd(message.to) };
+  return { type: standardName(message.type), from: writeEnd(message.from), to: writeEnd(message.to) };
 }

@@ -24,7 +24,7 @@ export function checkNewServers(
 ): StepActionArgs {
   const next = servers + 1;
   const tooHigh = (server: ServerId, expected: ServerId) =>
-    `There is no S${server} yet, and the next new server is S${expected}.`;
+    `S${server} does not exist yet. New servers are numbered in order, so the next one must be S${expected}.`;
   if (verb === 'changeMembers') {
     const newcomers = membersIn(args).filter(({ server }) => server > servers);
     newcomers.sort((a, b) => a.server - b.server);
@@ -37,8 +37,8 @@ export function checkNewServers(
   const server = named as ServerId;
   if (server > next) report([...path, 'server'], tooHigh(server, next));
   else if (server > 0 && server < next) {
-    const again = '“promote” makes it a voter again, “demote” a learner';
-    report([...path, 'server'], `S${server} exists already: ${again}. The next new server is S${next}.`);
+    const again = 'Use “promote” to make it a voter or “demote” to make it a learner';
+    report([...path, 'server'], `S${server} already exists. ${again}. The next new server is S${next}.`);
   }
   return others;
 }

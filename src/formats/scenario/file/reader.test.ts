@@ -10,32 +10,38 @@ const problemsOf = (text: string): string[] => {
 const fileWith = (parts: object): string => JSON.stringify({ raftarium: 1, title: 'A test', steps: [], ...parts });
 
 test.each([
-  [{ cluster: { initial: [] } }, 'cluster.initial: “initial” must be an object in { }, such as { "S1": '],
+  [{ cluster: { initial: [] } }, 'cluster.initial: “initial” must be an object, such as { "S1": '],
   [{ cluster: { initial: { S9: { currentTerm: 1 } } } }, 'cluster.initial.S9: '],
-  [{ cluster: { initial: { S1: {} } } }, 'cluster.initial.S1.currentTerm: A server’s beginning needs "currentTerm"'],
-  [{ cluster: [] }, 'cluster: “cluster” must be an object in { }'],
+  [
+    { cluster: { initial: { S1: {} } } },
+    'cluster.initial.S1.currentTerm: The initial state of a server requires the field “currentTerm”',
+  ],
+  [{ cluster: [] }, 'cluster: “cluster” must be an object in braces'],
   [{ cluster: { servers: 52 } }, 'cluster.servers: “servers” must be a whole number from 1 to 51'],
-  [{ cluster: { unsafe: ['commitByCount'] } }, 'cluster.unsafe[0]: A rule cannot be “commitByCount”; did you mean'],
+  [
+    { cluster: { unsafe: ['commitByCount'] } },
+    'cluster.unsafe[0]: A broken rule cannot be “commitByCount”. Did you mean',
+  ],
   [{ cluster: { dials: { latency: 'slow' } } }, 'cluster.dials.latency: '],
   [{ cluster: { dials: { compactAfter: 0.5 } } }, 'cluster.dials.compactAfter: Snapshot after must be a whole number'],
-  [{ cluster: { preset: 'etc' } }, 'cluster.preset: The preset cannot be “etc”; did you mean “etcd”?'],
-  [{ cluster: { prevote: true } }, 'cluster.prevote: “cluster” has no “prevote”; did you mean “preVote”?'],
+  [{ cluster: { preset: 'etc' } }, 'cluster.preset: The preset cannot be “etc”. Did you mean “etcd”?'],
+  [{ cluster: { prevote: true } }, 'cluster.prevote: “cluster” has no field “prevote”. Did you mean “preVote”?'],
   [{ cluster: { preVote: 1 } }, 'cluster.preVote: “preVote” must be true or false, not “1”.'],
   [{ steps: [{ do: 'snapshot', server: 'S1', upto: -1 }] }, 'steps[0].upto: “upto” must be a whole number from 1'],
   [{ steps: [{ do: 'transfer', server: 'S1', to: 'S9' }] }, 'steps[0].to: There is no S9'],
-  [{ expect: [] }, 'expect: “expect” must be an object in { }'],
-  [{ expect: { log: [] } }, 'expect.log: “log” must be an object in { }'],
-  [{ expect: { log: { S1: '1-2' } } }, 'expect.log.S1: A log must be the terms'],
+  [{ expect: [] }, 'expect: “expect” must be an object in braces'],
+  [{ expect: { log: [] } }, 'expect.log: “log” must be an object in braces'],
+  [{ expect: { log: { S1: '1-2' } } }, 'expect.log.S1: A log must list the term'],
   [{ expect: { fires: ['RV-99'] } }, 'expect.fires[0]: A rule cannot be “RV-99”'],
-  [{ steps: [[]] }, 'steps[0]: A step without “do” must be an object in { }'],
-  [{ steps: [{ do: 'crahs', server: 'S1' }] }, 'steps[0].do: A step: there is no “crahs”; did you mean “crash”?'],
+  [{ steps: [[]] }, 'steps[0]: A step without “do” must be an object in braces'],
+  [{ steps: [{ do: 'crahs', server: 'S1' }] }, 'steps[0].do: “do” cannot be “crahs”. Did you mean “crash”?'],
   [{ steps: [{ do: 'crash', server: 'S6' }] }, 'steps[0].server: '],
   [{ steps: [{ do: 'crash' }] }, 'steps[0].server: '],
   [{ steps: [{ at: 1, after: 2 }] }, 'steps[0]'],
   [{ steps: [{ when: { condition: 'leaderElect' } }] }, 'steps[0].when.condition: '],
-  [{ steps: [{ label: 'Third yes' }] }, 'steps[0].label: A label must be lower-case words or numbers with hyphens'],
+  [{ steps: [{ label: 'Third yes' }] }, 'steps[0].label: A label must be lowercase words or numbers joined by hyphens'],
   [{ steps: [{ label: '' }] }, 'steps[0].label: A label must be'],
-  [{ steps: [{ label: 'a' }, { after: 1 }, { label: 'a' }] }, 'steps[2].label: Step 1 is called “a” already.'],
+  [{ steps: [{ label: 'a' }, { after: 1 }, { label: 'a' }] }, 'steps[2].label: Step 1 already has the label “a”.'],
   [
     {
       steps: [
@@ -44,9 +50,9 @@ test.each([
     },
     'steps[0].ask.until: No later step has the label “a”.',
   ],
-  [{ steps: [{ label: 'end' }] }, 'steps[0].label: The end is called “end” already.'],
-  [{ raftarium: 2 }, 'raftarium: The format has version 2'],
-  [{ goals: '' }, 'goals: A scenario has no “goals”'],
+  [{ steps: [{ label: 'end' }] }, 'steps[0].label: The end of the scenario already has the label “end”.'],
+  [{ raftarium: 2 }, 'raftarium: This file uses format version 2'],
+  [{ goals: '' }, 'goals: A scenario has no field “goals”'],
 ])('%j', (parts, start) => {
   const [first, ...others] = problemsOf(fileWith(parts));
   expect(first?.slice(0, start.length)).toBe(start);
@@ -66,25 +72,31 @@ describe('servers that come later', () => {
 
   test.each([
     [[{ do: 'crash', server: 'S4' }, { do: 'add S4' }], 'steps[0].server: There is no S4: the cluster has S1 to S3.'],
-    [[{ do: 'add S5' }], 'steps[0].server: There is no S5 yet, and the next new server is S4.'],
+    [
+      [{ do: 'add S5' }],
+      'steps[0].server: S5 does not exist yet. New servers are numbered in order, so the next one must be S4.',
+    ],
     [
       [{ do: 'add S2' }],
-      'steps[0].server: S2 exists already: “promote” makes it a voter again, “demote” a learner. The',
+      'steps[0].server: S2 already exists. Use “promote” to make it a voter or “demote” to make it a learner. The',
     ],
     [
       [{ do: 'changeMembers', voters: 'S1-S3 S5' }],
-      'steps[0].voters: There is no S5 yet, and the next new server is S4.',
+      'steps[0].voters: S5 does not exist yet. New servers are numbered in order, so the next one must be S4.',
     ],
-    [[{ do: 'changeMembers', voters: 'S1', learners: 'S6' }], 'steps[0].learners: There is no S6 yet, and the next'],
+    [[{ do: 'changeMembers', voters: 'S1', learners: 'S6' }], 'steps[0].learners: S6 does not exist yet.'],
     [[{ do: 'changeMembers', voters: 'S1 S1' }], 'steps[0].voters: Voters: S1 is named twice.'],
     [[{ do: 'changeMembers', voters: [] }], 'steps[0].voters: Voters must be '],
-    [[{ do: 'changeMembers', voters: 'S3-S1' }], 'steps[0].voters: “voters” must be servers such as "S1 S2 S3" or'],
+    [
+      [{ do: 'changeMembers', voters: 'S3-S1' }],
+      'steps[0].voters: “voters” must be a list of servers such as "S1 S2 S3" or',
+    ],
     [
       [{ do: 'changeMembers', voters: ['S1', 'all'] }],
       'steps[0].voters[1]: “voters” must be a server such as "S3", not',
     ],
     [[{ do: 'changeMembers', voters: 'S1', learners: 'S1' }], 'steps[0]: S1 cannot be a voter and a learner.'],
-    [[{ do: 'changeMembers' }], 'steps[0].voters: “changeMembers” needs "voters"'],
+    [[{ do: 'changeMembers' }], 'steps[0].voters: The step “changeMembership” requires the field “voters”'],
   ])('%j is refused where it stands', (steps, start) => {
     const [first, ...others] = three(...steps);
     expect(first?.slice(0, start.length)).toBe(start);

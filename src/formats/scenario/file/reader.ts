@@ -1,5 +1,6 @@
 /** The text of a scenario file, from anywhere, becomes a scenario, or sentences that say what is wrong with it. */
 import * as v from 'valibot';
+import { standardName } from '../../former-names.ts';
 import { readMetadata } from '../metadata.ts';
 import type { Scenario } from '../types.ts';
 import { DEFAULT_SERVERS, readCluster } from './cluster.ts';
@@ -30,7 +31,6 @@ export function readScenario(text: string): ReadScenarioResult {
   if (scenario !== null && found.length === 0) return { ok: true, scenario };
   const told = found.slice(0, MAX_PROBLEMS).map(({ path, problem, of }) => ({
     ...read.place(path, of),
-    path: formatJsonPath(path),
     problem,
   }));
   return { ok: false, problems: inOrder(told) };
@@ -67,7 +67,7 @@ const keysOf = (path: readonly { readonly key?: unknown }[] = []): JsonPath =>
 function isMisspelt(stranger: JsonPath, missing: JsonPath): boolean {
   const [written, meant] = [stranger.at(-1), missing.at(-1)];
   const together = formatJsonPath(stranger.slice(0, -1)) === formatJsonPath(missing.slice(0, -1));
-  return together && closestMatch(String(written), [String(meant)]) !== undefined;
+  return together && closestMatch(String(written), [standardName(String(meant))]) !== undefined;
 }
 
 /** What is said of the same place in the same words is said once. */

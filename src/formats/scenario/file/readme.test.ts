@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { CONDITIONS } from '../../../sim/conditions/index.ts';
+import { standardName } from '../../former-names.ts';
 import { EXPECTATIONS } from '../expectations/index.ts';
 import { VERBS } from '../verbs/index.ts';
 import { runScenario } from '../runner/runner.ts';
@@ -32,6 +33,6 @@ test.each(inline.filter((text) => !text.includes('...') && !text.startsWith('{ "
 
 describe('there is an example of', () => {
   test.each(VERBS.map(({ id }) => id))('%s', (id) => expect(words('do')).toContain(id));
-  test.each(CONDITIONS.map(({ id }) => id))('%s', (id) => expect(words('condition')).toContain(id));
+  test.each(CONDITIONS.map(({ id }) => id))('%s', (id) => expect(words('condition')).toContain(standardName(id)));
   test.each(EXPECTATIONS.map(({ id }) => id))('%s', (id) => expect(readme).toMatch(new RegExp(`[\`"]${id}[\`"]`)));
 });

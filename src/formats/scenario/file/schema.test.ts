@@ -24,11 +24,6 @@ test.each([...STEP_KINDS, ...CONDITIONS].map((declared) => [declared.id, declare
   },
 );
 
-test('the released name splitVote still waits for a candidate to time out', () => {
-  const read = readScenario('{ "raftarium": 1, "title": "T", "steps": [{ "when": { "condition": "splitVote" } }] }');
-  expect(read.ok && read.scenario.steps[0]!.wait).toMatchObject({ kind: 'until', condition: 'candidateTimesOut' });
-});
-
 test('no command and verb share a name', () => {
   expect(new Set(STEP_KINDS.map(({ id }) => id)).size).toBe(STEP_KINDS.length);
 });

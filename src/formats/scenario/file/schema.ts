@@ -2,10 +2,11 @@
 import * as v from 'valibot';
 import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
 import { DEFAULT_READ_MODE, optionsRequiredBy, READ_MODE_IDS } from '../../../sim/settings/read-modes.ts';
-import { type ConditionName, findCondition, CONDITIONS } from '../../../sim/conditions/index.ts';
+import { CONDITIONS } from '../../../sim/conditions/index.ts';
 import { COMMANDS, OPTIONS, PRESETS, type SettingDefinition, SETTINGS } from '../../../sim/index.ts';
 import { formatList } from '../../../sim/util/english.ts';
 import { showValue } from '../../../sim/util/validation.ts';
+import { standardName } from '../../former-names.ts';
 import { EXPECTATIONS } from '../expectations/index.ts';
 import type { ExpectationDefinition } from '../expectations/define.ts';
 import type { ScenarioVerb } from '../verbs/define.ts';
@@ -16,6 +17,7 @@ import { logSchema, withLogForCurrentTerm } from '../values/log-terms.ts';
 import { unknownNameMessage } from '../values/suggestions.ts';
 import { expandShorthand, SHORTHAND_PATTERN } from './shorthand.ts';
 import {
+  kindSchema,
   labelSchema,
   MAX_NUMBER,
   lineSchema,
@@ -41,7 +43,7 @@ interface StepKind extends Parameterized {
   readonly help: string;
 }
 /** Scripts say which server they add. Since it is always the next one, the command itself need not be told. */
-const ADDED = { name: 'server', type: 'target', label: 'Server', zero: 'the next one' } as const;
+const ADDED = { name: 'server', type: 'target', label: 'Server', zero: 'the next unused id' } as const;
 /** Everything that `do` may name. */
 export const STEP_KINDS: readonly StepKind[] = [
   ...COMMANDS.map(({ id, params, help }) => ({ id, params: id === 'addServer' ? [ADDED, ...params] : params, help })),
@@ -61,14 +63,15 @@ function oneOf(
   kinds: readonly v.GenericSchema[],
 ): v.GenericSchema {
   const problem = ({ expected, input }: v.VariantIssue): string => {
-    if (expected === 'Object') return `${what} must be an object in { }, not “${showValue(input)}”.`;
-    return input === undefined ? `${what} needs “${key}”.` : unknownNameMessage(`${what}: there is no`, input, words);
+    if (expected === 'Object') return `${what} must be an object in braces, not “${showValue(input)}”.`;
+    if (input === undefined) return `${what} requires the field “${key}”.`;
+    return unknownNameMessage(`“${key}” cannot be`, input, words.map(standardName));
   };
   return v.variant(key, kinds as unknown as Parameters<typeof v.variant>[1], problem as never) as v.GenericSchema;
 }
 
 export const expectSchema = described(
-  'Facts that must hold.',
+  'Expectations that must hold at this point.',
   objectSchema(
     '“expect”',
     Object.fromEntries(
@@ -77,46 +80,41 @@ export const expectSchema = described(
   ),
 );
 
-/** Names that released scenario files use, with the condition that each one stands for. */
-export const RENAMED_CONDITIONS: ReadonlyMap<string, ConditionName> = new Map([['splitVote', 'candidateTimesOut']]);
-
-const conditionSchema = (name: string, description: string, condition: Parameterized): v.GenericSchema =>
-  objectSchema(`The condition “${name}”`, {
-    condition: described(description, v.literal(name)),
+const conditionSchema = (condition: (typeof CONDITIONS)[number]): v.GenericSchema =>
+  objectSchema(`The condition “${standardName(condition.id)}”`, {
+    condition: described(`Waits until ${condition.label}.`, kindSchema(condition.id)),
     ...argEntries(condition),
     within: optional(
-      described(`${DEFAULT_WITHIN} where not said.`, millisecondsSchema('“within”', 0.001, MAX_DURATION_MS)),
+      described(
+        `The maximum wait, in milliseconds. Default: ${DEFAULT_WITHIN}.`,
+        millisecondsSchema('“within”', 0.001, MAX_DURATION_MS),
+      ),
     ),
   });
 
 export const whenSchema = described(
-  'Waits until this comes true, for at most “within” milliseconds.',
+  'Waits until the condition is true, for at most “within” milliseconds.',
   oneOf(
     'A condition',
     'condition',
     CONDITIONS.map(({ id }) => id),
-    [
-      ...CONDITIONS.map((condition) => conditionSchema(condition.id, `Until ${condition.label}.`, condition)),
-      ...[...RENAMED_CONDITIONS].map(([name, id]) =>
-        conditionSchema(name, `The former name of “${id}”.`, findCondition(id)!),
-      ),
-    ],
+    CONDITIONS.map(conditionSchema),
   ),
 );
 
 const answer = objectSchema('An answer', {
   text: lineSchema('An answer', STORY_LIMITS.answer),
-  right: optional(described('At least one answer is right.', booleanSchema('“right”'))),
+  right: optional(described('Marks a correct answer. At least one answer must be correct.', booleanSchema('“right”'))),
   because: optional(proseSchema('“because”', STORY_LIMITS.because)),
 });
 export const askSchema = described(
-  'To be answered before one goes on.',
+  'A question that the reader must answer before the scenario continues.',
   objectSchema('“ask”', {
     question: lineSchema('A question', STORY_LIMITS.question),
     answers: listSchema('“answers”', answer, STORY_LIMITS.answers),
     until: optional(
       described(
-        'The label of the step that decides it; the next that says something where not said.',
+        'The label of the step that reveals the answer. Default: the next step with a note or a question.',
         labelSchema('“until”'),
       ),
     ),
@@ -125,18 +123,29 @@ export const askSchema = described(
 
 /** What every step may say, whatever it does. */
 const said = {
-  note: optional(described('What there is to see.', proseSchema('A note', STORY_LIMITS.note))),
+  note: optional(described('A note that is shown after this step.', proseSchema('A note', STORY_LIMITS.note))),
   ask: optional(askSchema),
   label: optional(
-    described('What lessons call the moment just after it, such as "third-yes".', labelSchema('A label')),
+    described(
+      'A name for the point just after this step, such as "third-vote". Lessons and “until” refer to it.',
+      labelSchema('A label'),
+    ),
   ),
   expect: optional(expectSchema),
 };
 const waits = {
   at: optional(described('Waits until this time, in milliseconds.', millisecondsSchema('“at”', 0, MAX_DURATION_MS))),
-  n: optional(described('After so many events at that very time.', integerSchema('“n”', 0, MAX_NUMBER))),
+  n: optional(
+    described(
+      'The number of events that happen at exactly the time “at” before this step runs.',
+      integerSchema('“n”', 0, MAX_NUMBER),
+    ),
+  ),
   after: optional(
-    described('Waits so many milliseconds after the step before.', millisecondsSchema('“after”', 0, MAX_DURATION_MS)),
+    described(
+      'Waits this many milliseconds after the previous step.',
+      millisecondsSchema('“after”', 0, MAX_DURATION_MS),
+    ),
   ),
   when: optional(whenSchema),
 };
@@ -149,9 +158,9 @@ export const stepSchema = lenientSchema(
     [
       objectSchema('A step without “do”', { do: optional(v.never()), ...waits, ...said }),
       ...STEP_KINDS.map((kind) =>
-        objectSchema(`“${kind.id}”`, {
+        objectSchema(`The step “${standardName(kind.id)}”`, {
           ...waits,
-          do: described(kind.help, v.literal(kind.id)),
+          do: described(kind.help, kindSchema(kind.id)),
           ...argEntries(kind),
           ...said,
         }),
@@ -164,15 +173,15 @@ export const stepSchema = lenientSchema(
 
 /** Where the words of a dial do not say what it counts. */
 const IN_UNITS = {
-  ms: ' In milliseconds.',
-  perMille: ' In parts per thousand.',
-  perSecond: ' Times a second.',
+  ms: ' Unit: milliseconds.',
+  perMille: ' Unit: parts per thousand.',
+  perSecond: ' Unit: operations per second.',
   count: '',
   entries: '',
 } as const satisfies Record<SettingDefinition['unit'], string>;
 
 const settingsSchema = objectSchema(
-  '“dials”',
+  '“settings”',
   Object.fromEntries(
     SETTINGS.map(({ id, label, unit, min, max, words }) => {
       const value = unit === 'ms' ? milliOf(label, min, max) : integerSchema(label, min, max);
@@ -188,7 +197,7 @@ const initialSchema = recordSchema(
   '“initial”',
   serverSchema('A server'),
   lenientSchema(
-    objectSchema('A server’s beginning', {
+    objectSchema('The initial state of a server', {
       currentTerm: integerSchema('“currentTerm”', 0, 1_000_000),
       votedFor: optional(v.nullable(serverSchema('“votedFor”'))),
       log: optional(logSchema('A log')),
@@ -201,22 +210,25 @@ const initialSchema = recordSchema(
 const optionEntries = Object.fromEntries(
   OPTIONS.map(({ id, help, default: usual }) => [
     id,
-    optional(described(`${help} ${usual ? 'True' : 'False'} where not said.`, booleanSchema(`“${id}”`))),
+    optional(described(`${help} Default: ${usual}.`, booleanSchema(`“${standardName(id)}”`))),
   ]),
 );
 
 export const clusterSchema = objectSchema('“cluster”', {
   simulatorVersion: optional(
-    described('What the file was made with.', integerSchema('“simulatorVersion”', 1, 1_000_000)),
+    described('The simulator version that created the file.', integerSchema('“simulatorVersion”', 1, 1_000_000)),
   ),
-  servers: optional(described('5 where not said.', integerSchema('“servers”', 1, 51))),
-  seed: optional(described('All chance comes from it; 1 where not said.', integerSchema('“seed”', 0, 0xffff_ffff))),
+  servers: optional(described('The number of servers. Default: 5.', integerSchema('“servers”', 1, 51))),
+  seed: optional(described('The seed for all random choices. Default: 1.', integerSchema('“seed”', 0, 0xffff_ffff))),
   clock: optional(
-    described('manual: nothing happens that no step does.', keywordSchema('The clock', ['auto', 'manual'])),
+    described(
+      'With "manual", timers expire and messages arrive only when a step says so. Default: "auto".',
+      keywordSchema('The clock', ['auto', 'manual']),
+    ),
   ),
   preset: optional(
     described(
-      'Sets several options to resemble a known system, without modeling it fully. Options given next to it override it.',
+      'Sets several options to resemble a known system, without modeling it fully. Options that you set explicitly override the preset.',
       keywordSchema(
         'The preset',
         PRESETS.map(({ id }) => id),
@@ -226,53 +238,79 @@ export const clusterSchema = objectSchema('“cluster”', {
   ...optionEntries,
   reads: optional(
     described(
-      `How clients read; ${DEFAULT_READ_MODE} where not said. With lease, the options ${formatList(Object.keys(optionsRequiredBy('lease')), 'and')} are true where not said.`,
+      `The read mode of the clients. Default: "${DEFAULT_READ_MODE}". With "lease", the options ${formatList(Object.keys(optionsRequiredBy('lease')), 'and')} default to true.`,
       keywordSchema('“reads”', READ_MODE_IDS),
     ),
   ),
   maxEntries: optional(
-    described('Entries in one message at most; 64 where not said.', integerSchema('“maxEntries”', 1, 10_000)),
+    described(
+      'The maximum number of entries in one AppendEntries request. Default: 64.',
+      integerSchema('“maxEntries”', 1, 10_000),
+    ),
   ),
   writeJitter: optional(
-    described('A disk write takes up to so many microseconds longer.', integerSchema('“writeJitter”', 0, 1_000_000)),
+    described(
+      'The maximum random delay added to each disk write, in microseconds.',
+      integerSchema('“writeJitter”', 0, 1_000_000),
+    ),
   ),
   askWithin: optional(
     described(
-      'A candidate asks within so many microseconds, while its disk writes its term.',
-      integerSchema('“askWithin”', 0, 1_000_000),
+      'A candidate sends RequestVote within this many microseconds, while it is still writing its new term to disk.',
+      integerSchema('“requestVoteWithin”', 0, 1_000_000),
     ),
   ),
   unsafe: optional(
-    described('Rules that are switched off.', listSchema('“unsafe”', keywordSchema('A rule', MUTANT_IDS), 50)),
+    described(
+      'Broken rules: deliberate protocol bugs that are enabled in this scenario.',
+      listSchema('“unsafe”', keywordSchema('A broken rule', MUTANT_IDS), 50),
+    ),
   ),
   dials: optional(settingsSchema),
-  initial: optional(described('Servers that begin with a term, a vote, a log.', initialSchema)),
+  initial: optional(described('The initial currentTerm, votedFor and log of each server.', initialSchema)),
 });
 
 const texts = (label: string) => proseSchema(label, 4000);
 export const fileSchema = v.pipe(
   objectSchema('A scenario', {
-    $schema: optional(described('Where editors find this schema.', proseSchema('“$schema”', 1000))),
-    raftarium: described('The version of this format.', numberSchema(v.literal(1, versionProblem))),
+    $schema: optional(described('The location of this schema, for editors.', proseSchema('“$schema”', 1000))),
+    raftarium: described('The version of the file format.', numberSchema(v.literal(1, versionProblem))),
     title: lineSchema('The title', STORY_LIMITS.title),
-    goal: optional(described('What one will have seen.', texts('The goal'))),
-    misconception: optional(described('Continues “Many think ...”.', texts('The misconception'))),
-    correction: optional(described('Why that is wrong, and what is true.', texts('The correction'))),
+    goal: optional(described('What the reader learns from the scenario.', texts('The goal'))),
+    misconception: optional(
+      described(
+        'A false belief that the scenario disproves. It is shown under “Common misconception”.',
+        texts('The misconception'),
+      ),
+    ),
+    correction: optional(
+      described('Why the misconception is wrong. It is shown under “In fact”.', texts('The correction')),
+    ),
     minutes: optional(integerSchema('“minutes”', 0, 1000)),
-    sections: optional(described('Such as "§5.4.2".', listSchema('“sections”', lineSchema('A section', 80), 20))),
-    tasks: optional(described('What the reader does.', listSchema('“tasks”', lineSchema('A task', 500), 20))),
-    teacher: optional(described('For whoever teaches it.', texts('“teacher”'))),
-    shows: optional(described('How its end is best drawn.', keywordSchema('“shows”', ['tape', 'logs']))),
+    sections: optional(
+      described(
+        'The relevant sections of the paper or dissertation, such as "§5.4.2".',
+        listSchema('“sections”', lineSchema('A section', 80), 20),
+      ),
+    ),
+    tasks: optional(described('Tasks for the reader.', listSchema('“tasks”', lineSchema('A task', 500), 20))),
+    teacher: optional(described('Notes for the teacher.', texts('“teacher”'))),
+    shows: optional(
+      described(
+        'Whether the preview shows the timeline or the final logs.',
+        keywordSchema('“shows”', ['timeline', 'logs']),
+      ),
+    ),
     cluster: optional(clusterSchema),
     steps: listSchema('“steps”', stepSchema, 10_000),
     expect: optional(expectSchema),
   }),
-  v.title('A scenario of Raftarium'),
+  v.title('Raftarium scenario'),
 );
 
 function versionProblem({ input }: { readonly input: unknown }): string {
   if (typeof input === 'number' && input > 1) {
-    return `The format has version ${showValue(input)}; this page reads version 1. Reload it to get a newer one.`;
+    return `This file uses format version ${showValue(input)}, but this version of Raftarium reads only version 1. Reload the page or update Raftarium.`;
   }
-  return `“raftarium” must be 1, the version of this format, not “${showValue(input)}”.`;
+  return `“raftarium” must be 1, the version of the file format, not “${showValue(input)}”.`;
 }

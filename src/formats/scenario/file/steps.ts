@@ -17,7 +17,7 @@ import { type Parameterized, readArgs } from './args.ts';
 import type { FileExpect, FileQuestion, FileStep } from './types.ts';
 import { checkNewServers, namesNewServers, serverCountAfter } from './new-servers.ts';
 import type { ProblemReporter } from './problem-reporter.ts';
-import { DEFAULT_WITHIN, RENAMED_CONDITIONS, STEP_KINDS } from './schema.ts';
+import { DEFAULT_WITHIN, STEP_KINDS } from './schema.ts';
 import type { JsonPath } from './json-parser.ts';
 import { toMicros } from '../values/schemas.ts';
 
@@ -37,14 +37,15 @@ export function readSteps(steps: readonly FileStep[], servers: number, report: P
       if (at < last.at || (at === last.at && n < last.n)) {
         report(
           [...path, 'at'],
-          `This is before step ${last.step + 1}, at ${last.at}, n ${last.n}. Steps stand in the order of time.`,
+          `This step is earlier than step ${last.step + 1} (at ${last.at}, n ${last.n}). Steps must be in chronological order.`,
         );
       }
       last = { at, n, step: i };
     }
     if (step.label !== undefined) {
       const taken = labelled.get(step.label);
-      if (taken !== undefined) report([...path, 'label'], `${taken} is called “${step.label}” already.`);
+      if (taken !== undefined)
+        report([...path, 'label'], `${taken} already has the label “${step.label}”. Labels must be unique.`);
       labelled.set(step.label, `Step ${i + 1}`);
     }
     const until = step.ask?.until ?? 'end';
@@ -59,15 +60,15 @@ export function readSteps(steps: readonly FileStep[], servers: number, report: P
 
 /** The places that every scenario has. */
 const EVERY_PLACE = [
-  ['start', 'The start'],
-  ['end', 'The end'],
+  ['start', 'The start of the scenario'],
+  ['end', 'The end of the scenario'],
 ] as const;
 
 function readStep(step: FileStep, servers: number, path: JsonPath, report: ProblemReporter): ScenarioStep {
   if (Object.keys(step).length === 0) {
     report(
       path,
-      'This step is empty. It may wait (at, after, when), act (do), say (note), ask, have a label and expect.',
+      'This step is empty. Give it at least one of “at”, “after”, “when”, “do”, “note”, “ask”, “label” or “expect”.',
     );
   }
   return {
@@ -88,16 +89,15 @@ function readWait(
 ): StepWait | null {
   const kinds = Object.entries({ at, after, when }).filter(([, value]) => value !== undefined);
   if (kinds.length > 1) {
-    report([...path, kinds[1]![0]], 'A step waits for one thing: either at, or after, or when.', 'key');
+    report([...path, kinds[1]![0]], 'A step can have only one of “at”, “after” and “when”.', 'key');
   }
   if (n !== undefined && at === undefined) {
-    report([...path, 'n'], '“n” counts events at the time “at”, which is missing here.', 'key');
+    report([...path, 'n'], '“n” counts the events at the time given by “at”, but this step has no “at”.', 'key');
   }
   if (at !== undefined) return { kind: 'at', at: toMicros(at), after: n ?? 0 };
   if (after !== undefined) return { kind: 'later', by: toMicros(after) };
   if (when === undefined) return null;
-  const { within = DEFAULT_WITHIN } = when;
-  const condition = RENAMED_CONDITIONS.get(when.condition) ?? when.condition;
+  const { condition, within = DEFAULT_WITHIN } = when;
   const here = [...path, 'when'];
   const args = checkedArgs(CONDITION_BY_NAME.get(condition)!, when, servers, here, report);
   if (args === null) return null;
@@ -141,7 +141,7 @@ function checkedArgs(
 function argProblem(param: VerbParam, value: StepActionValue, servers: number): string | null {
   const stranger = serversIn(param, value).find((id) => id > servers);
   if (stranger !== undefined)
-    return `There is no S${stranger}: the cluster has ${servers === 1 ? 'S1 alone' : `S1 to S${servers}`}.`;
+    return `There is no S${stranger}: the cluster has ${servers === 1 ? 'only S1' : `S1 to S${servers}`}.`;
   return param.type === 'index' || isMessageRef(value) ? null : paramProblem(param, value);
 }
 
@@ -159,9 +159,9 @@ function readQuestion(
   path: JsonPath,
   report: ProblemReporter,
 ): ScenarioQuestion {
-  if (answers.length < 2) report([...path, 'answers'], 'A question has two answers or more.');
+  if (answers.length < 2) report([...path, 'answers'], 'A question needs at least two answers.');
   if (!answers.some(({ right }) => right === true)) {
-    report([...path, 'answers'], 'One answer at least must be right: give it "right": true.');
+    report([...path, 'answers'], 'At least one answer must be correct. Mark it with "right": true.');
   }
   return {
     text: question,

@@ -3,7 +3,7 @@ import { SIMULATOR_VERSION } from '../../../sim/state/types.ts';
 
 export function versionNotice(made: number): string {
   if (made === SIMULATOR_VERSION) return '';
-  return `Made with simulator version ${made}; this is version ${SIMULATOR_VERSION}, and may take it elsewhere.`;
+  return `This run was created with simulator version ${made}. The current version is ${SIMULATOR_VERSION}, so the run may play out differently.`;
 }
 
 /** Of a scenario as text, which need not be read for it. */

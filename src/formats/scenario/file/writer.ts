@@ -1,4 +1,5 @@
 /** A scenario as the text of a file; reading it gives the same scenario again. What stands at its default is left out. */
+import { standardName } from '../../former-names.ts';
 import type { ScenarioExpectation, ScenarioQuestion, Scenario, ScenarioStep } from '../types.ts';
 import { writeArgs } from './args.ts';
 import { writeCluster } from './cluster.ts';
@@ -28,7 +29,9 @@ export function writeScenario(scenario: Scenario): string {
 function writeStep({ wait, action, note, question, label, expect }: ScenarioStep): object {
   return {
     ...writeWait(wait),
-    ...(action === null ? {} : { do: action.verb, ...writeArgs(STEP_KIND_BY_NAME.get(action.verb)!, action.args) }),
+    ...(action === null
+      ? {}
+      : { do: standardName(action.verb), ...writeArgs(STEP_KIND_BY_NAME.get(action.verb)!, action.args) }),
     ...nonEmptyFields({ note }),
     ...(question === null ? {} : { ask: writeQuestion(question) }),
     ...nonEmptyFields({ label }),
@@ -45,7 +48,7 @@ function writeWait(wait: ScenarioStep['wait']): object {
       return { after: toMilliseconds(wait.by) };
     case 'until': {
       const args = writeArgs(CONDITION_BY_NAME.get(wait.condition)!, wait.args);
-      return { when: { condition: wait.condition, ...args, within: toMilliseconds(wait.within) } };
+      return { when: { condition: standardName(wait.condition), ...args, within: toMilliseconds(wait.within) } };
     }
   }
 }

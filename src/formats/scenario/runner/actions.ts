@@ -9,6 +9,7 @@ import {
   type World,
 } from '../../../sim/index.ts';
 import { clientOfEnvelope, type Envelope } from '../../../sim/state/envelope.ts';
+import { standardName } from '../../former-names.ts';
 import type { StepAction, StepActionArgs, StepActionValue, MessageRef } from '../types.ts';
 import type { VerbContext } from '../verbs/define.ts';
 import { findVerb } from '../verbs/index.ts';
@@ -51,7 +52,7 @@ function resolved(world: World, args: StepActionArgs): Record<string, ArgValue> 
     }
     const message = messagesInFlight(world).find((envelope) => matchesRef(value, envelope));
     if (message === undefined)
-      return `No ${value.type} from ${end(value.from, value)} to ${end(value.to, value)} is on its way.`;
+      return `No ${standardName(value.type)} from ${end(value.from, value)} to ${end(value.to, value)} is in flight.`;
     found[name] = message.id;
   }
   return found;

@@ -44,15 +44,15 @@ export function advanceTo(play: ScenarioRunState, time: Micros, eventsToTake = I
   if (!goesOn) play.stopReason = takesTooLong(history.world.events);
   else if (history.world.events >= maxEvents) play.stopReason = tooManyEvents(maxEvents);
   else if (time > LONGEST && history.world.now >= LONGEST) {
-    play.stopReason = 'The scenario ends here: an hour has passed, and no scenario may last longer.';
+    play.stopReason = 'The scenario was stopped here because it reached the limit of one hour of simulated time.';
   }
 }
 
 const takesTooLong = (events: number): string =>
-  `The scenario ends here, after ${events} events: to play more of it would take too long.`;
+  `The scenario was stopped after ${events} events because it was taking too long to run.`;
 
 const tooManyEvents = (most: number): string =>
-  `The scenario ends here: it has taken ${most} events, and no scenario may take more.`;
+  `The scenario was stopped here because it reached the limit of ${most} events.`;
 
 /** Under the manual clock, where time does not pass by itself, an act comes a little later than the one before. */
 export function advanceBeforeManualAction(play: ScenarioRunState): void {

@@ -31,9 +31,9 @@ export function waitForStep(play: ScenarioRunState, wait: StepWait | null, done:
 function awaitPosition(play: ScenarioRunState, at: Micros, after: number): string {
   const { world } = play.history;
   play.exact = true;
-  if (at < world.now) return `It should come at ${at / MS} ms, and it is ${world.now / MS} ms already.`;
+  if (at < world.now) return `This step is scheduled for ${at / MS} ms, but the time is already ${world.now / MS} ms.`;
   if (at === world.now && after < world.takenNow) {
-    return `It should come after ${after} events at ${at / MS} ms, and there have been ${world.takenNow} already.`;
+    return `This step is scheduled for ${at / MS} ms with n = ${after}, but the event count at that time is already ${world.takenNow}.`;
   }
   if (at > world.now) {
     advanceTo(play, at - 1);
@@ -73,5 +73,5 @@ function awaitCondition(play: ScenarioRunState, { condition: name, args, within 
   // What ends the scenario is told instead: it has not waited so long.
   return play.stopReason !== ''
     ? ''
-    : `It waited ${within / MS} ms until ${findCondition(condition.name)!.sentence(condition.args)}, in vain.`;
+    : `Timed out after ${within / MS} ms while waiting until ${findCondition(condition.name)!.sentence(condition.args)}.`;
 }

@@ -33,10 +33,10 @@ function normalize(value: unknown, currentTerm?: number): unknown {
 export function logSchema(label: string) {
   const problem = ({ input }: { input: unknown }) => {
     const cause = typeof input === 'string' ? parseText(input).problem : '';
-    return `${label} must be the terms of its entries from index 1 on, such as "1 1 4", not “${showValue(input)}”. ${cause}`.trim();
+    return `${label} must list the term of each entry, starting at index 1, such as "1 1 4", not “${showValue(input)}”. ${cause}`.trim();
   };
   const tooLong = ({ input }: { input: string }) =>
-    `${label} may have at most ${MAX_CHARACTERS} characters, and this has ${input.length}.`;
+    `${label} can have at most ${MAX_CHARACTERS} characters, but it has ${input.length}.`;
   const schema = v.pipe(v.string(problem), v.maxLength(MAX_CHARACTERS, tooLong), v.regex(TERMS, problem));
   const also = [
     v.pipe(v.string(), v.regex(/^[\d\s,;|()[\]{}-]*$/)),

@@ -6,7 +6,8 @@ import * as v from 'valibot';
 import { serverLimitNote } from '../../../sim/commands/parse.ts';
 import { MAX_RUN_TIME } from '../../../sim/util/time.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { showValue } from '../../../sim/util/validation.ts';
+import { isRecord, showValue } from '../../../sim/util/validation.ts';
+import { formerName, otherName, standardName } from '../../former-names.ts';
 import { unknownNameMessage } from './suggestions.ts';
 import { codePointLabel } from './plain-text.ts';
 
@@ -29,8 +30,15 @@ export function lenientSchema<Schema extends v.GenericSchema>(
   also?: v.GenericSchema,
 ): Schema {
   const run: Schema['~run'] = (dataset, config) => schema['~run']({ value: read(dataset.value) }, config);
-  return { ...(also === undefined ? schema : (v.union([schema, also]) as unknown as Schema)), '~run': run };
+  return describedAs({ ...schema, '~run': run }, also === undefined ? schema : v.union([schema, also]));
 }
+
+/** A schema that parses like `schema`, but appears as `description` in the JSON Schema for editors. */
+function describedAs<Schema extends v.GenericSchema>(schema: Schema, description: v.GenericSchema): Schema {
+  return { ...(description as Schema), '~run': schema['~run'].bind(schema) };
+}
+
+const deprecated = (schema: v.GenericSchema): v.GenericSchema => v.pipe(schema, v.metadata({ deprecated: true }));
 
 const NUMBER = /^\s*-?\d+(\.\d+)?\s*$/;
 /** In quotes, too. */
@@ -41,7 +49,7 @@ export function numberSchema<Schema extends v.GenericSchema>(schema: Schema): Sc
 
 export function millisecondsSchema(label: string, min: number, max: number) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be milliseconds from ${min} to ${max}, such as 20 or 1288.5, not “${showValue(input)}”.`;
+    `${label} must be a number of milliseconds from ${min} to ${max}, such as 20 or 1288.5, not “${showValue(input)}”.`;
   return numberSchema(
     v.pipe(
       v.number(problem),
@@ -49,7 +57,7 @@ export function millisecondsSchema(label: string, min: number, max: number) {
       v.maxValue(max, problem),
       v.check(
         (ms) => Math.abs(ms * US - Math.round(ms * US)) < 1e-3,
-        `${label} must be milliseconds with at most three decimals.`,
+        `${label} can have at most three decimal places.`,
       ),
     ),
   );
@@ -63,11 +71,28 @@ export function integerSchema(label: string, min: number, max: number) {
   );
 }
 
-/** Capitals and small letters are the same, as in links. */
+/** One of `words`, by its standard or its former name. Case doesn't matter, as in links. */
 export function keywordSchema<const Words extends readonly string[]>(label: string, words: Words) {
-  const schema = v.picklist(words, ({ input }) => unknownNameMessage(`${label} cannot be`, input, words));
-  const read = (value: unknown) => words.find((one) => one.toLowerCase() === String(value).toLowerCase()) ?? value;
-  return lenientSchema(schema, (value) => (typeof value === 'string' ? read(value) : value));
+  const names = words.map(standardName);
+  const schema = v.picklist(words, ({ input }) => unknownNameMessage(`${label} cannot be`, input, names));
+  const find = (text: string) =>
+    words.find((word) => [word, otherName(word)].some((name) => name.toLowerCase() === text.toLowerCase()));
+  const read = (value: unknown) => (typeof value === 'string' ? (find(value) ?? value) : value);
+  return describedAs(lenientSchema(schema, read), namesSchema(words));
+}
+
+/** The name of a step or a condition: `id` or its other name. */
+export function kindSchema(id: string): v.GenericSchema {
+  const read = (value: unknown) => (value === otherName(id) ? id : value);
+  return describedAs(lenientSchema(v.literal(id), read), namesSchema([id]));
+}
+
+/** What editors accept for `words`: the standard names and, marked as deprecated, the former ones. */
+function namesSchema(words: readonly string[]): v.GenericSchema {
+  const names = words.map(standardName);
+  const standard = names.length === 1 ? v.literal(names[0]!) : v.picklist(names);
+  const former = words.flatMap((word) => formerName(word) ?? []);
+  return former.length === 0 ? standard : v.union([standard, deprecated(v.picklist(former))]);
 }
 
 /** Control characters and halves of pairs. Signs without a shape of their own join emoji and letters. */
@@ -77,11 +102,11 @@ const CONTROL = /(?!\n)[\p{Cc}\p{Cs}]/u;
 export function proseSchema(label: string, most: number) {
   const schema = v.pipe(
     v.string(({ input }) => `${label} must be text in double quotes, not “${showValue(input)}”.`),
-    v.maxLength(most, ({ input }) => `${label} may have at most ${most} characters, and this has ${input.length}.`),
+    v.maxLength(most, ({ input }) => `${label} can have at most ${most} characters, but it has ${input.length}.`),
     v.check(
       (text) => !CONTROL.test(text),
       ({ input }) =>
-        `${label} must not contain control characters, and this has ${codePointLabel(CONTROL.exec(input)![0])}.`,
+        `${label} must not contain control characters, but it contains ${codePointLabel(CONTROL.exec(input)![0])}.`,
     ),
   );
   const read = (value: unknown) =>
@@ -126,7 +151,7 @@ export function textSchema(label: string) {
 export function listSchema<Item extends v.GenericSchema>(label: string, item: Item, most: number) {
   const schema = v.pipe(
     v.array(item),
-    v.maxLength(most, ({ input }) => `${label} may have at most ${most} items, and this has ${input.length}.`),
+    v.maxLength(most, ({ input }) => `${label} can have at most ${most} items, but it has ${input.length}.`),
   );
   return lenientSchema(schema, (value) => (Array.isArray(value) ? value : [value]), item);
 }
@@ -134,19 +159,48 @@ export function listSchema<Item extends v.GenericSchema>(label: string, item: It
 /** What something is called by others. */
 export function labelSchema(what: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${what} must be lower-case words or numbers with hyphens between them, such as "third-yes", not “${showValue(input)}”.`;
+    `${what} must be lowercase words or numbers joined by hyphens, such as "third-vote", not “${showValue(input)}”.`;
   return v.pipe(v.string(problem), v.maxLength(60, problem), v.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, problem));
 }
 
-/** An object with these names and no others. `label` is what has them: "A step". */
+/** An object with these fields and no others, each by its standard or its former name. `label` names it: "A step". */
 export function objectSchema<const Entries extends v.ObjectEntries>(label: string, entries: Entries) {
-  const names = Object.keys(entries);
+  const keys = Object.keys(entries);
+  const renamed = keys.filter((key) => otherName(key) !== key);
   const schema = v.strictObject(entries, ({ expected, received, input }) => {
-    if (expected === 'never') return unknownNameMessage(`${label} has no`, input, names);
-    if (received === 'undefined') return `${label} needs ${expected}.`;
-    return `${label} must be an object in { }, not “${showValue(input)}”.`;
+    if (expected === 'never') {
+      const twice = renamed.find((key) => otherName(key) === input);
+      return twice === undefined
+        ? unknownNameMessage(`${label} has no field`, input, keys.map(standardName))
+        : `“${formerName(twice)}” is the former name of “${standardName(twice)}”. Use only one of them.`;
+    }
+    if (received === 'undefined') return `${label} requires the field “${standardName(expected.slice(1, -1))}”.`;
+    return `${label} must be an object in braces, not “${showValue(input)}”.`;
   });
-  return withoutLists(schema);
+  if (renamed.length === 0) return withoutLists(schema);
+  const read = (value: unknown) => (isRecord(value) ? withKeys(value, renamed) : value);
+  return describedAs(withoutLists(lenientSchema(schema, read)), v.strictObject(withBothNames(entries)));
+}
+
+/** Renames the fields that `object` has under the other name of one of `keys`. If it has both names, both stay. */
+function withKeys(object: Readonly<Record<string, unknown>>, keys: readonly string[]): Record<string, unknown> {
+  const keyFor = (name: string) => keys.find((key) => otherName(key) === name && !(key in object)) ?? name;
+  return Object.fromEntries(Object.entries(object).map(([name, value]) => [keyFor(name), value]));
+}
+
+/** For editors: a renamed field is optional under each name, and the reader checks that one is there. */
+function withBothNames(entries: v.ObjectEntries): v.ObjectEntries {
+  return Object.fromEntries(
+    Object.entries(entries).flatMap(([key, schema]) => {
+      const former = formerName(key);
+      if (former === undefined) return [[key, schema]];
+      const formerField = deprecated(v.pipe(v.unknown(), v.description(`The former name of “${standardName(key)}”.`)));
+      return [
+        [standardName(key), v.exactOptional(schema as v.GenericSchema)],
+        [former, v.exactOptional(formerField)],
+      ];
+    }),
+  );
 }
 
 /** An object with names of one kind, each with a value of one kind. `like`: how it may look. */
@@ -157,18 +211,14 @@ export function recordSchema<Key extends v.GenericSchema<string, string>, Value 
   like = '',
 ) {
   const such = like === '' ? '' : `, such as ${like}`;
-  const schema = v.record(
-    key,
-    value,
-    ({ input }) => `${label} must be an object in { }${such}, not “${showValue(input)}”.`,
-  );
+  const schema = v.record(key, value, ({ input }) => `${label} must be an object${such}, not “${showValue(input)}”.`);
   const hasEachOnce = (input: unknown) => {
     const names = Object.keys(input ?? {}).map((name) => v.safeParse(key, name).output);
     return new Set(names).size === names.length;
   };
   return v.pipe(
     v.unknown(),
-    v.check(hasEachOnce, `${label} has a name twice, written in two ways.`),
+    v.check(hasEachOnce, `${label} has the same key twice, in two different spellings.`),
     withoutLists(schema),
   );
 }

@@ -8,12 +8,12 @@ import { plainIntegerSchema, isScalar, lenientSchema, serverSchema, serverId, se
 /** Several servers, in whatever way people name them: "S3 S4 S5", "S3-S5", "{S3,S4,S5}", [3, "S4-S5"]. */
 export function serverListSchema(label: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be servers such as "S1 S2 S3" or "S1-S3", not “${showValue(input)}”.${serverLimitNote(input)}`;
+    `${label} must be a list of servers such as "S1 S2 S3" or "S1-S3", not “${showValue(input)}”.${serverLimitNote(input)}`;
   const schema = v.pipe(
     v.array(serverSchema(label), problem),
     v.maxLength(
       MAX_SERVER_ID,
-      ({ input }) => `${label} may have at most ${MAX_SERVER_ID} items, and this has ${input.length}.`,
+      ({ input }) => `${label} can have at most ${MAX_SERVER_ID} items, but it has ${input.length}.`,
     ),
   );
   const also = v.union([
@@ -23,10 +23,10 @@ export function serverListSchema(label: string) {
   return lenientSchema(schema, (value) => serversIn(value) ?? value, also);
 }
 
-/** The members of the cluster: "S1 S2 S3"; "S1 S2 S3 -> S3 S4 S5" while old and new ones must both agree. */
+/** A configuration: "S1 S2 S3", or "S1 S2 S3 -> S3 S4 S5" during joint consensus. */
 export function configurationSchema(label: string) {
   const problem = ({ input }: { input: unknown }) =>
-    `${label} must be servers such as "S1 S2 S3", or "S1 S2 S3 -> S3 S4 S5" while old and new ones decide, not “${showValue(input)}”.${serverLimitNote(input)}`;
+    `${label} must be a list of servers such as "S1 S2 S3", or a joint configuration such as "S1 S2 S3 -> S3 S4 S5", not “${showValue(input)}”.${serverLimitNote(input)}`;
   const read = (value: unknown) => {
     const groups = typeof value === 'string' ? value.split(/->|→/) : [value];
     const named = groups.map(serversIn);

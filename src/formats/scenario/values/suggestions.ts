@@ -5,17 +5,17 @@ import { codePointLabel } from './plain-text.ts';
 
 export { editDistance };
 
-/** "There is no step “partiton”; did you mean “partition”? It may be ..." `what` begins it: "There is no step". */
+/** "Unknown step “partiton”. Did you mean “partition”? Expected ..." `what` begins it: "Unknown step". */
 export function unknownNameMessage(what: string, word: unknown, known: readonly string[]): string {
   const near = typeof word === 'string' ? closestMatch(word, known) : undefined;
-  const hint = near === undefined ? '.' : `${unseenIn(String(word))}; did you mean “${near}”?`;
-  return `${what} “${showValue(word)}”${hint} It may be ${describeAllowed(word, known)}.`;
+  const hint = near === undefined ? '.' : `${unseenIn(String(word))}. Did you mean “${near}”?`;
+  return `${what} “${showValue(word)}”${hint} Expected ${describeAllowed(word, known)}.`;
 }
 
 /** Web pages and chats leave such characters in what is copied from them. */
 function unseenIn(word: string): string {
   const [unseen] = /(?! )[\p{C}\p{Z}]/u.exec(word) ?? [];
-  return unseen === undefined ? '' : `, which has a character that nobody sees, ${codePointLabel(unseen)}`;
+  return unseen === undefined ? '' : `, which contains the invisible character ${codePointLabel(unseen)}`;
 }
 
 /** The known word that the fewest changes of letters lead to, when they are few for its length. */

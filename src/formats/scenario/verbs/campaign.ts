@@ -4,6 +4,6 @@ import type { ScenarioVerb } from './define.ts';
 export const campaign: ScenarioVerb = {
   id: 'campaign',
   params: CANDIDACY_PARAMS,
-  help: 'The server times out once and asks these voters alone, whatever they answer. Everything else waits.',
+  help: 'The server times out once and exchanges RequestVote with only the listed voters, whether or not it wins. All other messages stay in flight.',
   perform: (stage, args) => runCandidacy(stage, args, requestVotes),
 };

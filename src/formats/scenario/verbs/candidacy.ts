@@ -26,7 +26,7 @@ export function runCandidacy(
 
 /** Why not all of them can take part; '' when they can. */
 function ready(stage: VerbContext, server: ServerId, via: readonly ServerId[]): string {
-  if (via.includes(server)) return `S${server} votes for itself, so it is not among the voters that it asks.`;
+  if (via.includes(server)) return `S${server} always votes for itself. Remove it from “via”.`;
   return firstProblem([server, ...via], (id) => whyUnavailable(stage.world, id));
 }
 
@@ -52,12 +52,12 @@ function requestAll(
 ): string {
   const request = (voter: ServerId) => {
     const [sent] = messagesBetween(stage.world, `${what}Request`, server, voter, since);
-    return sent === undefined ? `No vote request from S${server} reaches S${voter}.` : deliverMessage(stage, sent);
+    return sent === undefined ? `S${server}’s ${what} request does not reach S${voter}.` : deliverMessage(stage, sent);
   };
   const answer = (voter: ServerId) => {
     const [sent] = messagesBetween(stage.world, `${what}Response`, voter, server, since);
     if (sent !== undefined) return deliverMessage(stage, sent);
-    return hearsFromLeader(stage.world, voter) ? '' : `No answer from S${voter} reaches S${server}.`;
+    return hearsFromLeader(stage.world, voter) ? '' : `No ${what} reply from S${voter} reaches S${server}.`;
   };
   return firstProblem(via, request) || firstProblem(via, answer);
 }

@@ -7,25 +7,26 @@ import { deliverMessage, finishWrites, messagesBetween, whyUnavailable } from '.
 export const client: ScenarioVerb = {
   id: 'client',
   params: toLeader(commandDefinition('write').params),
-  help: 'A client writes, and its request reaches the server at once.',
+  help: 'A client submits a write, and the request is delivered immediately.',
   perform: (stage, args) => request(stage, 'write', args),
 };
 
 export const clientRead: ScenarioVerb = {
   id: 'clientRead',
   params: toLeader(commandDefinition('read').params),
-  help: 'A client reads, and its request reaches the server at once.',
+  help: 'A client submits a read, and the request is delivered immediately.',
   perform: (stage, args) => request(stage, 'read', args),
 };
 
 /** A script means the leader that there is; what the client knows of it is the command's. */
 function toLeader(params: readonly CommandParam[]): CommandParam[] {
-  return params.map((param) => (param.type === 'target' ? { ...param, zero: 'whoever leads' } : param));
+  return params.map((param) => (param.type === 'target' ? { ...param, zero: 'the current leader' } : param));
 }
 
 function request(stage: VerbContext, command: 'write' | 'read', args: StepActionArgs): string {
   const target = (args['target'] as ServerId) || leaderOf(stage.world);
-  if (target === 0) return `Nobody leads, so there is nobody to ${command === 'write' ? 'write to' : 'read from'}.`;
+  if (target === 0)
+    return `There is no leader to ${command === 'write' ? 'write to' : 'read from'}. Elect one first, or set “target”.`;
   const since = stage.world.nextMessage;
   const problem = whyUnavailable(stage.world, target) || stage.command(command, { ...args, target });
   if (problem !== '') return problem;

@@ -8,7 +8,7 @@ const MAX_MESSAGES = 5000;
 export const deliverAll: ScenarioVerb = {
   id: 'deliverAll',
   params: [],
-  help: 'Everything on its way arrives in the order of sending, and so does all that follows, until nothing is left.',
+  help: 'Delivers all messages in flight in the order they were sent, and all the messages that they cause, until none are left.',
   perform(stage) {
     for (let arrived = 0; arrived < MAX_MESSAGES; arrived++) {
       const written = firstProblem(stage.world.nodes, ({ id }) => finishWrites(stage, id));
@@ -17,6 +17,6 @@ export const deliverAll: ScenarioVerb = {
       const problem = deliverMessage(stage, message);
       if (problem !== '') return problem;
     }
-    return `After ${MAX_MESSAGES} messages there are still some on their way.`;
+    return `Messages are still in flight after ${MAX_MESSAGES} deliveries.`;
   },
 };

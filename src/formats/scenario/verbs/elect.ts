@@ -10,7 +10,7 @@ const MAX_TRIES = 3;
 export const elect: ScenarioVerb = {
   id: 'elect',
   params: CANDIDACY_PARAMS,
-  help: 'The server wins with these voters alone, in a second try if its term was used up. Everything else waits.',
+  help: 'The server wins an election with the votes of only the listed voters. It retries in a higher term if those voters have already reached its term. All other messages stay in flight.',
   perform: (stage, args) => runCandidacy(stage, args, campaign),
 };
 
@@ -26,15 +26,15 @@ function campaign(stage: VerbContext, server: ServerId, via: readonly ServerId[]
     if (problem !== '' || roleOf(stage.world, server) === 'leader') return problem;
     if (term > reached || tries === MAX_TRIES) {
       const votes =
-        via.length === 0 ? 'its own vote alone: its voters stand under “via”' : `the votes of ${listServerNames(via)}`;
-      return `S${server} does not win term ${term} with ${votes}.${stickinessHint(stage.world, via)}`;
+        via.length === 0 ? 'only its own vote. List its voters in “via”' : `the votes of ${listServerNames(via)}`;
+      return `S${server} does not win the election for term ${term} with ${votes}.${stickinessHint(stage.world, via)}`;
     }
   }
 }
 
 /** What keeps voters from another leader, and how that ends. */
 function stickinessHint(world: World, via: readonly ServerId[]): string {
-  const loyal = via.filter((voter) => hearsFromLeader(world, voter));
-  if (loyal.length === 0) return '';
-  return ` Who hears a leader votes for no other: let ${listServerNames(loyal)} miss it first, with “silence”.`;
+  const sticky = via.filter((voter) => hearsFromLeader(world, voter));
+  if (sticky.length === 0) return '';
+  return ` A server that recently heard from a leader does not vote for another candidate. First use “expireMinTimeout” on ${listServerNames(sticky)}.`;
 }

@@ -4,7 +4,7 @@ import { client, clientRead } from './client.ts';
 import type { ScenarioVerb } from './define.ts';
 import { deliverAll } from './deliver-all.ts';
 import { elect } from './elect.ts';
-import { loseAll } from './lose-all.ts';
+import { dropAll } from './drop-all.ts';
 import { replicate } from './replicate.ts';
 import { snapshot } from './snapshot.ts';
 
@@ -16,7 +16,7 @@ export const VERBS = [
   replicate,
   snapshot,
   deliverAll,
-  loseAll,
+  dropAll,
 ] as const satisfies readonly ScenarioVerb[];
 
 export function findVerb(name: string): ScenarioVerb | undefined {

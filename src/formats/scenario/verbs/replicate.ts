@@ -18,7 +18,7 @@ export const replicate: ScenarioVerb = {
     { name: 'to', type: 'server', label: 'Follower' },
     { name: 'upto', type: 'index', label: 'Last index' },
   ],
-  help: 'The leader sends AppendEntries and hears the answer, again after each refusal, until the follower has its log.',
+  help: 'The leader sends AppendEntries and receives the reply, retrying after each rejection until the follower is up to date.',
   perform(stage, args) {
     const [from, to, upto] = [args['from'], args['to'], args['upto']] as [ServerId, ServerId, Index];
     return whyUnavailable(stage.world, from) || whyUnavailable(stage.world, to) || bringUpToDate(stage, from, to, upto);
@@ -35,7 +35,7 @@ function bringUpToDate(stage: VerbContext, from: ServerId, to: ServerId, upto: I
     const goesOn = termOf(stage.world, from) === term;
     // MC-9: a leader that has been removed steps down as soon as that is committed.
     if (leader === null && goesOn && exchanges > 0) return '';
-    if (leader === null || !goesOn) return `S${from} does not lead, so it sends no entries.`;
+    if (leader === null || !goesOn) return `S${from} is not a leader, so it cannot send entries.`;
     const last = lastIndex(nodeOf(stage.world, from).server.persistent.log);
     const target = upto === 0 ? last : Math.min(upto, last);
     const next = requests(stage.world, from, to, term).find((request) => lastOf(request) <= target);
@@ -44,7 +44,7 @@ function bringUpToDate(stage: VerbContext, from: ServerId, to: ServerId, upto: I
     if (problem !== '') return problem;
     told ||= next !== undefined && tells(next, commitIndex);
   }
-  return `S${to} still refuses after ${MAX_EXCHANGES} messages.`;
+  return `S${to} still rejects AppendEntries after ${MAX_EXCHANGES} messages.`;
 }
 
 /** The core sends to all at once, when its heartbeat timer runs out. */
@@ -52,12 +52,12 @@ function sendAgain(stage: VerbContext, from: ServerId, to: ServerId, target: Ind
   const problem = stage.command('heartbeat', { server: from }) || finishWrites(stage, from);
   if (problem !== '') return problem;
   const sent = requests(stage.world, from, to, termOf(stage.world, from)).at(-1);
-  if (sent === undefined) return `Nothing that S${from} sends reaches S${to}.`;
+  if (sent === undefined) return `S${from}’s messages do not reach S${to}.`;
   if (lastOf(sent) <= target) return '';
   if (sent.body.type === 'InstallSnapshotRequest') {
-    return `S${from} has a snapshot in place of its entries up to ${lastOf(sent)}, so it cannot send fewer.`;
+    return `S${from} has compacted its log through index ${lastOf(sent)}, so it cannot stop at index ${target}.`;
   }
-  return `S${from} sends all up to index ${lastOf(sent)} at once; with a lower “maxEntries” it sends less.`;
+  return `S${from} sends all entries through index ${lastOf(sent)} in one request. Lower “maxEntries” to send fewer.`;
 }
 
 /** There and back. */
@@ -69,7 +69,7 @@ function exchange(stage: VerbContext, request: Request): string {
   const answer =
     messagesBetween(stage.world, 'AppendEntriesResponse', to, from, since)[0] ??
     messagesBetween(stage.world, 'InstallSnapshotResponse', to, from, since)[0];
-  return answer === undefined ? `No answer from S${to} reaches S${from}.` : deliverMessage(stage, answer);
+  return answer === undefined ? `No reply from S${to} reaches S${from}.` : deliverMessage(stage, answer);
 }
 
 /** In the order of sending. */

@@ -8,7 +8,7 @@ export const snapshot: ScenarioVerb = {
     { name: 'server', type: 'server', label: 'Server' },
     { name: 'upto', type: 'index', label: 'Last index' },
   ],
-  help: 'The server takes a snapshot of what it has applied, and its disk has it at once.',
+  help: 'The server takes a snapshot of the entries that it has applied and writes the snapshot to disk immediately.',
   perform(stage, args) {
     const [server, upTo] = [args['server'], args['upto']] as [ServerId, Index];
     return stage.command('compact', { server, upTo }) || finishWrites(stage, server);

@@ -103,7 +103,7 @@ export function Problems(props: {
         {problems === null
           ? editorText.checking
           : problems.length === 0
-            ? editorText.sound
+            ? editorText.valid
             : editorText.countOf(problems.length)}
       </p>
       <ProblemList problems={problems ?? []} onJump={onJump} />
@@ -126,7 +126,7 @@ export function ProblemList({
       {problems.map(({ line, column, path, problem }) => (
         <li key={`${line}:${column}:${path}:${problem}`}>
           <button type="button" onClick={() => onJump(Math.max(1, line), Math.max(1, column))}>
-            <b>{line === 0 ? editorText.whole : editorText.place(line, column)}</b>
+            <b>{line === 0 ? editorText.wholeFile : editorText.place(line, column)}</b>
             {path !== '' && <code>{path}</code>}
             <span>{problem}</span>
           </button>

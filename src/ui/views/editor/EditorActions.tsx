@@ -49,7 +49,7 @@ export function EditorActions({ text, isSound, onSave, onSay, onJump }: Props) {
         </Button>
         <Button onClick={download}>{editorText.download}</Button>
       </div>
-      <p id={`${id}-open`}>{isSound ? editorText.openNote : editorText.mendFirst}</p>
+      <p id={`${id}-open`}>{isSound ? editorText.openNote : editorText.fixFirst}</p>
       {isSound && notice !== '' && <p role="status">{notice}</p>}
       <form className={styles.nameForm} onSubmit={(event) => void save(event)}>
         <label htmlFor={`${id}-name`}>{editorText.name}</label>
@@ -80,12 +80,12 @@ function ScenarioTest({ text, isSound, onJump }: Pick<Props, 'text' | 'isSound' 
   };
   return (
     <div className={styles.part}>
-      <h2>{editorText.played}</h2>
+      <h2>{editorText.expectations}</h2>
       <Button unavailable={!isSound || isPlaying} onClick={() => void rehearse()}>
-        {editorText.rehearse}
+        {editorText.check}
       </Button>
       <p role="status" data-tone={problemsTone(failures)}>
-        {isPlaying ? editorText.rehearsing : sentenceOf(failures)}
+        {isPlaying ? editorText.checkingExpectations : sentenceOf(failures)}
       </p>
       <ProblemList problems={failures ?? []} onJump={onJump} />
     </div>
@@ -93,6 +93,6 @@ function ScenarioTest({ text, isSound, onJump }: Pick<Props, 'text' | 'isSound' 
 }
 
 function sentenceOf(failures: readonly TextProblem[] | null): string {
-  if (failures === null) return editorText.notPlayed;
+  if (failures === null) return editorText.notChecked;
   return failures.length === 0 ? editorText.asExpected : editorText.failed(failures.length);
 }

@@ -24,7 +24,7 @@ export function EditorSources(props: {
   };
   return (
     <section className={styles.part} aria-labelledby="begin-with">
-      <h2 id="begin-with">{editorText.build}</h2>
+      <h2 id="begin-with">{editorText.startFrom}</h2>
       <Button onClick={() => void record()}>{editorText.record}</Button>
       <p>{editorText.recordNote}</p>
       <FileButton label={editorText.openFile} />

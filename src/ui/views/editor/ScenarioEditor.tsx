@@ -39,20 +39,20 @@ export function ScenarioEditor() {
   };
   const bring = async (file: File) => {
     const brought = await readScenarioFile(file);
-    if (brought.kind === 'scenario') put(brought.text, editorText.taken(brought.name));
+    if (brought.kind === 'scenario') put(brought.text, editorText.opened(brought.name));
     else if (brought.kind === 'unreadable') say('problem', brought.sentence);
     else {
       const { name, first, line, text } = brought;
       say(
         'problem',
-        editorText.notTaken(name),
+        editorText.notScenario(name),
         <>
           <p>
             {first.line > 0 && <b>{editorText.place(first.line, first.column)}. </b>}
             {first.problem}
           </p>
           {line !== '' && <code className={styles.wrongLine}>{line}</code>}
-          <Button onClick={() => put(text, editorText.taken(name))}>{editorText.takeAnyway}</Button>
+          <Button onClick={() => put(text, editorText.opened(name))}>{editorText.openAnyway}</Button>
         </>,
       );
     }
@@ -68,19 +68,19 @@ export function ScenarioEditor() {
   };
   const takeBack = () => {
     draft.replace(draft.before!);
-    setSaying({ tone: 'good', sentence: editorText.tookBack, before: true });
+    setSaying({ tone: 'good', sentence: editorText.textRestored, before: true });
   };
 
   const jump: JumpToPosition = (line, column) => code.current?.jumpTo(line, column);
   const { text } = draft;
   return (
-    <OverlayPage title={editorText.title} sentence={editorText.sentence}>
+    <OverlayPage title={editorText.title} sentence={editorText.intro}>
       <div className={styles.editor}>
         <div className={styles.shelf}>
           <EditorSources onText={put} onProblem={(sentence) => say('problem', sentence)} />
           <SavedScenarios
             saved={kept.saved}
-            onEdit={(one) => put(one.text, editorText.taken(one.name))}
+            onEdit={(one) => put(one.text, editorText.opened(one.name))}
             onRename={kept.rename}
             onRemove={({ name, text }) => void remove(name, text)}
           />
@@ -90,7 +90,7 @@ export function ScenarioEditor() {
             {draft.problem !== '' && <p data-tone="problem">{draft.problem}</p>}
             {saying && <p data-tone={saying.tone}>{saying.sentence}</p>}
             {saying?.more}
-            {saying?.before && draft.before !== null && <Button onClick={takeBack}>{editorText.takeBack}</Button>}
+            {saying?.before && draft.before !== null && <Button onClick={takeBack}>{editorText.restoreText}</Button>}
           </div>
           {text === null ? (
             <p role="status">{editorText.loading}</p>

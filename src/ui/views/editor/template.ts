@@ -10,7 +10,7 @@ export const SCENARIO_TEMPLATE = `{
   "steps": [
     {
       "when": { "condition": "leaderElected", "within": 5000 },
-      "note": "There is a leader."
+      "note": "A leader has been elected."
     }
   ],
   "expect": { "holds": ["electionSafety"] }

@@ -2,10 +2,10 @@ import { messagesInFlight } from '../../../sim/index.ts';
 import type { ScenarioVerb } from './define.ts';
 import { firstProblem } from './messages.ts';
 
-export const loseAll: ScenarioVerb = {
-  id: 'loseAll',
+export const dropAll: ScenarioVerb = {
+  id: 'dropAll',
   params: [{ name: 'from', type: 'server', label: 'Sender' }],
-  help: 'Everything that this server has sent and that has not arrived is lost.',
+  help: 'Drops all of this server’s messages that are still in flight.',
   perform(stage, args) {
     const sent = messagesInFlight(stage.world).filter(({ from }) => from === args['from']);
     return firstProblem(sent, ({ id }) => stage.command('drop', { message: id }));

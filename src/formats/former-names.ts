@@ -1,0 +1,73 @@
+/**
+ * Released names that have been replaced by standard ones. Input may use either name, and output uses the standard one.
+ * Where links and stored runs contain a former name, it is still the id in the code.
+ */
+
+/** Maps each former name to its standard name. A name means the same thing wherever it appears. */
+export const STANDARD_NAMES: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    // Fields
+    dials: 'settings',
+    dial: 'setting',
+    way: 'mode',
+    askWithin: 'requestVoteWithin',
+    mostSessions: 'maxSessions',
+    membersAtApply: 'configurationAtApply',
+    goesBy: 'configuration',
+    answer: 'response',
+    refuses: 'rejects',
+    tape: 'timeline',
+    // Steps
+    setDial: 'changeSetting',
+    setClientDial: 'changeClientSetting',
+    setReads: 'setReadMode',
+    changeMembers: 'changeMembership',
+    silence: 'expireMinTimeout',
+    loseAll: 'dropAll',
+    // Conditions
+    splitVote: 'candidateTimesOut',
+    asksFirst: 'startsPreVote',
+    voteRefused: 'voteDenied',
+    leaderResigns: 'quorumCheckFails',
+    successorStarts: 'transferTargetStartsElection',
+    membersChange: 'membershipChangeCommitted',
+    clientHears: 'requestEnds',
+    networkParts: 'networkPartitions',
+    // Messages
+    ClientAnswer: 'ClientResponse',
+    voteRequest: 'requestVote',
+    append: 'appendEntries',
+    stored: 'appendEntriesSuccess',
+    mismatch: 'appendEntriesRejected',
+    snapshotPart: 'snapshotChunkReply',
+    preVoteRefused: 'preVoteDenied',
+    readIndexRefused: 'readIndexRejected',
+    // Broken rules
+    timerHearsRefusals: 'deniedVoteResetsTimer',
+    timerHearsPreVotes: 'preVoteResetsTimer',
+    commitsOwnEnd: 'commitsToEndOfLog',
+    leadsUnheard: 'leadsWithoutQuorum',
+    ignoresSuccessor: 'ignoresTransferTarget',
+    leasesWithoutLoyalty: 'leasesWithoutStickiness',
+    refusesBelowSnapshot: 'rejectsBelowSnapshot',
+    changesAgainAtOnce: 'overlapsChanges',
+    resignsEarly: 'stepsDownEarly',
+    addsBehind: 'skipsCatchUp',
+  }),
+);
+
+const FORMER_NAMES: ReadonlyMap<string, string> = new Map(
+  Array.from(STANDARD_NAMES, ([former, standard]) => [standard, former]),
+);
+
+export const standardName = (name: string): string => STANDARD_NAMES.get(name) ?? name;
+
+/** Takes either name. Returns undefined for something that was never renamed. */
+export const formerName = (name: string): string | undefined => FORMER_NAMES.get(standardName(name));
+
+/** The standard name for a former name, and the reverse. Returns the name itself for something that was never renamed. */
+export const otherName = (name: string): string => STANDARD_NAMES.get(name) ?? FORMER_NAMES.get(name) ?? name;
+
+/** A copy of `fields` whose keys are standard names. */
+export const withStandardKeys = <Value>(fields: Readonly<Record<string, Value>>): Record<string, Value> =>
+  Object.fromEntries(Object.entries(fields).map(([name, value]) => [standardName(name), value]));
