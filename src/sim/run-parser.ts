@@ -1,4 +1,4 @@
-/** A stored run, from anywhere, becomes a valid `Run`, or a sentence that says what is wrong with it. */
+/** Validates a stored run. Returns a `Run`, or an error message. */
 import { MAX_SERVER_ID } from './commands/params.ts';
 import { DEFAULT_READ_MODE, isReadModeId, READ_MODE_IDS } from './settings/read-modes.ts';
 import { parseCommand } from './commands/parse.ts';
@@ -18,7 +18,7 @@ import { describeAllowed } from './util/spelling.ts';
 import { type InitialServer, type Run, type RunCommand, type RunOptions, SIMULATOR_VERSION } from './state/types.ts';
 import { isInteger, isRecord, type ParseResult, showValue } from './util/validation.ts';
 
-/** No run that a person makes is longer; what is, would not fit into the memory of the page. */
+/** More than a person would issue. A longer run would not fit in the page's memory. */
 const MAX_COMMANDS = 100_000;
 const MAX_INITIAL_LOG_LENGTH = 1000;
 const MAX_TERM = 1_000_000;
@@ -30,7 +30,7 @@ const NUMBERS = [
   ['snapshotParts', 1, 100],
 ] as const;
 
-/** Thrown and caught in this file only: carries the sentence out of nested lists. */
+/** Carries an error message out of nested lists. Thrown and caught only in this file. */
 class Problem extends Error {}
 
 export function parseRun(raw: unknown): ParseResult<{ run: Run }> {
@@ -43,17 +43,18 @@ export function parseRun(raw: unknown): ParseResult<{ run: Run }> {
 }
 
 function readRun(raw: unknown): Run {
-  if (!isRecord(raw)) throw new Problem('This is not a run: it must be an object.');
+  if (!isRecord(raw)) throw new Problem('A run must be an object.');
   const { simulatorVersion, seed, clock } = raw;
-  if (!isInteger(simulatorVersion, 1, 1_000_000)) throw new Problem('The run names no simulator version.');
+  if (!isInteger(simulatorVersion, 1, 1_000_000))
+    throw new Problem('The run must have a simulatorVersion that is a positive whole number.');
   if (simulatorVersion > SIMULATOR_VERSION) {
     throw new Problem(
-      `The run was made with simulator version ${simulatorVersion}; this is version ${SIMULATOR_VERSION}. Reload the page to get a newer one.`,
+      `The run was created with simulator version ${simulatorVersion}, but this is version ${SIMULATOR_VERSION}. Reload the page to update.`,
     );
   }
   if (!isInteger(seed, 0, 0xffff_ffff)) throw new Problem('The seed must be a whole number from 0 to 4294967295.');
   if (clock !== 'auto' && clock !== 'manual')
-    throw new Problem(`The clock “${showValue(clock)}” is not known. It may be auto or manual.`);
+    throw new Problem(`The clock must be auto or manual, not “${showValue(clock)}”.`);
   const options = readOptions(raw['options']);
   const commands = readCommands(raw['commands']);
   const run = { simulatorVersion, seed, options, clock, commands } as const;
@@ -62,15 +63,15 @@ function readRun(raw: unknown): Run {
 }
 
 function readOptions(raw: unknown): RunOptions {
-  if (!isRecord(raw)) throw new Problem('The options of the run must be an object.');
+  if (!isRecord(raw)) throw new Problem('The run’s options must be an object.');
   const { servers, maxEntries } = raw;
   if (!isInteger(servers, 1, MAX_SERVER_ID))
-    throw new Problem(`A cluster has 1 to ${MAX_SERVER_ID} servers, not “${showValue(servers)}”.`);
+    throw new Problem(`The number of servers must be from 1 to ${MAX_SERVER_ID}, not “${showValue(servers)}”.`);
   for (const name of PAPER_OPTION_IDS) {
-    if (typeof raw[name] !== 'boolean') throw new Problem(`The option ${name} must be true or false.`);
+    if (typeof raw[name] !== 'boolean') throw new Problem(`The option “${name}” must be true or false.`);
   }
   if (!isInteger(maxEntries, 1, 10_000))
-    throw new Problem('The option maxEntries must be a whole number from 1 to 10000.');
+    throw new Problem('The option “maxEntries” must be a whole number from 1 to 10000.');
   const options: { -readonly [Name in keyof RunOptions]: RunOptions[Name] } = {
     servers,
     ...paperOptionsOf(raw),
@@ -81,18 +82,18 @@ function readOptions(raw: unknown): RunOptions {
     const value = raw[name];
     if (value === undefined) continue;
     if (!isInteger(value, min, max))
-      throw new Problem(`The option ${name} must be a whole number from ${min} to ${max}.`);
+      throw new Problem(`The option “${name}” must be a whole number from ${min} to ${max}.`);
     options[name] = value;
   }
   for (const name of OPTION_IDS) {
     const value = raw[name] ?? false;
-    if (typeof value !== 'boolean') throw new Problem(`The option ${name} must be true or false.`);
+    if (typeof value !== 'boolean') throw new Problem(`The option “${name}” must be true or false.`);
     if (value) options[name] = value;
   }
   const reads = raw['reads'] ?? DEFAULT_READ_MODE;
   if (!isReadModeId(reads))
     throw new Problem(
-      `The option reads does not know “${showValue(reads)}”. It may be ${describeAllowed(reads, READ_MODE_IDS)}.`,
+      `The option “reads” must be ${describeAllowed(reads, READ_MODE_IDS)}, not “${showValue(reads)}”.`,
     );
   if (reads !== DEFAULT_READ_MODE) options.reads = reads;
   const unsafe = readUnsafe(raw['unsafe'] ?? []);
@@ -100,23 +101,25 @@ function readOptions(raw: unknown): RunOptions {
 }
 
 function readUnsafe(raw: unknown): readonly MutantId[] {
-  if (!Array.isArray(raw)) throw new Problem('The option unsafe must be a list of rules that are off.');
+  if (!Array.isArray(raw)) throw new Problem('The option “unsafe” must be a list of broken rules.');
   const ids = raw.map((id: unknown) => {
     if (isMutantId(id)) return id;
     throw new Problem(
-      `The option unsafe does not know “${showValue(id)}”. It may list ${describeAllowed(id, MUTANT_IDS)}.`,
+      `The option “unsafe” lists an unknown broken rule, “${showValue(id)}”. Expected ${describeAllowed(id, MUTANT_IDS)}.`,
     );
   });
   for (const id of ids) {
     const rival = conflictingMutant(id, ids);
     if (rival !== undefined)
-      throw new Problem(`The option unsafe may not list both ${id} and ${rival}: they change the same decision.`);
+      throw new Problem(
+        `The option “unsafe” cannot list both ${id} and ${rival}, because they change the same decision.`,
+      );
   }
   return sortMutants(ids);
 }
 
 function readSettings(raw: unknown): RunSettings {
-  if (!isRecord(raw)) throw new Problem('The dials of the run must be an object.');
+  if (!isRecord(raw)) throw new Problem('The run’s settings (“dials”) must be an object.');
   const dials: Record<string, number> = {};
   for (const dial of SETTINGS) {
     const value = raw[dial.id] ?? dial.default;
@@ -131,20 +134,22 @@ function readSettings(raw: unknown): RunSettings {
 
 /** In the order of their positions, as a world takes them. */
 function readCommands(raw: unknown): RunCommand[] {
-  if (!Array.isArray(raw)) throw new Problem('The commands of the run must be a list.');
+  if (!Array.isArray(raw)) throw new Problem('The run’s commands must be a list.');
   if (raw.length > MAX_COMMANDS)
-    throw new Problem(`A run may have at most ${MAX_COMMANDS} commands, and this has ${raw.length}.`);
+    throw new Problem(`A run can have at most ${MAX_COMMANDS} commands, but this run has ${raw.length}.`);
   let last = { at: 0, after: 0 };
   return raw.map((item: unknown, i) => {
     const where = `Command ${i + 1}`;
     if (!isRecord(item)) throw new Problem(`${where} must be an object.`);
     const { at, after, name, args } = item;
     if (!isInteger(at, 0, MAX_RUN_TIME))
-      throw new Problem(`${where}: its time must be a whole number of microseconds, within a year.`);
+      throw new Problem(`${where}: the time (“at”) must be a whole number of microseconds, up to one year.`);
     if (!isInteger(after, 0, Number.MAX_SAFE_INTEGER))
-      throw new Problem(`${where}: its place among the events of its instant must be a whole number.`);
+      throw new Problem(`${where}: the number of earlier events at the same time (“after”) must be a whole number.`);
     if (at < last.at || (at === last.at && after < last.after))
-      throw new Problem(`${where} stands before the one ahead of it in time.`);
+      throw new Problem(
+        `${where} has an earlier time than the previous command. Commands must be in chronological order.`,
+      );
     last = { at, after };
     const parsed = parseCommand({ name, args });
     if (!parsed.ok) throw new Problem(`${where}: ${parsed.problem}`);
@@ -153,19 +158,21 @@ function readCommands(raw: unknown): RunCommand[] {
 }
 
 function readInitial(raw: unknown, servers: number): InitialServer[] {
-  if (!Array.isArray(raw)) throw new Problem('The initial servers of the run must be a list.');
+  if (!Array.isArray(raw)) throw new Problem('The run’s initial server states must be a list.');
   const seen = new Set<number>();
   const initial = raw.map((item: unknown): InitialServer => {
-    if (!isRecord(item)) throw new Problem('An initial server must be an object.');
+    if (!isRecord(item)) throw new Problem('Each initial server state must be an object.');
     const { id, currentTerm, votedFor, log } = item;
     if (!isInteger(id, 1, servers))
-      throw new Problem(`There is no S${showValue(id)} to start with a history: the run has S1 to S${servers}.`);
-    if (seen.has(id)) throw new Problem(`S${id} is given two histories to start with.`);
+      throw new Problem(
+        `The run has an initial state for S${showValue(id)}, but server numbers must be from 1 to ${servers}.`,
+      );
+    if (seen.has(id)) throw new Problem(`S${id} has more than one initial state.`);
     seen.add(id);
     if (!isInteger(currentTerm, 0, MAX_TERM))
-      throw new Problem(`S${id}: its term must be a whole number from 0 to ${MAX_TERM}.`);
+      throw new Problem(`S${id}’s currentTerm must be a whole number from 0 to ${MAX_TERM}.`);
     if (!isInteger(votedFor, 0, servers))
-      throw new Problem(`S${id}: its vote must be the number of a server, or 0 for none.`);
+      throw new Problem(`S${id}’s votedFor must be a server number, or 0 for no vote.`);
     return { id, currentTerm, votedFor, log: readLog(id, currentTerm, log) };
   });
   requireLogMatching(initial);
@@ -174,13 +181,13 @@ function readInitial(raw: unknown, servers: number): InitialServer[] {
 
 function readLog(id: number, currentTerm: number, raw: unknown): number[] {
   if (!Array.isArray(raw) || raw.length > MAX_INITIAL_LOG_LENGTH) {
-    throw new Problem(`S${id}: its log must be a list of at most ${MAX_INITIAL_LOG_LENGTH} terms.`);
+    throw new Problem(`S${id}’s log must be a list of at most ${MAX_INITIAL_LOG_LENGTH} terms.`);
   }
   raw.forEach((term: unknown, i) => {
     const before = i === 0 ? 1 : (raw[i - 1] as number);
     if (!isInteger(term, before, currentTerm)) {
       throw new Problem(
-        `S${id}: entry ${i + 1} must be of a term from ${before} to ${currentTerm}, since terms never fall along a log nor exceed its server's.`,
+        `S${id}’s entry ${i + 1} must have a term from ${before} to ${currentTerm}, because terms in a log never decrease and never exceed the server’s currentTerm.`,
       );
     }
   });
@@ -193,7 +200,7 @@ function requireLogMatching(initial: readonly InitialServer[]): void {
       const mismatch = findLogMatchingViolation(a.log, b.log);
       if (mismatch === null) continue;
       throw new Problem(
-        `The logs of S${a.id} and S${b.id} agree at index ${mismatch.index} but not at index ${mismatch.differs}, which no run of Raft can bring about.`,
+        `The logs of S${a.id} and S${b.id} agree at index ${mismatch.index} but not at index ${mismatch.differs}, which violates Log Matching.`,
       );
     }
   }

@@ -15,38 +15,38 @@ export interface CheckDefinition {
 
 const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
   electionSafety: {
-    label: 'Election safety',
+    label: 'Election Safety',
     section: '§5.2',
-    statement: 'A term has at most one leader, ever.',
+    statement: 'Each term has at most one leader.',
     headline: ({ term }) => `Two leaders in term ${term}`,
-    sentence: ({ servers, term }) => `S${servers[0]} and S${servers[1]} have both been leader in term ${term}.`,
+    sentence: ({ servers, term }) => `S${servers[0]} and S${servers[1]} were both elected leader in term ${term}.`,
   },
   leaderAppendOnly: {
-    label: 'Leader append-only',
+    label: 'Leader Append-Only',
     section: '§5.3',
-    statement: 'A leader never removes or overwrites an entry of its own log; it only adds to it.',
+    statement: 'A leader only appends to its log and never deletes or overwrites an entry.',
     headline: ({ index, facts }) =>
       facts['lastApplied'] === undefined
         ? `A leader changed its entry ${index}`
-        : `A leader dropped its entry ${index}`,
+        : `A leader discarded its entry ${index}`,
     sentence: ({ servers, index, term, facts }) =>
       facts['lastApplied'] === undefined
-        ? `S${servers[0]}, leader of term ${term}, has changed its own entry ${index}.`
-        : `S${servers[0]}, leader of term ${term}, has dropped its own entry ${index} without applying it.`,
+        ? `S${servers[0]}, the leader of term ${term}, has overwritten or deleted entry ${index} in its own log.`
+        : `S${servers[0]}, the leader of term ${term}, has discarded entry ${index} from its own log without applying it.`,
   },
   logMatching: {
-    label: 'Log matching',
+    label: 'Log Matching',
     section: '§5.3',
-    statement: 'Logs that hold an entry of the same index and term are identical up to that entry.',
+    statement: 'Two logs that have an entry with the same index and term are identical up to and including that entry.',
     headline: ({ index }) => `Two versions of entry ${index}`,
     sentence: ({ servers, index, term }) =>
-      `The log of S${servers[0]} holds an entry ${index} of term ${term} that does not fit the one that S${servers[1]} made.`,
+      `S${servers[0]} has an entry with index ${index} and term ${term}, but its log up to that index differs from the log in which S${servers[1]} created that entry.`,
   },
   leaderCompleteness: {
-    label: 'Leader completeness',
+    label: 'Leader Completeness',
     section: '§5.4',
-    statement: 'An entry committed in some term is in the log of the leader of every later term.',
-    headline: ({ index }) => `A leader without entry ${index}`,
+    statement: 'Once an entry is committed in a term, the leader of every later term has that entry in its log.',
+    headline: ({ index }) => `A leader is missing entry ${index}`,
     sentence: ({ servers, index, term, facts }) => {
       const committed = `${facts['claimed'] === 1 ? 'treated as committed' : 'committed'} in term ${facts['committedIn']}`;
       return facts['afterElection'] === 1
@@ -55,13 +55,13 @@ const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
     },
   },
   stateMachineSafety: {
-    label: 'State machine safety',
+    label: 'State Machine Safety',
     section: '§5.4.3',
-    statement: 'If a server has applied an entry at an index, no server ever applies another entry there.',
+    statement: 'If a server has applied an entry at an index, no server ever applies a different entry at that index.',
     headline: ({ index, facts }) =>
-      facts['snapshot'] === 1 ? `Two states after entry ${index}` : `Two commands at index ${index}`,
+      facts['snapshot'] === 1 ? `Different states after entry ${index}` : `Different entries applied at index ${index}`,
     sentence: ({ servers: [server, other], index, facts }) => {
-      if (facts['snapshot'] === 1) return `S${server} and S${other} are in different states after entry ${index}.`;
+      if (facts['snapshot'] === 1) return `The state machines of S${server} and S${other} differ after entry ${index}.`;
       return `S${server} applies a different entry at index ${index} than ${other === server ? 'it did before' : `S${other} did`}.`;
     },
   },
@@ -85,7 +85,7 @@ const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
     sentence: ({ servers, index, facts }) =>
       facts['back'] === undefined
         ? `S${servers[0]} applies entry ${index} before entry ${facts['expected']}.`
-        : `S${servers[0]} had applied entries up to ${facts['back']} and goes back to entry ${index}.`,
+        : `S${servers[0]} had applied entries up to index ${facts['back']}, but its state machine is rolled back to index ${index}.`,
   },
 };
 
@@ -98,10 +98,10 @@ export const CHECKS: readonly CheckDefinition[] = (Object.keys(DEFINITIONS) as C
 function commitRuleReason({ index, term, facts }: Violation): string {
   const { unacknowledged, claimed, copies = 0, of = 0, currentTerm = term } = facts;
   if (unacknowledged !== 1) {
-    return `a different entry ${index} ${claimed === 1 ? 'was already treated as' : 'is already'} committed`;
+    return `a different entry at index ${index} ${claimed === 1 ? 'was already treated as' : 'is already'} committed`;
   }
   // Figure 8: there are enough replicas, but no entry from the leader's own term (§5.4.2).
   return term < currentTerm && 2 * copies > of
-    ? `entry ${index} is not committed: it is on ${copies} of ${of} servers, but its term is ${term}, not the current term ${currentTerm}`
-    : `entry ${index} is not committed: no majority has acknowledged it`;
+    ? `entry ${index} is not committed: although it is stored on ${copies} of ${of} servers, it is from term ${term}, not from the current term ${currentTerm}`
+    : `entry ${index} is not committed, because it has not been acknowledged by a majority`;
 }

@@ -9,17 +9,17 @@ export function checkOf(id: CheckId): CheckDefinition {
   return CHECKS.find((check) => check.id === id)!;
 }
 
-/** The name of a check in the middle of a sentence: "Log matching", "the commit rule". */
+/** The name of a check in the middle of a sentence: "Log Matching", "the commit rule". */
 export function checkName(id: CheckId): string {
   const { label } = checkOf(id);
   return isEarlyCheck(id) ? `the ${label.toLowerCase()}` : label;
 }
 
-/** What was broken, in one sentence. */
+/** The violation in one sentence. */
 export function violationSentence(violation: Violation): string {
   return checkOf(violation.check).sentence(violation);
 }
 
-/** The same, preceded by the name of the check: "Commit rule is broken: S1 advances ...". */
+/** The same, preceded by the name of the check: "Commit rule violation: S1 advances ...". */
 export const namedViolationSentence = (violation: Violation): string =>
-  `${checkOf(violation.check).label} is broken: ${violationSentence(violation)}`;
+  `${checkOf(violation.check).label} violation: ${violationSentence(violation)}`;

@@ -1,10 +1,10 @@
 /** Executes the commands that change settings, options and rules during a run. */
 import { NOBODY } from '../../raft/core/types.ts';
-import { conflictingMutant, MUTANT_RULES, rulesWith, sortMutants } from '../../raft/mutants/index.ts';
+import { conflictingMutant, rulesWith, sortMutants } from '../../raft/mutants/index.ts';
 import { usesLeases, withoutLease } from '../../raft/replication/heartbeat-rounds.ts';
 import { applySettingToClients, ensureClient, ensureWorkload } from '../clients/workload.ts';
 import { FIRST_CLIENT } from '../commands/params.ts';
-import { mutantPhrase, presetPhrase, type SETTING_COMMANDS } from '../commands/settings.ts';
+import { mutantName, type SETTING_COMMANDS } from '../commands/settings.ts';
 import { switchToAutoClock, switchToManualClock } from '../engine/manual-clock.ts';
 import { serverTime } from '../engine/server-clock.ts';
 import { clearTimer, isTimerRunning, setTimer } from '../engine/timers.ts';
@@ -30,7 +30,10 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
       const { label } = findSetting(dial)!;
       const holdsForAll = !world.clients.all.some(({ dials }) => dial in dials);
       if (holdsForAll && world.dials[dial] === value) {
-        return rejectCommand('dialStandsThere', { dial: label, value: formatSetting(findSetting(dial)!, value) });
+        return rejectCommand('dialStandsThere', {
+          dial: label.toLowerCase(),
+          value: formatSetting(findSetting(dial)!, value),
+        });
       }
       const problem = settingsProblem({ ...world.dials, [dial]: value });
       return problem === null ? null : rejectCommand('outOfRange', { problem });
@@ -71,7 +74,7 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
     check: (world, { preset }) => {
       const wanted = presetNamed(preset);
       const now = optionValuesOf(world);
-      if (matchesPreset(now, wanted)) return rejectCommand('presetIsSo', { preset: presetPhrase(preset) });
+      if (matchesPreset(now, wanted)) return rejectCommand('presetIsSo', { preset: wanted.label });
       return wanted.switches.membersAtApply === now.membersAtApply ? null : atApplySwitchRejection(world);
     },
     apply: (world, { preset }) => {
@@ -82,7 +85,7 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
     check: ({ clients, options }, { way }) => {
       const needed = Object.keys(optionsRequiredBy(way)) as OptionId[];
       const isSo = clients.reads === way && needed.every((id) => options[id] === true);
-      return isSo ? rejectCommand('readsAreSo', { how: readModeOf(way).how }) : null;
+      return isSo ? rejectCommand('readsAreSo', { mode: readModeOf(way).label }) : null;
     },
     apply: (world, { way }) => {
       world.clients.reads = way;
@@ -92,11 +95,9 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
   setRule: {
     check: ({ unsafe }, { rule, state }) => {
       if (unsafe.includes(rule) === (state === 'off'))
-        return rejectCommand('ruleIsSo', { rule: MUTANT_RULES[rule], state });
+        return rejectCommand('ruleIsSo', { rule: mutantName(rule), state });
       const rival = state === 'off' ? conflictingMutant(rule, unsafe) : undefined;
-      return rival === undefined
-        ? null
-        : rejectCommand('ruleHasRival', { rule: MUTANT_RULES[rival], change: mutantPhrase(rival) });
+      return rival === undefined ? null : rejectCommand('ruleHasRival', { rule: mutantName(rival) });
     },
     /** Switching the last rule back on restores the paper's rules. Only `world.guaranteesVoid` records that one was off. */
     apply: (world, { rule, state }) => {

@@ -38,17 +38,17 @@ export const CLIENT_COMMANDS = [
         alphabet: 'line',
         default: '',
       },
-      { name: 'target', type: 'target', label: 'Sent to', zero: 'whoever the client thinks leads' },
+      { name: 'target', type: 'target', label: 'Send to', zero: 'the server that the client believes is the leader' },
       CLIENT_PARAM,
     ],
-    help: 'A client changes the key-value store, through the server you choose or whoever it thinks leads. It cannot see who leads: it goes by its last answer, or guesses.',
+    help: 'A client sends a command that changes the key-value store. Unless you choose a server, the client uses its last response to find the leader, or guesses.',
     sentence: (args) => {
-      const to = args.target === 0 ? 'whoever it thinks leads' : `S${args.target}`;
+      const to = args.target === 0 ? 'the server that it believes is the leader' : `S${args.target}`;
       return `${args.client === undefined ? 'A client' : `C${args.client}`} sends ${writeText(args)} to ${to}.`;
     },
     summary: () => 'Client write',
     shortSummary: (args) => writeText(args),
-    consequence: 'It waits for an answer.',
+    consequence: 'The client waits for a response.',
   }),
   defineCommand({
     id: 'read',
@@ -58,32 +58,33 @@ export const CLIENT_COMMANDS = [
     params: [
       KEY_PARAM,
       // `usual` is the current read mode of all clients (`setReads`).
-      { name: 'way', type: 'choice', label: 'Way', choices: ['usual', ...READ_MODE_IDS], default: 'usual' },
-      { name: 'target', type: 'target', label: 'Sent to', zero: 'whoever the client chooses' },
+      { name: 'way', type: 'choice', label: 'Read mode', choices: ['usual', ...READ_MODE_IDS], default: 'usual' },
+      { name: 'target', type: 'target', label: 'Send to', zero: 'a server that the client chooses' },
       CLIENT_PARAM,
     ],
-    help: 'A client asks for the value of a key. The way in which it reads decides whether the answer can be stale.',
+    help: 'A client requests the value of a key. The read mode determines whether the result can be stale.',
     sentence: ({ key, way, target, client = FIRST_CLIENT }) =>
-      `C${client} reads ${key}${target === 0 ? '' : ` at S${target}`}${isReadModeId(way) ? `, ${readModeOf(way).how}` : ''}.`,
+      `C${client} reads ${key}${target === 0 ? '' : ` from S${target}`}${isReadModeId(way) ? ` in “${readModeOf(way).label}” mode` : ''}.`,
     summary: () => 'Client read',
     shortSummary: ({ key }) => `get ${key}`,
-    consequence: 'It waits for an answer.',
+    consequence: 'The client waits for a response.',
   }),
   defineCommand({
     id: 'cutClient',
-    label: 'Cut a client off',
+    label: 'Disconnect a client',
     subject: 'client',
     key: '',
     fault: true,
-    params: [CLIENT_PARAM, { name: 'servers', type: 'servers', label: 'Cut off from', mayBeEmpty: true }],
+    params: [CLIENT_PARAM, { name: 'servers', type: 'servers', label: 'Disconnect from', mayBeEmpty: true }],
     heals: ({ servers }) => servers.length === 0,
-    help: 'The client neither reaches nor hears these servers. Its links to all others work.',
+    help: 'Blocks all messages between the client and the servers that you choose. The client can still reach every other server.',
     sentence: ({ client = FIRST_CLIENT, servers }) =>
       servers.length === 0
-        ? `You heal the links of C${client}.`
-        : `You cut C${client} off from ${serverNames(servers)}.`,
-    summary: ({ client = FIRST_CLIENT, servers }) => `C${client} ${servers.length === 0 ? 'healed' : 'cut off'}`,
-    consequence: 'The client is not told.',
+        ? `You reconnect C${client} to all servers.`
+        : `You disconnect C${client} from ${serverNames(servers)}.`,
+    summary: ({ client = FIRST_CLIENT, servers }) =>
+      `C${client} ${servers.length === 0 ? 'reconnected' : 'disconnected'}`,
+    consequence: 'The client is not notified of the change.',
     glyph: 'cut',
   }),
 ] as const;

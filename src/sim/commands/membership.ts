@@ -1,35 +1,34 @@
 /** Commands that request a membership change from the leader. */
-import type { ServerId } from '../../raft/core/types.ts';
-import { serversText } from '../util/english.ts';
+import { serverNames, serverSet, serversText } from '../util/english.ts';
 import { defineCommand } from './define.ts';
 import { SERVER_PARAM } from './params.ts';
 
-const LEADER_PARAM = { name: 'leader', type: 'target', label: 'Leader', zero: 'whoever leads' } as const;
+const LEADER_PARAM = { name: 'leader', type: 'target', label: 'Leader', zero: 'the current leader' } as const;
 
 export const MEMBERSHIP_COMMANDS = [
   defineCommand({
     id: 'promote',
-    label: 'Make it a voter',
+    label: 'Promote to voter',
     subject: 'server',
     key: '',
     params: [SERVER_PARAM, LEADER_PARAM],
-    help: 'A learner, or a server that is no member, catches up and then counts like the others.',
-    sentence: ({ server }) => `You make S${server} a voter.`,
+    help: 'A learner or non-member catches up with the leader’s log and then becomes a voter.',
+    sentence: ({ server }) => `You promote S${server} to voter.`,
     summary: ({ server }) => `S${server} becomes a voter`,
-    consequence: 'It first catches up with the log.',
+    consequence: 'The server must catch up with the leader’s log before it becomes a voter.',
     verb: 'Promote',
     isOffered: ({ server }) => server?.standing === 'learner' || server?.standing === 'none',
   }),
   defineCommand({
     id: 'demote',
-    label: 'Make it a learner',
+    label: 'Demote to learner',
     subject: 'server',
     key: '',
     params: [SERVER_PARAM, LEADER_PARAM],
-    help: 'The server is sent all entries, but its vote and its copies count no more.',
-    sentence: ({ server }) => `You make S${server} a learner.`,
+    help: 'The server still receives every entry, but it no longer counts toward a majority for elections or commitment.',
+    sentence: ({ server }) => `You demote S${server} to learner.`,
     summary: ({ server }) => `S${server} becomes a learner`,
-    consequence: 'It is sent all entries, and counts for nothing.',
+    consequence: 'A learner receives every entry but doesn’t count toward a majority.',
     verb: 'Demote',
     isOffered: ({ server }) => server !== undefined && server.standing === undefined,
   }),
@@ -39,10 +38,10 @@ export const MEMBERSHIP_COMMANDS = [
     subject: 'server',
     key: '',
     params: [SERVER_PARAM, LEADER_PARAM],
-    help: 'For a server that is dead or has lost its disk: a new one is added under a new name, then the old one is removed.',
+    help: 'Replaces a server that has failed permanently or lost its disk. The leader adds a server with a new ID, then removes the old server.',
     sentence: ({ server }) => `You replace S${server} with a new server.`,
     summary: ({ server }) => `S${server} replaced`,
-    consequence: 'First the new one becomes a member, then the old one leaves (MC-14).',
+    consequence: 'The leader adds the new server before it removes the old one (dissertation §4.4).',
     verb: 'Replace',
     isOffered: ({ server }) => server !== undefined && (server.standing === undefined || server.standing === 'learner'),
   }),
@@ -52,10 +51,10 @@ export const MEMBERSHIP_COMMANDS = [
     subject: 'server',
     key: '',
     params: [SERVER_PARAM, LEADER_PARAM],
-    help: 'The leader takes the server out of the members. It goes on running, and nobody tells it.',
-    sentence: ({ server }) => `You remove S${server} from the members.`,
+    help: 'The leader removes the server from the configuration. The removed server keeps running and is not notified.',
+    sentence: ({ server }) => `You remove S${server} from the cluster.`,
     summary: ({ server }) => `S${server} removed`,
-    consequence: 'The others go on without it once the leader has made that change.',
+    consequence: 'The cluster continues without the server once the leader completes the membership change.',
     verb: 'Remove',
     isOffered: ({ server }) => server !== undefined && server.standing !== 'none',
   }),
@@ -65,17 +64,17 @@ export const MEMBERSHIP_COMMANDS = [
     subject: 'members',
     key: '',
     params: [
-      { name: 'as', type: 'choice', label: 'As', choices: ['voter', 'learner'], default: 'voter' },
+      { name: 'as', type: 'choice', label: 'Add as', choices: ['voter', 'learner'], default: 'voter' },
       LEADER_PARAM,
     ],
-    help: 'A new server starts with an empty log. A voter becomes a member when it has the log, a learner at once.',
+    help: 'Starts a new server with an empty log. A voter joins the configuration after it catches up with the leader’s log, and a learner joins without catching up first.',
     sentence: ({ as }) => `You add a server${as === 'learner' ? ' as a learner' : ''}.`,
     summary: ({ as }) => (as === 'learner' ? 'Learner added' : 'Server added'),
-    consequence: 'It starts with an empty log.',
+    consequence: 'The new server starts with an empty log.',
   }),
   defineCommand({
     id: 'changeMembers',
-    label: 'Change the members',
+    label: 'Change membership',
     subject: 'members',
     key: 'Shift+I',
     params: [
@@ -83,17 +82,15 @@ export const MEMBERSHIP_COMMANDS = [
       { name: 'learners', type: 'servers', label: 'Learners', mayBeEmpty: true },
       LEADER_PARAM,
     ],
-    help: 'The leader makes these servers the members. If more than one voter changes, old and new ones must both agree on the way.',
+    help: 'The leader changes the configuration to the servers that you choose. If more than one voter is added or removed, the leader uses joint consensus.',
     sentence: ({ voters, learners }) =>
-      `You make ${formatServers(voters)} the members${learners.length === 0 ? '' : `, with ${formatServers(learners)} as learners`}.`,
-    summary: () => 'Members changed',
-    shortSummary: ({ voters }) => `Members ${formatServers(voters)}`,
-    consequence: 'New voters first catch up with the log.',
+      `You change the configuration to ${serverSet(voters)}${learners.length === 0 ? '' : `, with ${serverNames(learners)} as ${learners.length === 1 ? 'a learner' : 'learners'}`}.`,
+    summary: () => 'Membership changed',
+    shortSummary: ({ voters }) => `Change to ${serversText(voters.toSorted((a, b) => a - b))}`,
+    consequence: 'Any new voters must first catch up with the leader’s log.',
     problem: ({ voters, learners }) => {
       const both = voters.find((server) => learners.includes(server));
-      return both === undefined ? null : `S${both} cannot be a voter and a learner.`;
+      return both === undefined ? null : `S${both} cannot be both a voter and a learner.`;
     },
   }),
 ] as const;
-
-const formatServers = (ids: readonly ServerId[]): string => serversText(ids.toSorted((a, b) => a - b));

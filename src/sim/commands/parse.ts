@@ -1,5 +1,6 @@
 /** Validates commands and arguments from untrusted input. */
 import { MAX_CLIENTS } from '../settings/settings.ts';
+import { formatList } from '../util/english.ts';
 import { describeAllowed } from '../util/spelling.ts';
 import { isInteger, isRecord, type ParseResult, showValue } from '../util/validation.ts';
 import { COMMANDS, findCommand, type NamedCommand } from './index.ts';
@@ -22,19 +23,19 @@ export function parseCommand(raw: unknown): ParseResult<{ command: NamedCommand 
       name,
       COMMANDS.map(({ id }) => id),
     );
-    return { ok: false, problem: `There is no command “${showValue(name)}”. It may be ${allowed}.` };
+    return { ok: false, problem: `Unknown command “${showValue(name)}”. Expected ${allowed}.` };
   }
   const parsed = parseArgs(definition, definition.label, args ?? {});
   return parsed.ok ? { ok: true, command: { name: definition.id, args: parsed.args } } : parsed;
 }
 
-/** Whatever takes arguments: a command, a condition. */
+/** A command or a condition. */
 interface Declared {
   readonly params: readonly CommandParam[];
   problem?(args: CommandArgs): string | null;
 }
 
-/** `where` begins the sentence about what is wrong. */
+/** `where` is the prefix of the error message. */
 export function parseArgs(definition: Declared, where: string, raw: unknown): ParseResult<{ args: CommandArgs }> {
   if (!isRecord(raw)) return { ok: false, problem: `${where}: the arguments must be an object.` };
   const args: Record<string, ArgValue> = {};
@@ -45,12 +46,18 @@ export function parseArgs(definition: Declared, where: string, raw: unknown): Pa
     if (param.type !== 'client' || value !== FIRST_CLIENT) args[param.name] = value as ArgValue;
   }
   const stranger = Object.keys(raw).find((name) => !definition.params.some((param) => param.name === name));
-  if (stranger !== undefined) return { ok: false, problem: `${where}: it has no argument “${showValue(stranger)}”.` };
+  if (stranger !== undefined)
+    return { ok: false, problem: `${where}: unknown argument “${showValue(stranger)}”. ${expectedArgs(definition)}` };
   const problem = definition.problem?.(args) ?? null;
   return problem === null ? { ok: true, args } : { ok: false, problem };
 }
 
-/** What is wrong with one value, as a sentence; null when nothing is. Forms ask it on every keystroke. */
+function expectedArgs({ params }: Declared): string {
+  const names = params.map(({ name }) => name);
+  return names.length === 0 ? 'No arguments are expected.' : `Expected ${formatList(names, 'or')}.`;
+}
+
+/** The error message for one value, or null if it is valid. Forms call this on every keystroke. */
 export function paramProblem(param: CommandParam, value: unknown): string | null {
   const problem = valueProblem(param, value);
   const namesServers = ['server', 'target', 'servers', 'sides'].includes(param.type);
@@ -68,26 +75,26 @@ export function serverLimitNote(input: unknown): string {
 function valueProblem(param: CommandParam, value: unknown): string | null {
   switch (param.type) {
     case 'server':
-      return isInteger(value, 1, MAX_SERVER_ID) ? null : `${param.label} must be the number of a server, such as 3.`;
+      return isInteger(value, 1, MAX_SERVER_ID) ? null : `${param.label} must be a server number, such as 3.`;
     case 'target':
       return isInteger(value, 0, MAX_SERVER_ID)
         ? null
-        : `${param.label} must be the number of a server, or 0 for ${param.zero}.`;
+        : `${param.label} must be a server number, or 0 for ${param.zero}.`;
     case 'client':
-      return isInteger(value, 1, MAX_CLIENTS) ? null : `${param.label} must be one of C1 to C${MAX_CLIENTS}.`;
+      return isInteger(value, 1, MAX_CLIENTS) ? null : `${param.label} must be a client from C1 to C${MAX_CLIENTS}.`;
     case 'message':
       return isInteger(value, 1, Number.MAX_SAFE_INTEGER)
         ? null
-        : `${param.label} must be the number of a message, such as 7 for m7.`;
+        : `${param.label} must be a message number, such as 7 for m7.`;
     case 'duration':
       if (isInteger(value, param.min, param.max)) return null;
-      return `${param.label} must lie between ${param.min / 1000} ms and ${param.max / 1000} ms.`;
+      return `${param.label} must be between ${param.min / 1000} ms and ${param.max / 1000} ms.`;
     case 'integer':
       if (isInteger(value, param.min, param.max)) return null;
       return `${param.label} must be a whole number from ${param.min} to ${param.max}.`;
     case 'choice':
       if (typeof value === 'string' && param.choices.includes(value)) return null;
-      return `${param.label} “${showValue(value)}” is not known. It may be ${describeAllowed(value, param.choices)}.`;
+      return `${param.label} must be ${describeAllowed(value, param.choices)}, not “${showValue(value)}”.`;
     case 'text':
       return textProblem(param, value);
     case 'servers':
@@ -101,18 +108,19 @@ function textProblem(param: Extract<CommandParam, { type: 'text' }>, value: unkn
   const { label, minLength, maxLength, alphabet } = param;
   if (typeof value !== 'string') return `${label} must be text.`;
   if (value.length > maxLength)
-    return `${label} may have at most ${maxLength} characters, and this has ${value.length}.`;
+    return `${label} must have at most ${maxLength} characters, but it has ${value.length}.`;
   if (value.length < minLength) return `${label} must not be empty.`;
   if (alphabet === 'word' && !/^[\w.-]*$/.test(value))
-    return `${label} may contain letters a to z, digits, “_”, “-” and “.” only.`;
-  return /\p{C}/u.test(value) ? `${label} must fit on one line, without control characters.` : null;
+    return `${label} can contain only the letters a to z, digits, underscores, hyphens and periods.`;
+  return /\p{C}/u.test(value) ? `${label} must be a single line without control characters.` : null;
 }
 
 function serversProblem(label: string, value: unknown, mayBeEmpty: boolean): string | null {
   const isList = Array.isArray(value) && value.every((id) => isInteger(id, 1, MAX_SERVER_ID));
-  if (!isList || (value.length === 0 && !mayBeEmpty)) return `${label} must be server numbers, such as [1, 2, 3].`;
+  if (!isList || (value.length === 0 && !mayBeEmpty))
+    return `${label} must be a list of server numbers, such as [1, 2, 3].`;
   const twice = value.find((server, i) => value.indexOf(server) !== i);
-  return twice === undefined ? null : `${label}: S${twice} is named twice.`;
+  return twice === undefined ? null : `${label}: S${twice} is listed twice.`;
 }
 
 function sidesProblem(label: string, value: unknown): string | null {
@@ -123,5 +131,5 @@ function sidesProblem(label: string, value: unknown): string | null {
   }
   const members = value.flat() as number[];
   const twice = members.find((server, i) => members.indexOf(server) !== i);
-  return twice === undefined ? null : `${label}: S${twice} stands in two places; a server is on one side.`;
+  return twice === undefined ? null : `${label}: S${twice} is listed twice, but each server can be on only one side.`;
 }

@@ -29,51 +29,51 @@ export const serverOrAny = (server: ServerId, any: string): string => (server ==
  * files use it that way.
  */
 const MESSAGE_KINDS = {
-  voteRequest: 'a request for a vote',
+  voteRequest: 'a RequestVote request',
   voteGranted: 'a vote',
-  voteRefused: 'a refused vote',
+  voteRefused: 'a RequestVote rejection',
   heartbeat: 'a heartbeat',
-  append: 'an append',
-  stored: 'an acknowledgement',
-  mismatch: 'a refused append',
-  snapshot: 'a part of a snapshot',
-  snapshotPart: 'the answer to a part of a snapshot',
-  preVoteRequest: 'a request for a pre-vote',
+  append: 'an AppendEntries request with entries',
+  stored: 'an acknowledgment',
+  mismatch: 'an AppendEntries rejection',
+  snapshot: 'an InstallSnapshot chunk',
+  snapshotPart: 'an InstallSnapshot reply',
+  preVoteRequest: 'a PreVote request',
   preVoteGranted: 'a pre-vote',
-  preVoteRefused: 'a refused pre-vote',
-  timeoutNow: 'the word to start an election',
-  readIndexRequest: 'a request for a readIndex',
-  readIndexGranted: 'a readIndex',
-  readIndexRefused: 'the refusal of a readIndex',
-  clientRequest: 'a client’s request',
+  preVoteRefused: 'a PreVote rejection',
+  timeoutNow: 'a TimeoutNow request',
+  readIndexRequest: 'a ReadIndex request',
+  readIndexGranted: 'a ReadIndex reply',
+  readIndexRefused: 'a ReadIndex rejection',
+  clientRequest: 'a client request',
 } as const satisfies Partial<Record<MessageKind, string>>;
 
 const REQUEST_OUTCOMES = {
-  any: 'a client’s request is over',
-  done: 'a client is told that its command was applied',
-  unknown: 'a client cannot know what became of its command',
+  any: 'a client request ends',
+  done: 'a client request succeeds',
+  unknown: 'a client request ends with an unknown outcome',
   gaveUp: 'a client gives up',
 } as const;
 
 const CLIENT_OUTCOMES = {
-  done: 'hears its answer',
-  unknown: 'is left without an answer',
-  any: 'stops waiting',
+  done: 'receives its result',
+  unknown: 'ends a request with an unknown outcome',
+  any: 'stops waiting for a response',
 } as const;
 
 const WAIT_REASONS = {
   any: '',
-  commit: ' for the first commit of its term',
-  round: ' for a majority',
+  commit: ' for an entry from the current term to be committed',
+  round: ' for a majority to acknowledge a heartbeat',
   leader: ' for the leader’s readIndex',
   apply: ' for entries to be applied',
 } as const satisfies Record<'any' | WaitingRead['waitsFor'], string>;
 
 const SESSION_EVENTS = {
   opens: 'opens a session',
-  repeat: 'recognises a repeated command',
-  expires: 'lets a session expire',
-  refuses: 'refuses a command of an expired session',
+  repeat: 'detects a duplicate command',
+  expires: 'expires a session',
+  refuses: 'rejects a command from an expired session',
 } as const satisfies Partial<Record<SessionEvent, string>>;
 
 const keysOf = <Table extends object>(table: Table) => Object.keys(table) as (keyof Table)[];
@@ -95,14 +95,14 @@ export const CONDITIONS = [
   defineCondition({
     id: 'asksFirst',
     params: [SERVER],
-    label: 'a server asks before an election',
-    sentence: ({ server }) => `${serverOrAny(server, 'a server')} asks who would vote for it`,
+    label: 'a server starts a PreVote round',
+    sentence: ({ server }) => `${serverOrAny(server, 'a server')} starts a PreVote round`,
   }),
   defineCondition({
     id: 'voteRefused',
     params: [SERVER],
-    label: 'a vote is refused',
-    sentence: ({ server }) => `${serverOrAny(server, 'a server')} refuses its vote`,
+    label: 'a vote is denied',
+    sentence: ({ server }) => `${serverOrAny(server, 'a server')} denies a vote`,
   }),
   defineCondition({
     id: 'voteSplits',
@@ -125,38 +125,38 @@ export const CONDITIONS = [
   defineCondition({
     id: 'leaderResigns',
     params: [SERVER],
-    label: 'a leader steps down for want of answers',
-    sentence: ({ server }) => `${serverOrAny(server, 'a leader')} steps down, because too few have answered`,
+    label: 'CheckQuorum makes a leader step down',
+    sentence: ({ server }) => `${serverOrAny(server, 'a leader')} steps down because of CheckQuorum`,
   }),
   defineCondition({
     id: 'successorStarts',
     params: [SERVER],
-    label: 'a successor starts its election',
-    sentence: ({ server }) => `${serverOrAny(server, 'a server')} starts an election that its leader asked for`,
+    label: 'a transfer target starts an election',
+    sentence: ({ server }) => `${serverOrAny(server, 'a server')} starts an election after receiving TimeoutNow`,
   }),
   defineCondition({
     id: 'termReaches',
     params: [{ name: 'term', type: 'integer', label: 'Term', min: 1, max: 1_000_000 }],
-    label: 'a term begins',
+    label: 'a given term begins',
     sentence: ({ term }) => `a server reaches term ${term}`,
   }),
   defineCondition({
     id: 'commits',
     params: [SERVER, INDEX],
-    label: 'a commitIndex reaches an index',
-    sentence: ({ server, index }) => `commitIndex of ${serverOrAny(server, 'a server')} reaches ${index}`,
+    label: 'commitIndex reaches a given index',
+    sentence: ({ server, index }) => `${serverOrAny(server, 'a server')}’s commitIndex reaches ${index}`,
   }),
   defineCondition({
     id: 'applies',
     params: [SERVER, INDEX],
-    label: 'a server applies an index',
-    sentence: ({ server, index }) => `${serverOrAny(server, 'a server')} applies index ${index}`,
+    label: 'a server applies a given entry',
+    sentence: ({ server, index }) => `${serverOrAny(server, 'a server')} applies entry ${index}`,
   }),
   defineCondition({
     id: 'logsAgree',
     params: [],
     label: 'all logs agree',
-    sentence: () => 'all running servers have applied their whole logs, which end in the same entry',
+    sentence: () => 'all running servers have the same log and have applied all of it',
   }),
   defineCondition({
     id: 'entryRemoved',
@@ -173,14 +173,14 @@ export const CONDITIONS = [
   defineCondition({
     id: 'waitsForOwnTerm',
     params: [],
-    label: 'a majority holds an entry from an earlier term',
-    sentence: () => 'a majority holds an entry from an earlier term, and commitIndex must wait',
+    label: 'a majority stores an entry from an earlier term',
+    sentence: () => 'a majority stores an entry from an earlier term, but the leader cannot advance commitIndex',
   }),
   defineCondition({
     id: 'membersChange',
     params: [],
-    label: 'a change of the members is committed',
-    sentence: () => 'a change of the members is committed',
+    label: 'a membership change is committed',
+    sentence: () => 'a membership change is committed',
   }),
   defineCondition({
     id: 'becomesVoter',
@@ -212,7 +212,7 @@ export const CONDITIONS = [
   defineCondition({
     id: 'clientHears',
     params: [{ name: 'outcome', type: 'choice', label: 'Outcome', choices: keysOf(REQUEST_OUTCOMES), default: 'any' }],
-    label: 'a client’s request is over',
+    label: 'a client request ends',
     sentence: ({ outcome }) => REQUEST_OUTCOMES[outcome],
   }),
   defineCondition({
@@ -221,14 +221,14 @@ export const CONDITIONS = [
       { name: 'client', type: 'client', label: 'Client' },
       { name: 'outcome', type: 'choice', label: 'Outcome', choices: keysOf(CLIENT_OUTCOMES), default: 'done' },
     ],
-    label: 'a given client hears its answer',
+    label: 'a given client receives its result',
     sentence: ({ client = FIRST_CLIENT, outcome }) => `client C${client} ${CLIENT_OUTCOMES[outcome]}`,
   }),
   defineCondition({
     id: 'clientRetries',
     params: [],
-    label: 'a client sends a request again',
-    sentence: () => 'a client sends a request again',
+    label: 'a client retries a request',
+    sentence: () => 'a client retries a request',
   }),
   defineCondition({
     id: 'readWaits',
@@ -245,10 +245,10 @@ export const CONDITIONS = [
   defineCondition({
     id: 'session',
     params: [
-      { name: 'step', type: 'choice', label: 'Step', choices: keysOf(SESSION_EVENTS), default: 'opens' },
+      { name: 'step', type: 'choice', label: 'Event', choices: keysOf(SESSION_EVENTS), default: 'opens' },
       SERVER,
     ],
-    label: 'something happens to a session',
+    label: 'a client session event occurs',
     sentence: ({ step, server }) => `${serverOrAny(server, 'a server')} ${SESSION_EVENTS[step]}`,
   }),
   defineCondition({
@@ -272,8 +272,8 @@ export const CONDITIONS = [
   defineCondition({
     id: 'networkHeals',
     params: [],
-    label: 'the network is whole again',
-    sentence: () => 'the network is whole again',
+    label: 'the network is fully healed',
+    sentence: () => 'the network is fully healed',
   }),
   defineCondition({
     id: 'violation',
@@ -292,7 +292,7 @@ export const CONDITIONS = [
   defineCondition({
     id: 'notLinearizable',
     params: [],
-    label: 'an answer is not linearizable',
-    sentence: () => 'a client gets the first answer that is not linearizable',
+    label: 'a response is not linearizable',
+    sentence: () => 'a response makes the client history non-linearizable',
   }),
 ] as const satisfies readonly ConditionDefinition[];

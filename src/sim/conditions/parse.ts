@@ -20,7 +20,7 @@ export function parseCondition(raw: unknown): ParseResult<{ condition: NamedCond
       name,
       CONDITIONS.map(({ id }) => id),
     );
-    return { ok: false, problem: `There is no condition “${showValue(name)}”. It may be ${allowed}.` };
+    return { ok: false, problem: `Unknown condition “${showValue(name)}”. Expected ${allowed}.` };
   }
   const parsed = parseArgs(definition, `Run until ${definition.label}`, args ?? {});
   return parsed.ok ? { ok: true, condition: { name: definition.id, args: parsed.args } } : parsed;

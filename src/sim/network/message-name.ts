@@ -1,38 +1,38 @@
-/** What a message is called where something is done to it; its number says nothing to a reader. */
+/** The name of a message in a sentence, which means more to a reader than its id. */
 import type { ServerId } from '../../raft/core/types.ts';
 import { FIRST_CLIENT } from '../commands/params.ts';
 import { CLIENT, type MessageKind, type MessageSummary } from '../state/types.ts';
 
 const NOUNS: Readonly<Record<MessageKind, string>> = {
-  voteRequest: 'vote request',
+  voteRequest: 'RequestVote',
   voteGranted: 'vote',
-  voteRefused: 'refusal',
+  voteRefused: 'RequestVote rejection',
   heartbeat: 'heartbeat',
-  append: 'append',
-  stored: 'answer',
-  mismatch: 'refusal',
-  oldTerm: 'refusal',
-  snapshot: 'snapshot',
-  snapshotPart: 'answer',
-  preVoteRequest: 'pre-vote request',
+  append: 'AppendEntries',
+  stored: 'acknowledgment',
+  mismatch: 'AppendEntries rejection',
+  oldTerm: 'rejection',
+  snapshot: 'InstallSnapshot',
+  snapshotPart: 'InstallSnapshot reply',
+  preVoteRequest: 'PreVote request',
   preVoteGranted: 'pre-vote',
-  preVoteRefused: 'refusal',
-  timeoutNow: 'call to lead',
-  readIndexRequest: 'readIndex request',
-  readIndexGranted: 'readIndex',
-  readIndexRefused: 'refusal',
+  preVoteRefused: 'PreVote rejection',
+  timeoutNow: 'TimeoutNow',
+  readIndexRequest: 'ReadIndex request',
+  readIndexGranted: 'ReadIndex reply',
+  readIndexRefused: 'ReadIndex rejection',
   clientRequest: 'request',
-  clientAnswer: 'answer',
+  clientAnswer: 'response',
 };
 
 const end = (id: ServerId, client = FIRST_CLIENT): string => (id === CLIENT ? `C${client}` : `S${id}`);
 
-/** "S1’s vote request to S4", "S3’s vote for S1". */
+/** "S1’s RequestVote to S4", "S3’s vote for S1". */
 export function messageName({ kind, from, to, client }: MessageSummary): string {
   return `${end(from, client)}’s ${NOUNS[kind]} ${kind === 'voteGranted' || kind === 'preVoteGranted' ? 'for' : 'to'} ${end(to, client)}`;
 }
 
-/** Where there is little room: "S1’s request". */
+/** Without the recipient: "S1’s RequestVote". */
 export function shortMessageName({ kind, from, client }: MessageSummary): string {
-  return `${end(from, client)}’s ${NOUNS[kind].replace('vote ', '')}`;
+  return `${end(from, client)}’s ${NOUNS[kind]}`;
 }

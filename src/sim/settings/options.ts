@@ -23,7 +23,7 @@ export const OPTIONS = [
     id: 'preVote',
     rule: 'PV-1',
     label: 'PreVote',
-    help: 'Ask first, and start a new term only if a majority says yes.',
+    help: 'A server starts an election only after a majority confirms that it would vote for that server.',
     default: false,
     group: 'leadership',
   },
@@ -31,55 +31,55 @@ export const OPTIONS = [
     id: 'checkQuorum',
     rule: 'CQ-1',
     label: 'CheckQuorum',
-    help: 'A leader that no majority answers steps down.',
+    help: 'A leader steps down if it doesn’t hear from a majority within an election timeout.',
     default: false,
     group: 'leadership',
   },
   {
     id: 'stickiness',
     rule: 'CQ-3',
-    label: 'Loyal voters',
-    help: 'Who hears a leader ignores other candidates.',
+    label: 'Leader stickiness',
+    help: 'A server ignores RequestVote if it heard from a leader within the minimum election timeout.',
     default: false,
     group: 'leadership',
   },
   {
     id: 'noop',
     rule: 'EL-6',
-    label: 'No-op',
-    help: 'A new leader begins its term with an empty entry.',
+    label: 'No-op entry',
+    help: 'A new leader appends a no-op entry at the start of its term.',
     default: true,
     group: 'log',
   },
   {
     id: 'fastBacktrack',
     rule: 'LR-6',
-    label: 'Fast back-off',
-    help: 'A refusal names the conflict, so the leader steps back a term at a time.',
+    label: 'Fast log backtracking',
+    help: 'A follower that rejects AppendEntries reports where its log conflicts, so the leader can move nextIndex back a whole term at a time.',
     default: true,
     group: 'log',
   },
   {
     id: 'membersAtApply',
     rule: 'LN-4',
-    label: 'Members at apply',
-    help: 'A configuration takes effect when it is applied, not when it is appended. Risk: if the leader removes itself and the others never learn that this is committed, elections can deadlock.',
+    label: 'Configuration at apply time',
+    help: 'A configuration takes effect when it is applied, not when it is appended. Elections can then deadlock if the leader removes itself and the other servers never learn that the change is committed.',
     default: false,
     group: 'log',
   },
   {
     id: 'sessions',
     rule: 'CL-3',
-    label: 'Sessions',
-    help: 'Clients number their writes, and each number is executed at most once.',
+    label: 'Client sessions',
+    help: 'Clients give each write a sequence number, so that a retried write is executed at most once.',
     default: false,
     group: 'clients',
   },
   {
     id: 'leases',
     rule: 'LL-1',
-    label: 'Leases',
-    help: 'Answered heartbeats give the leader a lease, if voters are loyal.',
+    label: 'Leader leases',
+    help: 'The leader gets a lease when a majority acknowledges its heartbeats. Leases require leader stickiness.',
     default: false,
     group: 'clients',
   },
@@ -87,7 +87,7 @@ export const OPTIONS = [
     id: 'monotonicReads',
     rule: 'RI-6',
     label: 'Monotonic reads',
-    help: 'No server shows a client an older state than it has seen.',
+    help: 'A client never reads a state that is older than one it has already seen.',
     default: false,
     group: 'clients',
   },
@@ -136,7 +136,7 @@ export function toRunOptions(on: readonly OptionId[]): RunOptionValues {
   return Object.fromEntries(told) as RunOptionValues;
 }
 
-/** Whoever hears a leader turns other candidates down: then no server that was cut off or removed deposes it (MC-12). */
+/** Servers that hear from a leader reject other candidates, so an isolated or removed server can't depose it (MC-12). */
 export const preventsDisruptiveServers = ({
   preVote,
   stickiness,
@@ -152,16 +152,16 @@ export const optionOf = (id: OptionId): OptionDefinition => OPTIONS.find((option
 export const PRESETS = [
   {
     id: 'paper',
-    label: 'As in the paper',
-    short: 'Paper',
-    help: 'Figure 2, without leader stickiness (§6). The no-op (§8) and fast log backtracking (§5.3) are optional.',
+    label: 'Raft paper',
+    short: 'Raft paper',
+    help: 'Servers follow Figure 2 of the paper, without leader stickiness (§6). The no-op entry (§8) and fast log backtracking (§5.3) are optional.',
     switches: Object.fromEntries(PRESET_OPTIONS.map((option) => [option.id, option.default])) as PresetSwitches,
   },
   {
     id: 'etcd',
-    label: 'As in etcd',
+    label: 'etcd',
     short: 'etcd',
-    help: 'Sets only the options below. It is not a full model of etcd.',
+    help: 'This preset sets only the options below and is not a full model of etcd.',
     switches: {
       preVote: true,
       checkQuorum: true,
@@ -173,9 +173,9 @@ export const PRESETS = [
   },
   {
     id: 'hashicorp',
-    label: 'As in hashicorp/raft',
+    label: 'hashicorp/raft',
     short: 'hashicorp/raft',
-    help: 'Sets only the options below. It is not a full model of hashicorp/raft.',
+    help: 'This preset sets only the options below and is not a full model of hashicorp/raft.',
     switches: {
       preVote: true,
       checkQuorum: true,
@@ -203,8 +203,8 @@ export const matchesPreset = (switches: PresetSwitches, preset: OptionPreset): b
   PRESET_OPTIONS.every(({ id }) => preset.switches[id] === switches[id]);
 
 /**
- * The preset that a choice is; undefined for one's own. No-op and fast back-off are options in the paper, too: without
- * them it is as in the paper all the same.
+ * The preset that matches these options, or undefined for a custom choice. The no-op entry and fast log backtracking are
+ * optional in the paper, so the paper's preset also matches without them.
  */
 export const presetOf = (switches: PresetSwitches): OptionPreset | undefined =>
   PRESET_OPTIONS.some((option) => !option.default && switches[option.id])

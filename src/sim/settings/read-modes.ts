@@ -1,4 +1,4 @@
-/** The six ways in which a client can read, with their words (§8, diss. §6.4). */
+/** The six read modes and their text (§8, diss. §6.4). */
 import type { ReadMode } from '../../raft/core/types.ts';
 
 /** A read through the log is a command like any other, so Raft needs no name for it. */
@@ -7,43 +7,61 @@ export type ReadModeId = ReadMode | 'log';
 export interface ReadModeDefinition {
   readonly id: ReadModeId;
   readonly label: string;
-  /** Goes on from "C1 reads x". */
+  /** Completes "C1 reads x ...". */
   readonly how: string;
-  /** What it gives and what it costs, in a few words. */
+  /** Its guarantee and its cost, in a few words. */
   readonly words: string;
-  /** Whether every answer is linearizable. For a lease that rests on the clocks. */
+  /** Whether every read is linearizable. For lease reads, that depends on bounded clock drift. */
   readonly isSafe: boolean;
 }
 
 /** In the order in which they are shown. */
 export const READ_MODES: readonly ReadModeDefinition[] = [
-  { id: 'any', label: 'Any server', how: 'from any server’s store', words: 'fastest, but can be stale', isSafe: false },
+  {
+    id: 'any',
+    label: 'Local read (any server)',
+    how: 'from any server’s local state',
+    words: 'fastest, but can return stale data',
+    isSafe: false,
+  },
   {
     id: 'leader',
-    label: 'Leader’s store',
-    how: 'from a leader’s store',
-    words: 'fast, but can be stale',
+    label: 'Local read (leader)',
+    how: 'from a leader’s local state',
+    words: 'fast, but can return stale data',
     isSafe: false,
   },
   {
     id: 'log',
-    label: 'Through the log',
+    label: 'Read through the log',
     how: 'through the log',
-    words: 'right, one entry for each read',
+    words: 'linearizable, but adds a log entry for each read',
     isSafe: true,
   },
-  { id: 'readIndex', label: 'ReadIndex', how: 'by ReadIndex', words: 'right, asks a majority first', isSafe: true },
-  { id: 'lease', label: 'Lease', how: 'by lease', words: 'right while clocks keep pace', isSafe: true },
+  {
+    id: 'readIndex',
+    label: 'ReadIndex',
+    how: 'using ReadIndex',
+    words: 'linearizable, but waits for a round of heartbeats',
+    isSafe: true,
+  },
+  {
+    id: 'lease',
+    label: 'Lease read',
+    how: 'using a leader lease',
+    words: 'linearizable as long as clock drift is bounded',
+    isSafe: true,
+  },
   {
     id: 'follower',
-    label: 'At a follower',
-    how: 'by follower read',
-    words: 'right, asks the leader first',
+    label: 'Follower read',
+    how: 'using a follower read',
+    words: 'linearizable, but waits for the leader’s readIndex',
     isSafe: true,
   },
 ];
 
-/** What is switched on with a way. A lease needs loyal voters (LL-2), who can block the cluster without CheckQuorum (CQ-4). */
+/** The options that a read mode turns on. Leases need leader stickiness (LL-2), which needs CheckQuorum for liveness (CQ-4). */
 export const optionsRequiredBy = (way: ReadModeId): Partial<Record<'leases' | 'stickiness' | 'checkQuorum', true>> =>
   way === 'lease' ? { leases: true, stickiness: true, checkQuorum: true } : {};
 

@@ -1,4 +1,4 @@
-/** The dials: ranges, units and words of everything about the world that can be turned while it runs. */
+/** The settings that can be changed during a run, with their ranges, units and text. */
 import { MS } from '../util/time.ts';
 
 interface Definition {
@@ -35,7 +35,7 @@ export const SETTINGS = [
     max: 1000 * MS,
     step: 500,
     default: 5 * MS,
-    words: 'How long every message takes one way, at least.',
+    words: 'The minimum time that a message takes to reach its destination.',
   },
   {
     id: 'jitter',
@@ -45,47 +45,47 @@ export const SETTINGS = [
     max: 1000 * MS,
     step: 500,
     default: 5 * MS,
-    words: 'Up to this much is added to the latency of each message, so messages can overtake each other.',
+    words: 'The maximum random delay added to each message. With jitter, messages can arrive out of order.',
   },
   {
     id: 'loss',
-    label: 'Loss',
+    label: 'Loss rate',
     unit: 'perMille',
     min: 0,
     max: 1000,
     step: 10,
     default: 0,
-    words: 'The share of messages that never arrive.',
+    words: 'The percentage of messages that the network drops.',
   },
   {
     id: 'duplication',
-    label: 'Duplication',
+    label: 'Duplication rate',
     unit: 'perMille',
     min: 0,
     max: 1000,
     step: 10,
     default: 0,
-    words: 'The share of messages between servers that arrive twice.',
+    words: 'The percentage of messages between servers that are delivered twice.',
   },
   {
     id: 'electionTimeoutMin',
-    label: 'Election timeout, shortest',
+    label: 'Minimum election timeout',
     unit: 'ms',
     min: 1 * MS,
     max: 10_000 * MS,
     step: MS,
     default: 150 * MS,
-    words: 'A follower that hears no leader waits at least this long before it starts an election.',
+    words: 'The shortest time that a follower waits to hear from a leader before it starts an election.',
   },
   {
     id: 'electionTimeoutMax',
-    label: 'Election timeout, longest',
+    label: 'Maximum election timeout',
     unit: 'ms',
     min: 1 * MS,
     max: 10_000 * MS,
     step: MS,
     default: 300 * MS,
-    words: 'Each election timeout is drawn between the shortest and this one.',
+    words: 'Each election timeout is chosen at random between the minimum and this maximum.',
   },
   {
     id: 'heartbeatInterval',
@@ -95,7 +95,7 @@ export const SETTINGS = [
     max: 10_000 * MS,
     step: MS,
     default: 75 * MS,
-    words: 'A leader speaks to every follower this often.',
+    words: 'The time between the heartbeats that a leader sends to each follower.',
   },
   {
     id: 'diskLatency',
@@ -106,7 +106,7 @@ export const SETTINGS = [
     step: 500,
     default: 0,
     words:
-      'How long a disk write takes. What waits for it is said only then, and a crash loses what is not yet written.',
+      'The time that a disk write takes. Messages that depend on a write are sent only after it finishes, and a crash loses unfinished writes.',
   },
   {
     id: 'timerJitter',
@@ -116,52 +116,53 @@ export const SETTINGS = [
     max: 100 * MS,
     step: 10,
     default: 0,
-    words: 'Up to this much is added to every timer, as real clocks and schedulers do.',
+    words: 'The maximum random delay added to each timer, to model imprecise clocks and schedulers.',
   },
   {
     id: 'writeRate',
-    label: 'Client writes',
+    label: 'Client write rate',
     unit: 'perSecond',
     min: 0,
     max: 100,
     step: 1,
     default: 0,
-    words: 'Each client writes this often by itself.',
+    words: 'The rate at which each client sends writes automatically.',
     later: true,
     of: 'eachClient',
   },
   {
     id: 'compactAfter',
-    label: 'Snapshot after',
+    label: 'Snapshot threshold',
     unit: 'entries',
     min: 0,
     max: 10_000,
     step: 1,
     default: 0,
-    words: 'Each server takes a snapshot whenever it has applied this many entries since the last one; 0 for never.',
+    words:
+      'The number of entries that a server applies before it takes its next snapshot. A value of 0 turns off automatic snapshots.',
     later: true,
   },
   {
     id: 'clients',
-    label: 'Clients',
+    label: 'Number of clients',
     unit: 'count',
     min: 1,
     max: MAX_CLIENTS,
     step: 1,
     default: 1,
-    words: 'So many clients work with the cluster.',
+    words: 'The number of clients that send requests to the cluster.',
     later: true,
     of: 'clients',
   },
   {
     id: 'readRate',
-    label: 'Client reads',
+    label: 'Client read rate',
     unit: 'perSecond',
     min: 0,
     max: 100,
     step: 1,
     default: 0,
-    words: 'Each client reads this often by itself, as far as the answers keep up.',
+    words: 'The rate at which each client sends reads automatically. Slow responses lower the actual rate.',
     later: true,
     of: 'eachClient',
   },
@@ -173,44 +174,46 @@ export const SETTINGS = [
     max: 10_000 * MS,
     step: 10 * MS,
     default: 1000 * MS,
-    words: 'A client waits this long for an answer.',
+    words: 'The time that a client waits for a response before its request times out.',
     later: true,
     of: 'eachClient',
   },
   {
     id: 'retries',
-    label: 'Retries',
+    label: 'Retry limit',
     unit: 'count',
     min: 0,
     max: 10,
     step: 1,
     default: 0,
     words:
-      'A client sends a write again, up to this many times, if its outcome is unknown. That is safe only with sessions.',
+      'The maximum number of times that a client resends a write whose outcome is unknown. Retrying is safe only with client sessions.',
     later: true,
     of: 'eachClient',
   },
   {
     id: 'mostSessions',
-    label: 'Sessions kept',
+    label: 'Session limit',
     unit: 'count',
     min: 1,
     max: 100,
     step: 1,
     default: 50,
-    words: 'Servers keep this many sessions. One more lets the least recently used expire.',
+    words:
+      'The maximum number of client sessions that servers keep. When a new session would exceed the limit, the least recently used session expires.',
     later: true,
     of: 'clients',
   },
   {
     id: 'driftBound',
-    label: 'Drift allowed for',
+    label: 'Clock drift bound',
     unit: 'perMille',
     min: 0,
     max: 4000,
     step: 10,
     default: 100,
-    words: 'A lease is shortened so that it is safe while no clock runs more than this much faster than the leader’s.',
+    words:
+      'The leader shortens its lease so that the lease is safe as long as no clock runs faster than the leader’s by more than this percentage.',
     later: true,
     of: 'clients',
   },
@@ -241,19 +244,19 @@ export const DEFAULT_SETTINGS: Settings = Object.fromEntries(
 
 const FORMATTERS: Readonly<Record<SettingUnit, (value: number) => string>> = {
   ms: (value) => `${value / MS} ms`,
-  perMille: (value) => `${value / 10} %`,
-  perSecond: (value) => `${value} a second`,
+  perMille: (value) => `${value / 10}%`,
+  perSecond: (value) => `${value} per second`,
   count: String,
   entries: (value) => (value === 1 ? '1 entry' : `${value} entries`),
 };
 
-/** A value as people read it: `5 ms`, `2.5 %`, `100 entries`. */
+/** A value as people read it: `5 ms`, `2.5%`, `100 entries`. */
 export const formatSetting = (dial: SettingDefinition, value: number): string => FORMATTERS[dial.unit](value);
 
 /** What is wrong with a value of a dial, as a sentence; null when nothing is. */
 export function settingProblem(dial: SettingDefinition, value: unknown): string | null {
   if (typeof value === 'number' && Number.isInteger(value) && value >= dial.min && value <= dial.max) return null;
-  return `${dial.label} must lie between ${formatSetting(dial, dial.min)} and ${formatSetting(dial, dial.max)}.`;
+  return `${dial.label} must be between ${formatSetting(dial, dial.min)} and ${formatSetting(dial, dial.max)}.`;
 }
 
 /** The dials of a run that starts with these: what is not said stands at its default. */
@@ -268,7 +271,7 @@ export function settingsProblem(dials: Pick<Settings, 'electionTimeoutMin' | 'el
   const { electionTimeoutMin, electionTimeoutMax } = dials;
   if (electionTimeoutMin <= electionTimeoutMax) return null;
   return (
-    `The shortest election timeout (${electionTimeoutMin / MS} ms) must not be longer than ` +
-    `the longest one (${electionTimeoutMax / MS} ms).`
+    `The minimum election timeout (${electionTimeoutMin / MS} ms) must not be longer than ` +
+    `the maximum election timeout (${electionTimeoutMax / MS} ms).`
   );
 }

@@ -29,5 +29,14 @@ export function serversText(ids: readonly number[]): string {
     if (range.length === 1) return `S${first}`;
     return range.length === 2 ? `S${first}, S${last}` : `S${first}–${last}`;
   });
-  return texts.length === 0 ? 'nobody' : texts.join(', ');
+  return texts.length === 0 ? 'none' : texts.join(', ');
+}
+
+/** Larger sets are written as ranges. */
+const MAX_LISTED_SERVERS = 9;
+
+/** A configuration or a quorum: "{S1, S2, S3}", or "{S1–25}" in a large cluster. */
+export function serverSet(ids: readonly number[]): string {
+  const sorted = ids.toSorted((a, b) => a - b);
+  return `{${sorted.length > MAX_LISTED_SERVERS ? serversText(sorted) : sorted.map((id) => `S${id}`).join(', ')}}`;
 }

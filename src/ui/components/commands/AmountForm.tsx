@@ -10,7 +10,7 @@ interface Props {
   readonly onDone: () => void;
 }
 
-const PERCENT = / in per cent$/;
+const PERCENT = / in percent$/;
 
 /** The one figure that a command asks for; a refusal stands at the field. */
 export function AmountForm({ command, args, onDone }: Props) {
