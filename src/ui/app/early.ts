@@ -4,6 +4,6 @@ import { prestartSimulationWorker } from '../store/prestarted-worker.ts';
 
 if (!('popover' in HTMLElement.prototype && 'canParse' in URL)) {
   document.getElementById('too-old')!.removeAttribute('popover');
-  throw new Error('This browser is too old: nothing more of the page is run.');
+  throw new Error('This browser is too old to run Raftarium.');
 }
 if (!/[?&]speaker=/.test(window.location.search)) prestartSimulationWorker();

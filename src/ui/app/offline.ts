@@ -3,9 +3,9 @@ import { actions, useStore } from '../store/index.ts';
 import { SKIP_WAITING_MESSAGE } from '../../workers/service-worker/messages.ts';
 
 const labels = {
-  newer: 'A newer version is ready.',
-  takeOver: 'Reload with it',
-  notLookedFor: 'A newer version could not be looked for. All else works without the server.',
+  newer: 'A new version is available.',
+  reload: 'Reload to update',
+  checkFailed: 'Couldn’t check for updates. Everything else works offline.',
 } as const;
 
 /** Never rejects. Where there can be no service worker the page is what it was. */
@@ -27,11 +27,11 @@ async function watch(registration: ServiceWorkerRegistration): Promise<void> {
     const { installing } = registration;
     installing?.addEventListener('statechange', () => installing.state === 'installed' && offer(installing));
   });
-  await registration.update().catch(() => actions.showNotice(labels.notLookedFor));
+  await registration.update().catch(() => actions.showNotice(labels.checkFailed));
 }
 
 function offer(newer: ServiceWorker): void {
-  actions.showNotice(labels.newer, { label: labels.takeOver, run: () => void activateUpdate(newer) });
+  actions.showNotice(labels.newer, { label: labels.reload, run: () => void activateUpdate(newer) });
 }
 
 /** The page comes back at the moment that it showed. */

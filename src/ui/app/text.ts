@@ -1,75 +1,76 @@
-/** Every word of the frame around the views. */
+/** The text of the frame around the views. */
 import { pluralize, formatClock } from '../../narration/index.ts';
 
 const server = (id: number) => `S${id}`;
 
 export const appText = {
-  skip: 'Skip to transport',
+  skip: 'Skip to playback controls',
   loading: 'Preparing the run…',
-  stopped: (at: number) => `The simulation stopped at ${formatClock(at)} s. Your run is kept.`,
+  stopped: (at: number) => `The simulation stopped at ${formatClock(at)} s. Your run has been saved.`,
   restart: 'Restart from here',
   continueRegion: 'Your last run',
   continueOffer: (at: number, acts: number, notes: number) => {
     const yours = [
-      ...(acts > 0 || notes === 0 ? [pluralize(acts, 'act', 'acts')] : []),
+      ...(acts > 0 || notes === 0 ? [pluralize(acts, 'action', 'actions')] : []),
       ...(notes > 0 ? [pluralize(notes, 'note or question', 'notes and questions')] : []),
     ];
-    return `Your last run is at ${formatClock(at)} s, with ${yours.join(' and ')} of yours.`;
+    return `You left your last run at ${formatClock(at)} s. It has ${yours.join(' and ')}.`;
   },
-  continueRun: 'Continue where you were',
+  continueRun: 'Continue where you left off',
   startNew: 'Not now',
-  notices: 'Notices',
+  notices: 'Notifications',
   dismiss: 'Dismiss',
-  broken: 'The page stopped because of a mistake in it.',
-  brokenAdvice: 'Your run is kept in this browser. Reload to go on with it.',
+  broken: 'The page stopped because of an unexpected error.',
+  brokenAdvice: 'Your run is saved in this browser. Reload the page to continue.',
   reload: 'Reload',
 
-  /** What the search says of what it can open. */
+  /** Descriptions of search results. */
   acts: {
-    stops: 'Choose where “Next key event” stops.',
-    branches: 'All futures of this run: rename, compare or delete them.',
-    experiment: 'Run many elections, and see how long a cluster has no leader.',
-    editor: 'Write a scenario of your own as text.',
+    stops: 'Choose which events “Next key event” stops at.',
+    branches: 'Rename, compare or delete the branches of this run.',
+    experiment: 'Run many elections and measure how long the cluster is without a leader.',
+    editor: 'Write your own scenario as text.',
   },
 
   sheet: {
-    sheet: 'Sheet',
-    page: 'What the sheet shows',
+    sheet: 'Bottom panel',
+    page: 'Panel contents',
     pages: { panel: 'Details', logs: 'Logs' },
     size: {
-      peek: 'The sheet peeks. Press to open it half.',
-      half: 'The sheet is half open. Press to open it whole.',
-      full: 'The sheet is open. Press to fold it.',
+      peek: 'The panel is collapsed. Press to open it halfway.',
+      half: 'The panel is half open. Press to open it fully.',
+      full: 'The panel is open. Press to collapse it.',
     },
   },
 
   modes: {
     cut: (oneWay: boolean, from: number) =>
       from === 0
-        ? `Cut a link${oneWay ? ' one way' : ''}: press two server numbers. Esc leaves.`
-        : `Cut ${server(from)} ${oneWay ? 'to' : 'from'} …: press the other server's number. Esc leaves.`,
+        ? `Cut a link${oneWay ? ' in one direction' : ''}: press two server numbers, or Esc to cancel.`
+        : `Cut the link ${oneWay ? `from ${server(from)} to` : `between ${server(from)} and`} another server: press its number, or Esc to cancel.`,
     partition: (side: readonly number[]) =>
       side.length === 0
-        ? 'Partition: press the numbers of one side, then Enter. Esc leaves.'
-        : `Partition: ${side.map(server).join(', ')} on one side. Enter cuts, Esc leaves.`,
-    transfer: (from: number) => `Hand over from ${server(from)} to …: press a server's number. Esc leaves.`,
+        ? 'Partition: press the server numbers for one side, then Enter. Press Esc to cancel.'
+        : `Partition: ${side.map(server).join(', ')} on one side. Press Enter to apply, or Esc to cancel.`,
+    transfer: (from: number) =>
+      `Transfer leadership from ${server(from)}: press the target’s number, or Esc to cancel.`,
     delay: (message: number, digits: string) =>
       digits === ''
-        ? `Delay message ${message}: type milliseconds, then Enter. Esc leaves.`
-        : `Delay message ${message} by ${digits} ms. Enter delays, Esc leaves.`,
-    needsTwoSides: 'A partition needs a server on each side.',
+        ? `Delay message m${message}: type the delay in milliseconds, then press Enter. Press Esc to cancel.`
+        : `Delay message m${message} by ${digits} ms. Press Enter to apply, or Esc to cancel.`,
+    needsTwoSides: 'A partition needs at least one server on each side.',
     noServer: (id: number, size: number) => `There is no S${id}. This cluster has S1 to S${size}.`,
-    onlyServer: (id: number) => `There is no S${id}. This cluster has S1 alone.`,
-    leadsNot: (id: number) => `${server(id)} does not lead. Select the leader first.`,
+    onlyServer: (id: number) => `There is no S${id}. This cluster has only S1.`,
+    leadsNot: (id: number) => `${server(id)} is not the leader. Select the leader first.`,
     noMessages: 'No messages in flight.',
-    noMore: { cause: 'It begins with this event.', effect: 'It has led to nothing yet.' },
+    noMore: { cause: 'This event has no earlier cause.', effect: 'This event hasn’t had any effects yet.' },
   },
 
-  /** What a key says that finds nothing selected to act on. */
+  /** Shown when a shortcut needs a selection and there is none. */
   missing: {
-    server: 'Select a server first: press its number.',
-    holder: 'Select a server first: press its number. Or the entry that the snapshot is to end with.',
-    message: 'Select a message first: press M.',
-    selection: 'Select something first: press a number or M.',
+    server: 'First select a server by pressing its number.',
+    holder: 'First select a server by pressing its number, or select the last entry to include in the snapshot.',
+    message: 'First select a message by pressing M.',
+    selection: 'First select a server (press its number) or a message (press M).',
   },
 } as const;

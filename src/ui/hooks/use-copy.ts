@@ -59,4 +59,6 @@ export const isMac = (): boolean => /Mac|iPhone|iPad/.test(navigator.userAgent);
 
 /** What to do with the text that lies selected. */
 export const manualCopyHint = (mac: boolean): string =>
-  matchMedia('(pointer: coarse)').matches ? 'Hold the text to copy it.' : `Press ${mac ? '⌘' : 'Ctrl'} + C.`;
+  matchMedia('(pointer: coarse)').matches
+    ? 'Touch and hold the text to copy it.'
+    : `Press ${mac ? '⌘' : 'Ctrl'} + C to copy.`;

@@ -6,7 +6,7 @@ import { toggleProjectorLogs } from '../../views/projector/logs-visibility.ts';
 import { overrideShortcut, shortcutsInGroup, shortcutsExcept, type Shortcut } from './shortcuts.ts';
 import { expectSecondWindow } from '../../views/projector/screen.ts';
 
-const labels = { returning: 'End leads back to the moment of the question.' } as const;
+const labels = { returning: 'Press End to return to the question.' } as const;
 
 const askedNow = ({ lesson }: State) =>
   lesson?.position.phase === 'asking' ? (lesson.lesson.steps[lesson.position.step]?.question ?? null) : null;

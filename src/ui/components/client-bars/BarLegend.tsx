@@ -7,7 +7,7 @@ const ITEMS = [
   ['done', 'request to response'],
   ['point', 'linearization point'],
   ['unknown', 'outcome unknown'],
-  ['conflict', 'no order explains it'],
+  ['conflict', 'not linearizable'],
 ] as const;
 
 /** What the bars of clients mean. Their names say the same to screen readers. */

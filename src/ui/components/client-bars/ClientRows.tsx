@@ -18,8 +18,8 @@ import lines from '../timeline/shapes.module.css';
 import styles from './bars.module.css';
 
 const clientRowsText = {
-  grid: 'What the clients asked and were told',
-  more: (count: number) => `+${count}: show the next clients`,
+  grid: 'Client requests and responses',
+  more: (count: number) => `+${count}: show more clients`,
   tooMany: 'Too many operations to draw. Zoom in.',
   earlier: (label: string) => `earlier: ${label}`,
 } as const;

@@ -1,4 +1,4 @@
-/** What a client knows, in the words that stand beside it. */
+/** The status text that is shown next to a client. */
 import { greatest } from 'd3';
 import type { LinearizabilityConflict } from '../../../history/client-verdict.ts';
 import type { ClientStatus } from '../../../sim/index.ts';
@@ -31,10 +31,10 @@ export function wrongResponseLine(
   const { wrong, newer, cause } = conflict;
   if (wrong.id !== knows.request) return knows.stale && knows.returnedAt >= wrong.to ? ['stale'] : undefined;
   if (cause?.kind === 'twice' && cause.write.id === wrong.id) return ['executed twice', 'twice'];
-  if (cause?.kind !== 'stale') return ['no order explains it', 'wrong'];
+  if (cause?.kind !== 'stale') return ['not linearizable', 'wrong'];
   return newer === null
     ? ['stale']
-    : [`stale: ${wrong.key} is ${newer} by now`, `stale: ${wrong.key} is ${newer}`, 'stale'];
+    : [`stale: ${wrong.key} is now ${newer}`, `stale: ${wrong.key} is ${newer}`, 'stale'];
 }
 
 /** For screen readers, no more than these eyes see; a question of a lesson may be about what a lone writer knows. */
@@ -63,39 +63,42 @@ function sessionLine({ state, target, command, registers, remark, result }: Know
   if (remark === 'expired')
     return [`${state === 'unknown' ? state : 'gave up'}: ${command}, session expired`, 'session expired', 'expired'];
   if (remark === 'repeated')
-    return [`done: ${command}, stored answer ${result}`, `stored answer ${result}`, 'stored answer', 'done'];
-  return registers && WAITS.has(state) ? [`opens a session at S${target}`, 'opens a session', 'registers'] : undefined;
+    return [`done: ${command}, saved response ${result}`, `saved response ${result}`, 'saved response', 'done'];
+  return registers && WAITS.has(state)
+    ? [`opening a session with S${target}`, 'opening a session', 'registering']
+    : undefined;
 }
 
 function readLine({ state, target, command, result, remark }: Knows): Line | undefined {
   const key = /^get (\S+)$/.exec(command)?.[1];
   if (key === undefined) return undefined;
-  if (remark === 'noValue') return [`reads ${key}: it has no value`, `${key} has no value`, 'no value'];
+  if (remark === 'noValue') return [`read ${key}: no value`, `${key} has no value`, 'no value'];
   const value = result || '“”';
-  if (state === 'done') return [`reads ${key}, gets ${value}`, `gets ${value}`, 'has read'];
-  if (state === 'unknown' || state === 'gaveUp') return [`reads ${key}, no answer`, 'no answer'];
-  if (state === 'looks') return [`looks for a server to read ${key}`, 'waits to retry', 'waits'];
-  if (state === 'repeats') return [`asks S${target} for ${key} again`, 'asks again'];
-  return [`reads ${key} at S${target}`, `asks S${target}`];
+  if (state === 'done') return [`read of ${key} returned ${value}`, `read ${key}: ${value}`, `got ${value}`, 'done'];
+  if (state === 'unknown' || state === 'gaveUp')
+    return [`read of ${key} got no response`, `read ${key}: no response`, 'no response'];
+  if (state === 'looks') return [`waiting to retry its read of ${key}`, 'waiting to retry', 'waiting'];
+  if (state === 'repeats') return [`retrying its read of ${key} at S${target}`, `retrying at S${target}`, 'retrying'];
+  return [`reading ${key} from S${target}`, `sent to S${target}`];
 }
 
 function writeLine({ state, target, command, result }: Knows): Line {
   // The answer to an increment shows how often it was executed.
   if (state === 'done' && result && /^[^=]+\+1$/.test(command))
-    return [`${command} gives ${result}`, `gets ${result}`, state];
+    return [`${command} returned ${result}`, `got ${result}`, state];
   switch (state) {
     case 'asks':
-      return [`asks S${target} for ${command}`, `asks S${target}`];
+      return [`sent ${command} to S${target}`, `sent to S${target}`];
     case 'sentOn':
-      return [`sent on to S${target}`, `asks S${target}`];
+      return [`redirected to S${target}`, `sent to S${target}`];
     case 'tries':
-      return [`tries S${target} now`, `tries S${target}`];
+      return [`now trying S${target}`, `trying S${target}`];
     case 'repeats':
-      return [`sends ${command} again`, 'asks again'];
+      return [`retrying ${command}`, 'retrying'];
     case 'queued':
-      return ['waits for its session', 'waits'];
+      return ['waiting for its session', 'waiting'];
     case 'looks':
-      return ['looks for a leader', 'waits'];
+      return ['looking for the leader', 'waiting'];
     case 'done':
     case 'unknown':
       return [`${state}: ${command}`, state];
@@ -104,22 +107,22 @@ function writeLine({ state, target, command, result }: Knows): Line {
   }
 }
 
-const TOLD: Readonly<Record<ClientStatus['state'], (command: string, target: number) => string>> = {
-  asks: (command, target) => `asks S${target} for ${command}, no answer yet`,
-  sentOn: (command, target) => `sent on to S${target} with ${command}, no answer yet`,
-  tries: (command, target) => `tries S${target} with ${command}, no answer yet`,
-  repeats: (command, target) => `sends ${command} again to S${target}, no answer yet`,
-  queued: (command) => `waits for its session before it sends ${command}`,
-  looks: (command) => `looks for a leader that takes ${command}`,
-  done: (command) => `knows that ${command} is done`,
-  unknown: (command) => `cannot know whether ${command} was done`,
-  gaveUp: (command) => `gave up, ${command} was not done`,
+const SPOKEN_STATUS: Readonly<Record<ClientStatus['state'], (command: string, target: number) => string>> = {
+  asks: (command, target) => `sent ${command} to S${target}, no response yet`,
+  sentOn: (command, target) => `redirected to S${target} for ${command}, no response yet`,
+  tries: (command, target) => `trying ${command} at S${target}, no response yet`,
+  repeats: (command, target) => `retrying ${command} at S${target}, no response yet`,
+  queued: (command) => `waiting for its session before sending ${command}`,
+  looks: (command) => `looking for a leader to accept ${command}`,
+  done: (command) => `knows that ${command} succeeded`,
+  unknown: (command) => `cannot know whether ${command} was executed`,
+  gaveUp: (command) => `gave up, and ${command} was not executed`,
 };
 
-/** For screen readers: "Client, asks S4 for x=8, no answer yet." */
+/** For screen readers: "Client, sent x=8 to S4, no response yet." */
 export function describeClient(knows: Knows | undefined, name = 'Client'): string {
   if (!knows) return `${name}.`;
   const [line] = sessionLine(knows) ?? readLine(knows) ?? [];
-  if (line === undefined) return `${name}, ${TOLD[knows.state](knows.command, knows.target)}.`;
-  return `${name}, ${line}${WAITS.has(knows.state) ? ', no answer yet' : ''}.`;
+  if (line === undefined) return `${name}, ${SPOKEN_STATUS[knows.state](knows.command, knows.target)}.`;
+  return `${name}, ${line}${WAITS.has(knows.state) ? ', no response yet' : ''}.`;
 }

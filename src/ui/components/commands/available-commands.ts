@@ -87,6 +87,6 @@ export const isDirectionCut = (cuts: NetworkState['cuts'], from: number, to: num
 export const findDegradedDirection = ({ poor }: NetworkState, from: number, to: number): DegradedLink | undefined =>
   poor.find((link) => link.from === from && link.to === to);
 
-/** `loses 50 %, +100 ms`. */
+/** `50% loss, +100 ms`. */
 export const describeDegradation = ({ loss, delay }: DegradedLink): string =>
-  [loss > 0 && `loses ${loss} %`, delay > 0 && `+${delay / 1000} ms`].filter(Boolean).join(', ');
+  [loss > 0 && `${loss}% loss`, delay > 0 && `+${delay / 1000} ms`].filter(Boolean).join(', ');

@@ -29,11 +29,11 @@ export async function pngFile(picture: SVGSVGElement): Promise<Blob> {
     canvas.width = Math.round(width * DENSITY);
     canvas.height = Math.round(height * DENSITY);
     const context = canvas.getContext('2d');
-    if (!context) throw new Error('This browser has no canvas to draw on.');
+    if (!context) throw new Error('This browser can’t create PNG images. Use SVG instead.');
     context.drawImage(image, 0, 0, canvas.width, canvas.height);
     return await new Promise((done, fail) =>
       canvas.toBlob(
-        (blob) => (blob ? done(blob) : fail(new Error('The picture is too large for a PNG.'))),
+        (blob) => (blob ? done(blob) : fail(new Error('The image is too large to save as a PNG. Use SVG instead.'))),
         'image/png',
       ),
     );

@@ -4,6 +4,7 @@ import type { EntryState } from '../../geometry/logs/cells.ts';
 import { cutCornersFootPath, cutCornersPath } from '../../geometry/logs/cut-corners.ts';
 import { FaultGlyph } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
+import { SubscriptText } from '../text/SubscriptText.tsx';
 import styles from './EntryBox.module.css';
 
 interface Size {
@@ -39,7 +40,11 @@ export function EntryBox(props: EntryBoxProps) {
       {cutCorners && <CutOutline {...cutCorners} />}
       <span className={styles.text}>
         <b>{term}</b>
-        {command !== '' && <span className={styles.command}>{command}</span>}
+        {command !== '' && (
+          <span className={styles.command}>
+            <SubscriptText text={command} />
+          </span>
+        )}
       </span>
       {doomed && (
         <span className={styles.stop} data-stop="">

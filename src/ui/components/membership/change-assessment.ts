@@ -1,18 +1,19 @@
-/** What it takes to get from the members that there are to those that the reader wants. */
+/** Describes the steps from the current configuration to the one that the user has chosen. */
 import { serverNames, serversText } from '../../../narration/index.ts';
 import type { PlannedConfiguration } from './planned-configuration.ts';
 
 const assessmentText = {
-  same: 'These are the members already.',
-  nobody: 'Nobody would decide: choose at least one voter.',
+  same: 'This is already the current configuration.',
+  noVoters: 'A configuration needs at least one voter.',
   gap: (later: string, missing: string) =>
-    `${later} is new, and new servers are named in turn: choose ${missing} as well, or first.`,
-  learners: 'One step. Learners do not count, so the majorities stay as they are.',
-  one: 'One step: one voter more or less. Every old majority shares a server with every new one (MC-1).',
-  both: (old: string, others: string) =>
-    `Two steps. First a majority of ${old} and a majority of ${others} must both agree, then the new members decide alone (JC-1).`,
-  unsafe: 'One step, as MC-1 is off. An old and a new majority may have no server in common.',
-  catchUp: (ids: string, many: boolean) => ` Before that, ${ids} ${many ? 'catch' : 'catches'} up with the log.`,
+    `New servers are numbered in order, so add ${missing} before or together with ${later}.`,
+  learners: 'This change takes one step. Learners don’t count toward a majority, so the quorums stay the same.',
+  one: 'This is a single-server change. It takes one step, because the old and new majorities always overlap.',
+  joint: (old: string, others: string) =>
+    `This change uses joint consensus. C_old,new needs majorities of both {${old}} and {${others}}. Then C_new needs only a majority of {${others}}.`,
+  unsafe:
+    'The single-server change rule (MC-1) is turned off, so this change takes one step. The old and new majorities may be disjoint.',
+  catchUp: (ids: string) => ` Before the change, ${ids} must catch up with the leader’s log.`,
 } as const;
 
 export interface MembershipChangeAssessment {
@@ -30,7 +31,7 @@ export function assessMembershipChange(
   const refused = (text: string): MembershipChangeAssessment => ({ isPossible: false, text });
   const strangers = [...wanted.voters, ...wanted.learners].filter((id) => id > size).sort((a, b) => a - b);
   const gap = strangers.findIndex((id, i) => id !== size + 1 + i);
-  if (wanted.voters.length === 0) return refused(assessmentText.nobody);
+  if (wanted.voters.length === 0) return refused(assessmentText.noVoters);
   if (gap >= 0) return refused(assessmentText.gap(serverNames([strangers[gap]!]), serverNames([size + 1 + gap])));
   const come = wanted.voters.filter((id) => !before.voters.includes(id));
   const changing = come.length + before.voters.filter((id) => !wanted.voters.includes(id)).length;
@@ -42,9 +43,9 @@ export function assessMembershipChange(
         ? assessmentText.one
         : atOnce
           ? assessmentText.unsafe
-          : assessmentText.both(serversText(before.voters), serversText(wanted.voters));
+          : assessmentText.joint(serversText(before.voters), serversText(wanted.voters));
   return {
     isPossible: true,
-    text: steps + (come.length > 0 ? assessmentText.catchUp(serverNames(come), come.length > 1) : ''),
+    text: steps + (come.length > 0 ? assessmentText.catchUp(serverNames(come)) : ''),
   };
 }

@@ -1,4 +1,4 @@
-/** What pages that lie over the run have to say in common. */
+/** Text shared by the pages that open over the run. */
 import { pluralize } from '../../../narration/index.ts';
 import { manualCopyHint } from '../../hooks/use-copy.ts';
 
@@ -11,10 +11,10 @@ export const pageText = {
   searchTip: (mac: boolean) => `Search everything: ${mac ? '⌘' : 'Ctrl'} + K`,
   minutes: (n: number) => `${n} min`,
   minutesName: (n: number) => pluralize(n, 'minute', 'minutes'),
-  manyThink: 'Many think',
-  done: (n: number, of: number) => `${n} of ${of} done`,
+  manyThink: 'Common misconception',
+  done: (n: number, of: number) => `${n} of ${of} completed`,
   copyLink: 'Copy link',
   copied: 'Copied',
   copyByHand: manualCopyHint,
-  teacher: 'For the teacher',
+  teacher: 'For teachers',
 } as const;

@@ -1,5 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
 import { termColorSlot } from '../../kit/term-colors.ts';
+import { SubscriptText } from '../text/SubscriptText.tsx';
 import styles from './QuorumGrid.module.css';
 
 /** A group of servers, and who of them has agreed to what the grid is about. */
@@ -106,8 +107,10 @@ function Row({ columns, isFoot = false, ...row }: RowProps) {
 
 const Name = ({ name, note }: Pick<QuorumGridRow, 'name' | 'note'>) => (
   <span aria-hidden="true">
-    <b>{name}</b>
-    <small>{note}</small>
+    <b>{typeof name === 'string' ? <SubscriptText text={name} /> : name}</b>
+    <small>
+      <SubscriptText text={note} />
+    </small>
   </span>
 );
 

@@ -1,19 +1,19 @@
-/** What the members that a server goes by are called: while they change, short words say more than lists of servers. */
+/** Names the configuration that a server uses. During joint consensus, these are the paper's names. */
 import { range } from 'd3';
 import { configurationText, serversText } from '../../../narration/index.ts';
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { State } from '../../store/index.ts';
 
-const configurationLabels = { old: 'old', both: 'both', new: 'new', none: 'none yet' } as const;
+const configurationLabels = { old: 'C_old', joint: 'C_old,new', new: 'C_new', none: 'none yet' } as const;
 
 type Members = State['members'];
 
-/** What server `id` goes by: `old`, `both` or `new` while a member knows of a time in which both must agree; else the voters. */
+/** C_old, C_old,new or C_new while some member uses a joint configuration; otherwise the list of voters. */
 export function configurationName(members: Members, id: number): string {
   const own = members.known[members.goesBy[id] ?? -1]?.configuration;
   if (own === undefined) return '';
   const { voters, outgoing } = own;
-  if (outgoing.length > 0) return configurationLabels.both;
+  if (outgoing.length > 0) return configurationLabels.joint;
   if (voters.length === 0) return configurationLabels.none;
   const joint = jointIn(members);
   const isSame = (ids: readonly number[]) => String(ids) === String(voters);

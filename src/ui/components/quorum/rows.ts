@@ -4,9 +4,9 @@ import type { Configuration } from '../../../raft/core/types.ts';
 import type { QuorumGridRow } from './QuorumGrid.tsx';
 
 const quorumRowText = {
-  groups: { all: 'Members', old: 'Old', new: 'New' },
+  groups: { all: 'Voters', old: 'C_old', new: 'C_new' },
   of: (agreed: number, members: number) => `${agreed} of ${members}`,
-  agreed: 'agreed',
+  agreed: 'majority',
   needs: (needed: number) => `needs ${needed}`,
 } as const;
 

@@ -2,7 +2,7 @@ import { brokenRuleText, brokenRulesSummary } from '../../../narration/rules/bro
 import { actions, useStore } from '../../store/index.ts';
 import styles from './rules.module.css';
 
-const openIt = (label: string) => `${label}. Open it in Rules.`;
+const openIt = (label: string) => `${label}. Click to open this rule in the Rules tab.`;
 
 /** In sight all the time that a rule is off; leads to it. Nothing while all are on. */
 export function DisabledRuleChip() {

@@ -2,9 +2,9 @@ import { actions, presetOf, type State, useStore } from '../../store/index.ts';
 import styles from './rules.module.css';
 
 const labels = {
-  options: (label: string) => `Options: ${label[0]!.toLowerCase()}${label.slice(1)}`,
-  own: 'My own',
-  openThem: 'What servers do beyond Figure 2. Opens the options in Rules.',
+  options: (label: string) => `Options: ${label}`,
+  custom: 'Custom',
+  tooltip: 'The servers use extensions to Figure 2. Click to see the protocol options.',
 } as const;
 
 const selectPreset = ({ network }: State) => presetOf(network.options);
@@ -21,7 +21,7 @@ export function OptionsChip() {
       type="button"
       className={styles.options}
       data-control=""
-      title={labels.openThem}
+      title={labels.tooltip}
       onClick={actions.openOptions}
     >
       <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
@@ -29,7 +29,7 @@ export function OptionsChip() {
         <circle cx="9" cy="4" r="2" />
         <circle cx="5" cy="10" r="2" />
       </svg>
-      {labels.options(preset?.label ?? labels.own)}
+      {labels.options(preset?.label ?? labels.custom)}
     </button>
   );
 }

@@ -4,9 +4,9 @@ import { actions, useStore } from '../../store/index.ts';
 import { runTitle } from './run-title.ts';
 
 const labels = {
-  keep: 'Keep as scenario',
-  kept: (name: string) => `Kept as “${name}”. Start or edit it in Scenarios, under Yours.`,
-  failed: 'The run could not be kept. Try again in a moment.',
+  save: 'Save as scenario',
+  saved: (name: string) => `Saved as “${name}”. You can run or edit it from Scenarios, under My scenarios.`,
+  failed: 'The run couldn’t be saved. Try again in a moment.',
 } as const;
 
 /** Keeps the run that is shown, with the notes of its bookmarks, among the reader's own scenarios. */
@@ -18,7 +18,7 @@ export function SaveAsScenario() {
   };
   return (
     <>
-      <Button onClick={keep}>{labels.keep}</Button>
+      <Button onClick={keep}>{labels.save}</Button>
       <p role="status">{said}</p>
     </>
   );
@@ -30,5 +30,5 @@ async function saveRun(): Promise<string> {
   const text = await actions.fetchScenarioText(title);
   if (text === '') return labels.failed;
   const { name, problem } = await actions.addScenario(title, text);
-  return problem || labels.kept(name);
+  return problem || labels.saved(name);
 }

@@ -13,6 +13,7 @@ import {
 import { actionName, configurationText, serversText } from '../../../narration/index.ts';
 import type { Micros } from '../../../sim/state/types.ts';
 import { type Bookmark, isFault, type State, type TimelineMark, useStore } from '../../store/index.ts';
+import { SubscriptText } from '../text/SubscriptText.tsx';
 import { isSnapshot, marksOf, configurationSpansOf, rowPieces, termAt, type TimelineTile } from './tiles.ts';
 import { findCommand } from '../commands/available-commands.ts';
 import { transferGaps } from './transfer-gaps.ts';
@@ -88,7 +89,7 @@ export const TimelineHeader = memo(function TimelineHeader({
               x={side === 'left' ? -11 : 11}
               y="4.5"
             >
-              {text}
+              <SubscriptText text={text} inSvg />
             </text>
           )}
         </g>
@@ -169,7 +170,7 @@ const isPlain = ({ kind, name, args }: TimelineMark): boolean =>
 const itemsOfConfigurations = (tiles: readonly TimelineTile[]): readonly HeaderItem[] =>
   configurationSpansOf(tiles).flatMap(({ at, configuration }) => {
     if (at === 0) return [];
-    const label = configuration.outgoing.length > 0 ? timelineText.both : configurationText(configuration);
+    const label = configuration.outgoing.length > 0 ? timelineText.joint : configurationText(configuration);
     // As the entry in the logs that says so.
     const shape = <path className={styles.members} d="M-6,-1.5l3,-3h9v6l-3,3h-9z" />;
     return [{ at, label, interest: 7, shape, small: false }];

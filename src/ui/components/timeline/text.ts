@@ -1,4 +1,4 @@
-/** Every word of the timeline. */
+/** The text of the timeline. */
 import { STATE_TEXT } from '../../../narration/state/state-text.ts';
 import type { RoleName } from '../../../raft/core/types.ts';
 
@@ -13,20 +13,19 @@ export const timelineText = {
   wholeRun: 'Whole run',
   time: 'Time',
   place: (at: number, end: number, leader: number, term: number) =>
-    `${seconds(at)} of ${seconds(end)}, ${leader === 0 ? `nobody leads, term ${term}` : `S${leader} leads term ${term}`}`,
+    `${seconds(at)} of ${seconds(end)}, ${leader === 0 ? `no leader, term ${term}` : `S${leader} is the leader of term ${term}`}`,
   bookmark: (note: string, at: number) => `Bookmark at ${seconds(at)}${note === '' ? '' : `: ${note}`}.`,
-  widen: 'Show more time',
-  narrow: 'Show less time',
+  widen: 'Zoom out',
+  narrow: 'Zoom in',
   unfold: 'Timeline ↑',
-  fold: 'Fold the timeline',
+  fold: 'Collapse the timeline',
   shownOf: (shown: number, all: number) => `${shown} of ${all}`,
   noLeader: 'No leader',
-  leads: (id: number) => `S${id} leads`,
-  takesOver: (id: number, gap: number) => `S${id} leads after a gap of ${Math.round(gap / 1000)} ms`,
+  leads: (id: number) => `S${id} elected`,
+  takesOver: (id: number, gap: number) => `S${id} elected after ${Math.round(gap / 1000)} ms without a leader`,
   timesOut: (id: number) => `S${id} times out`,
   violation: 'Violation',
-  /** Old and new members decide. */
-  both: 'both',
+  joint: 'C_old,new',
   added: (servers: string) => `${servers} added`,
   commit: (id: number, index: number, at: number) => `S${id} advances commitIndex to ${index} at ${seconds(at)}.`,
   mark: (label: string, at: number) => `${label} at ${seconds(at)}.`,
@@ -34,6 +33,6 @@ export const timelineText = {
     `S${id}, ${status !== 'up' ? status : role === 'learner' ? role : roles[role]}, term ${term}${letter === '' ? '' : `, side ${letter}`}.`,
   piece: (id: number, role: RoleName, status: string, term: number, from: number) =>
     status === 'up'
-      ? `S${id}, ${roles[role]} of term ${term} from ${seconds(from)}.`
-      : `S${id}, ${status} from ${seconds(from)}.`,
+      ? `S${id}, ${roles[role]} in term ${term}, starting at ${seconds(from)}.`
+      : `S${id}, ${status}, starting at ${seconds(from)}.`,
 } as const;

@@ -12,7 +12,7 @@ const TRACES = ['raftarium.progress', 'raftarium.done'];
 export const tourText = {
   tour: 'Two-minute tour',
   offer: 'New here?',
-  decline: 'No, thank you',
+  decline: 'No thanks',
 } as const;
 
 let answered = false;

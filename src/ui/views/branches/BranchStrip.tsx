@@ -12,13 +12,13 @@ import { BranchLanes } from './BranchLanes.tsx';
 import styles from './Branches.module.css';
 
 export const branchStripText = {
-  strip: 'Branches: the futures of this run',
+  strip: 'Branches of this run',
   show: (id: number, name: string, line: string, shown: boolean) =>
-    `Branch ${id}, ${name}, ${line}${shown ? ', shown' : ''}.`,
-  shown: 'shown here',
+    `Branch ${id}, ${name}, ${line}${shown ? ', current branch' : ''}.`,
+  shown: 'current branch',
   compare: 'Compare',
   compareWith: (id: number) => `Compare with branch ${id}`,
-  more: (id: number) => `Branch ${id}: more`,
+  more: (id: number) => `More actions for branch ${id}`,
   rename: 'Rename…',
   remove: 'Delete',
   name: 'Name',

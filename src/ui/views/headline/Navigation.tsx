@@ -49,7 +49,9 @@ export function Navigation() {
         <>
           <Offer name="scenarios" className={styles.roomy} />
           <Offer name="lessons" className={styles.roomy} />
-          <Offer name="keys" className={styles.roomy} />
+          <Button look="headline" className={styles.roomy} aria-label={headlineBarText.keys} onClick={offers.keys.act}>
+            {headlineBarText.keysShort}
+          </Button>
         </>
       )}
       <Button look="headline" popoverTarget={PANEL}>

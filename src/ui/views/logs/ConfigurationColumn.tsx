@@ -1,5 +1,6 @@
 import { memo } from 'react';
 import { configurationName } from '../../components/quorum/configuration-names.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { shortConfiguration } from '../../geometry/logs/cells.ts';
 import { useStore } from '../../store/index.ts';
 import styles from './Logs.module.css';
@@ -24,10 +25,10 @@ export const ConfigurationColumn = memo(function ConfigurationColumn({ ids, head
   };
   return (
     <div className={styles.goesBy} style={{ width: CONFIGURATION_COLUMN_WIDTH }} aria-hidden="true">
-      <span style={{ height: header }}>{logsText.goesBy}</span>
+      <span style={{ height: header }}>{logsText.configurationColumn}</span>
       {ids.map((id) => (
         <span key={id} style={{ height: row }} data-newest={isNewest(id) || undefined}>
-          {shortConfiguration(configurationName(members, id))}
+          <SubscriptText text={shortConfiguration(configurationName(members, id))} />
         </span>
       ))}
     </div>

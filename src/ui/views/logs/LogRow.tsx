@@ -107,7 +107,7 @@ export const LogRow = memo(function LogRow(props: LogRowProps) {
             (index >= first && index === chosen?.index && entryAt(window, id, index)?.term === chosen.term),
         };
         if (state === 'covered')
-          return <CoveredCell key={index} {...common} {...look} name={logsText.packedEntry(index, id, snapshot)} />;
+          return <CoveredCell key={index} {...common} {...look} name={logsText.compactedEntry(index, id, snapshot)} />;
         if (!entry)
           return <MissingCell key={index} {...common} height={props.cell} name={logsText.missing(index, id)} />;
         return (
@@ -171,9 +171,9 @@ function RowName({ id, known, snapshot, durable }: RowNameProps) {
   const stored = useStore((state) => (selectShowsStateMachines(state) ? storedValueText(state, id) : ''));
   const told = [
     logsText.server(id, known.commitIndex, known.lastApplied, known.status),
-    members && logsText.goesByMembers(members),
+    members && logsText.usesConfiguration(members),
     stored && logsText.holds(stored),
-    snapshot > 0 && logsText.packed(snapshot),
+    snapshot > 0 && logsText.inSnapshot(snapshot),
     arriving && logsText.arriving(arriving),
     durable && `${durable}.`,
   ];

@@ -41,8 +41,8 @@ const BarLegend = lazyComponent(
 /** The side panel's width on the main screen, until it is measured. */
 const USUAL_WIDTH = 420;
 const TERMS_ONLY_BELOW = 370;
-/** Room of the columns `knows` and `applied`. */
-const FACTS_WIDTH = 128;
+/** Width of the commitIndex and lastApplied columns. */
+const FACTS_WIDTH = 176;
 /** Rows of the logs where no timeline stands beside them: on a page of their own high enough for a finger. */
 const ALONE = {
   page: { row: 48, header: 30, axis: 34 },
@@ -195,8 +195,8 @@ const Facts = memo(function Facts({ ids, header, row, window }: LogSideColumnPro
   return (
     <div className={styles.facts} aria-hidden="true">
       <div className={styles.factRow} data-head="" style={{ height: header }}>
-        <span>{logsText.knows}</span>
-        <span>{logsText.applied}</span>
+        <span>{logsText.commitIndex}</span>
+        <span>{logsText.lastApplied}</span>
       </div>
       {ids.map((id) => (
         <FactRow key={id} id={id} height={row} window={window} />

@@ -62,7 +62,7 @@ export function LogPrefix({ id, visible, base, known, snapshot, ...cell }: LogPr
       <CoveredCell
         {...cell}
         {...place}
-        name={block ? logsText.packed(snapshot) : name}
+        name={block ? logsText.inSnapshot(snapshot) : name}
         applied={isApplied ? (status === 'down' ? 'hollow' : 'yes') : 'no'}
       />
     </>

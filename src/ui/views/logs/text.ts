@@ -1,4 +1,4 @@
-/** Every word of the logs. */
+/** The text of the logs view. */
 import type { IncomingSnapshot } from '../../components/incoming-snapshot.ts';
 import { formatCount, formatUpTo } from '../../../narration/index.ts';
 
@@ -7,10 +7,10 @@ const SPOKEN = [
   { form: /^register$/, spoken: 'open a session' },
   { form: /^del (.+)$/s, spoken: 'delete $1' },
   { form: /^([^=]+)=(.*)$/s, spoken: 'set $1 to $2' },
-  { form: /^(.+)\+1$/s, spoken: 'add one to $1' },
+  { form: /^(.+)\+1$/s, spoken: 'increment $1' },
 ];
 
-/** A command as it is spoken: 'set x to 4'. */
+/** A command for screen readers: 'set x to 4'. */
 export function spokenCommand(command: string): string {
   if (command === '') return 'no-op';
   const found = SPOKEN.find(({ form }) => form.test(command));
@@ -22,7 +22,7 @@ const states = {
   majority: 'on a majority, not committed',
   open: 'not committed',
   removed: 'not committed',
-  starting: 'from the starting logs',
+  starting: 'from the initial logs',
 } as const;
 
 const upTo = (last: number): string => (last === 1 ? 'Entry 1' : `Entries 1 to ${formatCount(last)}`);
@@ -32,59 +32,59 @@ export const logsText = {
   logsAt: (clock: string) => `Logs at ${clock} s`,
   grid: 'Logs of all servers',
   index: 'Index',
-  whatIsEntry: 'entry = term + command',
-  whatIsNumber: 'number in a cell = term',
+  whatIsEntry: 'each entry shows its term and command',
+  whatIsNumber: 'each entry shows its term',
   branch: (id: number) => `branch ${id}`,
   onDisk: 'on disk',
   inMemory: 'in memory, not on disk',
   hollow: 'a crash resets commitIndex, not the log',
-  empty: 'No entries yet. A client write adds one.',
+  empty: 'No entries yet. Send a client write to add one.',
   earlier: 'Earlier entries',
   later: 'Later entries',
   newest: 'Newest',
-  members: (members: string) => `members ${members}`,
-  repeats: (index: number) => `a copy of entry ${index} that is not executed`,
-  store: 'store',
+  members: (members: string) => `configuration ${members}`,
+  repeats: (index: number) => `duplicate of entry ${index}, not executed`,
+  store: 'state',
   noValue: (key: string) => `no ${key}`,
-  holds: (text: string) => `Its store has ${text}.`,
-  goesBy: 'goes by',
-  goesByMembers: (members: string) => `Goes by the members ${members}.`,
-  usesLatest: 'a server uses its latest configuration',
-  usesApplied: 'a server uses its applied configuration',
-  knows: 'knows',
-  applied: 'applied',
+  holds: (text: string) => `Its state machine has ${text}.`,
+  configurationColumn: 'config',
+  usesConfiguration: (members: string) => `Its configuration is ${members}.`,
+  usesLatest: 'each server uses its latest configuration',
+  usesApplied: 'each server uses its applied configuration',
+  commitIndex: 'commitIndex',
+  lastApplied: 'lastApplied',
   server: (id: number, commitIndex: number, lastApplied: number, status: string) =>
-    // A crash takes both with it (PS-4).
+    // A crash loses both indexes (PS-4).
     status === 'down'
       ? `S${id}, down.`
-      : `S${id}, ${status === 'up' ? '' : `${status}, `}commitIndex ${commitIndex}, applied to ${lastApplied}.`,
+      : `S${id}, ${status === 'up' ? '' : `${status}, `}commitIndex ${commitIndex}, lastApplied ${lastApplied}.`,
   entry: (index: number, id: number, term: number, command: string, state: keyof typeof states, applied: boolean) =>
-    `Entry ${index} at S${id}, term ${term}, ${spokenCommand(command)}, ${states[state]}${applied ? ', applied' : ''}${state === 'removed' ? ', will be removed' : ''}.`,
+    `Entry ${index} on S${id}, term ${term}, ${spokenCommand(command)}, ${states[state]}${applied ? ', applied' : ''}${state === 'removed' ? ', will be overwritten' : ''}.`,
   missing: (index: number, id: number) => `S${id} has no entry ${index}.`,
   snapshot: (last: number) => `snapshot ${formatUpTo(last)}`,
-  packed: (last: number) => `${upTo(last)}, in a snapshot.`,
-  packedEntry: (index: number, id: number, last: number) =>
-    `Entry ${index} at S${id}, in a snapshot of ${upTo(last).toLowerCase()}.`,
+  inSnapshot: (last: number) => `${upTo(last)}, in a snapshot.`,
+  compactedEntry: (index: number, id: number, last: number) =>
+    `Entry ${index} on S${id}, in a snapshot of ${upTo(last).toLowerCase()}.`,
   folded: '…',
-  earlierEntries: (last: number, id: number) => `${upTo(last)} at S${id}, not shown here.`,
+  earlierEntries: (last: number, id: number) => `${upTo(last)} on S${id}, scrolled out of view.`,
   noEarlier: (id: number) => `S${id} has no earlier entries.`,
   arriving: ({ last, parts, of }: IncomingSnapshot) =>
-    `A snapshot of ${upTo(last).toLowerCase()} is arriving, ${parts} of ${of} parts are here.`,
+    `A snapshot of ${upTo(last).toLowerCase()} is arriving: ${parts} of ${pluralize(of, 'chunk', 'chunks')} received.`,
   legend: {
     committed: 'committed',
     majority: 'on a majority',
-    removed: 'will be removed',
-    open: 'on fewer servers',
-    members: 'members',
+    removed: 'will be overwritten',
+    open: 'on a minority',
+    members: 'configuration',
     noop: '– no-op',
-    copy: '* not executed again',
+    copy: '* duplicate, not executed',
     register: 'reg: new session',
     missing: 'missing',
     snapshot: 'snapshot',
     arriving: 'snapshot arriving',
-    known: 'known',
-    applied: 'applied',
-    match: (leader: number) => `matchIndex at S${leader}`,
-    next: (leader: number) => `nextIndex at S${leader}`,
+    known: 'commitIndex',
+    applied: 'lastApplied',
+    match: (leader: number) => `S${leader}’s matchIndex`,
+    next: (leader: number) => `S${leader}’s nextIndex`,
   },
 } as const;

@@ -1,12 +1,12 @@
-/** Every word of the phone's own parts. */
+/** The text of the phone layout. */
 export const phoneText = {
   views: 'Views',
-  tabs: { stage: 'Stage', logs: 'Logs', events: 'Events', more: 'More' },
+  tabs: { stage: 'Cluster', logs: 'Logs', events: 'Events', more: 'More' },
   sheet: 'Selection',
   nothingYet: 'Nothing has happened yet',
   read: 'Read',
-  write: 'Client write',
-  members: 'Members',
+  write: 'Write',
+  members: 'Membership',
   showMe: 'Show me what went wrong',
   why: 'Why?',
 } as const;

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState, type KeyboardEvent, type PointerEvent } fr
 import { readPreference, savePreference } from '../../components/preferences.ts';
 import styles from './SidePanel.module.css';
 
-const labels = { separator: 'Width of the panel', width: (px: number) => `${px} pixels` } as const;
+const labels = { separator: 'Side panel width', width: (px: number) => `${px} pixels` } as const;
 const MIN_WIDTH = 320;
 const MAX_WIDTH = 560;
 const STEP = 20;

@@ -10,7 +10,7 @@ import { SafetyStrip } from './safety/SafetyStrip.tsx';
 import styles from './SidePanel.module.css';
 
 const labels = {
-  panel: 'What happened and how things stand',
+  panel: 'Side panel',
   tabs: {
     why: 'Why?',
     events: 'Events',

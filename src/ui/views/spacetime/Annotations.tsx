@@ -1,4 +1,5 @@
 import { memo, useMemo } from 'react';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { MessageShape } from '../../kit/glyphs/index.ts';
 import type { Box, Point } from '../../geometry/plane.ts';
 import {
@@ -71,7 +72,7 @@ export const Annotations = memo(function Annotations(props: AnnotationsProps) {
           fontSize={size}
           textAnchor={spot.anchor}
         >
-          {text}
+          <SubscriptText text={text} inSvg />
         </text>
       ))}
     </g>

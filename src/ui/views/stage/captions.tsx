@@ -1,6 +1,7 @@
 import { memo } from 'react';
 import { OptionsChip } from '../../components/rules/OptionsChip.tsx';
 import { DisabledRuleChip } from '../../components/rules/DisabledRuleChip.tsx';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { branchName, quorumOf } from '../../../narration/index.ts';
@@ -51,8 +52,16 @@ export const RunCaption = memo(function RunCaption({ note, refuses, bare }: RunC
   const unsafe = useStore((state) => state.unsafe.length > 0);
   return (
     <div className={styles.caption}>
-      {!bare && title !== '' && <b>{title}</b>}
-      {!bare && note === '' && viewAs === 0 && facts !== null && <span>{facts}</span>}
+      {!bare && title !== '' && (
+        <b>
+          <SubscriptText text={title} />
+        </b>
+      )}
+      {!bare && note === '' && viewAs === 0 && facts !== null && (
+        <span>
+          <SubscriptText text={facts} />
+        </span>
+      )}
       {!bare && unsafe && <DisabledRuleChip />}
       {!bare && <OptionsChip />}
       {viewAs !== 0 && (
@@ -62,7 +71,7 @@ export const RunCaption = memo(function RunCaption({ note, refuses, bare }: RunC
         </div>
       )}
       <p role="status" data-refuses={refuses || undefined}>
-        {note}
+        <SubscriptText text={note} />
       </p>
     </div>
   );

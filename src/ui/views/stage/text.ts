@@ -1,4 +1,4 @@
-/** Every word of the stage, but for those of the tool Members. Texts that must fit come longest first. */
+/** The text of the cluster view, except for the Membership tool. A list holds alternatives, longest first. */
 import type { StageTarget } from '../../geometry/stage/hit-testing.ts';
 import { pluralize, plural } from '../../../narration/index.ts';
 import type { RoleName } from '../../../raft/core/types.ts';
@@ -7,110 +7,120 @@ export const stageText = {
   stage: 'Cluster',
   things: 'Servers and messages',
   client: 'Client',
-  answeredBy: (server: number) => [`answered by S${server}`],
-  noAnswerYet: ['no answer yet'],
+  answeredBy: (server: number) => [`response from S${server}`, `from S${server}`],
+  noAnswerYet: ['no response yet', 'waiting'],
   caption: (servers: number) => `Raft, ${pluralize(servers, 'server', 'servers')}`,
   servers: (n: number) => pluralize(n, 'server', 'servers'),
-  seed: (seed: number, majority: number, servers: number) => `Seed ${seed} · ${majority} of ${servers} is a majority`,
+  seed: (seed: number, majority: number, servers: number) => `Seed ${seed} · a majority is ${majority} of ${servers}`,
   manualClock: (servers: number) => `Manual clock · ${pluralize(servers, 'server', 'servers')}`,
   branch: (id: number, name: string) => `Branch ${id} · ${name}`,
-  seenBy: (id: number) => `Seen by S${id}`,
-  seeAll: 'See all',
-  says: (believed: string, by: number) => `${believed}, says S${by}`,
+  seenBy: (id: number) => `Viewing as S${id}`,
+  seeAll: 'Show everything',
+  says: (believed: string, by: number) => `${believed}, according to S${by}`,
   believedRole: (role: RoleName | 'supporter' | 'unknown', term: number) => {
     if (role === 'unknown') return [`In term ${term}?`];
-    if (role === 'supporter') return [`Yes to term ${term}`];
+    if (role === 'supporter') return [`Voted yes, term ${term}`];
     return [`${stageText.role[role]}, term ${term}?`, `${stageText.role[role]}?`];
   },
-  /** For screen readers: "S1, leads term 3, says S2, last heard 12 ms ago." */
+  /** For screen readers: "S1, leader of term 3, according to S2, last message 12 ms ago." */
   believedName: (id: number, role = '', line = '') =>
     `${[`S${id}`, role.charAt(0).toLowerCase() + role.slice(1), line].filter(Boolean).join(', ')}.`,
-  heard: (ago: string) => [`last heard ${ago} ago`, `${ago} ago`],
+  heard: (ago: string) => [`last message ${ago} ago`, `${ago} ago`],
   inFlight: (n: number) => (n === 0 ? 'No messages in flight.' : `${pluralize(n, 'message', 'messages')} in flight.`),
   pile: (count: number, a: number, b: number) =>
     `${pluralize(count, 'old message', 'old messages')} between S${a} and S${b}`,
   selectionOnly: 'Select a server to see its messages.',
 
   role: { follower: 'Follower', preCandidate: 'Pre-candidate', candidate: 'Candidate', leader: 'Leader' },
-  /** What a server is to the cluster, where that is not the same for all. */
+  /** A server's place in the configuration, when it isn't an ordinary voter. */
   standing: {
-    /** Where it is to go, by what is chosen. */
-    shall: { voter: 'shall join', learner: 'shall learn', none: 'shall leave' },
+    /** What the chosen membership change will make of the server. */
+    planned: { voter: 'will join', learner: 'will be a learner', none: 'will leave' },
     learner: 'Learner',
     joins: 'New server',
-    none: 'No member',
-    catchesUp: (round: number) => [`catches up, round ${round}`, `round ${round}`],
-    countsNot: ['does not count', ''],
-    learns: ['gets all entries'],
-    isOld: ['old member'],
-    isNew: ['new member'],
-    isBoth: ['old and new member', 'old and new'],
-    leaves: ['old member, leaves at the end', 'leaves at the end', 'leaves'],
+    none: 'Non-member',
+    catchesUp: (round: number) => [`catching up, round ${round}`, 'catching up'],
+    notVoting: ['not a voter', ''],
+    learns: ['receives all entries', 'gets all entries'],
+    isOld: ['only in C_old', 'in C_old'],
+    isNew: ['only in C_new', 'in C_new'],
+    isBoth: ['in C_old and C_new', 'in both'],
+    leaves: ['only in C_old, will step down', 'only in C_old', 'in C_old'],
   },
-  /** A pre-candidate, in few letters. */
-  asks: 'Asks first',
+  /** The short label of a pre-candidate. */
+  preVote: 'PreVote',
   down: 'Down',
   paused: 'Paused',
   stalled: 'Stalled',
   crashedAt: (at: string) => [`crashed at ${at}`, at],
   pausedSince: (at: string, waiting: number) =>
-    waiting === 0 ? [`since ${at}`] : [`since ${at}, ${waiting} waiting`, `${waiting} waiting`],
+    waiting === 0 ? [`since ${at}`] : [`since ${at}, ${waiting} queued`, `${waiting} queued`],
   votes: (have: number, needed: number) => [
-    `${pluralize(have, 'vote', 'votes')} of the ${needed} it needs`,
+    `has ${pluralize(have, 'vote', 'votes')}, needs ${needed}`,
     `${have} of ${needed} votes`,
     `${have} of ${needed}`,
   ],
-  votesOfBoth: (before: number, after: number) => [`votes: ${before} old, ${after} new`],
+  votesOfBoth: (before: number, after: number) => [
+    `votes: ${before} in C_old, ${after} in C_new`,
+    `votes: ${before} old, ${after} new`,
+    `${before} old, ${after} new`,
+  ],
   needsBoth: ['needs both majorities', 'needs both'],
   cannotCommit: ['no new commits'],
-  staleAndAlone: ['stale, no new commits', 'no new commits'],
-  copies: (index: number, have: number, needed: number) => [
-    `entry ${index} on ${have}, needs ${needed}`,
-    `${have} of ${needed} copies`,
+  staleAndIsolated: ['stale, no new commits', 'no new commits'],
+  replicas: (index: number, have: number, needed: number) => [
+    `entry ${index}: ${have} of ${needed} replicas`,
+    `${have} of ${needed} replicas`,
+    `${have} of ${needed}`,
   ],
-  awaitsAnswers: (index: number) => [`awaits answers for entry ${index}`, 'awaits answers'],
-  needsOwnEntry: ['needs an entry of its term', 'needs own entry'],
-  uncommitted: (count: number) => [`${count} past commitIndex`, `${count} open`],
+  awaitsReplies: (index: number) => [`needs replies for entry ${index}`, 'waiting for replies', 'needs replies'],
+  needsOwnEntry: ['needs an entry from its term', 'needs a new entry', 'needs an entry'],
+  uncommitted: (count: number) => [`${count} past commitIndex`, `${count} pending`],
   committed: (index: number) => [`commitIndex ${index}`, `commit ${index}`],
   nothingCommitted: ['nothing to commit', ''],
-  hears: (leader: number) => [`hears S${leader}`],
-  asksFirst: (term: number) => [`asks before it starts term ${term}`, `asks before term ${term}`, 'asks first'],
+  following: (leader: number) => [`following S${leader}`, `follows S${leader}`],
+  preVoteFor: (term: number) => [`PreVote for term ${term}`, 'PreVote'],
   votedFor: (candidate: number) => [`voted for S${candidate}`],
-  handsOver: (to: number) => [`hands over to S${to}`, `over to S${to}`],
-  /** In two lines, and in one. */
-  heardLately: (heard: number, of: number, needed: number) =>
+  transferring: (to: number) => [`transferring to S${to}`, `transfer to S${to}`, `target: S${to}`],
+  /** CheckQuorum's count on two lines. `quorumCount` is the same on one line. */
+  quorumCountLines: (heard: number, of: number, needed: number) =>
     [
-      [`heard from ${heard} of ${of}`, `hears ${heard} of ${of}`],
-      [`lately, needs ${needed}`, `needs ${needed}`],
+      [`heard from ${heard} of ${of}`, `${heard} of ${of} active`],
+      [`recently, needs ${needed}`, `needs ${needed}`],
     ] as const,
-  heardOf: (heard: number, of: number, needed: number) => [
-    `hears ${heard} of ${of}, needs ${needed}`,
-    `hears ${heard} of ${of}`,
+  quorumCount: (heard: number, of: number, needed: number) => [
+    `${heard} of ${of} active, needs ${needed}`,
+    `${heard} of ${of} active`,
   ],
-  /** The same while the count is young, and the answers that it lacks will come. */
-  countsAnew: (heard: number, of: number) =>
-    [['counts answers anew', 'counts anew'], [`${heard} of ${of} so far`]] as const,
+  /** The same just after the count has restarted, when the missing replies are still to come. */
+  newCountLines: (heard: number, of: number) =>
+    [['checking its quorum', 'quorum check'], [`${heard} of ${of} so far`]] as const,
   newCount: (heard: number, of: number) => [
-    `new count: ${heard} of ${of} so far`,
-    `new count: ${heard} of ${of}`,
-    'counts anew',
+    `quorum check: ${heard} of ${of} so far`,
+    `quorum check: ${heard} of ${of}`,
+    `${heard} of ${of} so far`,
   ],
-  ignores: (candidates: readonly number[]) => [`ignores ${candidates.map((id) => `S${id}`).join(', ')}`],
-  logBegins: (index: number) => [`log begins with entry ${index}`, `log begins with ${index}`, `log from ${index}`],
+  ignores: (candidates: readonly number[]) => [`ignoring ${candidates.map((id) => `S${id}`).join(', ')}`],
+  logBegins: (index: number) => [`log starts at index ${index}`, `log starts at ${index}`, `log from ${index}`],
   logEnds: (index: number) =>
-    index === 0 ? ['has no entries'] : [`log ends with entry ${index}`, `log ends with ${index}`, `log to ${index}`],
-  getsSnapshot: (last: number) => [`gets snapshot ${stageText.entries(1, last)}`, 'gets snapshot'],
-  getsPart: (part: number, of: number) => [`gets part ${part} of ${of}`, `part ${part} of ${of}`],
+    index === 0 ? ['log is empty'] : [`log ends at index ${index}`, `log ends at ${index}`, `log to ${index}`],
+  getsSnapshot: (last: number) => [
+    `receiving snapshot ${stageText.entries(1, last)}`,
+    'receiving snapshot',
+    'InstallSnapshot',
+    'snapshot',
+  ],
+  getsChunk: (part: number, of: number) => [`receiving chunk ${part} of ${of}`, `chunk ${part} of ${of}`],
   stillIn: (term: number) => [`still in term ${term}`, `term ${term}`],
-  lost: (leader: number) => [`no longer hears S${leader}`, `lost S${leader}`],
-  waits: ['waits for a leader', 'waits'],
+  lost: (leader: number) => [`lost contact with S${leader}`, `lost S${leader}`],
+  waits: ['waiting for a leader', 'waiting'],
 
   snapshot: (last: number, part: number, of: number) =>
-    `Snapshot ${stageText.entries(1, last)}${of === 1 ? '' : `, part ${part} of ${of}`}`,
-  part: (part: number, of: number) => (of === 1 ? 'Snapshot' : `Part ${part} of ${of}`),
+    `InstallSnapshot ${stageText.entries(1, last)}${of === 1 ? '' : `, chunk ${part} of ${of}`}`,
+  part: (part: number, of: number) => (of === 1 ? 'InstallSnapshot' : `Chunk ${part} of ${of}`),
   entries: (first: number, last: number) => (first === last ? `${first}` : `${first}–${last}`),
   then: 'then',
-  noAnswer: 'no answer',
+  noAnswer: 'no reply',
 
   side: {
     majority: ['Majority side', 'Majority'],
@@ -118,39 +128,38 @@ export const stageText = {
     lettered: (letter: string) => [`Side ${letter}`],
     named: (servers: readonly number[]) => servers.map((id) => `S${id}`).join(', '),
     title: (name: string, size: number, of: number) => `${name}: ${size} of ${of}`,
-    leads: (leader: number) => `S${leader} leads and can commit`,
+    leads: (leader: number) => `S${leader} is the leader and can commit`,
     canElect: 'can elect a leader and commit',
-    canElectIfAll: (n: number) => `can commit, if all ${n} answer`,
+    canElectIfAll: (n: number) => `can commit only if all ${n} respond`,
     needs: (n: number) => `needs ${n} more running ${plural(n, 'server', 'servers')}`,
-    stillLeads: (leader: number) => `S${leader} still leads, but can commit nothing new`,
+    stillLeads: (leader: number) => `S${leader} is still a leader but cannot commit new entries`,
     cannot: 'cannot elect a leader',
   },
 
-  tools: 'Stage tools',
-  tool: { select: 'Select', partition: 'Partition', cut: 'Cut a link', members: 'Members' },
+  tools: 'Cluster tools',
+  tool: { select: 'Select', partition: 'Partition', cut: 'Cut a link', members: 'Membership' },
   write: 'Write',
   writeName: 'Client write',
   read: 'Read',
   readName: 'Client read',
   network: (delay: string, loss: string) => `Delay ${delay} · Loss ${loss}`,
-  lossIsYours: 'Loss is yours to choose',
-  networkName: (delay: string, loss: string) => `Network: delay ${delay}, loss ${loss}. Open its settings.`,
+  lossIsYours: 'You choose what is lost',
+  networkName: (delay: string, loss: string) => `Network: delay ${delay}, loss ${loss}. Open the network settings.`,
   range: (from: number, to: number) => (from === to ? `${from} ms` : `${from}–${to} ms`),
   how: {
     select: '',
-    partition: 'Draw a loop or a box around one side, or a line between the two.',
-    cut: 'Draw across the links between servers: each one you cross is cut.',
+    partition: 'Draw around the servers on one side, or draw a line between the two sides.',
+    cut: 'Drag across the links that you want to cut.',
     members: '',
   },
   nothingDrawn: {
-    partition: 'Nobody is cut off: draw around some servers, or a line between them.',
-    cut: 'You crossed no link: draw across the lines between servers.',
+    partition: 'No partition was created. Draw around some of the servers, or draw a line between them.',
+    cut: 'No link was cut. Drag across a line between two servers.',
   },
 
   groups: {
     count: (group: 'old' | 'new', agreed: number, of: number, isEnough: boolean, isShort: boolean) => {
-      const name = group === 'old' ? 'Old' : 'New';
-      return `${name}${isShort ? '' : ' members'}: ${isEnough || isShort ? '' : 'only '}${agreed} of ${of}`;
+      return `C_${group}: ${isEnough || isShort ? '' : 'only '}${agreed} of ${of}`;
     },
     outline: (group: 'old' | 'new', needed: number) =>
       `${group === 'old' ? 'solid' : 'dashed'} outline, ${needed} needed`,
@@ -164,28 +173,28 @@ export const stageText = {
   thing: (thing: StageTarget): string => {
     if (thing.kind === 'client') return `C${thing.client}`;
     if (thing.kind === 'server') return `S${thing.server}`;
-    return thing.kind === 'message' ? `Message m${thing.message}` : `Link S${thing.from}, S${thing.to}`;
+    return thing.kind === 'message' ? `Message m${thing.message}` : `Link between S${thing.from} and S${thing.to}`;
   },
-  /** The same where little room is. */
+  /** The short form of `thing`. */
   brief: (thing: StageTarget): string => {
     if (thing.kind === 'link') return `S${thing.from}, S${thing.to}`;
     return thing.kind === 'message' ? `m${thing.message}` : stageText.thing(thing);
   },
-  /** Above the servers that it can be done to. */
+  /** The heading of a list of target servers. */
   to: (label: string) => `${label} to`,
-  canWin: 'Can it win?',
-  cutOff: 'Cut off',
+  canWin: 'Can it be elected?',
+  isolate: 'Isolate',
   writeHere: 'Write here',
   readHere: 'Read here',
   ofClient: {
     add: 'Add a client',
     settings: 'Settings',
-    cut: (server: number) => `Cut off from S${server}`,
+    cut: (server: number) => `Cut link to S${server}`,
     heal: (server: number) => `Heal link to S${server}`,
   },
-  healClient: (client: number) => `Heal the links of C${client}`,
-  healWay: (from: number, to: number) => `Heal S${from} to S${to}`,
+  healClient: (client: number) => `Heal C${client}’s links`,
+  healWay: (from: number, to: number) => `Heal the link from S${from} to S${to}`,
   heal: 'Heal',
   healPartition: 'Heal the partition',
-  healLink: (a: number, b: number) => `Heal S${a} and S${b}`,
+  healLink: (a: number, b: number) => `Heal the link between S${a} and S${b}`,
 };

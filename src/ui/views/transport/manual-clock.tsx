@@ -31,12 +31,12 @@ export function ManualClockControls({ retold }: { readonly retold: boolean }) {
       )}
       <Button
         unavailable={undo === ''}
-        aria-label={undo === '' ? transportText.nothingToUndo : `${transportText.takeBack}: ${undo}`}
+        aria-label={undo || transportText.nothingToUndo}
         tip={undo || transportText.nothingToUndo}
         onClick={actions.undo}
       >
         <icons.Undo />
-        <span className={styles.takeBack}>{transportText.takeBack}</span>
+        <span className={styles.takeBack}>{transportText.undo}</span>
       </Button>
       {!retold && (
         <Button className={styles.random} onClick={actions.takeRandomEvent}>

@@ -1,38 +1,38 @@
-/** Every word of the transport. */
+/** The text of the playback controls. */
 import { formatSpan } from '../../../narration/core/numbers.ts';
 
 export const transportText = {
-  transport: 'Transport',
+  transport: 'Playback controls',
   play: 'Play',
   pause: 'Pause',
-  step: 'Step one event',
+  step: 'Step forward one event',
   stepBack: 'Step back one event',
   nextKey: 'Next key event',
-  otherMoves: 'Other ways through time',
+  otherMoves: 'More ways to navigate',
   speed: 'Speed',
-  follow: 'Follow',
+  auto: 'Auto',
   times: (speed: number) => `${speed}×`,
-  /** What the speed really is at this instant. */
+  /** The actual speed, and the requested speed if the simulation can't keep up with it. */
   now: (speed: number, wanted: number | null) =>
     wanted === null ? `${round(speed)}×` : `${round(speed)}× of ${wanted}×`,
   undo: 'Undo',
-  nothingToUndo: 'Undo: nothing to undo',
-  nothingToRedo: 'Redo: nothing to redo',
-  takeBack: 'Take back',
-  randomChoice: 'Random choice',
+  nothingToUndo: 'Nothing to undo',
+  nothingToRedo: 'Nothing to redo',
+
+  randomChoice: 'Random event',
   choose: 'Choose what happens next',
-  deliver: 'Deliver the selected one',
+  deliver: 'Deliver selected message',
   act: (label: string, server: number) => `${label}: S${server}`,
   clock: 'Clock',
-  running: 'Running clock',
+  running: 'Automatic clock',
   manual: 'Manual clock',
   spaceTime: 'Space-time ↑',
-  toStage: 'Back to stage ↓',
+  toStage: 'Back to cluster ↓',
   more: 'More',
   searched: (span: number) => `${formatSpan(span)} searched`,
   cancel: 'Cancel',
-  noBookmarks: 'None yet: bookmark a moment first.',
-  noBranches: 'Act in the past to open one.',
+  noBookmarks: 'You haven’t added any bookmarks yet.',
+  noBranches: 'To create a branch, rewind and then take an action.',
   offers: {
     redo: 'Redo',
     previousKey: 'Previous key event',
@@ -40,25 +40,25 @@ export const transportText = {
     previousMessage: 'Previous message',
     runUntil: 'Run until…',
     goTo: 'Go to time…',
-    stops: 'Kinds of key events…',
+    stops: 'Choose key events…',
     spaceTime: 'Space-time',
-    toStage: 'Back to stage',
-    notes: 'Note or question here…',
-    bookmark: 'Bookmark this moment',
+    toStage: 'Back to cluster',
+    notes: 'Add a note or question…',
+    bookmark: 'Add a bookmark',
     bookmarks: 'Bookmarks…',
     branches: 'Branches…',
     manual: 'Manual clock: you choose every event',
-    auto: 'Running clock: time goes on by itself',
-    random: 'Random choice',
-    ask: 'Can this happen?',
+    auto: 'Automatic clock: time advances by itself',
+    random: 'Random event',
+    ask: 'Model checker',
     lost: 'Can a committed entry be lost?',
-    setLogs: 'Set the logs…',
-    sameSeed: 'Same seed again',
+    setLogs: 'Log editor',
+    sameSeed: 'Rerun with the same seed',
     newSeed: 'New seed',
   },
 } as const;
 
-/** Two figures that count: 0.0512 is 0.051, 19.8 is 20. */
+/** Rounds to two significant digits: 0.0512 is 0.051, 19.8 is 20. */
 function round(speed: number): number {
   return Number(speed.toPrecision(2));
 }

@@ -24,7 +24,7 @@ export function ClockDisplay() {
 
 const AUTO = 'follow';
 
-/** The speed in named steps; Follow, the first of them, finds its own. What was chosen by hand is slowed or hastened. */
+/** The speed in named steps; Auto, the first of them, adjusts itself. What was chosen by hand is slowed or hastened. */
 export function SpeedControl() {
   const manual = useStore((state) => state.manual);
   const pace = useStore((state) => state.speedMode);
@@ -40,7 +40,7 @@ export function SpeedControl() {
         value === AUTO ? actions.setAutoSpeed() : (manual ? actions.setManualSpeed : actions.setSpeed)(Number(value))
       }
     >
-      <option value={AUTO}>{transportText.follow}</option>
+      <option value={AUTO}>{transportText.auto}</option>
       {(manual ? MANUAL_SPEEDS.filter((one) => one !== 1) : SPEEDS).map((speed) => (
         <option key={speed} value={speed}>
           {transportText.times(speed)}

@@ -9,11 +9,11 @@ import styles from './clients.module.css';
 import { settingNotes, leaseWarning } from './warnings.ts';
 
 const labels = {
-  work: 'What clients do by themselves',
-  whose: 'Dials of',
+  work: 'Automatic workload',
+  whose: 'Apply settings to',
   all: 'All clients',
   only: (id: number) => `Only C${id}`,
-  promises: 'What they can rely on',
+  promises: 'Client guarantees',
 } as const;
 
 const PER_CLIENT_SETTINGS = catalog.settings.filter(({ of }) => of === 'eachClient');

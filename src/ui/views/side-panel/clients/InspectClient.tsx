@@ -17,12 +17,12 @@ import { ReadModePicker } from './ReadModePicker.tsx';
 
 const labels = {
   title: (id: number) => `Client C${id}`,
-  idle: 'has asked for nothing lately',
+  idle: 'no recent requests',
   clients: 'Clients',
   add: 'Add a client',
-  use: (how: string) => `Let all read ${how}`,
-  links: (id: number) => `Cut C${id} off from`,
-  linksNote: 'A partition of the servers leaves the links of clients alone.',
+  use: 'Use this read mode for all clients',
+  links: (id: number) => `Cut C${id}’s links to`,
+  linksNote: 'Partitioning the servers doesn’t affect client links.',
 } as const;
 
 const selectOne = (client: number) => actions.select({ kind: 'client', client });
@@ -82,7 +82,7 @@ function Reading() {
     >
       <ReadModePicker value={way.id} onChange={setChosen} />
       <Button type="submit" className={styles.below} {...(way.id !== reads && { look: 'primary' })}>
-        {labels.use(way.how)}
+        {labels.use}
       </Button>
       <RejectionMessage text={problem} />
     </form>

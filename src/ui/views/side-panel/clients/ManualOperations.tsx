@@ -5,7 +5,7 @@ import { OperationList } from './OperationList.tsx';
 import { actions } from '../../../store/index.ts';
 import styles from './clients.module.css';
 
-const labels = { title: 'Client write or read', settings: 'Clients: rates, reads, sessions' } as const;
+const labels = { title: 'Client write or read', settings: 'Client settings' } as const;
 
 /** The form for one operation, and what became of the last ones. */
 export const ManualOperations = () => (

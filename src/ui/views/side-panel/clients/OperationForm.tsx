@@ -18,13 +18,13 @@ const labels = {
   key: 'Key',
   value: 'Value',
   client: 'Client',
-  newClient: (id: number) => `C${id}, new`,
-  target: 'Ask',
-  leader: 'Who it thinks leads',
-  anybody: 'Its own choice',
-  leads: (id: number) => `S${id}, who leads`,
-  ledBefore: (id: number) => `S${id}, old leader`,
-  leaderWhy: 'The client cannot see who leads. It goes by its last answer, or guesses.',
+  newClient: (id: number) => `C${id} (new)`,
+  target: 'Server',
+  leader: 'Presumed leader',
+  anyServer: 'Client’s choice',
+  currentLeader: (id: number) => `S${id} (leader)`,
+  staleLeader: (id: number) => `S${id} (stale leader)`,
+  leaderWhy: 'The client can’t see which server is the leader, so it relies on its last response or guesses.',
   send: 'Send',
 } as const;
 type Op = keyof typeof labels.operations;
@@ -89,7 +89,7 @@ export function OperationForm({ only, onSent }: Props) {
         <IdSelect
           label={labels.target}
           value={target}
-          choices={[[0, needsLeader ? labels.leader : labels.anybody], ...serverChoices(servers, leader)]}
+          choices={[[0, needsLeader ? labels.leader : labels.anyServer], ...serverChoices(servers, leader)]}
           describedBy={guesses ? whyId : undefined}
           onChange={(id) => setChosen({ ...chosen, target: id })}
         />
@@ -119,7 +119,10 @@ export function OperationForm({ only, onSent }: Props) {
 const serverChoices = (servers: State['servers'], leader: number) =>
   servers.slice(1).map(({ id, role, currentTerm }) => {
     const isOld = role === 'leader' && currentTerm < (servers[leader]?.currentTerm ?? 0);
-    return [id, id === leader ? labels.leads(id) : isOld ? labels.ledBefore(id) : sidePanelText.server(id)] as const;
+    return [
+      id,
+      id === leader ? labels.currentLeader(id) : isOld ? labels.staleLeader(id) : sidePanelText.server(id),
+    ] as const;
   });
 
 /** To name the next one brings it in. */

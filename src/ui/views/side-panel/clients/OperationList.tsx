@@ -6,12 +6,12 @@ import styles from './clients.module.css';
 
 const labels = {
   recent: 'Recent operations',
-  none: 'No client has asked for anything yet.',
+  none: 'No client has sent a request yet.',
   outcome: { pending: 'waiting', done: 'done', unknown: 'unknown', gaveUp: 'gave up' },
-  remark: { noValue: 'no value', repeated: 'stored answer', expired: 'session expired' },
+  remark: { noValue: 'no value', repeated: 'saved response', expired: 'session expired' },
   asked: (target: number, attempts: number) =>
-    `${target === 0 ? 'looking for the leader' : `asks S${target}`}${attempts > 1 ? `, attempt ${attempts}` : ''}`,
-  gets: (value: string) => `gets “${value}”`,
+    `${target === 0 ? 'looking for the leader' : `sent to S${target}`}${attempts > 1 ? `, attempt ${attempts}` : ''}`,
+  gets: (value: string) => `returned “${value}”`,
   took: (span: string) => `after ${span}`,
 } as const;
 

@@ -5,9 +5,9 @@ import { PanelNote } from '../shared/parts.tsx';
 import styles from './clients.module.css';
 
 const labels = {
-  title: 'How clients read',
+  title: 'Read mode',
   lease:
-    'Lease switches on leases, loyal voters and CheckQuorum, and they stay on. Until a majority has answered a heartbeat, it falls back to ReadIndex.',
+    'Choosing Lease read turns on leader leases, leader stickiness and CheckQuorum, and these options stay on afterward. The leader falls back to ReadIndex until a majority has acknowledged a heartbeat.',
 } as const;
 
 /** The six ways side by side. Choosing changes nothing yet: arrow keys pass over Lease, which switches options on. */

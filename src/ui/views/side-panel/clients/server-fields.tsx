@@ -4,27 +4,27 @@ import { FieldRow, PanelNote, PanelSection, PanelTable } from '../shared/parts.t
 import { sidePanelText } from '../shared/text.ts';
 
 const labels = {
-  reads: 'waiting reads',
+  reads: 'pending reads',
   waits: ({ count, waitsFor, readIndex, round }: NonNullable<ServerState['reads']>) => {
     const what = {
-      commit: 'a commit in its own term (RI-1)',
-      round: `a majority to answer round ${round} (RI-3)`,
-      leader: 'the leader’s readIndex (RI-5)',
-      apply: `entry ${readIndex} to be applied (RI-4)`,
+      commit: 'an entry from the leader’s term to be committed',
+      round: `a majority to acknowledge heartbeat round ${round}`,
+      leader: 'the leader’s readIndex',
+      apply: `entry ${readIndex} to be applied`,
     }[waitsFor];
-    return `${count}, ${count > 1 ? 'the oldest ' : ''}for ${what}`;
+    return `${count}, ${count > 1 ? 'the oldest ' : ''}waiting for ${what}`;
   },
   lease: 'lease',
   left: (left: number) => {
-    if (left === Infinity) return 'stands still with its clock';
-    return left > 0 ? `ends in ${formatSpan(left)} of true time` : 'has run out';
+    if (left === Infinity) return 'frozen while the server’s clock is stopped';
+    return left > 0 ? `expires in ${formatSpan(left)} of real time` : 'expired';
   },
   clock: 'clock',
-  rate: (rate: number) => `runs at ${rate} % of the right speed`,
+  rate: (rate: number) => `runs at ${rate}% of normal speed`,
   sessions: 'Sessions',
-  sessionsNote: 'Part of the state machine: the last command of each, and its answer.',
+  sessionsNote: 'The state machine stores each client’s latest sequence number and response.',
   head: ['clientId', 'sequenceNum', 'response'],
-  more: (count: number) => `And ${pluralize(count, 'older session', 'older sessions')}.`,
+  more: (count: number) => `${pluralize(count, 'older session is', 'older sessions are')} not shown.`,
 } as const;
 
 /** Fields of a server's volatile state that concern reads; most servers have none. */

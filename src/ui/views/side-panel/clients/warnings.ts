@@ -1,24 +1,25 @@
-/** What the settings of clients mean together, where that may surprise. */
+/** Warnings about surprising combinations of client settings. */
 import type { MutantId } from '../../../../raft/mutants/index.ts';
 import type { SettingId } from '../../../../sim/settings/settings.ts';
 import type { NetworkState } from '../../../store/index.ts';
 import { sidePanelText } from '../shared/text.ts';
 
 const labels = {
-  twice: 'Sessions are off: a write that is sent again can be executed twice.',
-  crowded: 'There are more clients than sessions: they push each other out.',
-  own: (clients: readonly string[]) => `Set apart for ${clients.join(', ')}.`,
-  noLeases: 'Leases are off, so reads by lease fall back to ReadIndex.',
-  disloyal:
-    'Loyal voters are off, so reads by lease fall back to ReadIndex (LL-2). Switch them on among the options in Rules.',
-  unsafe: 'Loyal voters are off, and leaders use leases all the same: LL-2 is off. Reads can be stale.',
+  twice: 'Client sessions are off, so a retried write can be executed twice.',
+  crowded: 'There are more clients than the session limit allows, so new sessions evict older ones.',
+  overridden: (clients: readonly string[]) => `This setting is overridden for ${clients.join(', ')}.`,
+  noLeases: 'Leader leases are off, so lease reads fall back to ReadIndex.',
+  noStickiness:
+    'Leader stickiness is off, so lease reads fall back to ReadIndex. You can turn it on under Options in the Rules tab.',
+  unsafe:
+    'Reads can be stale: leader stickiness is off, and the rule that requires it for leases (LL-2) is turned off too.',
 } as const;
 
-/** A sentence or two beside a dial. */
+/** The notes that are shown next to settings. */
 export function settingNotes({ dials, options, clients }: NetworkState): Partial<Record<SettingId, string>> {
   const notes: Partial<Record<SettingId, string>> = {};
   for (const id of clients.flatMap((client) => Object.keys(client.dials ?? {}) as SettingId[])) {
-    notes[id] = labels.own(
+    notes[id] = labels.overridden(
       clients.flatMap((client, i) => (client.dials?.[id] === undefined ? [] : sidePanelText.client(i + 1))),
     );
   }
@@ -32,5 +33,5 @@ export function settingNotes({ dials, options, clients }: NetworkState): Partial
 export function leaseWarning({ options, reads }: NetworkState, unsafe: readonly MutantId[]): string {
   if (!options.leases) return reads === 'lease' ? labels.noLeases : '';
   if (options.stickiness) return '';
-  return unsafe.includes('leasesWithoutLoyalty') ? labels.unsafe : labels.disloyal;
+  return unsafe.includes('leasesWithoutLoyalty') ? labels.unsafe : labels.noStickiness;
 }

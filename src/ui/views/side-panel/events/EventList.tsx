@@ -20,7 +20,7 @@ const labels = {
   times: (count: number) => `, ${count} times`,
   showRule: (rule: string) => `Open rule ${rule}`,
   by: { you: 'you', cut: 'cut', lost: 'lost', slow: 'slow' },
-  mark: { solid: '', hollow: 'Refused: ', fault: 'Fault: ', act: '' },
+  mark: { solid: '', hollow: 'Rejected: ', fault: 'Fault: ', act: '' },
 } as const;
 /** Older rows are asked for when so many pixels are left below. */
 const NEAR_THE_END = 240;
@@ -163,7 +163,7 @@ function by(rule: SentenceRule): string {
   return rule in labels.by ? labels.by[rule as keyof typeof labels.by] : rule;
 }
 
-/** Neighbours in the list that say the same are one line: "S7 tells everyone it still leads, 4 times". */
+/** Neighbours in the list that say the same are one line: "S7 sends heartbeats, 4 times". */
 interface Line {
   /** The newest of the events that the line stands for. */
   readonly row: EventRow;

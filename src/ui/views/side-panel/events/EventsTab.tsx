@@ -6,8 +6,8 @@ import { EventList } from './EventList.tsx';
 import styles from './EventsTab.module.css';
 
 const labels = {
-  filters: 'Which events',
-  filter: { key: 'Key', all: 'All', faults: 'Faults', refused: 'Refused' },
+  filters: 'Filter events',
+  filter: { key: 'Key', all: 'All', faults: 'Faults', refused: 'Rejected' },
   only: (id: number) => `Only S${id}`,
   count: (matching: string, total: string) => `${matching} of ${total}`,
   newer: (count: string) => `${count} newer`,
@@ -16,9 +16,9 @@ const labels = {
     key: 'No key events yet.',
     all: 'No events yet.',
     faults: 'No faults in this run.',
-    refused: 'Nothing was refused in this run.',
+    refused: 'Nothing has been rejected in this run.',
   },
-  noneAt: (id: number) => `Nothing of this kind at S${id}.`,
+  noneAt: (id: number) => `S${id} has no matching events.`,
   showAll: 'Show all',
 } as const;
 

@@ -21,20 +21,20 @@ import { sidePanelText } from '../shared/text.ts';
 import styles from './BranchComparison.module.css';
 
 const labels = {
-  at: (clock: string) => `Compare at ${clock} s`,
+  at: (clock: string) => `Comparison at ${clock} s`,
   count: (n: number) => pluralize(n, 'difference', 'differences'),
-  branches: 'The two branches',
+  branches: 'Branches being compared',
   number: (id: number) => `Branch ${id}`,
-  shown: (id: number) => `Branch ${id}, shown`,
-  ended: (id: number, clock: string) => `Branch ${id} ends at ${clock} s. It is compared as it ends.`,
-  runOn: 'Run it on',
-  show: (id: number) => `Show ${id} instead`,
+  shown: (id: number) => `Branch ${id}, current branch`,
+  ended: (id: number, clock: string) => `Branch ${id} ends at ${clock} s, so the comparison uses its final state.`,
+  runOn: 'Continue this branch',
+  show: (id: number) => `Switch to branch ${id}`,
   swap: 'Swap',
   stop: 'Stop comparing',
-  atEnds: 'At their ends',
-  alikeAtEnds: 'The same differences as now.',
-  sameAtEnds: 'At their ends nothing differs.',
-  gone: 'The two branches cannot be compared: one of them is gone.',
+  atEnds: 'At the end of each branch',
+  alikeAtEnds: 'The final states have the same differences as above.',
+  sameAtEnds: 'The final states don’t differ.',
+  gone: 'The branches can’t be compared, because one of them no longer exists.',
 } as const;
 
 /** Two futures beside each other: what differs now, most telling first. */

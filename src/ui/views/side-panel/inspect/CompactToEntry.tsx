@@ -4,7 +4,7 @@ import { useCommand } from '../shared/CommandButtons.tsx';
 import { RejectionMessage } from '../shared/parts.tsx';
 
 const labels = {
-  take: (server: number, index: number) => `Let S${server} take a snapshot up to entry ${index}`,
+  take: (server: number, index: number) => `Take a snapshot on S${server} up to entry ${index}`,
 } as const;
 
 /** A server may pack less than it has applied: all up to the entry that is selected. */

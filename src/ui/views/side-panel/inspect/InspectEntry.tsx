@@ -19,31 +19,31 @@ const labels = {
   title: (index: number) => `Entry ${index}`,
   term: 'term',
   command: 'command',
-  members: 'members',
-  noop: 'no-op: a new leader begins its term with it',
+  members: 'configuration',
+  noop: 'no-op, which a new leader appends at the start of its term',
   effect: 'effect',
-  repeats: (index: number) => `none: same session and number as entry ${index} (CL-3)`,
-  registers: (index: number) => `opens the session with clientId ${index} (CL-2)`,
-  reads: 'none: it reads what the entries before it have left',
+  repeats: (index: number) => `none, because it has the same clientId and sequence number as entry ${index}`,
+  registers: (index: number) => `opens a session with clientId ${index}`,
+  reads: 'none, because it only reads the state left by earlier entries',
   count: (ids: string, have: number, of: number) => `${ids} (${have} of ${of})`,
-  stored: 'stored at',
-  packed: 'in a snapshot at',
-  known: 'known committed by',
+  stored: 'stored on',
+  compacted: 'in a snapshot on',
+  known: 'within commitIndex on',
   /** Where a rule is off, a commitIndex may pass what is not committed. */
-  taken: 'treated as committed by',
-  committed: 'Committed: every later leader must hold it.',
-  everywhere: 'Every server has it, so it cannot be lost, although it is not committed yet (§5.4.2).',
-  majority: 'On a majority, but not committed yet.',
-  open: 'Not committed yet.',
-  doomed: 'Not committed, and will be removed.',
+  treatedAsCommitted: 'treated as committed by',
+  committed: 'This entry is committed, so every future leader must have it.',
+  everywhere: 'This entry is not committed yet, but it cannot be lost, because every server stores it (§5.4.2).',
+  majority: 'This entry is stored on a majority, but it is not committed yet.',
+  open: 'This entry is not committed yet.',
+  doomed: 'This entry is not committed and will be overwritten.',
   /** For an entry from the starting logs, which may have been committed before the run began. */
   safety: {
-    safe: 'Safe: no future leader can overwrite it.',
-    unsafe: 'Not safe: a future leader can still overwrite it.',
-    undecided: 'From the starting logs, which do not record whether it was committed.',
+    safe: 'This entry is safe: no future leader can overwrite it.',
+    unsafe: 'This entry is not safe: a future leader can still overwrite it.',
+    undecided: 'This entry comes from the initial logs, which don’t record whether it was committed.',
   },
   withOwn: (leader: number, term: number) =>
-    `S${leader} leads term ${term}, so its commitIndex passes this entry only with an entry from that term (CM-1).`,
+    `This entry is from an earlier term, so S${leader} can advance commitIndex past it only by replicating an entry from term ${term} on a majority (§5.4.2).`,
   whyHere: (index: number) => `Why is entry ${index} here?`,
   whyNot: (index: number) => `Why is entry ${index} not committed?`,
   isSafe: (index: number) => `Is entry ${index} safe?`,
@@ -85,8 +85,8 @@ export function InspectEntry({ server, index, term }: { server: number; index: n
         </FieldRow>
         {effectOf(entry) && <FieldRow name={labels.effect}>{effectOf(entry)}</FieldRow>}
         <FieldRow name={labels.stored}>{labels.count(sidePanelText.servers(holders), holders.length, size)}</FieldRow>
-        {packed.length > 0 && <FieldRow name={labels.packed}>{sidePanelText.servers(packed)}</FieldRow>}
-        <FieldRow name={entry.committed || knowing.length === 0 ? labels.known : labels.taken}>
+        {packed.length > 0 && <FieldRow name={labels.compacted}>{sidePanelText.servers(packed)}</FieldRow>}
+        <FieldRow name={entry.committed || knowing.length === 0 ? labels.known : labels.treatedAsCommitted}>
           {sidePanelText.servers(knowing)}
         </FieldRow>
       </FieldList>

@@ -19,13 +19,13 @@ import styles from './InspectTab.module.css';
 
 const labels = {
   at: (clock: string, id: string) => `${clock} s, event ${id}`,
-  ahead: 'This event has not happened yet at the time that is shown.',
-  also: 'Also',
-  because: 'Because',
-  actHere: 'Act here',
-  branches: 'A change at this point starts a new branch. The old one stays.',
-  goesOn: 'Nothing is known beyond this point: a change just goes on.',
-  elsewhere: 'To act at this point, go there. If more is known, a change starts a new branch.',
+  ahead: 'This event happens later in the run.',
+  also: 'Also in this event',
+  because: 'Causes',
+  actHere: 'Take an action here',
+  branches: 'An action at this point starts a new branch. The current branch is kept.',
+  continues: 'This is the latest event, so an action here continues the current branch.',
+  elsewhere: 'Go to this event to take an action. If the run has later events, your action starts a new branch.',
 } as const;
 const selectEvents = (state: State) => state.events;
 const selectClock = (state: State) => state.clock;
@@ -115,7 +115,7 @@ function ActionsAtEvent({ row, sent }: { row: EventRow; sent: readonly number[] 
   return (
     <section className={styles.act} aria-label={labels.actHere}>
       <h3>{labels.actHere}</h3>
-      <p>{here ? (behind ? labels.branches : labels.goesOn) : labels.elsewhere}</p>
+      <p>{here ? (behind ? labels.branches : labels.continues) : labels.elsewhere}</p>
       {here ? (
         <AvailableActions server={row.server} sent={sent} />
       ) : (

@@ -17,9 +17,9 @@ import styles from './InspectTab.module.css';
 const labels = {
   title: (a: number, b: number) => `Link between S${a} and S${b}`,
   way: (from: number, to: number) => `S${from} to S${to}`,
-  open: 'open',
+  open: 'working',
   cut: 'cut',
-  ways: 'Both ways',
+  ways: 'Status by direction',
   delay: (least: number, most: number) =>
     least === most ? `Messages take ${least} ms.` : `Messages take ${least} to ${most} ms.`,
 } as const;

@@ -13,27 +13,27 @@ const labels = {
   title: (id: number) => `Message m${id}`,
   paper: {
     voteRequest: 'RequestVote',
-    voteGranted: 'RequestVote, answer',
-    voteRefused: 'RequestVote, answer',
+    voteGranted: 'RequestVote reply',
+    voteRefused: 'RequestVote reply',
     heartbeat: 'AppendEntries',
     append: 'AppendEntries',
-    stored: 'AppendEntries, answer',
-    mismatch: 'AppendEntries, answer',
-    oldTerm: 'AppendEntries, answer',
+    stored: 'AppendEntries reply',
+    mismatch: 'AppendEntries reply',
+    oldTerm: 'AppendEntries reply',
     snapshot: 'InstallSnapshot',
-    snapshotPart: 'InstallSnapshot, answer',
+    snapshotPart: 'InstallSnapshot reply',
     preVoteRequest: 'PreVote',
-    preVoteGranted: 'PreVote, answer',
-    preVoteRefused: 'PreVote, answer',
+    preVoteGranted: 'PreVote reply',
+    preVoteRefused: 'PreVote reply',
     timeoutNow: 'TimeoutNow',
     readIndexRequest: 'ReadIndex',
-    readIndexGranted: 'ReadIndex, answer',
-    readIndexRefused: 'ReadIndex, answer',
+    readIndexGranted: 'ReadIndex reply',
+    readIndexRefused: 'ReadIndex reply',
     clientRequest: 'Client request',
-    clientAnswer: 'Client answer',
+    clientAnswer: 'Client response',
   } satisfies Record<MessageKind, string>,
-  noEntries: 'none: a heartbeat',
-  nobody: 'nobody it knows of',
+  noEntries: 'none (heartbeat)',
+  unknown: 'unknown',
   from: 'from',
   to: 'to',
   sent: 'sent',
@@ -87,7 +87,7 @@ function Payload({ id }: { id: number }) {
 function fieldText(name: string, value: MessageField[1]): string {
   if (typeof value === 'object') return value.length === 0 ? labels.noEntries : value.join(', ');
   if (name === 'candidateId' || name === 'leaderId')
-    return value === 0 ? labels.nobody : sidePanelText.server(Number(value));
+    return value === 0 ? labels.unknown : sidePanelText.server(Number(value));
   return String(value);
 }
 

@@ -39,54 +39,58 @@ const labels = {
   status: { up: '', down: 'Down', paused: 'Paused', stalled: 'Stalled' },
   since: (status: string, clock: string) => `${status} since ${clock} s`,
   persistent: 'Persistent state',
-  persistentNote: 'On disk before the server confirms it, so it survives a crash.',
+  persistentNote: 'The server writes this state to disk before replying to RPCs, so it survives a crash.',
   volatile: 'Volatile state',
-  volatileNote: 'A crash loses it.',
-  volatileLost: 'The crash took it.',
+  volatileNote: 'This state is lost in a crash.',
+  volatileLost: 'This state was lost in the crash.',
   leader: 'Leader state',
-  leaderNote: 'Of each log: nextIndex is a guess, matchIndex is confirmed.',
+  leaderNote:
+    'nextIndex is the next entry to send to a server. matchIndex is the highest entry known to be replicated on it.',
   disk: 'Disk',
-  store: 'Key-value store',
-  cutOff: 'Cut off',
-  cutOffHelp: 'The server loses every link, both ways.',
+  store: 'State machine (key-value store)',
+  isolate: 'Isolate',
+  isolateHelp: 'Cut the links between this server and all other servers, in both directions.',
   writeHere: 'Write here',
-  writeHereHelp: 'A client sends a command to this server.',
+  writeHereHelp: 'Send a client write to this server.',
   readHere: 'Read here',
-  readHereHelp: 'A client asks this server for a value.',
-  canWin: 'Can it win?',
-  canWinHelp: 'Searches all runs from here for one in which it is elected.',
+  readHereHelp: 'Send a client read to this server.',
+  canWin: 'Can it be elected?',
+  canWinHelp: 'Use the model checker to search for a run in which this server is elected.',
   roleLabel: 'role',
   votesLabel: 'votes',
   preVotesLabel: 'pre-votes',
-  heard: 'heard lately',
-  groups: { all: '', old: ' old', new: ' new' },
+  heard: 'recently heard from',
+  groups: { all: '', old: ' in C_old', new: ' in C_new' },
   heardOf: (ids: readonly number[], groups: readonly Group[]) =>
     `${sidePanelText.servers(ids)}, needs ${groups.map(({ needed, name }) => `${needed}${name}`).join(' and ')}`,
-  transferee: 'hands over to',
-  loyal: 'heard its leader',
-  loyalTo: { yes: 'lately: it wants no other', no: 'not lately: it may vote for another' },
+  transferee: 'transfer target',
+  stickiness: 'heard from leader',
+  hearsLeader: {
+    yes: 'recently, so it won’t support another server',
+    no: 'not recently, so it may support another server',
+  },
   votes: (groups: readonly Group[]) =>
-    groups.map(({ have, needed, name }) => `${have} of the ${needed}${name}`).join(', ') + ' it needs',
+    groups.map(({ have, needed, name }) => `has ${have}${name}, needs ${needed}`).join('; '),
   leaderLabel: 'leaderId',
   log: ({ snapshotIndex: before, lastIndex, lastTerm }: ServerState) => {
     const length = lastIndex - before;
     if (length === 0) return before === 0 ? 'empty' : `nothing after entry ${before}`;
     const behind = before === 0 ? '' : ` after entry ${before}`;
-    return `${length} ${plural(length, 'entry', 'entries')}${behind}, last of term ${lastTerm}`;
+    return `${length} ${plural(length, 'entry', 'entries')}${behind}, last term ${lastTerm}`;
   },
   logTo: (last: number) => (last === 0 ? 'empty' : `up to entry ${last}`),
   timer: 'election timer',
-  leaderHasNone: 'none: it leads',
+  leaderHasNone: 'not used by a leader',
   timerLeft: (left: string, of: string) => `${left} left of ${of}`,
-  /** A leader's runs for one of these. */
-  thenChecks: 'then it counts who answered',
-  thenGivesUp: 'then it gives up handing over',
+  /** What a leader does when its timer expires. */
+  thenChecks: 'then it checks its quorum',
+  thenGivesUp: 'then it aborts the leadership transfer',
   noTimer: 'not running',
-  inbox: 'waiting for it',
+  inbox: 'queued',
   inboxCount: (count: number) => `${count} ${plural(count, 'message', 'messages')}`,
-  diskSame: 'A crash now would lose nothing that must last.',
-  diskLoses: 'A crash now would bring back this older state:',
-  writing: (count: number) => `${count} ${plural(count, 'write', 'writes')} under way`,
+  diskSame: 'All persistent state is on disk, so a crash now would lose none of it.',
+  diskLoses: 'If the server crashed now, it would restart with the older state below.',
+  writing: (count: number) => `${count} ${plural(count, 'disk write is', 'disk writes are')} in progress`,
 } as const;
 
 /** While the members change there are two, each with a majority of its own (JC-1). */
@@ -152,7 +156,7 @@ function Actions({ server }: { server: ServerState }) {
   const { id } = server;
   const { run, problem } = useCommand();
   const others = [
-    { label: labels.cutOff, help: labels.cutOffHelp, act: () => void run('partition', { sides: [[id]] }) },
+    { label: labels.isolate, help: labels.isolateHelp, act: () => void run('partition', { sides: [[id]] }) },
     { label: labels.writeHere, help: labels.writeHereHelp, act: () => actions.openDialog('write') },
     { label: labels.readHere, help: labels.readHereHelp, act: () => actions.openDialog('read') },
     {
@@ -192,7 +196,7 @@ const Persistent = (both: ServerWithPrevious) => (
   <PanelSection title={labels.persistent} note={labels.persistentNote}>
     <FieldList>
       <Value name="currentTerm" of={({ currentTerm }) => currentTerm} {...both} />
-      <Value name="votedFor" of={({ votedFor }) => sidePanelText.serverOrNobody(votedFor)} {...both} />
+      <Value name="votedFor" of={({ votedFor }) => sidePanelText.serverOrNone(votedFor)} {...both} />
       <Value name="log[]" of={labels.log} {...both} />
     </FieldList>
   </PanelSection>
@@ -224,13 +228,17 @@ function Volatile(both: ServerWithPrevious) {
           )}
           <Value name="commitIndex" of={({ commitIndex }) => commitIndex} {...both} />
           <Value name="lastApplied" of={({ lastApplied }) => lastApplied} {...both} />
-          <Value name={labels.leaderLabel} of={({ leaderId }) => sidePanelText.serverOrNobody(leaderId)} {...both} />
+          <Value name={labels.leaderLabel} of={({ leaderId }) => sidePanelText.serverOrNone(leaderId)} {...both} />
           {server.heard && (
             <Value name={labels.heard} of={({ heard }) => labels.heardOf(heard ?? [], groups([]))} {...both} />
           )}
           {server.transferee && <FieldRow name={labels.transferee}>{sidePanelText.server(server.transferee)}</FieldRow>}
           {isLoyal && server.role === 'follower' && !isDown && (
-            <Value name={labels.loyal} of={({ hearsLeader }) => labels.loyalTo[hearsLeader ? 'yes' : 'no']} {...both} />
+            <Value
+              name={labels.stickiness}
+              of={({ hearsLeader }) => labels.hearsLeader[hearsLeader ? 'yes' : 'no']}
+              {...both}
+            />
           )}
           <IncomingSnapshotSection server={server} />
           {!isDown && <TimerField server={server} />}
@@ -286,12 +294,12 @@ function Disk({ server }: { server: ServerState }) {
   return (
     <PanelSection title={labels.disk}>
       <PanelNote>
-        {same ? labels.diskSame : labels.diskLoses} {writesUnderWay > 0 && `${labels.writing(writesUnderWay)}.`}
+        {same ? labels.diskSame : labels.diskLoses} {writesUnderWay > 0 && ` ${labels.writing(writesUnderWay)}.`}
       </PanelNote>
       {!same && (
         <FieldList>
           <FieldRow name="currentTerm">{durable.currentTerm}</FieldRow>
-          <FieldRow name="votedFor">{sidePanelText.serverOrNobody(durable.votedFor)}</FieldRow>
+          <FieldRow name="votedFor">{sidePanelText.serverOrNone(durable.votedFor)}</FieldRow>
           <FieldRow name="log[]">{labels.logTo(durable.lastIndex)}</FieldRow>
         </FieldList>
       )}

@@ -20,12 +20,12 @@ import { InspectServer } from './InspectServer.tsx';
 import styles from './InspectTab.module.css';
 
 const labels = {
-  nothing: 'Nothing is selected. Choose a server, a message, a link, an entry or an event.',
+  nothing: 'Select a server, message, link, log entry or event to inspect it.',
   servers: 'Servers',
   messages: 'Messages in flight',
   noMessages: 'No messages in flight.',
-  pauseToChoose: (count: number) => `${count} ${plural(count, 'message', 'messages')} in flight. Pause to choose one.`,
-  more: (count: number) => `${count} more ${plural(count, 'is', 'are')} not listed.`,
+  pauseToChoose: (count: number) => `${count} ${plural(count, 'message', 'messages')} in flight. Pause to select one.`,
+  more: (count: number) => `${count} more ${plural(count, 'message is', 'messages are')} not listed.`,
 } as const;
 
 /** Everything about what is selected, under the paper's names, and everything that can be done with it; above it the comparison. */

@@ -8,9 +8,9 @@ import styles from './InspectTab.module.css';
 
 const labels = {
   viewAs: (id: number) => `View as S${id}`,
-  help: 'Everything that this server cannot know is dimmed.',
+  help: 'Dim everything that this server cannot know.',
   title: (id: number) => `What S${id} knows`,
-  goTo: 'Go to where it heard it',
+  goTo: 'Go to the event in which this message arrived',
 } as const;
 
 /** Looks at the cluster through the eyes of one server: what it cannot know is dimmed everywhere. */

@@ -5,7 +5,7 @@ import styles from './InspectTab.module.css';
 
 const labels = {
   follower: 'Server',
-  itself: 'itself',
+  itself: 'self',
   storeEmpty: 'No keys yet.',
   key: 'Key',
   value: 'Value',

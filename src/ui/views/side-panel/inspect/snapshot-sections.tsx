@@ -6,15 +6,15 @@ import { sidePanelText } from '../shared/text.ts';
 
 const labels = {
   title: 'Snapshot',
-  note: 'It stands for the entries that the server has dropped.',
-  members: 'members then',
-  holds: 'holds',
-  keys: (count: number) => (count === 1 ? '1 key with its value' : `${count} keys with their values`),
-  arrives: 'receives',
+  note: 'The snapshot replaces the log entries that the server has discarded.',
+  members: 'configuration',
+  holds: 'contents',
+  keys: (count: number) => (count === 1 ? '1 key-value pair' : `${count} key-value pairs`),
+  arrives: 'receiving',
   parts: (last: number, from: number, parts: number, of: number) =>
-    `snapshot ${formatUpTo(last)} from ${sidePanelText.server(from)}, has ${parts} of ${of} parts`,
-  sends: (to: number) => `sends ${sidePanelText.server(to)}`,
-  part: (last: number, part: number, of: number) => `snapshot ${formatUpTo(last)}, part ${part} of ${of}`,
+    `snapshot ${formatUpTo(last)} from ${sidePanelText.server(from)}, chunks received: ${parts} of ${of}`,
+  sends: (to: number) => `sending to ${sidePanelText.server(to)}`,
+  part: (last: number, part: number, of: number) => `snapshot ${formatUpTo(last)}, chunk ${part} of ${of}`,
 } as const;
 
 interface Props {

@@ -1,11 +1,12 @@
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { useStore } from '../../../store/index.ts';
 import styles from './membership.module.css';
 
 const labels = {
-  steps: 'How far the change is',
-  names: { old: 'Old', both: 'Both', new: 'New' },
-  now: 'now',
-  alone: { old: 'decide alone', both: 'must agree', new: 'decide alone' },
+  steps: 'Progress of the membership change',
+  names: { old: 'C_old', both: 'C_old,new', new: 'C_new' },
+  now: 'current',
+  quorum: { old: 'old majority', both: 'both majorities', new: 'new majority' },
 } as const;
 
 const JOINT = ['old', 'both', 'new'] as const;
@@ -20,9 +21,9 @@ export function ConfigurationSteps() {
       {(step.isJoint ? JOINT : SINGLE).map((who, i) => (
         <li key={who} aria-current={who === step.now ? 'step' : undefined}>
           <b>
-            {i + 1} {labels.names[who]}
+            {i + 1} <SubscriptText text={labels.names[who]} />
           </b>
-          <span>{who === step.now ? labels.now : labels.alone[who]}</span>
+          <span>{who === step.now ? labels.now : labels.quorum[who]}</span>
         </li>
       ))}
     </ol>

@@ -11,12 +11,13 @@ import { RemovedServerNotice } from './RemovedServerNotice.tsx';
 import styles from '../shared/parts.module.css';
 
 const labels = {
-  acts: 'Change the members',
+  actions: 'Membership',
   add: 'Add a server',
   remove: 'Remove',
-  change: 'Change members',
-  nobodyLeads: 'Only a leader can change the members, and nobody leads now.',
-  oneAtATime: 'One change at a time: the grey ones wait until this one is done.',
+  change: 'Change membership',
+  noLeader: 'Only a leader can change the membership, and there is no leader right now.',
+  oneAtATime:
+    'Raft allows one membership change at a time, so some actions are unavailable until the current change finishes.',
 } as const;
 
 /** How far a change of the members is, and what can be done about them. */
@@ -39,7 +40,7 @@ function MembershipActions() {
   const [asks, setAsks] = useState(false);
   const waits = !isLed || step !== null;
   return (
-    <div className={styles.commands} role="group" aria-label={labels.acts}>
+    <div className={styles.commands} role="group" aria-label={labels.actions}>
       <Button unavailable={!isLed} onClick={() => void run('addServer', {})}>
         {labels.add}
       </Button>
@@ -60,7 +61,7 @@ function MembershipActions() {
         />
       )}
       {!isMajorityUp && <PanelNote>{NO_MAJORITY_TEXT}</PanelNote>}
-      {isMajorityUp && waits && <PanelNote>{isLed ? labels.oneAtATime : labels.nobodyLeads}</PanelNote>}
+      {isMajorityUp && waits && <PanelNote>{isLed ? labels.oneAtATime : labels.noLeader}</PanelNote>}
       <RejectionMessage text={problem} />
     </div>
   );

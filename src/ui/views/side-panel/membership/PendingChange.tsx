@@ -7,11 +7,12 @@ import { CATCH_UP_QUERY, type CatchUpRoundSummary, lastCatchUp } from './catch-u
 import styles from './membership.module.css';
 
 const labels = {
-  wanted: (first: string, later: readonly string[]) => `Wanted: ${[first, ...later].join(', then ')}.`,
-  rounds: 'Rounds of catching up',
+  wanted: (first: string, later: readonly string[]) => `Requested configuration: ${[first, ...later].join(', then ')}.`,
+  rounds: 'Catch-up rounds',
   round: (number: number, upTo: number) => `Round ${number}, up to entry ${upTo}`,
-  soFar: 'goes on',
-  givenUp: (clock: string) => `Given up at ${clock} s: a new voter did not come level with the log (MC-7).`,
+  soFar: 'in progress',
+  givenUp: (clock: string) =>
+    `The leader aborted the change at ${clock} s, because a new server didn’t catch up with its log (dissertation §4.2.1).`,
 } as const;
 
 /** What the leader has been asked for, and what that waits for. */

@@ -3,31 +3,32 @@ import { QuorumGrid } from '../../../components/quorum/QuorumGrid.tsx';
 import { quorumGridRows } from '../../../components/quorum/rows.ts';
 import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
 import { type QuorumRow, quorumRows } from '../../../../narration/index.ts';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { PanelSection, SelectionTitle } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';
 
 const labels = {
-  entry: (index: number) => `Who must agree to entry ${index}?`,
-  election: (server: number, term: number) => `Who must vote for ${sidePanelText.server(server)} in term ${term}?`,
+  entry: (index: number) => `Quorum needed to commit entry ${index}`,
+  election: (server: number, term: number) => `Quorum needed to elect ${sidePanelText.server(server)} in term ${term}`,
   agreed: {
-    entry: (index: number) => `Who agreed to entry ${index}?`,
-    election: (server: number, term: number) => `Who voted for ${sidePanelText.server(server)} in term ${term}?`,
+    entry: (index: number) => `Servers that acknowledged entry ${index}`,
+    election: (server: number, term: number) =>
+      `Servers that voted for ${sidePanelText.server(server)} in term ${term}`,
   },
-  majority: 'A majority of the members.',
-  both: 'Both groups, each with its own majority.',
-  bothRule: 'JC-1 · Changing the members (§6)',
-  groups: { all: '', old: 'old', new: 'new' },
-  has: (have: number, of: number, what: string) => `${have} of all ${of} ${what}.`,
+  majority: 'A quorum is a majority of the voters.',
+  both: 'A quorum needs separate majorities of C_old and C_new.',
+
+  groups: { all: '', old: 'C_old', new: 'C_new' },
+  has: (have: number, of: number, what: string) => `${have} of the ${of} servers ${what},`,
   notEnough: (needed: number, group: string, what: string) =>
-    `That is not enough: ${needed} of the ${group} members must ${what} too.`,
-  needsEach: (done: string, each: readonly string[], what: string) =>
-    `${done} when ${each.join(' and ')} members ${what}.`,
-  ofGroup: (needed: number, group: string) => `${needed} of the ${group}`,
-  hold: (index: number) => ({ they: `hold entry ${index}`, must: 'hold it', done: `Entry ${index} is committed` }),
+    `but that is not enough: ${pluralize(needed, 'server', 'servers')} in ${group} must ${what}.`,
+  needsEach: (done: string, each: readonly string[], what: string) => `${done} once ${each.join(' and ')} ${what}.`,
+  ofGroup: (needed: number, group: string) => `${pluralize(needed, 'server', 'servers')} in ${group}`,
+  hold: (index: number) => ({ they: `store entry ${index}`, must: 'store it', done: `Entry ${index} is committed` }),
   vote: (server: number) => ({
-    they: `vote for ${sidePanelText.server(server)}`,
+    they: `have voted for ${sidePanelText.server(server)}`,
     must: 'vote for it',
-    done: `${sidePanelText.server(server)} leads`,
+    done: `${sidePanelText.server(server)} is elected`,
   }),
 } as const;
 
@@ -77,10 +78,14 @@ function JointQuorumNote({ kind, server, index, configuration, agreed }: Pending
   const { they, must, done } = kind === 'commit' ? labels.hold(index) : labels.vote(server);
   const [first] = lacking;
   return (
-    <RuleCard rule="JC-1" title={labels.bothRule}>
-      {lacking.length === 1 && have * 2 > all.size
-        ? `${labels.has(have, all.size, they)} ${labels.notEnough(first!.needed, labels.groups[first!.group], must)}`
-        : labels.needsEach(done, rows.map(neededOf), must)}
+    <RuleCard rule="JC-1">
+      <SubscriptText
+        text={
+          lacking.length === 1 && have * 2 > all.size
+            ? `${labels.has(have, all.size, they)} ${labels.notEnough(first!.needed, labels.groups[first!.group], must)}`
+            : labels.needsEach(done, rows.map(neededOf), must)
+        }
+      />
     </RuleCard>
   );
 }

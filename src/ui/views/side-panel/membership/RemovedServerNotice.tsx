@@ -9,13 +9,13 @@ import styles from './membership.module.css';
 import panel from '../shared/parts.module.css';
 
 const labels = {
-  disturbs: (id: number) =>
-    `${sidePanelText.server(id)} is no member any more, and nobody tells it. It stands for election again and again, and can depose the leader each time (MC-12).`,
-  asksInVain: (id: number, isIgnored: boolean) =>
-    `${sidePanelText.server(id)} is no member any more, and nobody tells it. It goes on asking for votes. The others hear their leader, and ${isIgnored ? 'ignore it' : 'refuse'}.`,
-  switchOff: (id: number) => `Switch ${sidePanelText.server(id)} off`,
-  ignore: 'Let the others ignore it',
-  ignoreHelp: 'Switches on CheckQuorum and Loyal voters.',
+  disrupts: (id: number) =>
+    `${sidePanelText.server(id)} doesn’t know that it was removed from the cluster. ${sidePanelText.server(id)} keeps starting elections, and each one can depose the leader (dissertation §4.2.3).`,
+  isHarmless: (id: number, isIgnored: boolean) =>
+    `${sidePanelText.server(id)} doesn’t know that it was removed from the cluster, so it keeps requesting votes. The other servers ${isIgnored ? 'ignore' : 'reject'} its requests as long as they hear from their leader.`,
+  shutDown: (id: number) => `Shut down ${sidePanelText.server(id)}`,
+  ignore: 'Make other servers ignore it',
+  ignoreHelp: 'Turn on CheckQuorum and leader stickiness.',
 } as const;
 
 /** Who was removed and runs on: what it will do, and what helps. */
@@ -31,9 +31,9 @@ export function RemovedServerNotice({ server }: { readonly server?: number }) {
   };
   return ids.map((id) => (
     <div key={id} className={styles.unaware}>
-      <p ref={scrollFormIntoView}>{isProtected ? labels.asksInVain(id, stickiness) : labels.disturbs(id)}</p>
+      <p ref={scrollFormIntoView}>{isProtected ? labels.isHarmless(id, stickiness) : labels.disrupts(id)}</p>
       <div className={panel.commands}>
-        <Button onClick={() => void run('crash', { server: id })}>{labels.switchOff(id)}</Button>
+        <Button onClick={() => void run('crash', { server: id })}>{labels.shutDown(id)}</Button>
         {!isProtected && (
           <Button title={labels.ignoreHelp} onClick={() => void ignore()}>
             {labels.ignore}

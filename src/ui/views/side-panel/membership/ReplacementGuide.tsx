@@ -12,22 +12,24 @@ import { LineButton, RejectionMessage, PanelNote, PanelSection } from '../shared
 import styles from './membership.module.css';
 
 const labels = {
-  title: ({ old, fresh }: ServerReplacement) => `S${fresh} replaces S${old}`,
+  title: ({ old, fresh }: ServerReplacement) => `Replacing S${old} with S${fresh}`,
   starts: ({ fresh }: ServerReplacement) => `S${fresh} starts with an empty disk.`,
   steps: {
-    catchesUp: ({ fresh }: ServerReplacement) => `S${fresh} gets the log. It does not count yet.`,
+    catchesUp: ({ fresh }: ServerReplacement) =>
+      `S${fresh} catches up with the leader’s log, without counting toward a majority.`,
     joins: ({ fresh }: ServerReplacement) => `S${fresh} becomes a member.`,
-    leaves: ({ old }: ServerReplacement) => `S${old} leaves.`,
-    done: ({ old }: ServerReplacement) => `S${old} can be switched off for good.`,
+    leaves: ({ old }: ServerReplacement) => `S${old} is removed from the configuration.`,
+    done: ({ old }: ServerReplacement) => `S${old} can be shut down permanently.`,
   },
-  isOff: ({ old }: ServerReplacement) => `S${old} is off, and stays off.`,
+  isOff: ({ old }: ServerReplacement) => `S${old} is shut down permanently.`,
   isDone: 'Done: ',
-  nobodyLeads: 'Nobody leads now. Ask the next leader to go on.',
-  dropped: 'It stands still: the leader gave up, or is a new one that was not asked.',
-  goOn: 'Go on',
+  noLeader: 'There is no leader right now. Continue the replacement once a leader is elected.',
+  dropped:
+    'The replacement has stopped, because the leader either aborted it or was replaced by a leader that never received the request.',
+  resume: 'Continue',
   otherwise: 'See what goes wrong:',
-  removeFirst: 'if the old one leaves first',
-  oldName: 'if the old one comes back with an empty disk',
+  removeFirst: 'if the old server is removed first',
+  oldName: 'if the old server rejoins with an empty disk',
 } as const;
 
 const STEPS: readonly ReplacementStep[] = ['catchesUp', 'joins', 'leaves', 'done'];
@@ -82,9 +84,9 @@ function ContinueButton({ old, fresh, step }: ServerReplacement) {
   };
   return (
     <div className={styles.goOn}>
-      <p>{isLed ? labels.dropped : labels.nobodyLeads}</p>
+      <p>{isLed ? labels.dropped : labels.noLeader}</p>
       <Button unavailable={!isLed} onClick={() => void goOn()}>
-        {labels.goOn}
+        {labels.resume}
       </Button>
       <RejectionMessage text={problem} />
     </div>

@@ -8,21 +8,21 @@ import { sidePanelText } from '../shared/text.ts';
 import styles from '../shared/parts.module.css';
 
 const labels = {
-  title: 'Members',
-  note: 'What it believes may differ from what others do.',
-  goesBy: 'goes by',
-  nobody: 'nobody yet: its log names no members',
-  since: (members: string, index: number) => (index === 0 ? members : `${members}, since entry ${index}`),
-  others: 'others',
+  title: 'Configuration',
+  note: 'Servers can use different configurations at the same time.',
+  uses: 'this server uses',
+  none: 'none yet, because its log has no configuration entry',
+  since: (members: string, index: number) => (index === 0 ? members : `${members}, from entry ${index}`),
+  others: 'other servers use',
   other: (ids: readonly number[], members: string) => `${sidePanelText.servers(ids)}: ${members}`,
-  place: 'its place',
+  place: 'membership',
   places: {
     voter: 'voter',
-    learner: 'learner, does not count',
-    outgoing: 'old member, counts until the new ones decide alone',
-    removed: 'no member any more',
-    leads: 'no member any more, leads until that is committed',
-    new: 'no member yet',
+    learner: 'learner, not counted toward a majority',
+    outgoing: 'only in C_old, counted until C_new takes effect',
+    removed: 'no longer a member',
+    leads: 'no longer a member, but remains leader until its removal is committed',
+    new: 'not a member yet',
   },
 } as const;
 
@@ -39,8 +39,8 @@ export function ServerConfiguration({ server }: { readonly server: ServerState }
   return (
     <PanelSection title={labels.title} note={labels.note}>
       <FieldList>
-        <FieldRow name={labels.goesBy}>
-          {isNew ? labels.nobody : labels.since(configurationText(configuration), index)}
+        <FieldRow name={labels.uses}>
+          {isNew ? labels.none : labels.since(configurationText(configuration), index)}
         </FieldRow>
         {others.length > 0 && (
           <FieldRow name={labels.others}>

@@ -12,19 +12,19 @@ import { sidePanelText } from '../shared/text.ts';
 import styles from './NetworkTab.module.css';
 
 const labels = {
-  allOpen: 'Every link is open.',
+  allOpen: 'All links are working.',
   link: (a: number, b: number) => `S${a} and S${b}`,
-  both: 'cut both ways',
+  both: 'cut in both directions',
   oneWay: (from: number, to: number) => `cut from S${from} to S${to}`,
   heal: (name: string) => `Heal ${name}`,
   healShort: 'Heal',
   healAll: 'Heal all',
   more: (count: number) => `${count} more ${plural(count, 'link is', 'links are')} faulty.`,
   way: (from: number, to: number) => `S${from} to S${to}`,
-  cutFrom: (servers: string) => `cut off from ${servers}`,
-  one: 'One end',
-  other: 'Other end',
-  inspect: 'Cut, flaky or slow…',
+  cutFrom: (servers: string) => `disconnected from ${servers}`,
+  one: 'First server',
+  other: 'Second server',
+  inspect: 'Edit link…',
 } as const;
 
 const LISTED = 12;

@@ -11,19 +11,19 @@ import { LinkPicker, FaultyLinks } from './FaultyLinks.tsx';
 import styles from './NetworkTab.module.css';
 
 const labels = {
-  dials: 'Dials',
+  settings: 'Settings',
   links: 'Links',
   partition: 'Partition',
-  partitionNote: 'Choose a side for each server, then cut.',
-  sideOf: (id: number) => `Side of S${id}`,
-  cutSides: 'Cut into sides',
-  oneSide: 'Put the servers on at least two sides.',
+  partitionNote: 'Choose a side for each server.',
+  sideOf: (id: number) => `Side for S${id}`,
+  cutSides: 'Apply partition',
+  oneSide: 'A partition needs at least two sides. Move a server to another side.',
   run: 'Run',
   size: 'Servers',
-  sizeNote: 'Another size starts a new run.',
-  startSize: (size: number) => `Start a new run with ${size}`,
+  sizeNote: 'Changing the number of servers here starts a new run.',
+  startSize: (size: number) => `Start a new run with ${size} ${size === 1 ? 'server' : 'servers'}`,
   seed: 'Seed',
-  sameSeed: 'Same seed again',
+  sameSeed: 'Rerun with the same seed',
   newSeed: 'New seed',
 } as const;
 const selectSeed = (state: State) => state.run?.seed ?? 0;
@@ -36,7 +36,7 @@ export function NetworkTab() {
   const said = settingVerdicts(dials);
   return (
     <TabScrollArea className={styles.panel}>
-      <PanelSection title={labels.dials}>
+      <PanelSection title={labels.settings}>
         {catalog.settings
           .filter(({ of }) => !of)
           .map((dial) => (

@@ -12,9 +12,9 @@ const labels = {
   verb: (verb: string, server: number) => `${verb} S${server}`,
   timers: {
     heartbeat: 'Heartbeat timers',
-    checkQuorum: 'Checks of quorums',
+    checkQuorum: 'CheckQuorum timers',
     timeout: 'Election timers',
-    silence: 'Silence of their leader',
+    silence: 'Leader contact timers',
   } satisfies Record<TimerCommandName, string>,
 } as const;
 

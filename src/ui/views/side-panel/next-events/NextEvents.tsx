@@ -12,14 +12,14 @@ import styles from './NextEvents.module.css';
 
 const labels = {
   title: 'What can happen next',
-  count: (n: number) => pluralize(n, 'thing', 'things'),
-  playing: 'Pause to choose.',
-  empty: 'Nothing can happen: all servers are down. Restart one.',
-  quiet: 'Nothing is due: no message flies and no timer runs.',
+  count: (n: number) => pluralize(n, 'choice', 'choices'),
+  playing: 'Pause to choose the next event.',
+  empty: 'All servers are down. Restart a server to continue.',
+  quiet: 'No messages are in flight and no timers are running.',
   groups: { message: 'Messages', write: 'Disk', timer: 'Timers' },
-  more: (n: number) => `${n} more`,
-  random: 'Random choice',
-  keys: 'Enter takes the first act, X drops a message, arrows move.',
+  more: (n: number) => `Show ${n} more`,
+  random: 'Random event',
+  keys: 'Use the arrow keys to move, Enter for the first action, and X to drop a message.',
 } as const;
 const selectManual = (state: State) => state.manual;
 

@@ -10,14 +10,14 @@ import { PresetDifferences } from './PresetDifferences.tsx';
 import { OptionSwitches } from '../shared/OptionSwitches.tsx';
 
 const labels = {
-  title: 'What servers do beyond Figure 2',
-  presets: 'All at once',
-  own: 'My own',
-  ownWords: 'No preset has just these on.',
-  stuck: 'CQ-4 · The cluster can get stuck',
+  title: 'Protocol options',
+  presets: 'Preset',
+  custom: 'Custom',
+  customHelp: 'This combination of options doesn’t match any preset.',
+
   whyStuck:
-    'Where some links are cut, a leader may reach too few servers to commit anything. Those few want no other leader, and without CheckQuorum it never steps down.',
-  undo: 'A switch is an act like any other: Undo takes it back.',
+    'With these options, the cluster can get stuck when some links are cut. A leader may reach too few servers to commit anything, yet those servers won’t help elect another leader. Without CheckQuorum, the leader never steps down.',
+  undo: 'You can undo an option change like any other action.',
 } as const;
 
 const OWN = 'own';
@@ -34,21 +34,19 @@ export function ProtocolOptions() {
     <section className={styles.options} aria-label={labels.title}>
       <ToggleGroup<PresetId | typeof OWN>
         label={labels.presets}
-        choices={preset ? choices : [...choices, { value: OWN, label: labels.own }]}
+        choices={preset ? choices : [...choices, { value: OWN, label: labels.custom }]}
         value={preset?.id ?? OWN}
         onChange={(id) => id !== OWN && void run('setPreset', { preset: id })}
       />
       <div className={styles.preset}>
-        <PanelNote size="small">{preset?.help ?? labels.ownWords}</PanelNote>
+        <PanelNote size="small">{preset?.help ?? labels.customHelp}</PanelNote>
         {preset !== undefined && preset.id !== 'paper' && <PresetDifferences preset={preset.id} name={preset.short} />}
       </div>
       <OptionSwitches options={optionsIn('leadership')} />
       {/* The warning comes after the options that it is about, so none of them moves under the pointer. */}
       {needsCheckQuorum(switches) && (
         <div role="status">
-          <RuleCard rule="CQ-4" title={labels.stuck}>
-            {labels.whyStuck}
-          </RuleCard>
+          <RuleCard rule="CQ-4">{labels.whyStuck}</RuleCard>
         </div>
       )}
       <OptionSwitches options={optionsIn('log')} />

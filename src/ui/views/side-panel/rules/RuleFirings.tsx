@@ -9,13 +9,13 @@ import { MomentButton, PanelNote } from '../shared/parts.tsx';
 import styles from './RulesTab.module.css';
 
 const labels = {
-  source: (section: string) => `Section: ${section}`,
-  firings: 'Firings, newest first',
-  verdicts: 'Which firings',
-  verdict: { both: 'All', acted: 'Allowed', refused: 'Refused' },
-  none: 'It has not fired so far.',
-  older: 'Older',
-  walk: 'Keys [ and ] walk them.',
+  source: (section: string) => `Source: ${section}`,
+  firings: 'Times this rule fired, newest first',
+  verdicts: 'Filter by outcome',
+  verdict: { both: 'All', acted: 'Allowed', refused: 'Rejected' },
+  none: 'This rule hasn’t fired yet.',
+  older: 'Show older',
+  walk: 'Press [ and ] to step through these events.',
 } as const;
 const PAGE = 8;
 type Verdict = FiringsQuery['verdict'];

@@ -16,17 +16,19 @@ import styles from './RulesTab.module.css';
 const labels = {
   count: (acted: number, refused: number) => (refused === 0 ? String(acted) : `${acted} of ${acted + refused}`),
   countName: (acted: number, refused: number) =>
-    refused === 0 ? `fired ${pluralize(acted, 'time', 'times')}` : `allowed ${acted}, refused ${refused}`,
+    refused === 0
+      ? `fired ${pluralize(acted, 'time', 'times')}`
+      : `allowed ${pluralize(acted, 'time', 'times')}, rejected ${pluralize(refused, 'time', 'times')}`,
   byConstruction: 'not counted',
   dash: '–',
-  lit: { acted: 'acted just now', refused: 'refused just now', off: 'not obeyed just now' },
+  lit: { acted: 'fired in this event', refused: 'rejected something in this event', off: 'not enforced in this event' },
   litAt: (clock: string) => ` at ${clock}: `,
   off: 'off',
-  offLine: (short: string) => `Off: ${short}. `,
+  offLine: (short: string) => `Turned off: ${short}. `,
   needed: (short: string) => `Is “${short}” needed?`,
-  menu: (rule: string) => `Switch ${rule} off or on`,
-  switchOff: (short: string) => `Switch off: ${short}`,
-  switchOn: (short: string) => `Switch on: ${short}`,
+  menu: (rule: string) => `Turn off or on: ${rule}`,
+  turnOff: (short: string) => `Turn off: ${short}`,
+  turnOn: (short: string) => `Turn on: ${short}`,
 } as const;
 
 interface Props {
@@ -131,7 +133,7 @@ function RuleSwitch({ rule, ways, unsafe }: SwitchProps) {
           label={rule}
           items={ways.map(({ id, short }) => ({
             id,
-            label: isOff(id) ? labels.switchOn(short) : labels.switchOff(short),
+            label: isOff(id) ? labels.turnOn(short) : labels.turnOff(short),
           }))}
           at={at}
           onChoose={(id) => {

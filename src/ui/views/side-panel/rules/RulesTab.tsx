@@ -14,15 +14,15 @@ import styles from './RulesTab.module.css';
 
 const labels = {
   options: 'Options',
-  fired: 'Fired in this run',
+  fired: 'The numbers show how often each rule has fired in this run.',
   none: 'No rule has fired yet.',
-  which: 'Which rules',
+  which: 'Filter rules',
   all: 'All',
   at: (clock: string) => `At ${clock} s`,
-  noneNow: 'No rule was tested at this instant.',
+  noneNow: 'No rule fired in this event.',
   boxes: {
     State: 'State',
-    RequestVote: 'RequestVote, at the receiver',
+    RequestVote: 'RequestVote',
     AppendEntries: 'AppendEntries',
     'Rules for servers': 'Rules for servers',
     InstallSnapshot: 'InstallSnapshot',

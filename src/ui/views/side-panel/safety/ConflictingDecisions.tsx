@@ -7,18 +7,18 @@ import { PanelNote, SelectionTitle } from '../shared/parts.tsx';
 import styles from './SafetyTab.module.css';
 
 const labels = {
-  grid: 'Who decided',
-  groups: { all: 'of', old: 'of the old', new: 'of the new' },
-  group: (row: QuorumRow) => `${labels.groups[row.group]} ${serversText(row.members)}`,
+  grid: 'The quorum behind each decision',
+  groups: { all: '', old: 'C_old ', new: 'C_new ' },
+  group: (row: QuorumRow) => `in ${labels.groups[row.group]}{${serversText(row.members)}}`,
   count: ({ agreed, members }: QuorumRow) => `${agreed.length} of ${members.length}`,
-  isMajority: 'a majority',
+  isMajority: 'majority',
   isNone: 'no majority',
   row: (number: number, name: string, row: QuorumRow) =>
-    `${number} ${name}: ${serversText(row.agreed)}, ${labels.count(row)} ${labels.group(row).replace('of', 'in')}.`,
+    `${number} ${name}: ${serversText(row.agreed)}, ${labels.count(row)} ${labels.group(row)}.`,
   inBoth: 'In both',
-  nobody: 'nobody',
-  nobodyInBoth: 'In both: nobody.',
-  elsewhere: 'Somebody was asked twice, so the members are not the cause.',
+  none: 'none',
+  disjoint: 'No server is in both quorums.',
+  elsewhere: 'The two quorums overlap, so the configurations did not cause this violation.',
 } as const;
 
 /** The decisions that exclude each other, and whether anybody was in both (Figure 10). */
@@ -70,10 +70,10 @@ function footOf({ overlap, violation }: QuorumConflict): QuorumGridRow {
     note: '',
     members: [],
     agreed: servers,
-    count: isNobody ? labels.nobody : serversText(servers),
+    count: isNobody ? labels.none : serversText(servers),
     verdict: '',
     ...(isNobody && { tone: 'danger' }),
-    sentence: isNobody ? labels.nobodyInBoth : `${labels.inBoth}: ${serversText(servers)}.`,
+    sentence: isNobody ? labels.disjoint : `${labels.inBoth}: ${serversText(servers)}.`,
     term: violation.term,
   };
 }

@@ -12,16 +12,17 @@ import { explainOperation, LinearizabilityViolation, CompareReadModesButton } fr
 import styles from './SafetyTab.module.css';
 
 const labels = {
-  checking: 'Checking the clients’ answers…',
-  undecided: 'Undecided',
-  tooHard: (key: string) => `The checker ran out of steps on ${key}. It found neither an order nor a conflict.`,
-  noAnswer: 'No answers yet',
-  explained: 'One order explains all answers',
-  asOneStore: 'A single store, doing one thing at a time, could have given them.',
-  order: 'The order that explains the answers',
-  waiting: 'Operations that wait',
-  ahead: 'Go to the wrong answer ahead',
-  stretch: 'Check a stretch…',
+  checking: 'Checking linearizability…',
+  undecided: 'Linearizability is undecided',
+  tooHard: (key: string) =>
+    `The checker reached its step limit on key ${key} before finding either a valid order or a violation.`,
+  noAnswer: 'No client responses yet',
+  explained: 'The client history is linearizable',
+  asOneStore: 'A single server that executes one operation at a time could have returned the same responses.',
+  order: 'Linearization order',
+  waiting: 'Pending operations',
+  ahead: 'Skip ahead to the violation',
+  checkRange: 'Check a time range…',
 } as const;
 
 /** Whether one order explains what the clients were told up to the present. */
@@ -41,7 +42,7 @@ export function LinearizabilitySection() {
       {(verdict.kind === 'notLinearizable' || verdict.kind === 'undecided') && (
         <div>
           <Button aria-haspopup="dialog" onClick={() => actions.openDialog('intervalCheck')}>
-            {labels.stretch}
+            {labels.checkRange}
           </Button>
         </div>
       )}

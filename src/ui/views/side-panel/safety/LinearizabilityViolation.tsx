@@ -20,12 +20,12 @@ import { SelectionTitle } from '../shared/parts.tsx';
 import styles from './SafetyTab.module.css';
 
 const labels = {
-  operations: 'The operations that no order explains',
-  why: (times: string) => `Ran ${times}. Click to ask why.`,
+  operations: 'Operations that cannot be linearized',
+  why: (times: string) => `This operation ran ${times}. Click for an explanation.`,
   goThere: 'Go to this event',
   replay: (cure: WhatIfSwitch) => `Replay with ${cure === 'sessions' ? cure : switchName(cure)}`,
-  compareBoth: 'Compare both',
-  sixWays: 'Compare all six ways',
+  compareBoth: 'Compare both runs',
+  compareReadModes: 'Compare read modes',
 } as const;
 
 /** Answers that no order explains, the event in Raft behind them, and the same run with a cure. */
@@ -102,6 +102,6 @@ function SuggestedFix({ reason }: { readonly reason: AnomalyReason }) {
 
 export const CompareReadModesButton = () => (
   <Button aria-haspopup="dialog" onClick={() => actions.openDialog('readModes')}>
-    {labels.sixWays}
+    {labels.compareReadModes}
   </Button>
 );

@@ -6,14 +6,14 @@ import styles from './SafetyStrip.module.css';
 
 const labels = {
   properties: 'Safety properties',
-  tick: (name: string, holds: boolean) => `${name} ${holds ? 'holds' : 'is broken'}`,
+  tick: (name: string, holds: boolean) => `${name} ${holds ? 'holds' : 'is violated'}`,
   holds: 'Safety holds',
-  broken: (name = 'Safety') => `${name} broken`,
-  checkedAt: (events: string) => `checked at ${events} events`,
+  broken: (name = 'Safety') => `${name} violated`,
+  checkedAt: (events: string) => `${events} events checked`,
   showMe: 'Show me',
   sixth: (text: string) => `Linearizability ${text}`,
   notLinearizable: 'Not linearizable',
-  undecided: 'answers undecided',
+  undecided: 'linearizability undecided',
 } as const;
 
 const PROPERTIES = catalog.checks.filter(({ id }) => !isEarlyCheck(id));
@@ -22,7 +22,7 @@ export const LINEARIZABILITY = {
   checking: { holds: null, text: 'is being checked' },
   undecided: { holds: null, text: 'is undecided' },
   linearizable: { holds: true, text: 'holds' },
-  notLinearizable: { holds: false, text: 'is broken' },
+  notLinearizable: { holds: false, text: 'is violated' },
 } as const;
 
 /**

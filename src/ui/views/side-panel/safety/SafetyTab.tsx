@@ -1,6 +1,7 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { useEventRow } from '../../../hooks/use-event-row.ts';
 import { Button } from '../../../kit/controls/index.ts';
@@ -24,22 +25,24 @@ import { LINEARIZABILITY, CheckMark } from './SafetyStrip.tsx';
 import styles from './SafetyTab.module.css';
 
 const labels = {
-  allHold: (events: string) => `All five hold, checked at ${events} events.`,
+  allHold: (events: string) =>
+    `All five safety properties hold. They are checked after every event (${events} so far).`,
   ok: 'holds',
-  times: (n: number) => `broken ${n} ${plural(n, 'time', 'times')}`,
+  times: (n: number) => `violated ${n} ${plural(n, 'time', 'times')}`,
   statement: (text: string, section: string) => `${text} (${section})`,
-  nextPair: (n: number, of: number) => `Next pair (${n} of ${of})`,
-  never: (property: string) => `${property} says this never happens.`,
-  early: 'This check is not one of the five properties in Figure 3. It can fail while they all still hold.',
-  pair: 'The two events that exclude each other',
-  single: 'The event that breaks it',
+  nextPair: (n: number, of: number) => `Next violation (${n} of ${of})`,
+  never: (property: string) => `This violates ${property}.`,
+  early:
+    'This check is not one of the five properties in Figure 3. The check can fail even when all five properties still hold.',
+  pair: 'The two conflicting events',
+  single: 'The event that caused the violation',
   event: (id: string) => `Event ${id}`,
-  ruleOff: (rule: string, short: string, section: string) => `${rule} is off: ${short} (${section})`,
-  replay: 'Switch on and replay',
-  compareBoth: 'Compare both',
+  ruleOff: (short: string) => `Turned off: ${short}.`,
+  replay: 'Turn the rule on and replay',
+  compareBoth: 'Compare both runs',
   linearizability: 'Linearizability',
   promise:
-    'The promise to clients: each operation seems to happen once, at one moment between its call and its answer. (§8)',
+    'Each client operation appears to execute exactly once, at a single instant between its request and its response. (§8)',
 } as const;
 
 /** Whether the run is safe: what each property says, and where one broke the two events that exclude each other. */
@@ -192,8 +195,8 @@ function RuleOffCard({ id }: { id: MutantId }) {
   const replayed = replayOf(branches, id);
   return (
     <section>
-      <RuleCard rule={rule} title={labels.ruleOff(rule, short, ruleText(rule)!.section)}>
-        {help}
+      <RuleCard rule={rule}>
+        <b>{labels.ruleOff(short)}</b> <SubscriptText text={help} />
       </RuleCard>
       <div className={styles.acts}>
         <Button look="primary" onClick={() => (replayed ? actions.showBranch(replayed.id) : actions.replayWith(id))}>

@@ -9,22 +9,22 @@ import { RejectionMessage, PanelNote } from './parts.tsx';
 import styles from './SettingRow.module.css';
 
 const labels = {
-  figure: (dial: string) => `${dial}, figure`,
+  figure: (dial: string) => `${dial}, exact value`,
   outOfRange: (dial: string, min: number, max: number, unit: string) =>
-    `${dial} must lie between ${[min, max].map((end) => `${end} ${unit}`.trim()).join(' and ')}.`,
+    `${dial} must be between ${[min, max].map((end) => `${end} ${unit}`.trim()).join(' and ')}.`,
   notWhole: (dial: string, min: number, max: number) => `${dial} must be a whole number from ${min} to ${max}.`,
   verdict: {
     stable: (trip: string, timeout: string) =>
-      `Worst round trip ${trip}, shortest election timeout ${timeout}: time enough to collect votes.`,
+      `A round trip takes at most ${trip} and the minimum election timeout is ${timeout}, so candidates have enough time to collect votes.`,
     tight: (trip: string, timeout: string) =>
-      `Worst round trip ${trip}, shortest election timeout ${timeout}: elections may have to repeat.`,
+      `A round trip can take ${trip} and the minimum election timeout is only ${timeout}, so elections may need several attempts.`,
     hopeless: (trip: string, timeout: string) =>
-      `Shortest round trip ${trip}, longest election timeout ${timeout}: no vote of another server comes in time.`,
+      `A round trip takes at least ${trip} and the maximum election timeout is ${timeout}, so candidates time out before any vote arrives.`,
     heartbeats: (interval: string, timeout: string) =>
-      `Heartbeats come up to ${interval} apart, shortest election timeout ${timeout}: leaders can lose office without a fault.`,
-    noSpread: 'All timeouts are equal: followers may time out together and split the vote, again and again.',
-    loss: (share: string) => `About ${share} of all messages never arrive.`,
-    allLost: 'No message arrives at all, so no server gets the vote of another.',
+      `Heartbeats can arrive ${interval} apart and the minimum election timeout is ${timeout}, so even a healthy leader can be deposed.`,
+    noSpread: 'All election timeouts are equal, so followers may time out together and split the vote repeatedly.',
+    loss: (share: string) => `About ${share} of all messages are lost.`,
+    allLost: 'Every message is lost, so no server can receive another server’s vote.',
   },
 } as const;
 
@@ -103,7 +103,7 @@ export const SettingRow = memo(function DialRow({ dial, value, verdict, client =
 const UNITS = {
   ms: { shown: 'ms', size: 1000 },
   perMille: { shown: '%', size: 10 },
-  perSecond: { shown: 'a second', size: 1 },
+  perSecond: { shown: 'per second', size: 1 },
   count: { shown: '', size: 1 },
   entries: { shown: 'entries', size: 1 },
 } as const satisfies Record<SettingDefinition['unit'], object>;

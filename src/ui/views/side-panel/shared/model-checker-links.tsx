@@ -7,7 +7,7 @@ type Offer = readonly [label: string, question: NonNullable<ModelCheckPreset['qu
 
 const ALWAYS: readonly Offer[] = [
   ['Can a committed entry be lost?', { kind: 'committedLost' }],
-  ['What could come next?', 'next'],
+  ['What could happen next?', 'next'],
 ];
 const lost = ({ index, term }: { readonly index: number; readonly term: number }): Offer => [
   `Can entry ${index} still be lost?`,
@@ -48,7 +48,10 @@ export function ModelCheckerButton({ story }: { readonly story?: Explanation }) 
 
 /** Below why it is so in this run: what can happen in all of them. */
 export const ModelCheckerSection = () => (
-  <PanelSection title="Can this happen?" note="A search tries every order of events from here on.">
+  <PanelSection
+    title="Can this happen?"
+    note="The model checker explores the possible orders of events, starting from the current state."
+  >
     <div className={styles.allRuns}>{buttonsOf(ALWAYS)}</div>
   </PanelSection>
 );

@@ -72,11 +72,11 @@ export const EventMarker = ({ mark }: { mark: SentenceMark }) => (
 const GONE = {
   none: '',
   server: 'This server does not exist in this run.',
-  client: 'This client is not there at this moment of the run.',
-  message: 'This message has arrived or is lost.',
+  client: 'This client does not exist at this point in the run.',
+  message: 'This message is no longer in flight.',
   link: 'This link does not exist in this run.',
   entry: 'This entry is no longer in any log.',
-  event: 'This event is no longer kept.',
+  event: 'This event is no longer in the recorded history.',
 } satisfies Record<Selection['kind'], string>;
 
 /** What was selected is not there at the time that is shown. */

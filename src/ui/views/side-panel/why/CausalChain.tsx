@@ -15,9 +15,9 @@ import { LineButton, MomentButton, PanelSection } from '../shared/parts.tsx';
 import styles from './WhyTab.module.css';
 
 const labels = {
-  chain: 'Because',
-  more: (count: number) => `${count} more`,
-  leadsTo: 'Leads to',
+  chain: 'Causes',
+  more: (count: number) => `Show ${count} more`,
+  leadsTo: 'Effects',
 } as const;
 
 /** So many steps are shown at once: where it began, and the last ones. */

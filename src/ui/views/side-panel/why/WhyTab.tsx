@@ -25,27 +25,27 @@ import { SuggestedQuestions } from './SuggestedQuestions.tsx';
 import styles from './WhyTab.module.css';
 
 const labels = {
-  latest: 'Nothing selected. Here is the latest key event:',
-  link: 'A link has no story of its own. Here is the latest key event:',
+  latest: 'Nothing is selected, so here is the latest key event:',
+  link: 'There is nothing to explain about a link, so here is the latest key event:',
   nothing: 'Nothing has happened yet.',
-  unknown: 'Nothing in this run answers that.',
+  unknown: 'Nothing in this run answers that question.',
   gone: {
-    event: 'This event is not part of the future that is shown.',
-    message: 'This message has arrived or is lost.',
+    event: 'This event is not part of the current branch.',
+    message: 'This message is no longer in flight.',
   },
   asked: 'You asked:',
   back: 'Back to the selection',
-  pinned: 'Walking through the story of:',
+  pinned: 'Stepping through the explanation of:',
   unpin: 'Explain this step',
   when: (clock: string, id: string) => `${clock} s, event ${id}`,
-  origin: 'Where it comes from',
-  lastElection: 'The last election that was won',
-  packed: 'How it came to that',
+  origin: 'Origin',
+  lastElection: 'The last successful election',
+  history: 'How this happened',
   /** An answer stands for a while, and the run goes on. */
   whyNot: (clock: string) => `Why not? At ${clock} s:`,
   at: (clock: string) => `At ${clock} s:`,
-  noAnswer: (clock: string) => `Why no answer yet? At ${clock} s:`,
-  stale: 'Why is this answer stale?',
+  noAnswer: (clock: string) => `Why is there no response yet? At ${clock} s:`,
+  stale: 'Why is this response stale?',
 } as const;
 
 /** Why is it so? The story of the selection, or of what was asked, or else of what happened last. */
@@ -159,7 +159,7 @@ function Absent({ absence, now }: AbsentProps) {
 
 function originOf({ query, diagnosis }: Explanation): string {
   if (query.about === 'leader') return labels.lastElection;
-  return /compacted|stale|noAnswer/.test(diagnosis?.kind ?? '') ? labels.packed : labels.origin;
+  return /compacted|stale|noAnswer/.test(diagnosis?.kind ?? '') ? labels.history : labels.origin;
 }
 
 interface AsideProps {

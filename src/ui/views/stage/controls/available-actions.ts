@@ -105,7 +105,7 @@ function ofServer(server: number, { size }: StageActionContext): StageAction[] {
   const read: StageAction = { id: 'read', label: stageText.readHere, key: 'R', act: { kind: 'read' } };
   if (others.length === 0) return [write, read];
   const args = { sides: [[server], others] };
-  return [write, read, { id: 'cutOff', label: stageText.cutOff, key: '', act: commandAction('partition', args) }];
+  return [write, read, { id: 'cutOff', label: stageText.isolate, key: '', act: commandAction('partition', args) }];
 }
 
 function ofClient({ network }: StageActionContext): StageAction[] {

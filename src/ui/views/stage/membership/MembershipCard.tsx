@@ -8,6 +8,7 @@ import {
   plannedConfiguration,
   memberKindOf,
 } from '../../../components/membership/planned-configuration.ts';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { Button, recoverFocus, focusPassively } from '../../../kit/controls/index.ts';
 import { leaderOf, pendingChangeStatus, serversText } from '../../../../narration/index.ts';
 import { actions, preventsDisruptiveServers, type State, useStore } from '../../../store/index.ts';
@@ -29,7 +30,7 @@ const selectWaiting = (state: State): string => {
     const { servers, round, upTo } = change.catchUp;
     return membershipCardText.catchUp(servers, round, upTo);
   }
-  if (step?.now === 'both') return membershipCardText.both;
+  if (step?.now === 'both') return membershipCardText.joint;
   const [unaware] = unawareRemovedServers(state);
   if (unaware !== undefined)
     return membershipCardText.unaware(unaware, preventsDisruptiveServers(state.network.options));
@@ -117,7 +118,7 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
             </Button>
           )}
           <Button look="quiet" onClick={() => onWant(null)}>
-            {membershipCardText.back}
+            {membershipCardText.cancel}
           </Button>
         </Fragment>
       ) : (
@@ -131,7 +132,7 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
           </Button>
           {unaware > 0 && (
             <Button onClick={() => void ask('crash', { server: unaware })}>
-              {membershipCardText.switchOff(unaware)}
+              {membershipCardText.shutDown(unaware)}
             </Button>
           )}
         </>
@@ -141,7 +142,7 @@ export function MembershipCard({ wanted, onWant, bare }: MembershipCardProps) {
         data-refuses={refusal !== '' || undefined}
         data-waits={(refusal === '' && verdict?.isPossible !== false) || undefined}
       >
-        {refusal || verdict?.text || waiting || membershipCardText.orClick}
+        <SubscriptText text={refusal || verdict?.text || waiting || membershipCardText.orClick} />
       </p>
     </div>
   );

@@ -1,5 +1,6 @@
 /** Who must agree now, as an outline around each group, with its count in a corner (design: Changing members). */
 import { memo } from 'react';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { hullPath, hullSpine } from '../../../geometry/stage/hulls.ts';
 import { pointBetween, type Point } from '../../../geometry/plane.ts';
 import { type Arrangement, MAX_HULL_RADIUS } from '../layout/arrangement.ts';
@@ -101,7 +102,9 @@ export function GroupCaptions({ arrangement, cluster }: { arrangement: Arrangeme
         data-right={box.left > frame.right / 2 || undefined}
         style={{ left: box.left, top: box.top, width: box.right - box.left }}
       >
-        <b>{stageText.groups.count(group, agreed.length, members.length, isEnough, compact)}</b>
+        <b>
+          <SubscriptText text={stageText.groups.count(group, agreed.length, members.length, isEnough, compact)} />
+        </b>
         {!compact && <span>{stageText.groups.outline(group, needed)}</span>}
       </div>
     );

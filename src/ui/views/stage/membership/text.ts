@@ -1,22 +1,22 @@
-/** What the tool Members says. */
+/** The text of the Membership tool. */
 import { plural, serverNames } from '../../../../narration/index.ts';
 
 export const membershipCardText = {
-  card: 'Change the members',
+  card: 'Change membership',
   add: 'Add a server',
   addLearner: 'Add a learner',
-  addTwo: 'Add two at once',
-  orClick: 'Or click the servers that shall join or leave.',
-  from: (before: string, after: string) => `${before} → ${after}`,
-  change: 'Change',
-  oneMore: (id: number) => `Add S${id} too`,
-  back: 'Back',
+  addTwo: 'Add two servers',
+  orClick: 'You can also click servers to add or remove them.',
+  from: (before: string, after: string) => `{${before}} → {${after}}`,
+  change: 'Apply change',
+  oneMore: (id: number) => `Also add S${id}`,
+  cancel: 'Cancel',
   replace: (old: number, fresh: number) => `Replace S${old} with S${fresh}`,
   unaware: (id: number, isProtected: boolean) =>
-    `S${id} is out and was not told: ${isProtected ? 'it goes on asking for votes' : 'it can depose leaders'} (MC-12).`,
-  switchOff: (id: number) => `Switch S${id} off`,
-  replaced: (old: number, fresh: number) => `S${fresh} has replaced S${old}, which stays off for good.`,
+    `S${id} doesn’t know that it was removed, so it ${isProtected ? 'keeps requesting votes' : 'can depose leaders'} (dissertation §4.2.3).`,
+  shutDown: (id: number) => `Shut down S${id}`,
+  replaced: (old: number, fresh: number) => `S${fresh} has replaced S${old}, which can stay shut down.`,
   catchUp: (servers: readonly number[], round: number, upTo: number) =>
-    `${serverNames(servers)} ${plural(servers.length, 'catches', 'catch')} up first: round ${round}, up to entry ${upTo}.`,
-  both: 'Now old and new members must both agree.',
+    `${serverNames(servers)} ${plural(servers.length, 'is', 'are')} catching up with the leader’s log (round ${round}, up to entry ${upTo}).`,
+  joint: 'During joint consensus, every decision needs majorities of both C_old and C_new.',
 } as const;

@@ -1,4 +1,5 @@
 import { memo } from 'react';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { termColorSlot } from '../../../kit/term-colors.ts';
 import type { LabelSlot } from '../../../geometry/stage/server-labels.ts';
 import { boxesOverlap, boxContains, segmentMeetsBox } from '../../../geometry/plane.ts';
@@ -65,7 +66,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
           fontSize={lineSize}
           data-judges={judges || undefined}
         >
-          {text}
+          <SubscriptText text={text!} inSvg />
         </text>
       )}
       {of > 0 && (
@@ -81,7 +82,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
           fontSize={lineSize}
           data-judges={judges || undefined}
         >
-          {second}
+          <SubscriptText text={second!} inSvg />
         </text>
       )}
       {elsewhere !== '' && (
@@ -91,7 +92,7 @@ export const ServerLabel = memo(function ServerLabel(props: LabelProps) {
           y={slot.top + roleSize * 0.98 + lineSize * 1.3 * (lastLine - 1)}
           fontSize={lineSize}
         >
-          {elsewhere}
+          <SubscriptText text={elsewhere} inSvg />
         </text>
       )}
       {ballots !== '' && slot.lines > 1 && !(boxesInstead && isTaken(2)) && (
@@ -188,7 +189,7 @@ export function LeaderHint({ leader, arrangement }: { readonly leader: number; r
         fontSize={HINT_SIZE}
         textAnchor={slot.anchor}
       >
-        {text}
+        <SubscriptText text={text!} inSvg />
       </text>
     </g>
   );

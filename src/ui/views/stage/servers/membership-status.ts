@@ -54,6 +54,6 @@ export const plannedChangeLabels = (
   new Map(
     range(1, size + 1).flatMap((id) => {
       const place = memberKindOf(wanted, id);
-      return place === memberKindOf(planned, id) ? [] : [[id, stageText.standing.shall[place]] as const];
+      return place === memberKindOf(planned, id) ? [] : [[id, stageText.standing.planned[place]] as const];
     }),
   );

@@ -1,4 +1,4 @@
-/** What a server does for readers, and what its clock does to that. Each line is a list of texts, the longest first. */
+/** Status lines for a server's pending reads, lease and clock. Each line is a list of texts, the longest first. */
 import { pluralize } from '../../../../narration/index.ts';
 import type { ServerState } from '../../../store/index.ts';
 
@@ -6,18 +6,20 @@ type Line = readonly string[];
 
 /** What matters most comes first; none for most servers. */
 export function readStatusLines({ reads, lease, clockRate }: ServerState, now: number): readonly Line[] {
-  const clock = clockRate === undefined ? undefined : [`clock runs at ${clockRate} %`, `clock ${clockRate} %`];
+  const clock = clockRate === undefined ? undefined : [`clock runs at ${clockRate}%`, `clock ${clockRate}%`];
   return [reads && readsLine(reads), lease && leaseLine(lease.ends - now), clock].filter((line) => line !== undefined);
 }
 
 function readsLine({ count, waitsFor, readIndex }: NonNullable<ServerState['reads']>): Line {
-  const what = { commit: 'commit', round: 'majority', leader: 'leader', apply: `entry ${readIndex}` }[waitsFor];
-  const who = count === 1 ? 'read awaits' : `${count} reads await`;
-  return [`${who} ${what}`, pluralize(count, 'read waits', 'reads wait')];
+  const what = { commit: 'a commit', round: 'a majority', leader: 'readIndex', apply: `entry ${readIndex}` }[waitsFor];
+  const reads = count === 1 ? 'read needs' : `${count} reads need`;
+  return [`${reads} ${what}`, `${pluralize(count, 'read', 'reads')} waiting`, pluralize(count, 'read', 'reads')];
 }
 
 function leaseLine(left: number): Line {
-  if (left === Infinity) return ['its lease stands still', 'lease stands'];
+  if (left === Infinity) return ['lease timer is frozen', 'lease frozen'];
   const span = `${Math.ceil(left / 1000)} ms`;
-  return left > 0 ? [`lease ends in ${span}`, `lease ${span}`] : ['lease has run out', 'no lease'];
+  return left > 0
+    ? [`lease expires in ${span}`, `lease: ${span} left`, `lease ${span}`]
+    : ['lease expired', 'no lease'];
 }

@@ -24,7 +24,7 @@ export function roleLabel(server: ServerState, cluster: StageCluster, lines: Lab
   const standing = membershipLabel(server, cluster);
   if (standing !== '') return standing;
   // Where there is but one line it is short, too.
-  return lines === 1 && server.role === 'preCandidate' ? stageText.asks : stageText.role[server.role];
+  return lines === 1 && server.role === 'preCandidate' ? stageText.preVote : stageText.role[server.role];
 }
 
 /** What the stage knows of a server beside its own state. */
@@ -64,7 +64,7 @@ function roleLines(server: ServerState, cluster: StageCluster, around: ServerSta
   const { status, role, since, inbox, snapshotIndex } = server;
   if (status === 'down') return [stageText.crashedAt(`${formatClock(since)} s`), []];
   if (status === 'paused') return [stageText.pausedSince(`${formatClock(since)} s`, inbox), []];
-  if (role === 'preCandidate') return [stageText.asksFirst(server.currentTerm + 1), []];
+  if (role === 'preCandidate') return [stageText.preVoteFor(server.currentTerm + 1), []];
   const standing = membershipLine(server, cluster);
   const { of, needed } = quorumAt(cluster, server.id);
   if (role === 'candidate') return [votesLine(server, cluster), standing];
@@ -74,22 +74,22 @@ function roleLines(server: ServerState, cluster: StageCluster, around: ServerSta
     const line = followerLine(server, cluster, around);
     const more = ignores.length > 0 ? stageText.ignores(ignores) : begins;
     if (standing.length === 0) return [line, more];
-    return [standing, tokenStyleOf(server) ? stageText.standing.countsNot : more];
+    return [standing, tokenStyleOf(server) ? stageText.standing.notVoting : more];
   }
   const { transferee = 0 } = server;
   if (heard === undefined) {
-    const line = transferee === 0 ? leaderLine(server, cluster) : stageText.handsOver(transferee);
+    const line = transferee === 0 ? leaderLine(server, cluster) : stageText.transferring(transferee);
     // The counts of both groups stand in the corners.
     if (isJoint(cluster)) return [standing, isCommitting(server, cluster) ? stageText.needsBoth : []];
     return standing.length === 0 ? [line, begins] : [standing, line];
   }
   // Each check begins a new count (CQ-2): a leader that a majority can answer has not lost it.
   const isYoung = heard < needed && whyLeaderIsIsolated(cluster, server) === '';
-  const counted = isYoung ? stageText.newCount(heard, of) : stageText.heardOf(heard, of, needed);
-  if (transferee !== 0) return [stageText.handsOver(transferee), counted];
+  const counted = isYoung ? stageText.newCount(heard, of) : stageText.quorumCount(heard, of, needed);
+  if (transferee !== 0) return [stageText.transferring(transferee), counted];
   if (isCommitting(server, cluster)) return [leaderLine(server, cluster), counted];
   if (around.lines !== 2) return [counted, []];
-  return isYoung ? stageText.countsAnew(heard, of) : stageText.heardLately(heard, of, needed);
+  return isYoung ? stageText.newCountLines(heard, of) : stageText.quorumCountLines(heard, of, needed);
 }
 
 /** EL-3; while old and new members must both agree, the votes of each. */
@@ -108,7 +108,7 @@ const isCommitting = (server: ServerState, cluster: StageCluster): boolean =>
 
 function leaderLine(server: ServerState, cluster: StageCluster): Line {
   if (whyLeaderIsIsolated(cluster, server) !== '')
-    return isOvertaken(server, cluster) ? stageText.staleAndAlone : stageText.cannotCommit;
+    return isOvertaken(server, cluster) ? stageText.staleAndIsolated : stageText.cannotCommit;
   const progress = progressOfLeader(cluster, server);
   switch (progress.needs) {
     case 'nothing':
@@ -118,9 +118,9 @@ function leaderLine(server: ServerState, cluster: StageCluster): Line {
     case 'ownEntry':
       return stageText.needsOwnEntry;
     case 'copies':
-      return stageText.copies(progress.next.index, progress.next.agreed, progress.next.needed);
+      return stageText.replicas(progress.next.index, progress.next.agreed, progress.next.needed);
     case 'answers':
-      return stageText.awaitsAnswers(progress.next.index);
+      return stageText.awaitsReplies(progress.next.index);
   }
 }
 
@@ -143,14 +143,14 @@ function followerLine(server: ServerState, cluster: StageCluster, { note, lines 
     const { last, part, of } = snapshot;
     if (note?.isBrief === false) return stageText.logEnds(server.lastIndex);
     // Its parts stand beside the link, or below where there is room for two lines.
-    return note || lines === 2 ? stageText.getsSnapshot(last) : stageText.getsPart(part, of);
+    return note || lines === 2 ? stageText.getsSnapshot(last) : stageText.getsChunk(part, of);
   }
   const hears =
     leader?.role === 'leader' &&
     leader.status === 'up' &&
     leader.currentTerm === currentTerm &&
     !isCut(cluster, leaderId, id);
-  if (hears) return stageText.hears(leaderId);
+  if (hears) return stageText.following(leaderId);
   if (currentTerm < highestTerm(cluster)) return stageText.stillIn(currentTerm);
   if (leaderId !== 0) return stageText.lost(leaderId);
   return votedFor !== 0 && votedFor !== id ? stageText.votedFor(votedFor) : stageText.waits;
