@@ -11,6 +11,8 @@ export interface LogCell {
   /** What it says: a command, or who the members are; '' for a no-op. */
   readonly command: string;
   readonly kind: 'noop' | 'command' | 'configuration';
+  /** Set on the two entries of a change by joint consensus: C_old,new and C_new (§6). */
+  readonly jointPhase?: 'joint' | 'new';
   /** Truly, whoever knows: every later leader must hold it. */
   readonly committed: boolean;
   /** It is from the starting logs and was not committed during the run: whether it was committed before is unknown. */
@@ -27,11 +29,13 @@ export function logCell(entry: Entry, log: Log, world: World): LogCell {
   const { index, term, payload } = entry;
   const repeats = firstCopy(entry, log, world);
   const committed = isCommitted(world, entry);
+  const jointPhase = jointPhaseOf(entry, log, world);
   return {
     index,
     term,
     command: entryText(entry),
     kind: payload.kind,
+    ...(jointPhase && { jointPhase }),
     committed,
     ...(!committed && isFromStartingLogs(world, entry) && { historyUnknown: true }),
     majority: isOnMajority(world, entry),
@@ -42,6 +46,16 @@ export function logCell(entry: Entry, log: Log, world: World): LogCell {
 
 /** A frame must not cost more as the log grows. */
 const MAX_LOOKBACK = 300;
+
+function jointPhaseOf({ index, payload }: Entry, log: Log, world: World): LogCell['jointPhase'] {
+  if (payload.kind !== 'configuration') return undefined;
+  if (payload.configuration.outgoing.length > 0) return 'joint';
+  for (let before = index - 1; before >= Math.max(1, index - MAX_LOOKBACK); before--) {
+    const earlier = entryHeldAt(world, log, before)?.payload;
+    if (earlier?.kind === 'configuration') return earlier.configuration.outgoing.length > 0 ? 'new' : undefined;
+  }
+  return undefined;
+}
 
 const serialIn = (entry: Entry | undefined): Serial | null =>
   entry?.payload.kind === 'command' ? serialOf(entry.payload.command) : null;

@@ -62,9 +62,9 @@ export function commandsForLink(network: NetworkState, a: number, b: number): re
     });
 }
 
-/** `Cut one way` reads `Cut S1 to S2` where the way is known, and `Make it slow one way` `Make S1 to S2 slow`. */
+/** Fills in the direction: `Cut one direction` becomes `Cut S1 to S2`. */
 const way = (label: string, from: number, to: number) => ({
-  label: label.replace(/^(\w+)(?: it)?(.*) one way$/, `$1 S${from} to S${to}$2`),
+  label: label.replace('one direction', `S${from} to S${to}`),
   args: { from, to },
 });
 

@@ -1,41 +1,55 @@
-import { useLayoutEffect, useRef } from 'react';
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { TermBullet } from '../../kit/glyphs/index.ts';
+import { SubscriptText } from '../text/SubscriptText.tsx';
 import styles from './Headline.module.css';
 
-/** Term, text and supporting line. */
-export function HeadlineText(props: { readonly term: number; readonly text: string; readonly support: string }) {
-  const { term, text, support } = props;
+interface SentencesProps {
+  readonly text: string;
+  readonly support: string;
+}
+
+/** The term, the headline and its supporting sentence. */
+export function HeadlineText({ term, ...sentences }: SentencesProps & { readonly term: number }) {
   return (
     <>
       <span className={styles.bullet}>
         <TermBullet term={term} size={46} label={`term ${term}`} />
       </span>
-      <div className={styles.text}>
-        <Title text={text} />
-        <p className={styles.support}>{support}</p>
-      </div>
+      <HeadlineSentences {...sentences} />
     </>
   );
 }
 
-/** The headline never grows: a text that does not fit is set one step smaller, then cut off. */
-function Title({ text }: { readonly text: string }) {
-  const ref = useRef<HTMLHeadingElement>(null);
+/** The style sheet defines the type sizes for `data-shrink` from 0 to this number. */
+const SMALLEST = 3;
+
+/** The bar has a fixed height, so that the cluster doesn't move. The text wraps, in the largest size that fits. */
+export function HeadlineSentences({ text, support }: SentencesProps): ReactNode {
+  const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    const heading = ref.current;
-    if (!heading) return;
+    const element = ref.current!;
+    const bar = element.parentElement!;
     const fit = () => {
-      delete heading.dataset['small'];
-      if (heading.scrollWidth > heading.clientWidth) heading.dataset['small'] = '';
+      const { paddingTop, paddingBottom } = getComputedStyle(bar);
+      const padding = Number.parseFloat(paddingTop) + Number.parseFloat(paddingBottom);
+      for (let step = 0; step <= SMALLEST; step++) {
+        element.dataset['shrink'] = String(step);
+        if (element.offsetHeight <= bar.clientHeight - padding) return;
+      }
     };
     fit();
     window.addEventListener('resize', fit);
     return () => window.removeEventListener('resize', fit);
-  }, [text]);
+  }, [text, support]);
   return (
-    <h1 ref={ref} className={styles.title} title={text}>
-      {text}
-    </h1>
+    <div ref={ref} className={styles.text}>
+      <h1 className={styles.title} title={text}>
+        <SubscriptText text={text} />
+      </h1>
+      <p className={styles.support}>
+        <SubscriptText text={support} />
+      </p>
+    </div>
   );
 }
 

@@ -2,7 +2,7 @@ import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useRef, use
 import { Button, recoverFocus, IconButton, icons } from '../../kit/controls/index.ts';
 import { actions } from '../../store/index.ts';
 import headline from '../headline/Headline.module.css';
-import { Logo } from '../headline/HeadlineText.tsx';
+import { HeadlineSentences, Logo } from '../headline/HeadlineText.tsx';
 import { isMac } from '../../hooks/use-copy.ts';
 import { pageText } from './text.ts';
 import styles from './OverlayPage.module.css';
@@ -62,10 +62,7 @@ export function OverlayPage(props: {
         <span className={headline.mark}>
           <Logo />
         </span>
-        <div className={headline.text}>
-          <h1 className={headline.title}>{title}</h1>
-          <p className={headline.support}>{sentence}</p>
-        </div>
+        <HeadlineSentences text={title} support={sentence} />
         <div className={headline.navigation}>
           <IconButton label={pageText.searchAll} tip={pageText.searchTip(isMac())} look="headline" onClick={toSearch}>
             <icons.Search />

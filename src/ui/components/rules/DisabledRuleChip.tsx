@@ -1,5 +1,6 @@
 import { brokenRuleText, brokenRulesSummary } from '../../../narration/rules/broken-rules.ts';
 import { actions, useStore } from '../../store/index.ts';
+import { SubscriptText } from '../text/SubscriptText.tsx';
 import styles from './rules.module.css';
 
 const openIt = (label: string) => `${label}. Click to open this rule in the Rules tab.`;
@@ -22,7 +23,7 @@ export function DisabledRuleChip() {
         <circle cx="7" cy="7" r="5.6" />
         <path d="M3 11L11 3" />
       </svg>
-      {brokenRulesSummary(unsafe)}
+      <SubscriptText text={brokenRulesSummary(unsafe)} />
     </button>
   );
 }

@@ -3,11 +3,12 @@ import { TermBullet } from '../../kit/glyphs/index.ts';
 import { rulesByBox } from '../../../narration/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import { actions } from '../../store/index.ts';
+import { openRuleLabel, ruleLabel } from '../rules/rule-label.ts';
 import styles from './Prose.module.css';
 import { SubscriptText } from './SubscriptText.tsx';
 
-/** Words around a text that names rules. */
-export const proseText = { openRule: (id: string): string => `What rule ${id} says` };
+/** Text for the rule that a lesson step shows. */
+export const proseText = { openRule: (id: string): string => `Rule: ${ruleLabel(id as RuleId)}` };
 
 const RULES = new Set<string>(rulesByBox().flatMap(({ rules }) => rules.map(({ id }) => id)));
 const isRule = (id: string) => RULES.has(id);
@@ -33,7 +34,8 @@ function Piece({ part, plain }: { readonly part: ParsedProse; readonly plain: bo
         <button
           type="button"
           className={styles.rule}
-          aria-label={proseText.openRule(part.rule)}
+          aria-label={openRuleLabel(part.rule as RuleId)}
+          title={ruleLabel(part.rule as RuleId)}
           onClick={() => actions.openRule(part.rule as RuleId)}
         >
           {part.rule}

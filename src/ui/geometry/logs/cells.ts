@@ -9,6 +9,8 @@ export interface LogEntryData {
   readonly repeats?: Index | undefined;
   /** Left out, a command. */
   readonly kind?: 'noop' | 'command' | 'configuration';
+  /** Set on the two entries of a change by joint consensus. */
+  readonly jointPhase?: 'joint' | 'new';
   readonly committed: boolean;
   readonly historyUnknown?: true;
   readonly majority: boolean;
@@ -48,7 +50,7 @@ export function cellWidth(term: Term, letters: number): number {
 export function columnLayout(room: number, entries: readonly LogEntryData[], termsOnly: boolean): LogColumnLayout {
   let wanted = termsOnly ? TERM_ONLY : NARROWEST;
   for (const entry of entries)
-    wanted = Math.max(wanted, cellWidth(entry.term, termsOnly ? 0 : shortEntryText(entry).length));
+    wanted = Math.max(wanted, cellWidth(entry.term, termsOnly ? 0 : widthInLetters(shortEntryText(entry))));
   // Steps of four pixels: a digit more in one cell does not shift every column.
   const cell = Math.min(MAX_CELL_WIDTH, Math.ceil(wanted / 4) * 4);
   const columns = Math.max(1, Math.floor((room + CELL_GAP) / (cell + CELL_GAP)));
@@ -70,19 +72,26 @@ export function shortCommand(command: string): string {
   return command.replace(/^get (\S+)$/, '$1?').replace(/\+1$/, '+');
 }
 
-/** Who the members are: `S1–3`, and `both` while old and new ones must agree; a plus stands for learners. */
+/** Shortens a list of members to `S1–3` or `S1,3`. A plus sign stands for learners. */
 export function shortConfiguration(members: string): string {
-  if (members.includes(' and ')) return 'both';
   return members.replace(/, learner.*$/, '+').replaceAll(', S', ',');
 }
 
-type EntryContent = Pick<LogEntryData, 'command' | 'kind' | 'repeats'>;
+type EntryContent = Pick<LogEntryData, 'command' | 'kind' | 'repeats' | 'jointPhase'>;
+
+export const JOINT_ENTRY_NAMES = { joint: 'C_old,new', new: 'C_new' } as const;
+
+const configurationEntryText = ({ command, jointPhase }: EntryContent): string =>
+  jointPhase ? JOINT_ENTRY_NAMES[jointPhase] : shortConfiguration(command);
+
+/** How many letters of the monospace font a text is wide. The subscript of C_old,new is set more tightly. */
+export const widthInLetters = (text: string): number => (text === JOINT_ENTRY_NAMES.joint ? 5.5 : text.length);
 /** A copy has a star. One long word would make every cell short, so `register` never stands whole. */
 const withDuplicateMark = (text: string, { repeats }: EntryContent): string =>
   text === 'register' ? 'reg' : repeats === undefined ? text : `${text}*`;
 /** What an entry says, where there is room for commands as they are written; members are written in short everywhere. */
 export const fullEntryText = (entry: EntryContent): string =>
-  entry.kind === 'configuration' ? shortConfiguration(entry.command) : withDuplicateMark(entry.command, entry);
+  entry.kind === 'configuration' ? configurationEntryText(entry) : withDuplicateMark(entry.command, entry);
 export const shortEntryText = (entry: EntryContent): string =>
   entry.kind === 'configuration' ? fullEntryText(entry) : withDuplicateMark(shortCommand(entry.command), entry);
 

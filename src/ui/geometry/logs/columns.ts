@@ -10,6 +10,7 @@ import {
   type LogColumnLayout,
   MAX_CELL_WIDTH,
   fullEntryText,
+  widthInLetters,
   type LogWindowData,
 } from './cells.ts';
 
@@ -44,7 +45,7 @@ export function logColumns(
   const free = Math.max(room - beside, Math.min(room, longest * usual.pitch));
   const columns = Math.min(usual.columns, Math.max(longest, fitting(free, MAX_CELL_WIDTH)));
   const wide = stretched(free, columns);
-  const whole = entries.every((entry) => cellWidth(entry.term, fullEntryText(entry).length) <= wide.cell);
+  const whole = entries.every((entry) => cellWidth(entry.term, widthInLetters(fullEntryText(entry))) <= wide.cell);
   return { ...wide, termsOnly: false, whole };
 }
 

@@ -1,7 +1,7 @@
 /** The logs in front of a class: as large as their room lets them be, in a box 540 px high that is then enlarged. */
 import { range } from 'd3';
 import type { LogColumns } from './columns.ts';
-import { CELL_GAP, shortEntryText, fullEntryText, type LogWindowData } from './cells.ts';
+import { CELL_GAP, shortEntryText, widthInLetters, fullEntryText, type LogWindowData } from './cells.ts';
 
 export interface ProjectorLogLayout {
   /** Only so many entries are seen, with their commands: where clients' answers matter, terms alone tell nothing. */
@@ -63,7 +63,7 @@ export function projectorColumns(
   const stretched = Math.floor((room + CELL_GAP) / columns);
   const pitch = termsOnly ? Math.min(stretched, WIDEST_TERM + CELL_GAP) : stretched;
   const cell = pitch - CELL_GAP;
-  const fits = (text: string) => digits + BETWEEN + text.length * command * LETTER <= cell;
+  const fits = (text: string) => digits + BETWEEN + widthInLetters(text) * command * LETTER <= cell;
   return {
     columns,
     pitch,

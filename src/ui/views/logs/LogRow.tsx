@@ -10,6 +10,7 @@ import {
   shortEntryText,
   spokenEntryState,
   fullEntryText,
+  JOINT_ENTRY_NAMES,
 } from '../../geometry/logs/cells.ts';
 import { configurationText, configurationKnownTo } from '../../../narration/index.ts';
 import { type State, useStore } from '../../store/index.ts';
@@ -180,8 +181,12 @@ function RowName({ id, known, snapshot, durable }: RowNameProps) {
   return <span className="visually-hidden">{told.filter(Boolean).join(' ')}</span>;
 }
 
-const spokenContent = ({ kind, command, repeats }: LogEntryData): string =>
-  kind === 'configuration' ? logsText.members(command) : repeats === undefined ? command : logsText.repeats(repeats);
+const spokenContent = ({ kind, command, repeats, jointPhase }: LogEntryData): string =>
+  kind === 'configuration'
+    ? logsText.members(jointPhase ? `${JOINT_ENTRY_NAMES[jointPhase]}: ${command}` : command)
+    : repeats === undefined
+      ? command
+      : logsText.repeats(repeats);
 
 /** As much of a command as the columns have room for. */
 function commandText(entry: LogEntryData, { termsOnly, whole }: LogColumns): string {

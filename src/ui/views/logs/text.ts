@@ -1,6 +1,6 @@
 /** The text of the logs view. */
 import type { IncomingSnapshot } from '../../components/incoming-snapshot.ts';
-import { formatCount, formatUpTo } from '../../../narration/index.ts';
+import { formatCount, formatUpTo, pluralize } from '../../../narration/index.ts';
 
 const SPOKEN = [
   { form: /^get (\S+)$/, spoken: 'read $1' },

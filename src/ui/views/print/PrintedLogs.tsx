@@ -1,4 +1,5 @@
 import { configurationName, selectHasMembershipChanged } from '../../components/quorum/configuration-names.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { fullEntryText } from '../../geometry/logs/cells.ts';
 import { formatClock, formatUpTo } from '../../../narration/core/numbers.ts';
 import type { State } from '../../store/index.ts';
@@ -63,11 +64,17 @@ export function PrintedLogs({ logs, servers, clock, ...others }: PrintedLogsStat
                   state !== 'covered' && (
                     <td key={index} data-entry={entry ? (entry.kind ?? '') : undefined}>
                       <b>{entry?.term}</b>
-                      {!isWide && <span>{entry && (fullEntryText(entry) || handoutText.noop)}</span>}
+                      {!isWide && (
+                        <span>{entry && <SubscriptText text={fullEntryText(entry) || handoutText.noop} />}</span>
+                      )}
                     </td>
                   ),
               )}
-              {membersChange && <td>{configurationName(others.members, id)}</td>}
+              {membersChange && (
+                <td>
+                  <SubscriptText text={configurationName(others.members, id)} />
+                </td>
+              )}
             </tr>
           ))}
         </tbody>

@@ -1,4 +1,5 @@
 import { memo, useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
+import { openRuleLabel } from '../../../components/rules/rule-label.ts';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import {
   formatClock,
@@ -11,6 +12,7 @@ import {
 import type { RuleId } from '../../../../raft/catalog/index.ts';
 import type { EventId } from '../../../../sim/state/types.ts';
 import type { EventRow } from '../../../../history/describe/types.ts';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { actions, type EventListState } from '../../../store/index.ts';
 import { MomentButton, TabScrollArea } from '../shared/parts.tsx';
 import styles from './EventsTab.module.css';
@@ -18,7 +20,7 @@ import styles from './EventsTab.module.css';
 const labels = {
   list: 'Events, newest first',
   times: (count: number) => `, ${count} times`,
-  showRule: (rule: string) => `Open rule ${rule}`,
+
   by: { you: 'you', cut: 'cut', lost: 'lost', slow: 'slow' },
   mark: { solid: '', hollow: 'Rejected: ', fault: 'Fault: ', act: '' },
 } as const;
@@ -128,6 +130,11 @@ const EventLine = memo(function EventLine({ line, chosen, tabStop, onFocus }: Li
               <NarrationText parts={sentence.reason} />
             </span>
           )}
+          {rule && (
+            <span className={styles.ruleName}>
+              <SubscriptText text={rule.name} />
+            </span>
+          )}
         </MomentButton>
       </div>
       {sentence.rule !== '' && (
@@ -140,7 +147,7 @@ const EventLine = memo(function EventLine({ line, chosen, tabStop, onFocus }: Li
               className={styles.rule}
               tabIndex={-1}
               title={rule.line}
-              aria-label={labels.showRule(sentence.rule)}
+              aria-label={openRuleLabel(sentence.rule as RuleId)}
               onFocus={() => onFocus({ row: row.id, column: 1 })}
               onClick={() => openRule(row.id, sentence.rule as RuleId)}
             >

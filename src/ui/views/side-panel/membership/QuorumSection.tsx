@@ -2,7 +2,7 @@ import type { PendingDecision } from '../../../components/quorum/pending-decisio
 import { QuorumGrid } from '../../../components/quorum/QuorumGrid.tsx';
 import { quorumGridRows } from '../../../components/quorum/rows.ts';
 import { RuleCard } from '../../../components/rules/FiredRuleCards.tsx';
-import { type QuorumRow, quorumRows } from '../../../../narration/index.ts';
+import { pluralize, type QuorumRow, quorumRows } from '../../../../narration/index.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { PanelSection, SelectionTitle } from '../shared/parts.tsx';
 import { sidePanelText } from '../shared/text.ts';

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { Button, moveRovingFocus, ToggleGroup } from '../../../kit/controls/index.ts';
 import { ruleSentence, formatClock, plainText, type RuleRow } from '../../../../narration/index.ts';
@@ -69,7 +70,7 @@ export function RuleFirings({ rule: { id, section, byConstruction }, refusals }:
   return (
     <div className={styles.firings} onKeyDown={walk}>
       <PanelNote size="small">
-        {labels.source(section)}. {byConstruction}
+        {labels.source(section)}. <SubscriptText text={byConstruction} />
       </PanelNote>
       {refusals && <ToggleGroup label={labels.verdicts} choices={VERDICTS} value={verdict} onChange={setVerdict} />}
       <ul ref={list} aria-label={labels.firings} onKeyDown={(event) => moveRovingFocus(event, 'button', 'vertical')}>

@@ -1,5 +1,7 @@
 import { useState } from 'react';
+import { ruleLabel } from '../../../components/rules/rule-label.ts';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { icons } from '../../../kit/controls/index.ts';
 import { LazyMenu } from '../../../kit/controls/lazy-popups.ts';
 import { pluralize, ruleSentence, formatClock, type RuleRow } from '../../../../narration/index.ts';
@@ -42,9 +44,9 @@ interface Props {
   readonly unsafe: readonly MutantId[];
 }
 
-/** A rule: its id, what it asks, how often it held; lit where it acted or refused just now. Opens to its firings. */
+/** A rule's name, id, statement and count, highlighted if it fired in the current event. It expands to list its firings. */
 export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
-  const { id, line, byConstruction } = rule;
+  const { id, name, line, byConstruction } = rule;
   const verdict = fired.some(({ verdict }) => verdict === 'refused')
     ? 'refused'
     : fired.length > 0
@@ -56,9 +58,14 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
   return (
     <li className={styles.rule} data-lit={verdict} data-rule={id} data-off={off.length > 0 || undefined}>
       <LineButton className={styles.line} aria-expanded={open} onClick={() => actions.openRule(open ? '' : id)}>
-        <code>{id}</code>
         <span className={styles.text}>
-          {line}
+          <span className={styles.name}>
+            <b>
+              <SubscriptText text={name} />
+            </b>{' '}
+            <code>{id}</code>
+          </span>{' '}
+          <SubscriptText text={line} />
           {verdict && (
             <span className="visually-hidden">{` (${labels.lit[fired.some(({ off }) => off) ? 'off' : verdict]})`}</span>
           )}
@@ -76,16 +83,18 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
         <LineButton
           key={way}
           className={styles.needed}
-          aria-label={`${labels.needed(short)} ${id}`}
+          aria-label={`${labels.needed(short)} ${ruleLabel(id)}`}
           onClick={() => actions.openModelChecker({ start: { kind: 'rule', rule: way } })}
         >
-          {labels.needed(short)}
+          <SubscriptText text={labels.needed(short)} />
         </LineButton>
       ))}
       {off.map(({ id: way, short, help }) => (
         <p key={way} className={styles.live}>
-          <b>{labels.offLine(short)}</b>
-          {help}
+          <b>
+            <SubscriptText text={labels.offLine(short)} />
+          </b>
+          <SubscriptText text={help} />
         </p>
       ))}
       {row &&
@@ -102,7 +111,7 @@ export function RuleLine({ rule, count, fired, row, open, unsafe }: Props) {
 }
 
 interface SwitchProps {
-  readonly rule: string;
+  readonly rule: RuleRow['id'];
   readonly ways: readonly BrokenRuleText[];
   /** Those of all ways that are off now. */
   readonly unsafe: readonly MutantId[];
@@ -117,7 +126,7 @@ function RuleSwitch({ rule, ways, unsafe }: SwitchProps) {
     <>
       <LineButton
         className={styles.more}
-        aria-label={labels.menu(rule)}
+        aria-label={labels.menu(ruleLabel(rule))}
         aria-haspopup="menu"
         aria-expanded={at !== null}
         onClick={({ currentTarget }) => {
@@ -130,7 +139,7 @@ function RuleSwitch({ rule, ways, unsafe }: SwitchProps) {
       <RejectionMessage text={problem} />
       {at && (
         <LazyMenu
-          label={rule}
+          label={ruleLabel(rule)}
           items={ways.map(({ id, short }) => ({
             id,
             label: isOff(id) ? labels.turnOn(short) : labels.turnOff(short),

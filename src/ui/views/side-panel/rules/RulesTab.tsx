@@ -4,7 +4,7 @@ import { useEventRow } from '../../../hooks/use-event-row.ts';
 import { Button, icons } from '../../../kit/controls/index.ts';
 import { formatClock, rulesByBox, type RuleRow } from '../../../../narration/index.ts';
 import type { MutantId } from '../../../../raft/mutants/index.ts';
-import type { RuleBox } from '../../../../raft/catalog/index.ts';
+
 import type { EventRow } from '../../../../history/describe/types.ts';
 import { actions, useStore, type RuleCount } from '../../../store/index.ts';
 import { TabScrollArea } from '../shared/parts.tsx';
@@ -20,16 +20,6 @@ const labels = {
   all: 'All',
   at: (clock: string) => `At ${clock} s`,
   noneNow: 'No rule fired in this event.',
-  boxes: {
-    State: 'State',
-    RequestVote: 'RequestVote',
-    AppendEntries: 'AppendEntries',
-    'Rules for servers': 'Rules for servers',
-    InstallSnapshot: 'InstallSnapshot',
-    'Staying available': 'Staying available',
-    'Changing the members': 'Changing the members',
-    'Clients and reads': 'Clients and reads',
-  } satisfies Record<RuleBox, string>,
 } as const;
 const BOXES = rulesByBox();
 
@@ -109,16 +99,17 @@ interface BoxesProps {
 export function RuleBoxes({ counts, row, only, open, unsafe }: BoxesProps) {
   const countOf = new Map(counts.map((count) => [count.rule, count]));
   const firedOf = (rule: RuleRow) => row?.fired.filter((fired) => fired.rule === rule.id) ?? [];
-  const boxes = BOXES.map(({ box, rules }) => ({
+  const boxes = BOXES.map(({ box, title, rules }) => ({
     box,
+    title,
     sections: sectionsOf(rules),
     rules: only ? rules.filter((rule) => firedOf(rule).length > 0) : rules,
   })).filter(({ rules }) => rules.length > 0);
   if (boxes.length === 0) return <p className={styles.none}>{labels.noneNow}</p>;
-  return boxes.map(({ box, sections, rules }) => (
+  return boxes.map(({ box, title, sections, rules }) => (
     <section key={box} className={styles.box}>
       <h3>
-        {labels.boxes[box]} <small>{sections}</small>
+        {title} <small>{sections}</small>
       </h3>
       <ul>
         {rules.map((rule) => (

@@ -10,7 +10,6 @@ import {
   formatCount,
   namedViolationSentence,
   plural,
-  ruleText,
   sentenceOf,
   violationHeadline,
 } from '../../../../narration/index.ts';
@@ -76,7 +75,9 @@ export function SafetyTab() {
               <CheckMark holds={times === 0} />
               <div>
                 <b>{label}</b> <span>{times === 0 ? labels.ok : labels.times(times)}</span>
-                <p>{labels.statement(statement, section)}</p>
+                <p>
+                  <SubscriptText text={labels.statement(statement, section)} />
+                </p>
                 {isEarlyCheck(id) && <p>{labels.early}</p>}
               </div>
             </li>
@@ -196,7 +197,10 @@ function RuleOffCard({ id }: { id: MutantId }) {
   return (
     <section>
       <RuleCard rule={rule}>
-        <b>{labels.ruleOff(short)}</b> <SubscriptText text={help} />
+        <b>
+          <SubscriptText text={labels.ruleOff(short)} />
+        </b>{' '}
+        <SubscriptText text={help} />
       </RuleCard>
       <div className={styles.acts}>
         <Button look="primary" onClick={() => (replayed ? actions.showBranch(replayed.id) : actions.replayWith(id))}>

@@ -1,5 +1,7 @@
 import { useId } from 'react';
 import type { OptionDefinition } from '../../../../sim/index.ts';
+import { openRuleLabel } from '../../../components/rules/rule-label.ts';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { actions, useStore } from '../../../store/index.ts';
 import { useCommand } from './CommandButtons.tsx';
 import { RejectionMessage } from './parts.tsx';
@@ -8,7 +10,6 @@ import styles from './OptionSwitches.module.css';
 const labels = {
   on: 'On',
   off: 'Off',
-  openRule: (rule: string) => `Open ${rule} in Rules`,
 } as const;
 
 /** Options, each with its rule and its switch. */
@@ -43,10 +44,12 @@ function Switch({ label, rule, help, on, onChange }: SwitchProps) {
     <li>
       <div>
         <label htmlFor={id}>{label}</label>
-        <button type="button" title={labels.openRule(rule)} onClick={() => actions.openRule(rule)}>
+        <button type="button" title={openRuleLabel(rule)} onClick={() => actions.openRule(rule)}>
           {rule}
         </button>
-        <p id={`${id}-help`}>{help}</p>
+        <p id={`${id}-help`}>
+          <SubscriptText text={help} />
+        </p>
       </div>
       <span aria-hidden="true">{on ? labels.on : labels.off}</span>
       <input

@@ -1,5 +1,6 @@
 /** What the tabs of the side panel are made of. */
 import type { ComponentProps, ReactNode } from 'react';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { cx } from '../../../kit/controls/index.ts';
 import type { SentenceMark } from '../../../../narration/index.ts';
 import type { Selection } from '../../../store/index.ts';
@@ -11,13 +12,16 @@ export const TabScrollArea = ({ className, ...props }: ComponentProps<'div'>) =>
   <div className={cx(styles.scroll, className)} {...props} />
 );
 
+const withSubscripts = (node: ReactNode): ReactNode =>
+  typeof node === 'string' ? <SubscriptText text={node} /> : node;
+
 /** A titled part of a panel. */
 export function PanelSection({ title, note, children }: { title: string; note?: string; children: ReactNode }) {
   return (
     <section className={styles.section}>
       <h3>
         {title}
-        {note && <span className={styles.note}>{note}</span>}
+        {note && <span className={styles.note}>{withSubscripts(note)}</span>}
       </h3>
       {children}
     </section>
@@ -37,7 +41,7 @@ export const FieldRow = ({ name, children, changed = false }: FieldProps) => (
   <div className={styles.field} data-changed={changed || undefined}>
     <dt>{name}</dt>
     <dd>
-      {children}
+      {withSubscripts(children)}
       {changed && <span className={styles.changed}>{sidePanelText.changed}</span>}
     </dd>
   </div>
@@ -49,7 +53,7 @@ export function SelectionTitle({ glyph, title, lead }: { glyph?: ReactNode; titl
     <header className={styles.title}>
       {glyph}
       <div>
-        <h2>{title}</h2>
+        <h2>{withSubscripts(title)}</h2>
         {lead && <PanelNote size="lead">{lead}</PanelNote>}
       </div>
     </header>
@@ -60,7 +64,7 @@ export function SelectionTitle({ glyph, title, lead }: { glyph?: ReactNode; titl
 export const RejectionMessage = ({ text }: { text: string }) =>
   text && (
     <p role="alert" className={styles.problem}>
-      {text}
+      <SubscriptText text={text} />
     </p>
   );
 
@@ -89,7 +93,11 @@ interface QuietProps extends ComponentProps<'p'> {
 }
 
 /** A sentence that explains or says that there is nothing. */
-export const PanelNote = ({ size, ...props }: QuietProps) => <p className={styles.quiet} data-size={size} {...props} />;
+export const PanelNote = ({ size, children, ...props }: QuietProps) => (
+  <p className={styles.quiet} data-size={size} {...props}>
+    {withSubscripts(children)}
+  </p>
+);
 
 interface TableProps extends ComponentProps<'table'> {
   readonly head: readonly ReactNode[];

@@ -189,7 +189,7 @@ export function LeaderHint({ leader, arrangement }: { readonly leader: number; r
         fontSize={HINT_SIZE}
         textAnchor={slot.anchor}
       >
-        <SubscriptText text={text!} inSvg />
+        {text}
       </text>
     </g>
   );
