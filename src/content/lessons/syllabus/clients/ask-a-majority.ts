@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const askAMajority: Lesson = {
   id: 'ask-a-majority',
   part: 'clients',
-  title: 'Ask a majority first',
-  goal: 'Say how the log and ReadIndex each prevent a stale read, and what they cost.',
-  misconception: 'a safe read has to go through the log.',
+  title: 'ReadIndex and reads through the log',
+  goal: 'Explain how reading through the log and ReadIndex each prevent stale reads, and compare their costs.',
+  misconception: 'a linearizable read has to go through the log.',
   minutes: 7,
   sections: ['§8', 'diss. §6.4'],
   teacher:
-    'Begin a table on the board: way of reading, messages, disk writes, what it relies on. The lessons on followers and leases add rows. ' +
-    'Ask what C1 would prefer: an old answer or none. 7 minutes. Next: Why a new leader waits.',
+    'Start a table on the board with four columns: read mode, messages, disk writes and assumptions. The ' +
+    'lessons on follower reads and leases add more rows. Ask whether C1 would rather get a stale value or no ' +
+    'response at all. Allow 7 minutes. Next: ReadIndex on a new leader.',
   runs: {
     log: { scenario: 'read-through-log' },
     readIndex: { scenario: 'read-index' },
@@ -22,41 +23,48 @@ export const askAMajority: Lesson = {
       run: 'log',
       at: 'x-is-2',
       jump: true,
-      text: 'Again S1 is cut off with S2, and x=2 is done at S3. A first cure: a read becomes an entry, like a write. It is answered when that entry is applied.',
+      text:
+        'S1 and S2 are again partitioned from the other servers, and the write x=2 has completed on the new ' +
+        'leader, S3. The simplest way to prevent stale reads is to send each read through the log. The leader ' +
+        'appends the read as an entry, just like a write, and responds when it applies that entry.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 3 },
       ],
       question: {
-        text: 'C1 will ask S1 for x, and C2 will ask S3. Click each leader that answers while the network is split.',
+        text: 'C1 will read x from S1, and C2 will read x from S3. Click each leader that responds while the network is partitioned.',
         prompt: {
           kind: 'server',
           right: [3],
           wrong: [
             {
               answer: [1, 3],
-              misconception: 'A read changes nothing, so it needs no majority.',
-              because: 'As an entry it must be committed. S1 brings it to two of five servers.',
+              misconception: 'A read changes nothing, so it does not need a majority.',
+              because:
+                'A read that goes through the log must be committed like any other entry. S1 can replicate the entry to ' +
+                'just two of the five servers, counting itself.',
             },
           ],
           otherwise: {
-            misconception: 'Any server that has the value can answer.',
+            misconception: 'Any server that has the value can respond.',
             because:
-              'The answer comes from a leader that commits the entry. S3 has a majority for that, and S1 has none.',
+              'A leader responds after the read’s entry is committed. S3 can reach the majority that this requires, ' +
+              'but S1 is on the minority side.',
           },
         },
-        hint: 'Who can commit an entry?',
+        hint: 'Which leader can replicate an entry to a majority?',
         until: 'served',
         observation: {
-          text: 'What became of C1’s read?',
+          text: 'What happened to C1’s read?',
           answers: [
             { text: 'It returned 1.' },
-            { text: 'It is in two logs, and C1 waits.', right: true },
-            { text: 'S1 refused it.' },
+            { text: 'It is in two logs, and C1 is still waiting.', right: true },
+            { text: 'S1 rejected it.' },
           ],
         },
         because:
-          'S3’s read entry is committed, and S3 answers 2. S1 gives no answer, and so no wrong one. But each read costs an entry on disk.',
+          'The entry for C2’s read is committed, so S3 returns 2. S1 does not respond at all, so it does not ' +
+          'return a stale value. The drawback is that every read adds a log entry that must be written to disk.',
       },
     },
     {
@@ -64,43 +72,49 @@ export const askAMajority: Lesson = {
       run: 'readIndex',
       at: 'noted',
       jump: true,
-      text: 'A cheaper cure is ReadIndex. C1’s read has just reached S1. S1 notes its commitIndex as the readIndex (RI-2), and sends heartbeats. If a majority accepts them, S1 had no successor when the read came (RI-3).',
+      text:
+        'ReadIndex is a cheaper way to serve linearizable reads (dissertation §6.4). C1’s read has just reached ' +
+        'S1, which records its current commitIndex as the readIndex (RI-2) and sends a round of heartbeats. If a ' +
+        'majority acknowledges those heartbeats, S1 knows that no newer leader existed when the read arrived ' +
+        '(RI-3).',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
-        text: 'What does C1 get while the network is split?',
+        text: 'What does C1 receive while the network is partitioned?',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'The old value, once S2 has answered',
-              misconception: 'One witness is enough.',
-              because: 'The other three have elected S3 without S2. It takes a majority to rule that out.',
+              text: 'The old value, after S2 replies',
+              misconception: 'One follower’s acknowledgment is enough to confirm the leader.',
+              because:
+                'The other three servers elected S3 without S2’s vote. S1 needs acknowledgments from a majority to rule out such an election.',
             },
             {
-              text: 'A hint that S3 leads',
-              misconception: 'The others will refuse the heartbeats, and so warn S1.',
-              because: 'The heartbeats are lost at the cut. S1 hears no refusal.',
+              text: 'A redirect to S3',
+              misconception: 'The other servers will reject the heartbeats, which tells S1 about the new term.',
+              because: 'The partition drops the heartbeats to S3, S4 and S5, so S1 receives no rejection.',
             },
-            { text: 'No answer', right: true },
+            { text: 'No response', right: true },
           ],
         },
-        hint: 'Whom does S1 reach?',
+        hint: 'Which servers can S1 reach?',
         until: 'waits',
         observation: {
-          text: 'Who has answered S1?',
-          answers: [{ text: 'Nobody.' }, { text: 'S2 alone.', right: true }, { text: 'All four.' }],
+          text: 'Which followers replied to S1’s heartbeats?',
+          answers: [{ text: 'None of them.' }, { text: 'Just S2.', right: true }, { text: 'All four.' }],
         },
         because:
-          'S1 and S2 are two of five, so the read waits. Any third server would be one of S3’s voters, and would refuse.',
+          '{S1, S2} is not a majority of the five servers, so the read has to wait. The other three servers are ' +
+          'already in term 2 and would reject S1’s heartbeats.',
       },
     },
     {
       id: 'cost',
       shows: 'logs',
-      text: 'Now C2 asks S3, whose log has four entries.',
+      text: 'C2 now reads x from S3, whose log has four entries.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
-        text: 'Write S3’s log as it will be when C2 has its answer.',
+        text: 'What will S3’s log be when C2 receives its response? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 3,
@@ -108,42 +122,56 @@ export const askAMajority: Lesson = {
           wrong: [
             {
               answer: '1 1 2 2 2',
-              misconception: 'A safe read needs an entry.',
-              because: 'The entry served to prove that the leader still leads. Heartbeats prove that too.',
+              misconception: 'A linearizable read needs a log entry.',
+              because:
+                'The purpose of a log entry for a read is to prove that the leader has not been replaced. A round of ' +
+                'heartbeats proves the same thing.',
             },
           ],
-          otherwise: { misconception: 'A read changes the log.', because: 'ReadIndex adds no entry and removes none.' },
+          otherwise: {
+            misconception: 'A read changes the log.',
+            because: 'ReadIndex does not add or remove any log entries.',
+          },
         },
-        hint: 'What does a heartbeat carry?',
+        hint: 'Does a heartbeat carry any entries?',
         until: 'served',
         observation: {
-          text: 'What did S3 wait for?',
+          text: 'What did S3 wait for before it responded?',
           answers: [
-            { text: 'Answers from S4 and S5.', right: true },
-            { text: 'An answer from S1.' },
+            { text: 'Replies from S4 and S5.', right: true },
+            { text: 'A reply from S1.' },
             { text: 'Nothing.' },
           ],
         },
-        because: 'One round of heartbeats, and no entry. S3 has applied up to its readIndex (RI-4), so it answers 2.',
+        because:
+          'ReadIndex costs one round of heartbeats and adds no log entry. S3 has already applied every entry up to ' +
+          'the readIndex (RI-4), so it returns 2 as soon as a majority replies.',
       },
     },
     {
       id: 'healed',
       at: 'fresh',
       shows: 'timeline',
-      text: 'The network heals. S1 steps down and sends C1 to S3, where it gets 2. C1 has waited long, but the history is linearizable.',
+      text:
+        'The partition heals. S1 steps down and redirects C1 to S3, which returns 2. C1 had to wait a long time, ' +
+        'but the history is linearizable.',
     },
     {
       id: 'without',
       run: 'unconfirmed',
       at: 'stale',
       jump: true,
-      text: 'The same with RI-3 off: S1 skips the heartbeats, and the stale read is back. Nothing in S1’s own state shows that it has been replaced.',
+      text:
+        'This run turns off the heartbeat round in ReadIndex (RI-3), and S1 returns a stale value again. Nothing ' +
+        'in S1’s own state shows that S1 has been replaced as leader.',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'summary',
-      text: 'Both cures hear from a majority after the read has come. Answers to earlier heartbeats would not do: an election may have followed them. Neither cure relies on a clock.',
+      text:
+        'Both read modes make the leader hear from a majority after the read arrives (§8). Replies to earlier ' +
+        'heartbeats are not enough, because a new leader may have been elected since then. Neither read mode ' +
+        'depends on clocks.',
     },
   ],
   quiz: ['q36'],

@@ -3,14 +3,16 @@ import type { Lesson } from '../../types.ts';
 export const leases: Lesson = {
   id: 'leases',
   part: 'clients',
-  title: 'Leases and clocks',
-  goal: 'Name what a lease read relies on, and say what happens when that fails.',
-  misconception: 'a wrong clock can slow Raft down, but not make it give a wrong answer.',
+  title: 'Leader leases and clock drift',
+  goal: 'List the assumptions behind lease reads, and explain what happens when each assumption fails.',
+  misconception: 'an inaccurate clock affects Raft’s performance, but not its correctness.',
   minutes: 8,
   sections: ['§8', 'diss. §6.4.1'],
   teacher:
-    'Draw one heartbeat with two bars: the lease from its sending, the voter’s loyalty from its arrival. Each failure stretches the first or shortens the second. ' +
-    'Loyal voters come from A leader that hears nobody. 8 minutes. This is the last lesson of the part.',
+    'Draw one heartbeat with two intervals: the lease, which starts when the leader sends the heartbeat, and ' +
+    'the follower’s stickiness period, which starts when the heartbeat arrives. Each failure in this lesson ' +
+    'either lengthens the lease or shortens the stickiness period. Leader stickiness is introduced in the ' +
+    'lesson “A leader that hears nobody”. Allow 8 minutes. This is the last lesson on client interaction.',
   runs: {
     good: { scenario: 'lease-read' },
     slow: { scenario: 'lease-slow-clock' },
@@ -26,77 +28,91 @@ export const leases: Lesson = {
       run: 'good',
       at: 'parted',
       jump: true,
-      text: 'A loyal voter ignores candidates for 150 ms after a heartbeat. So a heartbeat that a majority answers gives the leader a lease: 136 ms from its sending, to allow for drift (LL-1). S1 has renewed its lease, and is cut off just now.',
+      text:
+        'With leader stickiness, a follower ignores RequestVote for 150 ms after each heartbeat. Once a majority ' +
+        'acknowledges a heartbeat, the leader therefore holds a lease: a period in which it expects no other ' +
+        'leader to be elected (dissertation §6.4.1). To allow for clock drift, the lease lasts 136 ms from when ' +
+        'the heartbeat was sent (LL-1). S1 has just renewed its lease, and a partition now separates it from the ' +
+        'majority.',
       question: {
-        text: 'C1 asks S1 for x at once. What happens?',
+        text: 'C1 immediately reads x from S1. What happens?',
         prompt: {
           kind: 'choice',
           answers: [
-            { text: 'S1 answers, and that is safe', right: true },
+            { text: 'S1 responds, and the read is safe', right: true },
             {
-              text: 'S1 answers, and risks a stale value',
-              misconception: 'A leader that is cut off may be replaced at any moment.',
+              text: 'S1 responds, but the value may be stale',
+              misconception: 'A partitioned leader can be replaced at any time.',
               because:
-                'A successor needs a vote from the majority that has answered S1. With right clocks, their loyalty outlasts the lease.',
+                'A new leader needs at least one vote from the majority that acknowledged S1’s heartbeat. If the clocks ' +
+                'are accurate, those servers ignore RequestVote until after S1’s lease expires.',
             },
             {
-              text: 'C1 has to wait',
-              misconception: 'Every safe read needs its own round of heartbeats.',
-              because: 'Within its lease S1 asks nobody (LL-3).',
+              text: 'S1 makes C1 wait',
+              misconception: 'Every linearizable read needs its own round of heartbeats.',
+              because: 'While its lease is valid, S1 serves reads without contacting any other server (LL-3).',
             },
           ],
         },
-        hint: 'How soon can the others elect a leader?',
+        hint: 'How soon can the other servers elect a new leader?',
         until: 'leased',
         observation: {
-          text: 'Who led on the other side when S1 answered?',
-          answers: [{ text: 'S3.' }, { text: 'Nobody.', right: true }],
+          text: 'Which server was the leader on the majority side when S1 responded?',
+          answers: [{ text: 'S3.' }, { text: 'No server.', right: true }],
         },
         because:
-          'While the lease holds, nobody else is elected. So S1 answers from its store, and saves the round of heartbeats.',
+          'No other leader is elected while S1’s lease is valid. S1 can therefore serve the read from its state ' +
+          'machine without a round of heartbeats. This is called a lease read.',
       },
     },
     {
       id: 'over',
       at: 'expired',
-      text: 'Later S3 leads, x=2 is done, and C1 asks S1 again. By now the lease is over. S1 falls back on ReadIndex, and gives no stale answer.',
+      text:
+        'Later, S3 becomes the leader, the write x=2 completes, and C1 reads from S1 again. S1’s lease has ' +
+        'expired, so S1 falls back to ReadIndex and does not return a stale value.',
     },
     {
       id: 'slow',
       run: 'slow',
       at: 'x-is-2',
       jump: true,
-      text: 'The same, but since the cut S1’s clock runs at a quarter of the right speed. About 240 ms have passed, and x=2 is done at S3.',
+      text:
+        'This run has the same partition, but S1’s clock has been running at a quarter of normal speed since the ' +
+        'partition began. About 240 ms have passed, and the write x=2 has completed on S3.',
       question: {
-        text: 'Click every server that now believes it holds a lease.',
+        text: 'Click every server that now believes that it holds a lease.',
         prompt: {
           kind: 'server',
           right: [1, 3],
           wrong: [
             {
               answer: 3,
-              misconception: 'A lease ends at the same moment for everybody.',
-              because: 'S1 has no clock but its own. On that one about 60 ms have passed.',
+              misconception: 'A lease expires at the same instant from every server’s point of view.',
+              because: 'S1 measures its lease with its own clock, which shows that about 60 ms have passed.',
             },
             {
               answer: 1,
-              misconception: 'A new leader waits until the old one gives up its lease.',
-              because: 'S3 knows nothing of S1’s clock. A majority has answered it, so it has a lease.',
+              misconception: 'A new leader waits until the old leader gives up its lease.',
+              because:
+                'S3 knows nothing about S1’s clock. A majority has acknowledged S3’s AppendEntries RPCs, so S3 holds a lease too.',
             },
           ],
           otherwise: {
-            misconception: 'Followers hold leases too.',
-            because: 'A lease belongs to a leader. S1 and S3 each count theirs on their own clock.',
+            misconception: 'Followers also hold leases.',
+            because:
+              'Leases are held by leaders. S1 and S3 both consider themselves the leader, and each measures its lease with its own clock.',
           },
         },
-        hint: 'How much time has passed for S1?',
+        hint: 'How much time has passed according to S1’s clock?',
         until: 'stale',
         observation: {
-          text: 'C1 has asked S1. What did it get?',
-          answers: [{ text: '1.', right: true }, { text: '2.' }, { text: 'No answer.' }],
+          text: 'C1 read x from S1. What did the read return?',
+          answers: [{ text: '1.', right: true }, { text: '2.' }, { text: 'Nothing yet.' }],
         },
         because:
-          'Two leases overlap, and C1 reads a stale 1 at S1. No rule is broken, but the assumption about clocks is.',
+          'The leases of S1 and S3 overlap, so C1 reads the stale value 1 from S1. Every server followed the ' +
+          'protocol, but the assumption that clock drift is bounded did not hold.',
       },
     },
     {
@@ -104,77 +120,97 @@ export const leases: Lesson = {
       run: 'fast',
       at: 'stale',
       jump: true,
-      text: 'Here S1’s clock is right, but those of its voters run four times too fast. Their loyalty ends early, they elect a leader within S1’s lease, and C1 reads a stale 1 again.',
+      text:
+        'In this run, S1’s clock is accurate, but the followers’ clocks run at four times normal speed. Leader ' +
+        'stickiness ends too early, so the followers elect a new leader during S1’s lease, and C1 again reads ' +
+        'the stale value 1.',
     },
     {
       id: 'paused',
       run: 'paused',
       at: 'stale',
       jump: true,
-      text: 'A clock that stops does the same harm. Here S1 was paused with its clock, like a suspended virtual machine. It woke up, trusted its lease, and answered 1.',
+      text:
+        'A clock that stops causes the same problem. In this run, S1 was paused together with its clock, like a ' +
+        'suspended virtual machine. When S1 resumed, its lease still appeared valid, so it returned the stale ' +
+        'value 1.',
     },
     {
       id: 'stalled',
       run: 'stalled',
       at: 'expired',
       jump: true,
-      text: 'Here S1 stood still for as long, but its clock ran on, as in a garbage collection. It sees that the lease is over, and C1 waits.',
+      text:
+        'In this run, S1 stalled for the same length of time, but its clock kept running, as it would during a ' +
+        'garbage collection pause. S1 sees that its lease has expired, so it makes C1 wait.',
     },
     {
       id: 'disloyal',
       run: 'disloyal',
       at: 'campaigns',
       jump: true,
-      text: 'Now all clocks are right, but voters are not loyal, and S1 uses a lease all the same. S2 has just renewed it. S3 is cut off from S1, and starts an election.',
+      text:
+        'In this run, every clock is accurate, but S1 uses a lease even though leader stickiness is turned off. ' +
+        'S2’s reply has just renewed the lease. S3 has lost its link to S1 and starts an election.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        text: 'Click every server that will be a leader when S3 has S2’s answer.',
+        text: 'Click every server that will be a leader after S3 receives S2’s reply.',
         prompt: {
           kind: 'server',
           right: [1, 3],
           wrong: [
             {
               answer: 1,
-              misconception: 'A follower that has just heard its leader votes for nobody else.',
+              misconception: 'A follower that has just heard from the leader does not vote for another server.',
               because:
-                'That is leader stickiness. The paper adds it in §6, but it is not in Figure 2, and it is off here. S2 sees a higher term and an up-to-date log.',
+                'That behavior is leader stickiness, which the paper adds in §6. It is not part of the basic algorithm ' +
+                'in Figure 2, and it is turned off here. S2 sees a higher term and an up-to-date log, so it grants its ' +
+                'vote.',
             },
             {
               answer: 3,
-              misconception: 'The old leader steps down when a new one is elected.',
-              because: 'Nobody has told S1 yet.',
+              misconception: 'The old leader steps down as soon as a new leader is elected.',
+              because: 'No message from term 2 has reached S1 yet, so S1 still considers itself the leader.',
             },
           ],
           otherwise: {
-            misconception: 'A server can lead without having asked for votes.',
-            because: 'S2 is no candidate. It votes for S3, and S1 does not hear of it yet.',
+            misconception: 'A server can become leader without requesting votes.',
+            because: 'S2 is not a candidate. It votes for S3, and S1 has not learned about the election yet.',
           },
         },
-        hint: 'Does Figure 2 give S2 a reason to refuse?',
+        hint: 'Do the rules in Figure 2 of the paper give S2 any reason to deny its vote?',
         until: 's3-leads',
         observation: {
           text: 'What did S2 do?',
           answers: [{ text: 'It voted for S3.', right: true }, { text: 'It ignored S3.' }],
         },
-        because: 'S3 is elected within S1’s lease. A lease is worth nothing without the voters’ promise (LL-2).',
+        because:
+          'S3 is elected while S1’s lease is still valid. A lease is unsafe without leader stickiness, because ' +
+          'nothing stops the followers from voting for a new leader (LL-2).',
       },
     },
     {
       id: 'no-drift',
       at: 'stale',
-      text: 'C2 writes x=2 at S3, and then C1 reads 1 at S1: a stale read without any drift.',
+      text: 'C2 writes x=2 through S3, and C1 then reads the value 1 from S1. This stale read occurred without any clock drift.',
     },
     {
       id: 'restarted',
       run: 'restarted',
       at: 'stale',
       jump: true,
-      text: 'A loyal voter forgets its promise when it restarts. Here S2 has restarted and voted at once, with the same result. So LL-2 makes it wait for 150 ms first.',
+      text:
+        'A follower that restarts forgets when it last heard from the leader. In this run, S2 restarted and ' +
+        'immediately voted for S3, which caused another stale read. To keep leases safe, a restarted server must ' +
+        'wait 150 ms before it votes (LL-2).',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {
       id: 'summary',
-      text: 'A lease saves a round of heartbeats for each read. It relies on clocks that keep pace, and on voters that stay loyal, across restarts too. They do vote for a successor that the leader names, so it gives up its lease before it hands over (LT-5). ReadIndex relies on none of this.',
+      text:
+        'A lease saves a round of heartbeats on every read, but it depends on bounded clock drift and on leader ' +
+        'stickiness, even across restarts. A leadership transfer bypasses stickiness, so the leader must give up ' +
+        'its lease before it sends TimeoutNow (LT-5). ReadIndex depends on none of these assumptions.',
     },
   ],
   quiz: ['q16', 'q40'],

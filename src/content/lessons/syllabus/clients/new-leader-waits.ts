@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const newLeaderWaits: Lesson = {
   id: 'new-leader-waits',
   part: 'clients',
-  title: 'Why a new leader waits',
-  goal: 'Say why a leader with every committed entry may still not serve a read.',
-  misconception: 'a new leader can serve reads at once, since it has every committed entry.',
+  title: 'ReadIndex on a new leader',
+  goal: 'Explain why having every committed entry is not enough for a new leader to serve reads.',
+  misconception: 'a new leader can serve reads immediately, because it has every committed entry.',
   minutes: 5,
   sections: ['§8', 'diss. §6.4'],
   teacher:
-    'Keep two things apart: to hold a committed entry, and to know that it is committed. Recall Figure 8 for why S2 may not count copies of x=2. ' +
-    '5 minutes. Next: Reading at followers.',
+    'Help the class distinguish between storing a committed entry and knowing that the entry is committed. ' +
+    'Refer back to Figure 8 to explain why S2 must not count the replicas of x=2. Allow 5 minutes. Next: ' +
+    'Follower reads and monotonic reads.',
   runs: { early: { scenario: 'new-leader-reads-early' }, waits: { scenario: 'new-leader-waits' } },
   steps: [
     {
@@ -19,32 +20,41 @@ export const newLeaderWaits: Lesson = {
       at: 'x-is-2',
       jump: true,
       shows: 'logs',
-      text: 'S1 does not reach S3. x=2 is committed on S1 and S2, and S1 has told C2 that it is done. Then S1 crashed, before its next heartbeat.',
+      text:
+        'The link between S1 and S3 is down. The write x=2 is committed on S1 and S2, and S1 has reported ' +
+        'success to client C2. S1 then crashed before it could send its next heartbeat.',
       highlight: [{ kind: 'entry', server: 2, index: 3 }],
     },
     {
       id: 'elected',
       at: 's2-leads',
-      text: 'S2 leads term 2, and holds every committed entry, up to x=2 in entry 3. In this run it begins ReadIndex as soon as a read comes: the rule RI-1 is off.',
+      text:
+        'S2 is the leader of term 2 and has every committed entry, including x=2 in entry 3. With ReadIndex, a ' +
+        'new leader normally delays reads until an entry from its own term is committed (§8, RI-1). That rule is ' +
+        'turned off in this run, so S2 chooses a readIndex as soon as a read arrives.',
       highlight: [{ kind: 'server', server: 2 }],
       claims: ['later-leaders-hold-it'],
       question: {
-        text: 'C1 asks S2 for x right now. Click the entry of S2 that becomes the readIndex.',
+        text: 'C1 now reads x from S2. Click the entry in S2’s log whose index becomes the readIndex.',
         prompt: {
           kind: 'entry',
           right: [{ server: 2, index: 2 }],
           otherwise: {
             misconception: 'A new leader knows how much of its log is committed.',
-            because: 'It knows what the old leader has told it. S1 crashed before it told S2 about entry 3.',
+            because:
+              'A new leader starts with the commitIndex that it learned as a follower. S1 crashed before it could tell ' +
+              'S2 that entry 3 is committed.',
           },
         },
-        hint: 'The readIndex is S2’s commitIndex.',
+        hint: 'The readIndex is S2’s current commitIndex.',
         until: 'stale',
         observation: {
-          text: 'What did C1 get?',
-          answers: [{ text: '1.', right: true }, { text: '2.' }, { text: 'No answer.' }],
+          text: 'What did C1’s read return?',
+          answers: [{ text: '1.', right: true }, { text: '2.' }, { text: 'Nothing yet.' }],
         },
-        because: 'S2’s commitIndex was still 2. S3 confirmed it as leader, and it answered 1, long after x=2 was done.',
+        because:
+          'S2’s commitIndex was still 2, so the readIndex did not cover x=2. As soon as S3 confirmed that S2 is ' +
+          'the leader, S2 returned the stale value 1, long after the write x=2 had completed.',
       },
     },
     {
@@ -52,35 +62,46 @@ export const newLeaderWaits: Lesson = {
       run: 'waits',
       at: 'held',
       jump: true,
-      text: 'The same with RI-1 on. The read has reached S2, and S2 holds it back.',
+      text: 'This is the same run with the rule for new leaders (RI-1) turned on. C1’s read has reached S2, and S2 is delaying it.',
       highlight: [{ kind: 'server', server: 2 }],
       claims: ['commits-older-entries-with-its-own'],
       question: {
-        text: 'Click the last entry of S2 that must be on a majority before the read goes on.',
+        text: 'Click the last entry in S2’s log that a majority must store before the read can proceed.',
         prompt: {
           kind: 'entry',
           right: [{ server: 2, index: 4 }],
           otherwise: {
-            misconception: 'Copies of an older entry tell a new leader that it is committed.',
+            misconception:
+              'A new leader can tell that an entry from an earlier term is committed by counting its replicas.',
             because:
-              'A leader counts copies for entries of its own term. commitIndex then moves past the older entries too.',
+              'A leader counts replicas for entries from its current term. When such an entry is committed, ' +
+              'commitIndex moves past the earlier entries too.',
           },
         },
-        hint: 'For which entries may a leader count copies?',
+        hint: 'For which entries does the commit rule let a leader count replicas?',
         until: 'commits',
         observation: {
-          text: 'How did S2’s commitIndex move?',
-          answers: [{ text: 'From 2 to 3.' }, { text: 'From 2 to 4.', right: true }, { text: 'Not at all.' }],
+          text: 'How did S2’s commitIndex change?',
+          answers: [
+            { text: 'It went from 2 to 3.' },
+            { text: 'It went from 2 to 4.', right: true },
+            { text: 'It did not change.' },
+          ],
         },
         because:
-          'Entry 4 is S2’s no-op. Once that is committed, S2’s commitIndex covers all that earlier leaders have committed.',
+          'Entry 4 is the no-op entry that S2 appended at the start of its term. Once the no-op entry is ' +
+          'committed, S2’s commitIndex covers every entry that was committed in earlier terms.',
       },
     },
     {
       id: 'summary',
       at: 'fresh',
       shows: 'timeline',
-      text: 'C1 gets 2. ReadIndex waits for three things: a commit in the leader’s term (RI-1), a majority (RI-3), the store (RI-4). The no-op brings that commit even if nobody writes.',
+      text:
+        'C1’s read returns 2. With ReadIndex, a leader waits for three things (dissertation §6.4): an entry from ' +
+        'its own term must be committed (RI-1), a majority must acknowledge its heartbeats (RI-3), and ' +
+        'lastApplied must reach the readIndex (RI-4). The no-op entry satisfies the first condition even if no ' +
+        'client writes anything.',
     },
   ],
   quiz: ['q15'],

@@ -3,14 +3,14 @@ import type { Lesson } from '../../types.ts';
 export const readingAtFollowers: Lesson = {
   id: 'reading-at-followers',
   part: 'clients',
-  title: 'Reading at followers',
-  goal: 'Tell monotonic reads from linearizable ones, and say what a follower needs for each.',
-  misconception: 'all servers hold the same data, so any of them can answer.',
+  title: 'Follower reads and monotonic reads',
+  goal: 'Distinguish monotonic reads from linearizable reads, and explain what a follower needs in order to serve each kind.',
+  misconception: 'all servers store the same data, so any server can serve a read.',
   minutes: 7,
   sections: ['§8', 'diss. §6.4', 'diss. §6.4.1'],
   teacher:
-    'Ask for uses where an old value will do, such as a count of likes, and where it will not, such as a lock. ' +
-    '7 minutes. Next: May I send it again?',
+    'Ask for examples in which a stale value is acceptable, such as a count of likes, and examples in which ' +
+    'it is not, such as a lock. Allow 7 minutes. Next: Retries and client sessions.',
   runs: {
     any: { scenario: 'reads-go-back' },
     monotonic: { scenario: 'monotonic-reads' },
@@ -23,34 +23,41 @@ export const readingAtFollowers: Lesson = {
       at: 'reads-2',
       jump: true,
       shows: 'logs',
-      text: 'To spread the load, let any server answer from its store. Nothing has failed here, though the link to S3 is slow. x=2 is done, and C1 has just read 2 at S1.',
+      text:
+        'To spread the load, this run lets any server serve reads from its own state machine. No server has ' +
+        'failed, but the link from S1 to S3 is slow. The write x=2 has completed, and C1 has just read the value ' +
+        '2 from S1.',
       highlight: [{ kind: 'server', server: 1 }],
       claims: ['followers-learn-of-commits'],
       question: {
-        text: 'Click every server that would answer 1 at this moment.',
+        text: 'Click every server that would return 1 for a read of x right now.',
         prompt: {
           kind: 'server',
           right: [2, 3],
           wrong: [
             {
               answer: 3,
-              misconception: 'A follower applies an entry as soon as it has it.',
-              because: 'S2 had stored x=2, but had not yet heard that it is committed.',
+              misconception: 'A follower applies an entry as soon as it stores the entry.',
+              because: 'S2 had stored x=2, but it had not yet learned that the entry is committed.',
               proof: 'reads-2',
             },
           ],
           otherwise: {
-            misconception: 'When a write is done, it is in every store.',
-            because: 'S1 had applied x=2. The followers learn of the commit with a later AppendEntries.',
+            misconception: 'When a write completes, every server has already applied it.',
+            because:
+              'S1 had applied x=2, but the followers had not. A follower learns that an entry is committed from ' +
+              'leaderCommit in a later AppendEntries RPC.',
           },
         },
-        hint: 'Who knows that x=2 is committed?',
+        hint: 'Which servers know that x=2 is committed?',
         until: 'stale',
         observation: {
-          text: 'C1 has asked S3 next. What has it read, in order?',
-          answers: [{ text: '1, then 2.' }, { text: '2, then 1.', right: true }, { text: '2 both times.' }],
+          text: 'C1 sent its next read to S3. Which values did its two reads return?',
+          answers: [{ text: 'First 1, then 2.' }, { text: 'First 2, then 1.', right: true }, { text: '2 both times.' }],
         },
-        because: 'Both followers were behind. C1 asked S3 next and got 1 after 2: for C1, time ran backwards.',
+        because:
+          'Neither follower had applied x=2 yet. C1 read 2 from S1 and then read 1 from S3, so its second read ' +
+          'returned an older value than its first.',
       },
     },
     {
@@ -59,34 +66,39 @@ export const readingAtFollowers: Lesson = {
       at: 'reads-2',
       jump: true,
       shows: 'timeline',
-      text: 'Now each answer names the index that it comes from. A client sends along the highest it has seen, and a server that is behind it waits (RI-6). C1 has seen index 3. C3 is new.',
+      text:
+        'Monotonic reads guarantee that a client does not read older state than it has already seen ' +
+        '(dissertation §6.4.1). Each response includes the server’s last applied index, and each request ' +
+        'includes the highest index that the client has seen. A server that is behind that index delays the read ' +
+        '(RI-6). C1 has seen index 3, and C3 is a new client.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
-        text: 'C1 and C3 both ask S3. What do they get?',
+        text: 'C1 and C3 both read x from S3. Which values do they get?',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'C1 gets 1, and C3 gets 1',
-              misconception: 'A server answers with whatever it has.',
-              because: 'C1 names index 3, so S3 waits until it has applied that entry.',
+              misconception: 'A server responds immediately with the value that it has.',
+              because: 'C1’s request includes index 3, so S3 delays the read until it has applied entry 3.',
             },
             { text: 'C1 gets 2, and C3 gets 1', right: true },
             {
               text: 'C1 gets 2, and C3 gets 2',
               misconception: 'Monotonic reads are linearizable.',
-              because: 'C3 has seen nothing, so any state is new enough for it.',
+              because: 'C3 has not seen any index yet, so S3 serves its read immediately and returns the old value.',
             },
           ],
         },
-        hint: 'Which index does C3 name?',
+        hint: 'Which index does C3 include in its request?',
         until: 'fresh',
         observation: {
-          text: 'Who had to wait for S3 to catch up?',
-          answers: [{ text: 'C1.', right: true }, { text: 'C3.' }, { text: 'Both.' }],
+          text: 'Which client had to wait for S3 to catch up?',
+          answers: [{ text: 'C1.', right: true }, { text: 'C3.' }, { text: 'Both clients.' }],
         },
         because:
-          'No client goes back in time: the reads are monotonic. But C3’s read is stale, so the history is not linearizable.',
+          'Neither client reads an older value than it has already seen, so the reads are monotonic. However, C3’s ' +
+          'read is stale, so the history is not linearizable.',
       },
     },
     {
@@ -94,46 +106,57 @@ export const readingAtFollowers: Lesson = {
       run: 'follower',
       at: 'asked',
       jump: true,
-      text: 'For a linearizable read, a follower asks its leader for a readIndex, and applies up to there (RI-5). Here S1 and S2 are cut off, and x=2 is done at S3. C1 asks S2, and C2 asks S4.',
+      text:
+        'A follower can also serve linearizable reads (dissertation §6.4). In a follower read, the follower ' +
+        'requests a readIndex from the leader and responds once it has applied the log up to that index (RI-5). ' +
+        'Here, S1 and S2 are partitioned from the other servers, and the write x=2 has completed on S3. C1 reads ' +
+        'x from S2, and C2 reads x from S4.',
       highlight: [
         { kind: 'server', server: 2 },
         { kind: 'server', server: 4 },
       ],
       question: {
-        text: 'Click every server that sends a client a value while the network is split.',
+        text: 'Click every server that returns a value to a client while the network is partitioned.',
         prompt: {
           kind: 'server',
           right: [4],
           wrong: [
             {
               answer: [2, 4],
-              misconception: 'It is enough that a follower reaches its leader.',
-              because: 'The leader must confirm the readIndex with a majority. S1 finds none.',
+              misconception: 'A follower can serve a read as long as it can reach its leader.',
+              because:
+                'A leader must confirm its leadership with a majority before it provides a readIndex. S2 can reach S1, ' +
+                'but S1 is on the minority side.',
             },
             {
               answer: 3,
-              misconception: 'The follower passes the read on, and the leader answers it.',
-              because: 'S3 sends an index to S4. The value comes from S4’s store.',
+              misconception: 'The follower forwards the read, and the leader responds to the client.',
+              because: 'S3 sends S4 a readIndex, not a value. S4 reads the value from its own state machine.',
             },
           ],
           otherwise: {
-            misconception: 'A follower read works on either side of the cut.',
-            because: 'It needs a leader with a majority. S3 is one, and it lets S4 answer.',
+            misconception: 'Follower reads work on both sides of a partition.',
+            because:
+              'A follower read needs a leader that can reach a majority. S3 is such a leader, so its follower S4 can respond.',
           },
         },
-        hint: 'What must a leader do before it names a readIndex?',
+        hint: 'What must a leader do before it provides a readIndex?',
         until: 'waits',
         observation: {
-          text: 'What did C2 get?',
-          answers: [{ text: '1.' }, { text: '2.', right: true }, { text: 'No answer.' }],
+          text: 'What did C2’s read return?',
+          answers: [{ text: '1.' }, { text: '2.', right: true }, { text: 'Nothing yet.' }],
         },
         because:
-          'S3 confirmed readIndex 4, and S4 answered once it had applied entry 4. S2 got no readIndex, so C1 waits.',
+          'S3 confirmed its leadership and sent readIndex 4 to S4, which responded once it had applied entry 4. S2 ' +
+          'received no readIndex from S1, so C1 is still waiting.',
       },
     },
     {
       id: 'summary',
-      text: 'A follower’s store may be behind. An index from the client makes reads monotonic. An index from a confirmed leader makes them linearizable.',
+      text:
+        'A follower’s state machine may lag behind the leader’s. Waiting for the highest index that the client ' +
+        'has seen makes reads monotonic. Waiting for a readIndex from a leader that a majority has confirmed ' +
+        'makes reads linearizable.',
     },
   ],
   quiz: ['q37'],

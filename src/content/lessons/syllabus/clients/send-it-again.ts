@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const sendItAgain: Lesson = {
   id: 'send-it-again',
   part: 'clients',
-  title: 'May I send it again?',
-  goal: 'Say when a retry is safe, and what exactly once does and does not promise.',
-  misconception: 'a request that has timed out has failed, so it is safe to send it again.',
+  title: 'Retries and client sessions',
+  goal: 'Explain when a client can safely retry a request, and what exactly-once semantics do and do not guarantee.',
+  misconception: 'a request that times out has failed, so it is safe to retry.',
   minutes: 8,
   sections: ['§8', 'diss. §6.3'],
   teacher:
-    'Make x a bank balance. Somebody will say that x=1 is safe to repeat: ask what happens if another client writes x=2 between the two copies. ' +
-    '8 minutes. Next: Leases and clocks.',
+    'Present x as a bank balance. If a student says that a write such as x=1 is safe to repeat, ask what ' +
+    'happens when another client writes x=2 between the original request and the retry. Allow 8 minutes. ' +
+    'Next: Leader leases and clock drift.',
   runs: {
     plain: { scenario: 'retry-twice' },
     session: { scenario: 'retry-with-session' },
@@ -24,16 +25,18 @@ export const sendItAgain: Lesson = {
       run: 'plain',
       at: 'lost',
       jump: true,
-      text: 'x was 0, and C1 has asked S1 to add 1. S1 has done it, but the answer is lost. To C1 that looks the same as a lost request.',
+      text:
+        'The value of x was 0, and client C1 sent S1 the command x+1, which increments x. S1 executed the ' +
+        'command, but its response was lost. To C1, a lost response looks exactly like a lost request.',
       highlight: [{ kind: 'entry', server: 1, index: 3 }],
     },
     {
       id: 'retry',
       at: 's2-leads',
-      text: 'S1 has crashed, and S2 leads. C1 will time out and send x+1 again.',
+      text: 'S1 has crashed, and S2 is the new leader. C1 is about to time out and retry the command x+1.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        text: 'Which value of x will C1 be told?',
+        text: 'Which value of x will C1 receive in the response?',
         prompt: {
           kind: 'number',
           right: 2,
@@ -41,22 +44,25 @@ export const sendItAgain: Lesson = {
           wrong: [
             {
               answer: 1,
-              misconception: 'Raft notices that a command comes again.',
-              because: 'Raft applies each entry once. The retry is a second entry, and nothing ties it to the first.',
+              misconception: 'Raft automatically detects duplicate commands.',
+              because:
+                'Raft applies each log entry once, but the retry becomes a second entry, and nothing links it to the first.',
             },
           ],
           otherwise: {
-            misconception: 'The first request died with its leader, or counts more than once.',
-            because: 'There are two entries x+1, and each adds 1.',
+            misconception: 'The first request was lost when the leader crashed, or was applied more than once.',
+            because: 'The log contains two x+1 entries, and each entry adds 1 to x.',
           },
         },
-        hint: 'How could S2 tell a retry from a new command?',
+        hint: 'Does S2 have any way to distinguish a retry from a new command?',
         until: 'twice',
         observation: {
-          text: 'How often is x+1 in S2’s log?',
+          text: 'How many times does x+1 appear in S2’s log?',
           answers: [{ text: 'Once.' }, { text: 'Twice.', right: true }],
         },
-        because: 'C1 wanted to add 1, and has added 2. The servers agree on that, but the history is not linearizable.',
+        because:
+          'C1 meant to increment x once, but the command was executed twice. The servers agree on the result, but ' +
+          'the history is not linearizable.',
       },
     },
     {
@@ -65,28 +71,34 @@ export const sendItAgain: Lesson = {
       at: 'again',
       jump: true,
       shows: 'logs',
-      text: 'The same with sessions. Entry 2 has opened one (CL-2), and C1 numbers its commands. A server that applies a command keeps its number and its answer. S2 now holds x+1 as entries 4 and 6, with the same number.',
+      text:
+        'Client sessions prevent duplicate execution (§8, dissertation §6.3). In this run, C1 registered a ' +
+        'session in entry 2 (CL-2), and it gives each command a sequence number. When a server applies a ' +
+        'command, it saves the sequence number and the response in the session. S2’s log now has x+1 in entries ' +
+        '4 and 6, both with the same sequence number.',
       highlight: [
         { kind: 'entry', server: 2, index: 4 },
         { kind: 'entry', server: 2, index: 6 },
       ],
       question: {
-        text: 'C1 will get an answer from S2. Click the entry of S2 whose execution has produced that answer.',
+        text: 'S2 is about to respond to C1. Click the entry in S2’s log whose execution produced that response.',
         prompt: {
           kind: 'entry',
           right: [{ server: 2, index: 4 }],
           otherwise: {
-            misconception: 'The first answer was lost with S1.',
-            because: 'S2 has applied entry 4 too, and has kept the answer in C1’s session.',
+            misconception: 'The original response was lost for good when S1 crashed.',
+            because: 'S2 also applied entry 4, and it saved the response in C1’s session.',
           },
         },
-        hint: 'Which entry has made x=1?',
+        hint: 'Which entry changed x to 1?',
         until: 'once',
         observation: {
-          text: 'x+1 is in S2’s log twice. Which value was C1 told?',
+          text: 'The command x+1 appears twice in S2’s log. Which value did C1 receive?',
           answers: [{ text: '1.', right: true }, { text: '2.' }],
         },
-        because: 'Applying entry 6, S2 found its number in the session and gave the answer of entry 4 (CL-3).',
+        because:
+          'When S2 applied entry 6, it found the same sequence number in C1’s session. S2 skipped the duplicate ' +
+          'command and returned the saved response from entry 4 (CL-3).',
       },
     },
     {
@@ -94,7 +106,10 @@ export const sendItAgain: Lesson = {
       run: 'copies',
       at: 'again',
       jump: true,
-      text: 'Why not check the session when a request arrives? Here the retry has come before S1 has applied the first copy. The session knows of neither.',
+      text:
+        'Why doesn’t the leader simply check for duplicates when a request arrives? In this run, the retry ' +
+        'arrives before S1 has applied the original request, so the session has no record of that sequence ' +
+        'number yet.',
       highlight: [
         { kind: 'entry', server: 1, index: 4 },
         { kind: 'entry', server: 1, index: 5 },
@@ -104,7 +119,9 @@ export const sendItAgain: Lesson = {
       id: 'at-applying',
       at: 'end',
       jump: true,
-      text: 'So the check is made at applying. Entry 4 is executed and entry 5 is skipped, by each server alike.',
+      text:
+        'Servers therefore check for duplicates when they apply an entry. Every server executes the command in ' +
+        'entry 4 and skips the duplicate in entry 5.',
       highlight: [{ kind: 'entry', server: 1, index: 5 }],
     },
     {
@@ -112,7 +129,9 @@ export const sendItAgain: Lesson = {
       run: 'snapshot',
       at: 'once',
       jump: true,
-      text: 'Sessions are part of the state machine, so a snapshot holds them too (CL-6). Here S3 got a snapshot in place of the first x+1. It has still recognised the retry.',
+      text:
+        'Sessions are part of the state machine, so a snapshot includes them (CL-6). In this run, S3 received a ' +
+        'snapshot instead of the original x+1 entry, and it still recognized the retry as a duplicate.',
       highlight: [{ kind: 'server', server: 3 }],
     },
     {
@@ -121,42 +140,49 @@ export const sendItAgain: Lesson = {
       at: 'expired',
       jump: true,
       shows: 'timeline',
-      text: 'Sessions take room, so old ones expire (CL-5). These servers keep a single one. C1’s answer is lost again, and meanwhile C2’s session has replaced C1’s.',
+      text:
+        'Sessions use memory, so old sessions eventually expire (CL-5). In this run, the servers have room for a ' +
+        'single session. The response to C1 has been lost again, and C2’s new session has since evicted C1’s ' +
+        'session.',
       question: {
-        text: 'C1 sends x+1 again. What will it know afterwards?',
+        text: 'C1 retries x+1. What will C1 learn about its command?',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'That x+1 was executed',
-              misconception: 'With sessions every outcome becomes known.',
-              because: 'The stored answer was dropped with the session.',
+              text: 'The command was executed',
+              misconception: 'With sessions, a client is guaranteed to learn the outcome of its command.',
+              because: 'The servers discarded the saved response when C1’s session expired.',
             },
             {
-              text: 'That x+1 was not executed',
-              misconception: 'A refused retry means that the command has failed.',
-              because: 'The retry was not executed, but the first request was. x is 1.',
+              text: 'The command was not executed',
+              misconception: 'A rejected retry means that the command failed.',
+              because: 'The retry was not executed, but the original request was, so x is 1.',
             },
-            { text: 'Neither', right: true },
+            { text: 'The outcome is unknown', right: true },
           ],
         },
-        hint: 'What do the servers still know of C1?',
+        hint: 'What information do the servers still have about C1?',
         until: 'refused',
         observation: {
-          text: 'What was C1 told?',
+          text: 'What response did C1 receive?',
           answers: [
-            { text: 'That x is 1.' },
-            { text: 'That x is 2.' },
-            { text: 'That its session has expired.', right: true },
+            { text: 'The value of x is 1.' },
+            { text: 'The value of x is 2.' },
+            { text: 'The session has expired.', right: true },
           ],
         },
         because:
-          'Without the session, the servers refuse the retry (CL-4). Nothing is executed twice, but the outcome stays unknown.',
+          'The servers reject a command whose session has expired (CL-4). The command is not executed twice, but ' +
+          'C1 does not find out whether it was executed at all.',
       },
     },
     {
       id: 'summary',
-      text: 'You may send it again, in the same session and with the same number. If you get its result, it was executed exactly once. If you do not, it may have been executed, or may yet be, but not twice.',
+      text:
+        'A client can safely retry a command if it uses the same session and the same sequence number. If the ' +
+        'client receives a result, the command was executed exactly once. Without a result, the command may have ' +
+        'been executed already or may be executed later, but it will not be executed twice.',
     },
   ],
   quiz: ['q38', 'q39'],

@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const staleRead: Lesson = {
   id: 'stale-read',
   part: 'clients',
-  title: 'Reading from the leader',
-  goal: 'Tell from calls and answers alone whether a history is linearizable.',
-  misconception: 'whoever reads from the leader gets the latest value.',
+  title: 'Linearizability and reads from the leader',
+  goal: 'Decide whether a history is linearizable by looking at the clients’ requests and responses.',
+  misconception: 'a read from the leader is guaranteed to return the latest value.',
   minutes: 8,
   sections: ['§8', 'diss. §6.4'],
   teacher:
-    'Two reads here miss a write, and one of them is allowed. Draw the bars on the board, and let the class put a point on each. ' +
-    'Collect cures before you go on. 8 minutes. Next: Ask a majority first.',
+    'Two reads in this lesson miss a write, and one of the two is still correct. Draw each operation as a ' +
+    'bar on the board, and have the class mark a linearization point on each bar. Collect ideas for ' +
+    'preventing stale reads before you continue. Allow 8 minutes. Next: ReadIndex and reads through the log.',
   runs: { main: { scenario: 'stale-read' } },
   steps: [
     {
@@ -18,66 +19,85 @@ export const staleRead: Lesson = {
       run: 'main',
       at: 'overlap',
       jump: true,
-      text: 'Clients see no terms and no logs: they ask, and later get an answer. The timeline draws that as a bar. C1 has just sent x=1, and C2 asks for x before C1 has its answer.',
+      text:
+        'Clients do not see terms or logs. A client sends a request and later receives a response, and the ' +
+        'timeline draws that interval as a bar. Client C1 has just sent the write x=1, and client C2 sends a ' +
+        'read of x before C1 receives its response.',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
-        text: 'x had no value before. Which answer to C2 would be correct?',
+        text: 'The key x had no value before this write. Which result would be correct for C2’s read?',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: '“x is 1”, and nothing else',
-              misconception: 'A write takes effect when it is sent.',
+              text: 'The read must return 1',
+              misconception: 'A write takes effect as soon as the client sends it.',
               because:
-                'It takes effect at some moment before its answer. C1 still waits, so that moment may be yet to come.',
+                'A write takes effect at some point between its request and its response. C1 is still waiting, so the ' +
+                'write may not have taken effect yet.',
             },
             {
-              text: '“No value”, and nothing else',
-              misconception: 'A write takes effect when its answer arrives.',
-              because: 'That is the latest moment. It may take effect earlier, and then a read sees it.',
+              text: 'The read must return “no value”',
+              misconception: 'A write takes effect when the client receives the response.',
+              because:
+                'The response marks the latest point at which a write can take effect. The write may take effect ' +
+                'earlier, and then an overlapping read can return the new value.',
             },
-            { text: 'Either of the two', right: true },
+            { text: 'Either result is correct', right: true },
           ],
         },
-        hint: 'Could the two clients tell who was served first?',
+        hint: 'Can the two clients tell which request was processed first?',
         until: 'x-is-1',
         observation: {
-          text: 'Who had an answer first?',
+          text: 'Which client received its response first?',
           answers: [{ text: 'C1, the writer.' }, { text: 'C2, the reader.', right: true }],
         },
         because:
-          'Operations that overlap may take effect in either order. Here the read came first, and C2 heard “no value”.',
+          'Operations that overlap in time may take effect in either order. In this run, the read took effect ' +
+          'first, so it returned “no value”.',
       },
     },
     {
       id: 'linearizable',
       at: 'reads-1',
-      text: 'C2 asks again after the write is done, and must get 1. Each operation has to seem to happen at one point of its bar, on a single copy of the data. The marks on the bars are such points. If they exist, the history is linearizable.',
-      speakerNotes: 'The history is all calls and answers with their times. The definition says nothing of servers.',
+      text:
+        'C2 reads x again after the write has completed, so this read must return 1. The record of all requests ' +
+        'and responses is called a history. A history is linearizable if each operation appears to take effect ' +
+        'on a single copy of the data at one instant between its request and its response (§8). The marks on the ' +
+        'bars show these instants, which are called linearization points.',
+      speakerNotes:
+        'A history consists of the requests and responses and the times at which they occurred. Point out that ' +
+        'the definition of linearizability does not mention servers at all.',
     },
     {
       id: 'cut',
       at: 'writes-5',
-      text: 'Now S1 and S2 are cut off from the others. The clients still reach every server, and C1 sends x=5 to S1.',
+      text:
+        'A network partition now separates S1 and S2 from the other three servers. The clients can still reach ' +
+        'every server, and C1 sends the write x=5 to S1.',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'unknown',
       at: 'unknown',
-      text: 'S3 leads term 2, and C1 has had no answer from S1. Its bar stays open: for all C1 knows, x=5 may take effect later, or not at all.',
+      text:
+        'S3 is now the leader of term 2, and C1 has received no response from S1. C1’s bar stays open because ' +
+        'the outcome is unknown: the write x=5 may take effect later, or not at all.',
     },
     {
       id: 'two-leaders',
       at: 'x-is-2',
       shows: 'logs',
-      text: 'S3 has told C2 that x=2 is done. S1 still believes that it leads. In this run a leader answers reads straight from its store.',
+      text:
+        'C2 has written x=2 through the new leader, S3, and the write has completed. S1 still considers itself ' +
+        'the leader. In this run, a leader serves reads directly from its own state machine.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 3 },
       ],
       claims: ['two-leaders-at-once'],
       question: {
-        text: 'C1 now asks S1 for x. Which value will it get?',
+        text: 'C1 now reads x from S1. Which value will the read return?',
         prompt: {
           kind: 'number',
           right: 1,
@@ -85,86 +105,101 @@ export const staleRead: Lesson = {
           wrong: [
             {
               answer: 2,
-              misconception: 'Whoever reads from a leader gets the latest value.',
-              because: 'Nothing of term 2 has reached S1.',
+              misconception: 'A read from a leader is guaranteed to return the latest value.',
+              because: 'No message from term 2 has reached S1, so S1 does not know about the write x=2.',
             },
             {
               answer: 5,
-              misconception: 'A read returns the last entry of the log.',
-              because: 'x=5 is not committed, so S1 has not applied it.',
+              misconception: 'A read returns the value in the last log entry.',
+              because: 'The entry x=5 is not committed, so S1 has not applied it.',
             },
           ],
           otherwise: {
-            misconception: 'A read can return a value that nobody has written.',
-            because: 'The store holds what S1 has applied last, and that is x=1.',
+            misconception: 'A read can return a value that no client has written.',
+            because: 'S1’s state machine contains the last value that S1 applied, which is x=1.',
           },
         },
         hint: 'Which entries has S1 applied?',
         until: 'stale',
         observation: {
-          text: 'Whom did S1 ask before it answered?',
-          answers: [{ text: 'S2.' }, { text: 'S3.' }, { text: 'Nobody.', right: true }],
+          text: 'Which server did S1 contact before it responded?',
+          answers: [{ text: 'S2.' }, { text: 'S3.' }, { text: 'No server.', right: true }],
         },
-        because: 'S1 has answered from its store, which says x=1. That is a stale read.',
+        because:
+          'S1 served the read from its own state machine, which still contains x=1. A read that misses an already ' +
+          'completed write is called a stale read.',
       },
     },
     {
       id: 'no-order',
       shows: 'timeline',
-      text: 'The bar of x=2 ends before the bar of this read begins. Wherever you put the two points, the read comes later, so it must not return 1. The history is not linearizable.',
+      text:
+        'The bar for the write x=2 ends before the bar for C1’s read begins. Wherever you place the two ' +
+        'linearization points, the read comes after the write, so it must not return 1. This history is not ' +
+        'linearizable.',
     },
     {
       id: 'properties',
-      text: 'A client has had a wrong answer. Now the network will heal, and S1 will hear of term 2.',
+      text: 'C1 has received a stale value. Next, the partition will heal and S1 will learn about term 2.',
       question: {
-        text: 'Which of Raft’s five safety properties is broken in this run?',
+        text: 'Which of Raft’s five safety properties is violated in this run?',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'Election safety',
-              misconception: 'Two leaders at one time break election safety.',
-              because: 'It allows one leader in each term. S1 leads term 1, and S3 term 2.',
+              text: 'Election Safety',
+              misconception: 'Having two leaders at the same time violates Election Safety.',
+              because:
+                'Election Safety allows one leader per term. S1 is the leader of term 1, and S3 is the leader of term 2.',
             },
             {
-              text: 'State machine safety',
-              misconception: 'All stores must be equal at every moment.',
-              because: 'Servers must apply the same entries in the same order. S1 was merely behind.',
+              text: 'State Machine Safety',
+              misconception: 'All state machines must be identical at all times.',
+              because:
+                'State Machine Safety requires servers to apply the same entries in the same order, but not at the same ' +
+                'time. S1 was simply lagging behind.',
             },
             { text: 'None of the five', right: true },
           ],
         },
-        hint: 'Has the read changed any log?',
+        hint: 'Did the read change any log?',
         until: 'repaired',
         observation: {
-          text: 'Which entry has S1 removed from its log?',
+          text: 'Which entry did S1 delete from its log?',
           answers: [
             { text: 'x=1, which was committed.' },
             { text: 'x=5, which was not committed.', right: true },
-            { text: 'None.' },
+            { text: 'No entry.' },
           ],
         },
         because:
-          'The five properties speak of leaders and logs. This read has bypassed the log, so they do not protect it.',
+          'The five safety properties (Figure 3 of the paper) are about leaders, logs and applied entries. C1’s ' +
+          'read bypassed the log, so those properties do not protect it.',
       },
     },
     {
       id: 'your-turn',
       at: 'x-is-2',
       jump: true,
-      text: 'Back to the moment when x=2 is done. Even on the majority side, some stores are still behind. Get a stale answer there yourself.',
+      text:
+        'The run is now back at the point where the write x=2 has just completed. Even on the majority side of ' +
+        'the partition, some servers have not applied x=2 yet. Try to get a stale read from one of those servers.',
       highlight: [{ kind: 'server', server: 4 }],
       task: {
         instruction:
-          'Right-click or long-press S4, and choose “Read here”. Send it with the way “Any server”, and let the run play.',
+          'Right-click or long-press S4 and choose “Read here”. Select the read mode “Local read (any server)”, ' +
+          'send the read, and let the run play.',
         until: { condition: 'notLinearizable', args: {} },
-        hint: 'Read before the next heartbeat of S3 tells S4 of the commit. If you are late, go back a step.',
-        because: 'That server had not applied x=2 yet, and it asked nobody.',
+        hint: 'Send the read before S3’s next heartbeat tells S4 that x=2 is committed. If you are too late, go back one step.',
+        because: 'The server had not applied x=2 yet, and it served the read without contacting any other server.',
       },
     },
     {
       id: 'summary',
-      text: 'A read must see every write that was done before it began. A server that believes it leads may have a successor already. So its own store is not enough.',
+      text:
+        'Linearizability requires a read to reflect every write that completed before the read began. A leader ' +
+        'may have been replaced without knowing it, so it is not safe for a leader to serve reads from its state ' +
+        'machine without further checks (§8).',
     },
   ],
   quiz: ['q34', 'q35'],

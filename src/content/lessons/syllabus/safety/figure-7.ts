@@ -3,82 +3,100 @@ import type { Lesson } from '../../types.ts';
 export const figure7: Lesson = {
   id: 'figure-7',
   part: 'safety',
-  title: 'Six logs that differ',
-  goal: 'Say who can vote for a candidate, and how its log then becomes everybody’s.',
-  misconception: 'a follower can lag behind its leader but never hold more than it.',
+  title: 'Figure 7: repairing inconsistent logs',
+  goal: 'Predict which servers can vote for a candidate, and explain how a new leader makes the followers’ logs match its own.',
+  misconception: 'a follower can lag behind the leader, but can never have more entries than the leader.',
   minutes: 8,
   sections: ['§5.3', '§5.4.1'],
   teacher:
-    'S1 is the leader of Figure 7, S2 to S7 its logs (a) to (f). Give time for the first question: last term first, then length. ' +
-    'Watch for “longer is better”. 8 minutes. Next: Repair by whole terms.',
+    'S1 is the leader in Figure 7 of the paper, and S2 to S7 have the logs (a) to (f). Give the class time ' +
+    'for the first question: a voter compares the last terms first and the log lengths second. Watch for the ' +
+    'misconception that the longer log is more up to date. Allow 8 minutes. Next: Fast log backtracking.',
   runs: { main: { scenario: 'figure-7' } },
   steps: [
     {
       id: 'six-logs',
       at: 'six-logs',
       shows: 'logs',
-      text: 'All these logs are possible in Raft. S1 will ask for votes of term 8. Its log ends at index 10 in term 6.',
+      text:
+        'These seven logs come from Figure 7 of the paper (§5.3), and a series of crashes can produce all of ' +
+        'them. S1 is about to start an election for term 8. Its last entry is at index 10 and is from term 6.',
       highlight: [{ kind: 'log', server: 1 }],
       claims: ['figure-7-can-happen'],
     },
     {
       id: 'who-votes',
-      text: 'S1 asks all six. Nobody has voted in term 8.',
+      text:
+        'S1 will send a RequestVote RPC to each of the other six servers, with lastLogIndex 10 and lastLogTerm ' +
+        '6. No server has voted in term 8 yet.',
       question: {
-        text: 'Which of the six will vote for S1? Click them.',
+        text: 'Which of the six servers will vote for S1? Click each one.',
         prompt: {
           kind: 'server',
           right: [2, 3, 6, 7],
           wrong: [
             {
               answer: [2, 3, 6],
-              misconception: 'The longer log is the more up-to-date one.',
-              because: 'S7 is longer, but it ends in term 3. The last term counts first.',
+              misconception: 'The longer log is the more up-to-date log.',
+              because:
+                'S7’s log is longer than S1’s, but it ends in term 3. A voter compares the terms of the last entries before it compares lengths.',
             },
             {
               answer: [2, 3],
-              misconception: 'Only servers whose log is a part of the candidate’s vote for it.',
-              because: 'S6 and S7 hold entries that S1 lacks. A voter compares only the last entries.',
+              misconception: 'A server votes for a candidate only if its own log is a prefix of the candidate’s log.',
+              because:
+                'S6 and S7 have entries that S1 does not have, but a voter compares only the last entry of each log.',
             },
             {
               answer: [2, 3, 4, 5, 6, 7],
-              misconception: 'Whoever has not voted yet votes for whoever asks.',
-              because: 'S4 and S5 refused: their logs are more up to date than S1’s (RV-3).',
+              misconception: 'A server that has not voted yet grants its vote to any candidate.',
+              because: 'S4 and S5 denied their votes because their logs are more up to date than S1’s (RV-3).',
             },
             {
               answer: [2, 3, 4, 6, 7],
-              misconception: 'With equal last terms the length does not matter.',
-              because: 'S4 ends in term 6 as well, but one index further. So it refused.',
+              misconception: 'If two logs end in the same term, their lengths do not matter.',
+              because: 'S4’s log also ends in term 6, but it is one entry longer than S1’s, so S4 denied its vote.',
             },
           ],
           otherwise: {
-            misconception: 'Voters compare whole logs.',
-            because: 'They compare the term of the last entry, and if it is equal the index.',
+            misconception: 'A voter compares its entire log with the candidate’s log.',
+            because:
+              'A voter compares the terms of the two last entries. If the terms are equal, it compares their indexes.',
           },
         },
-        hint: 'Compare the last entries: first their terms, then their indexes.',
+        hint: 'Compare the last entry of each log with S1’s last entry, first by term and then by index.',
         until: 'elected',
         observation: {
-          text: 'How many votes did S1 get, its own included?',
+          text: 'How many votes did S1 get, including its own?',
           answers: [{ text: 'Four.' }, { text: 'Five.', right: true }, { text: 'Seven.' }],
         },
-        because: 'S4 and S5 have more up-to-date logs and refuse (RV-3). The other four vote, so S1 has five of seven.',
+        because:
+          'S4 and S5 deny their votes because their logs are more up to date than S1’s. This rule is called the ' +
+          'election restriction (§5.4.1, RV-3). The other four servers grant their votes, so S1 wins with five of ' +
+          'the seven votes.',
       },
-      speakerNotes: 'S7 is the one to discuss: eleven entries, and still behind.',
+      speakerNotes: 'Spend some time on S7: it has eleven entries, but its log is still less up to date than S1’s.',
       claims: ['votes-for-no-log-behind', 'a-voter-may-hold-more'],
     },
     {
       id: 'one-refusal',
       at: 'a-repaired',
-      text: 'S1 tries to append at its own end. S2 lacks one entry, so it refuses once. Then S1 goes back one entry, and it fits.',
+      text:
+        'Every AppendEntries RPC identifies the entry just before the new ones by prevLogIndex and prevLogTerm. ' +
+        'A follower that does not have that entry rejects the RPC, which is called the consistency check (§5.3). ' +
+        'S2 is missing entry 10, so it rejects S1’s first RPC. S1 decrements its nextIndex for S2, and the retry ' +
+        'succeeds.',
       highlight: [{ kind: 'log', server: 2 }],
     },
     {
       id: 'refusals',
-      text: 'Now S3. Its log ends at index 4. S1 begins again at the entry after index 10. Here a refusal only says no, and S1 then goes back one entry.',
+      text:
+        'Next, S1 repairs S3’s log, which ends at index 4. S1 again starts with prevLogIndex 10. In this run, a ' +
+        'rejection carries no information about the follower’s log, so S1 moves back one entry after each ' +
+        'rejection.',
       highlight: [{ kind: 'log', server: 3 }],
       question: {
-        text: 'How often will S3 refuse?',
+        text: 'How many times will S3 reject AppendEntries?',
         prompt: {
           kind: 'number',
           right: 6,
@@ -86,41 +104,49 @@ export const figure7: Lesson = {
           wrong: [
             {
               answer: 1,
-              misconception: 'The first refusal tells S1 where S3’s log ends.',
-              because: 'Here a refusal only says no. S1 goes back one entry each time (LR-5).',
+              misconception: 'The first rejection tells the leader where the follower’s log ends.',
+              because:
+                'In this run, a rejection says nothing about where S3’s log ends, so S1 decrements nextIndex by one each time (LR-5).',
             },
             {
               answer: 0,
-              misconception: 'A follower takes what fits, with a gap before it.',
-              because: 'S3 has nothing at index 10 to build on. It must refuse (AE-2).',
+              misconception: 'A follower accepts new entries even if they leave a gap in its log.',
+              because: 'S3 has no entry at index 10, so the consistency check fails and S3 must reject the RPC (AE-2).',
             },
             {
               answer: 4,
-              misconception: 'A follower refuses once for each entry that it has.',
-              because: 'It refuses until prevLogIndex is 4, for 10, 9, 8, 7, 6 and 5.',
+              misconception: 'A follower rejects one RPC for each entry in its own log.',
+              because:
+                'S3 rejects the RPCs with prevLogIndex 10, 9, 8, 7, 6 and 5, and accepts the RPC with prevLogIndex 4.',
             },
           ],
           otherwise: {
-            misconception: 'The leader starts somewhere else than at its own end.',
-            because: 'A new leader begins at its own end and goes back one by one: 10, 9, 8, 7, 6, 5.',
+            misconception: 'A new leader starts looking for a match somewhere in the middle of its log.',
+            because:
+              'A new leader starts at the end of its own log and moves back one entry at a time. S3 rejects the RPCs ' +
+              'with prevLogIndex 10, 9, 8, 7, 6 and 5.',
           },
         },
-        hint: 'At which index do the two logs agree?',
+        hint: 'What is the last index at which the logs of S1 and S3 match?',
         until: 'b-repaired',
         observation: {
-          text: 'At which index did S1’s message fit?',
-          answers: [{ text: 'At 0.' }, { text: 'At 4.', right: true }, { text: 'At 10.' }],
+          text: 'At which prevLogIndex did the consistency check succeed?',
+          answers: [{ text: 'Index 0.' }, { text: 'Index 4.', right: true }, { text: 'Index 10.' }],
         },
-        because: 'S3 refused for 10, 9, 8, 7, 6 and 5. At index 4 both have term 4.',
+        because:
+          'S3 rejected six RPCs, with prevLogIndex 10 down to 5. The consistency check succeeded at index 4, where ' +
+          'both logs have an entry from term 4.',
       },
       claims: [],
     },
     {
       id: 'one-too-many',
-      text: 'S4 holds one entry more than S1, at index 11. S1’s heartbeat reaches it.',
+      text:
+        'S4 has an extra entry at index 11, past the end of S1’s log. S1’s heartbeat, an AppendEntries RPC with ' +
+        'no entries, is about to reach S4.',
       highlight: [{ kind: 'entry', server: 4, index: 11 }],
       question: {
-        text: 'What will S4’s log be then? Write the terms.',
+        text: 'What will S4’s log be after the heartbeat? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 4,
@@ -128,45 +154,56 @@ export const figure7: Lesson = {
           wrong: [
             {
               answer: '1 1 1 4 4 5 5 6 6 6',
-              misconception: 'A heartbeat cuts off what the leader does not have.',
-              because: 'A heartbeat carries no entry, and nothing conflicts. So nothing is removed (AE-3).',
+              misconception: 'A heartbeat deletes any entries that the leader does not have.',
+              because:
+                'A follower deletes entries only when they conflict with new entries from the leader (AE-3). A heartbeat ' +
+                'carries no entries, so S4 deletes nothing.',
             },
           ],
           otherwise: {
-            misconception: 'A heartbeat brings entries.',
-            because: 'It carries none, and it fits at index 10. S4’s log stayed as it was.',
+            misconception: 'A heartbeat adds entries to the follower’s log.',
+            because:
+              'A heartbeat carries no entries. The consistency check succeeded at index 10, and S4’s log did not change.',
           },
         },
-        hint: 'Does the heartbeat bring an entry for index 11?',
+        hint: 'Does the heartbeat carry an entry for index 11?',
         until: 'c-heartbeat',
         observation: {
-          text: 'What did S4 answer?',
+          text: 'How did S4 reply to the heartbeat?',
           answers: [
-            { text: 'It refused.' },
-            { text: 'It confirmed up to index 10.', right: true },
-            { text: 'It sent its extra entry.' },
+            { text: 'It rejected the heartbeat.' },
+            { text: 'It acknowledged entries up to index 10.', right: true },
+            { text: 'It sent its extra entry to S1.' },
           ],
         },
-        because: 'Index 10 matches, so S4 confirms. Its extra entry stays until another one takes its place.',
+        because:
+          'S4’s entry 10 matches the leader’s, so S4 replies with success. S4 keeps its extra entry until the ' +
+          'leader sends a different entry for index 11.',
       },
       claims: ['followers-can-have-more', 'removes-only-by-replacing'],
     },
     {
       id: 'wrong-ones',
       at: 'e-repaired',
-      text: 'S5 keeps two extra entries in the same way. S6 holds wrong ones: five refusals, then they are replaced.',
+      text:
+        'S5 keeps its two extra entries for the same reason as S4. S6’s entries 6 and 7 conflict with the ' +
+        'leader’s. S6 rejects five RPCs, and then replaces those entries with the leader’s entries.',
       highlight: [{ kind: 'log', server: 6 }],
     },
     {
       id: 'worst',
       at: 'f-repaired',
-      text: 'S7 differs from index 4 on. After seven refusals its log is like S1’s.',
+      text:
+        'S7’s log conflicts with the leader’s log starting at index 4. S7 rejects seven RPCs before the ' +
+        'consistency check succeeds, and then its log matches S1’s.',
       highlight: [{ kind: 'log', server: 7 }],
     },
     {
       id: 'all-equal',
       at: 'all-equal',
-      text: 'S1’s first entry of term 8 takes index 11. Only now do the extra entries of S4 and S5 go. All seven logs are equal.',
+      text:
+        'S1 appends its first entry of term 8 at index 11. That entry conflicts with the extra entries of S4 and ' +
+        'S5, so both servers finally delete them. All seven logs are now identical.',
       claims: ['what-follows-a-conflict-goes-too'],
     },
   ],

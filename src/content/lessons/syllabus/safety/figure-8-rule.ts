@@ -3,14 +3,16 @@ import type { Lesson } from '../../types.ts';
 export const figure8Rule: Lesson = {
   id: 'figure-8-rule',
   part: 'safety',
-  title: 'The rule that saves it',
-  goal: 'Say which entries a leader may commit by counting, and how older ones get committed.',
-  misconception: 'an entry of an older term can never be committed any more.',
+  title: 'Figure 8 with the commit rule',
+  goal: 'Explain which entries a leader can commit by counting replicas, and how entries from earlier terms become committed.',
+  misconception: 'an uncommitted entry from an earlier term can never become committed.',
   minutes: 8,
   sections: ['§5.4.2', '§8'],
   teacher:
-    'Same story, rule on. Ask why (d) is harmless now: nobody was told anything. Then compare both futures. ' +
-    'Close with the empty entry that a new leader appends. 8 minutes. Next: Three servers suffice.',
+    'This lesson repeats Figure 8 with the commit rule intact. Ask why stage (d) is now harmless (no server ' +
+    'applied x=A, and no client was told that the write succeeded). Then compare the two branches side by ' +
+    'side. Finish with the no-op entry that a new leader appends. Allow 8 minutes. Next: Figure 8 with three ' +
+    'servers.',
   runs: {
     on: { scenario: 'figure-8-with-rule' },
     off: { scenario: 'figure-8' },
@@ -23,53 +25,66 @@ export const figure8Rule: Lesson = {
       at: 'third-copy',
       jump: true,
       shows: 'logs',
-      text: 'Figure 8 of the paper at (c), with all rules on. S1 led term 2, crashed, and now leads term 4. Its entry 2 of term 2, x=A, is on S1, S2 and S3. S5 is down, and its own entry 2 is x=B of term 3.',
+      text:
+        'This is stage (c) of Figure 8 again, now with every rule turned on. S1 was the leader of term 2, ' +
+        'crashed, and is now the leader of term 4. Its entry 2 (x=A, from term 2) is stored on S1, S2 and S3. S5 ' +
+        'is down and has a different entry 2 (x=B, from term 3).',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
     },
     {
       id: 'own-term',
-      text: 'S2 confirms its copy, so S1 knows of three. A leader may count copies only of entries of its own term (CM-1).',
+      text:
+        'S2 is about to acknowledge entry 2, so S1 will know of three replicas. Under the commit rule, a leader ' +
+        'counts replicas only for entries from its current term (§5.4.2, CM-1).',
       question: {
-        text: 'What will S1 do now?',
+        text: 'What will S1 do when S2’s reply arrives?',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'Advance commitIndex to 2',
-              detail: 'It took the entry itself.',
-              misconception: 'A leader may count whatever it has written itself.',
-              because: 'It wrote it in term 2. Now it leads term 4.',
+              detail: 'S1 created entry 2 itself.',
+              misconception: 'A leader can count replicas for any entry that it created.',
+              because:
+                'S1 created entry 2 in term 2, but its current term is 4, so the commit rule does not let S1 count the replicas.',
             },
-            { text: 'Wait', detail: 'Entry 2 is not of term 4.', right: true },
+            { text: 'Leave commitIndex unchanged', detail: 'Entry 2 is not from term 4.', right: true },
             {
-              text: 'Remove entry 2 and write it again',
-              detail: 'In term 4.',
-              misconception: 'A leader renews old entries in its own term.',
-              because: 'A leader never removes or changes its own entries (LR-7).',
+              text: 'Delete entry 2 and append it again',
+              detail: 'The new entry would be from term 4.',
+              misconception: 'A leader rewrites old entries with its current term.',
+              because:
+                'A leader never deletes or overwrites entries in its own log. This is the Leader Append-Only property (LR-7).',
             },
           ],
         },
-        hint: 'Of which term is entry 2, and which term does S1 lead?',
+        hint: 'Compare the term of entry 2 with S1’s current term.',
         until: 'on-majority',
         observation: {
-          text: 'Was the client told that x=A is done?',
+          text: 'Did S1 tell the client that the write x=A succeeded?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
-        because: 'Entry 2 is of term 2. S1 leads term 4, so three copies do not make entry 2 committed.',
+        because:
+          'Entry 2 is from term 2 and S1’s current term is 4, so three replicas are not enough to make entry 2 committed.',
       },
       claims: ['commits-by-its-own-term', 'leaders-only-append'],
     },
     {
       id: 'harmless',
       at: 's2-overwritten',
-      text: '(d) S1 crashes. S5 comes back, wins term 5 and overwrites x=A. That is allowed: nobody had applied it or been told of it.',
+      text:
+        '(d) S1 crashes. S5 restarts, wins the election for term 5 and overwrites x=A. Overwriting x=A is safe, ' +
+        'because no server has applied it and no client was told that the write succeeded.',
     },
     {
       id: 'side-by-side',
       run: 'off',
       at: 'applied-twice',
       jump: true,
-      text: 'Both futures at the end of (d). Without the rule S5 has applied x=B where S1 had applied x=A, and two properties are broken. With it none is.',
+      text:
+        'Compare the two branches at the end of stage (d). Without the commit rule, S1 and S5 applied different ' +
+        'commands at index 2, and both Leader Completeness and State Machine Safety are violated. With the ' +
+        'commit rule, all five safety properties hold.',
       compare: 'rule',
     },
     {
@@ -77,14 +92,16 @@ export const figure8Rule: Lesson = {
       run: 'own',
       at: 'c-appended',
       jump: true,
-      text: '(e) Back at (c), S1 does something else: it appends y=C as entry 3, of its own term 4.',
+      text:
+        '(e) This run shows a different way to continue from stage (c). Before it crashes, S1 appends y=C as ' +
+        'entry 3, in its current term, term 4.',
       highlight: [{ kind: 'entry', server: 1, index: 3 }],
     },
     {
       id: 'how-far',
-      text: 'Entry 3 goes to S2 and S3. They hold entry 2 already.',
+      text: 'S1 now replicates entry 3 to S2 and S3, which already have entry 2.',
       question: {
-        text: 'What will S1’s commitIndex be then?',
+        text: 'What will S1’s commitIndex be after S2 and S3 reply?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -92,77 +109,91 @@ export const figure8Rule: Lesson = {
           wrong: [
             {
               answer: 2,
-              misconception: 'The entry that waited longest is committed first, alone.',
-              because: 'Entry 3 was counted, and entry 2 was committed with it.',
+              misconception: 'Entries become committed one at a time, starting with the oldest.',
+              because: 'S1 counted the replicas of entry 3, and entry 2 became committed together with entry 3.',
             },
             {
               answer: 1,
-              misconception: 'An old entry before it keeps a new one from being committed.',
-              because: 'Entry 3 is of term 4 and on a majority. That is all that is asked.',
+              misconception: 'An uncommitted entry from an earlier term prevents later entries from being committed.',
+              because:
+                'Entry 3 is from the leader’s current term and is stored on a majority, which is all that the commit rule requires.',
             },
             {
               answer: 0,
-              misconception: 'Nothing can be committed after an old entry.',
-              because: 'Entry 3 is of term 4 and on a majority. That is all that is asked.',
+              misconception: 'A leader has no way to advance commitIndex past an entry from an earlier term.',
+              because:
+                'Entry 3 is from the leader’s current term and is stored on a majority, which is all that the commit rule requires.',
             },
           ],
           otherwise: {
-            misconception: 'A leader commits beyond its log.',
-            because: 'S1’s log ends at index 3.',
+            misconception: 'A leader can advance commitIndex past the end of its log.',
+            because: 'S1’s log ends at index 3, so its commitIndex is at most 3.',
           },
         },
-        hint: 'A log has no gaps. What lies before entry 3?',
+        hint: 'Which term is entry 3 from, and which entries come before it in the log?',
         until: 'both-committed',
         observation: {
-          text: 'Which commands did S1 apply at that moment?',
-          answers: [{ text: 'y=C alone.' }, { text: 'x=1, x=A and y=C.', right: true }, { text: 'x=1 and x=A.' }],
+          text: 'Which commands did S1 apply when it advanced commitIndex?',
+          answers: [{ text: 'Only y=C.' }, { text: 'x=1, x=A and y=C.', right: true }, { text: 'Only x=1 and x=A.' }],
         },
-        because: 'Entry 3 is of term 4 and on three of five. So it is committed, along with every entry before it.',
+        because:
+          'Entry 3 is from term 4 and is stored on three of the five servers, so it is committed. Committing an ' +
+          'entry also commits every earlier entry in the log, including entry 2 (§5.4.2).',
       },
       claims: ['commits-older-entries-with-its-own'],
     },
     {
       id: 's5-tries',
       at: 's5-restarts',
-      text: 'S1 crashes and S5 is back. Its log ends in term 3. It will ask S2, S3 and S4 for votes. A server refuses a log that ends in an earlier term than its own.',
+      text:
+        'S1 crashes, and S5 restarts with a log that ends in term 3. S5 will send RequestVote to S2, S3 and S4. ' +
+        'Under the election restriction, a server denies its vote if the candidate’s log ends in an earlier term ' +
+        'than its own (§5.4.1).',
       highlight: [{ kind: 'log', server: 5 }],
       question: {
-        text: 'Which of S2, S3 and S4 will vote for S5? Click them.',
+        text: 'Which of S2, S3 and S4 will vote for S5? Click each one.',
         prompt: {
           kind: 'server',
           right: [4],
           wrong: [
             {
               answer: [2, 3, 4],
-              misconception: 'S5 wins again, as before.',
-              because: 'S2 and S3 end in term 4 now. That is more up to date than term 3.',
+              misconception: 'S5 can still win the election, just as it did in stage (d).',
+              because:
+                'The logs of S2 and S3 now end in term 4, so they are more up to date than S5’s log, which ends in term 3.',
             },
             {
               answer: [2, 3],
-              misconception: 'Voters prefer the older log.',
-              because: 'S2 and S3 refused: their logs end in term 4.',
+              misconception: 'Voters prefer a candidate with an older log.',
+              because: 'S2 and S3 denied their votes because their logs end in term 4 and S5’s log ends in term 3.',
             },
           ],
           otherwise: {
-            misconception: 'A vote depends only on who asks first.',
+            misconception: 'A vote depends only on which candidate asks first.',
             because:
-              'A voter refuses a log that is behind its own (RV-3). S5’s is behind those of S2 and S3, not behind S4’s.',
+              'A server denies its vote to a candidate whose log is less up to date than its own (RV-3). S5’s log is ' +
+              'less up to date than the logs of S2 and S3, but more up to date than S4’s log.',
           },
         },
-        hint: 'In which terms do their logs end?',
+        hint: 'In which term does each server’s log end?',
         until: 's5-refused',
         observation: {
-          text: 'How many votes did S5 have, its own included?',
+          text: 'How many votes did S5 get, including its own?',
           answers: [{ text: 'One.' }, { text: 'Two.', right: true }, { text: 'Four.' }],
         },
-        because: 'S5 has two of five votes. The committed entries are on a majority, which rejects S5.',
+        because:
+          'S4 votes for S5, but two votes out of five are not a majority. The servers that store entry 3 form a ' +
+          'majority, and none of them will vote for S5, so the committed entries are safe.',
       },
       claims: ['votes-for-no-log-behind', 'its-own-entry-protects-older-ones'],
     },
     {
       id: 'summary',
       at: 'end',
-      text: 'S2 leads now. To advance its commitIndex, it needs an entry of its own term on a majority. So in the paper, each new leader immediately appends a no-op entry.',
+      text:
+        'S2 is now the leader. To advance its commitIndex, S2 must replicate an entry from its own term to a ' +
+        'majority. That is why the paper has every new leader immediately append a no-op entry, which contains ' +
+        'no command (§8).',
       claims: ['commits-older-entries-with-its-own'],
     },
   ],

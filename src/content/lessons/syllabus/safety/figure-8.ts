@@ -4,13 +4,17 @@ export const figure8: Lesson = {
   id: 'figure-8',
   part: 'safety',
   title: 'Figure 8 without the commit rule',
-  goal: 'Follow how an entry on a majority is overwritten when a leader advances commitIndex just by counting copies.',
-  misconception: 'an entry on a majority of servers is committed.',
+  goal:
+    'See how an entry that is stored on a majority can be overwritten, and why a leader must not advance ' +
+    'commitIndex just by counting replicas.',
+  misconception: 'an entry is committed as soon as it is stored on a majority of the servers.',
   minutes: 8,
   sections: ['§5.4.2'],
   teacher:
-    'One half of CM-1 is switched off here, and the page says so. Do not hurry at (c): let the class name S5 itself. ' +
-    'Watch for “S1 applied it, so it is safe”. 8 minutes. Next: The rule that saves it.',
+    'This lesson turns off the current-term check in the commit rule (CM-1), and the page shows that the ' +
+    'rule is broken. Take your time at stage (c), and let the class work out that S5 can still win. Watch ' +
+    'for the misconception that an entry is safe because S1 has applied it. Allow 8 minutes. Next: Figure 8 ' +
+    'with the commit rule.',
   runs: { main: { scenario: 'figure-8' } },
   steps: [
     {
@@ -18,12 +22,16 @@ export const figure8: Lesson = {
       at: 'entry-1',
       jump: true,
       shows: 'logs',
-      text: 'Figure 8 of the paper, with one rule switched off. Here a leader treats any entry on a majority as committed. Entry 1 is everywhere.',
+      text:
+        'This run follows Figure 8 of the paper with part of the commit rule turned off. Under that rule, a ' +
+        'leader counts replicas only for entries from its current term (§5.4.2). Here, a leader treats any entry ' +
+        'that is stored on a majority as committed. At the start, all five servers have entry 1.',
+      claims: ['commits-by-its-own-term'],
     },
     {
       id: 'a',
       at: 'two-copies',
-      text: '(a) S1 leads term 2. It has brought entry 2, x=A, to S2.',
+      text: '(a) S1 is the leader of term 2. It has replicated entry 2 (x=A) to S2.',
       highlight: [
         { kind: 'entry', server: 1, index: 2 },
         { kind: 'entry', server: 2, index: 2 },
@@ -32,111 +40,127 @@ export const figure8: Lesson = {
     {
       id: 'b',
       at: 's5-appends',
-      text: '(b) S1 crashes. S5 wins term 3 with S3 and S4, and appends x=B at index 2. Nobody else has it yet.',
+      text:
+        '(b) S1 crashes. S5 wins the election for term 3 with votes from S3 and S4, and appends x=B at index 2. ' +
+        'No other server has received x=B yet.',
       highlight: [{ kind: 'entry', server: 5, index: 2 }],
     },
     {
       id: 'c',
       at: 'third-copy',
-      text: '(c) S5 crashes, S1 is back and wins term 4. S3 has just stored entry 2 of term 2.',
+      text:
+        '(c) S5 crashes. S1 restarts, wins the election for term 4 and continues to replicate its log. S3 has ' +
+        'just stored entry 2 from term 2.',
       highlight: [{ kind: 'entry', server: 3, index: 2 }],
     },
     {
       id: 'counts',
       highlight: [{ kind: 'server', server: 2 }],
-      text: 'S2 will confirm its copy once more. Then S1 knows of three copies of entry 2.',
+      text: 'S2 is about to acknowledge entry 2 again. S1 will then know that entry 2 is stored on three servers.',
       question: {
-        text: 'What will S1 do, with this rule off?',
+        text: 'What will S1 do, given that the current-term check is turned off?',
         prompt: {
           kind: 'choice',
           answers: [
-            { text: 'Advance commitIndex, apply x=A', detail: 'Three of five have it.', right: true },
             {
-              text: 'Wait for a fourth copy',
-              detail: 'S4 and S5 lack it.',
-              misconception: 'More than a majority is needed for old entries.',
-              because:
-                'S1 counted three of five and advanced commitIndex. A fourth copy would not make it safe either.',
+              text: 'Advance commitIndex and apply x=A',
+              detail: 'Three of the five servers have entry 2.',
+              right: true,
             },
             {
-              text: 'Wait for an entry of term 4',
+              text: 'Wait for a fourth replica',
+              detail: 'S4 and S5 do not have x=A yet.',
+              misconception: 'An entry from an earlier term needs more replicas than a simple majority.',
+              because:
+                'S1 counted three replicas out of five and advanced commitIndex. Even a fourth replica would not make entry 2 safe.',
+            },
+            {
+              text: 'Wait for an entry from term 4',
               detail: 'Entry 2 is from term 2.',
-              misconception: 'The rule is on.',
-              because: 'That is what Raft does. Here the rule is off, so S1 advanced commitIndex immediately.',
+              misconception: 'The leader still checks the entry’s term in this run.',
+              because:
+                'A correct Raft leader would wait. In this run, the current-term check is turned off, so S1 advanced commitIndex immediately.',
             },
           ],
         },
-        hint: 'The rule that asks for the leader’s own term is off.',
+        hint: 'In this run, a leader does not check which term an entry is from.',
         until: 'counted',
         observation: {
           text: 'What did S1 do with x=A?',
           answers: [
-            { text: 'It stored it, and no more.' },
-            { text: 'It applied it.', right: true },
-            { text: 'It removed it.' },
+            { text: 'It kept the entry but did not apply it.' },
+            { text: 'It applied the entry.', right: true },
+            { text: 'It deleted the entry.' },
           ],
         },
-        because: 'Without the rule a majority of copies is enough for S1. It has applied x=A.',
+        because:
+          'Without the current-term check, S1 treats any entry on a majority as committed. S1 advanced commitIndex to 2 and applied x=A.',
       },
       claims: ['four-of-five-can-be-lost'],
     },
     {
       id: 'who-can-overwrite',
-      text: 'S1 has broken the commit rule, but State Machine Safety still holds. S1 will crash, and S5 will restart.',
+      text:
+        'S1 has violated the commit rule, but State Machine Safety still holds: no two servers have applied ' +
+        'different commands at the same index. Next, S1 will crash and S5 will restart.',
       question: {
-        text: 'Which server could win an election and overwrite entry 2? Click it.',
+        text: 'Which server could win an election and overwrite x=A at index 2? Click that server.',
         prompt: {
           kind: 'server',
           right: [5],
           wrong: [
             {
               answer: 4,
-              misconception: 'Any server without the entry could win.',
-              because: 'S4’s log ends in term 1. S2 and S3 would refuse it.',
+              misconception: 'Any server that is missing the entry could win the election.',
+              because: 'S4’s log ends in term 1, so S2 and S3 would not vote for S4.',
             },
             {
               answer: [4, 5],
-              misconception: 'Any server without the entry could win.',
-              because: 'S4’s log ends in term 1. S2 and S3 would refuse it.',
+              misconception: 'Any server that is missing the entry could win the election.',
+              because: 'S4’s log ends in term 1, so S2 and S3 would not vote for S4.',
             },
             {
               answer: 2,
-              misconception: 'Whoever wins next overwrites the old entries.',
-              because: 'S2 holds entry 2 and would keep it. A leader never removes its own entries.',
+              misconception: 'Every new leader overwrites the entries from earlier terms.',
+              because: 'S2 has x=A in its log and would keep it, because a leader never deletes its own entries.',
             },
             {
               answer: 3,
-              misconception: 'Whoever wins next overwrites the old entries.',
-              because: 'S3 holds entry 2 and would keep it. A leader never removes its own entries.',
+              misconception: 'Every new leader overwrites the entries from earlier terms.',
+              because: 'S3 has x=A in its log and would keep it, because a leader never deletes its own entries.',
             },
             {
               answer: 1,
-              misconception: 'A leader that wins again replaces its old entries.',
-              because: 'S1 holds entry 2. As leader it would keep it.',
+              misconception: 'A leader that is reelected replaces its old entries.',
+              because: 'S1 has x=A in its log and would keep that entry if it became leader again.',
             },
           ],
           otherwise: {
-            misconception: 'A leader can overwrite an entry that its own log holds.',
+            misconception: 'A leader can overwrite an entry in its own log.',
             because:
-              'S1, S2 and S3 hold entry 2 and would keep it. Only S5 lacks it and can win: its log ends in term 3.',
+              'S1, S2 and S3 have x=A and would keep it. Only S5 is missing x=A and can still win an election, because its log ends in term 3.',
           },
         },
-        hint: 'Whose log ends in the latest term?',
+        hint: 'Which server’s log ends in the latest term?',
         until: 's5-leads-again',
         observation: {
-          text: 'Who voted for S5, although they hold entry 2?',
-          answers: [{ text: 'S2 and S3.', right: true }, { text: 'Nobody: only S4 did.' }, { text: 'S1.' }],
+          text: 'Which servers voted for S5 even though they have x=A?',
+          answers: [{ text: 'S2 and S3.', right: true }, { text: 'None of them.' }, { text: 'S1.' }],
         },
-        because: 'S5’s log ends in term 3, those of S2 and S3 in term 2. So both vote for S5 (RV-3).',
+        because:
+          'S5’s log ends in term 3, while the logs of S2 and S3 end in term 2. S5’s log is therefore more up to ' +
+          'date, so the election restriction lets S2 and S3 vote for S5 (§5.4.1, RV-3).',
       },
-      speakerNotes: 'The heart of the lesson. The vote looks at the last term, not at what is committed.',
+      speakerNotes:
+        'This is the key step of the lesson. A voter compares the last entries of the two logs and does not ' +
+        'consider which entries are committed.',
       claims: ['leaders-only-append', 'votes-for-no-log-behind', 'a-voter-may-hold-more'],
     },
     {
       id: 'd',
-      text: '(d) S5 leads term 5 without x=A. It sends its log to S2 and S3.',
+      text: '(d) S5 is the leader of term 5, and its log does not contain x=A. S5 now replicates its log to S2 and S3.',
       question: {
-        text: 'What will S3’s log be? Write the terms of its entries.',
+        text: 'What will S3’s log be afterward? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 3,
@@ -144,34 +168,38 @@ export const figure8: Lesson = {
           wrong: [
             {
               answer: '1 2',
-              misconception: 'A follower keeps an entry that an earlier leader has applied.',
-              because: 'S3 does not know that S1 applied x=A. It follows its leader.',
+              misconception: 'A follower keeps any entry that an earlier leader has applied.',
+              because: 'S3 does not know that S1 applied x=A, so it accepts the current leader’s entry instead.',
             },
             {
               answer: '1 2 3',
-              misconception: 'Logs are merged.',
-              because: 'S5’s entry stands at index 2. There is one entry at each index.',
+              misconception: 'A follower merges the leader’s log with its own.',
+              because: 'A log has exactly one entry at each index. S5’s entry belongs at index 2, so it replaces x=A.',
             },
           ],
           otherwise: {
-            misconception: 'A follower decides what it keeps.',
-            because: 'A follower’s log becomes like the leader’s: 1 3.',
+            misconception: 'A follower chooses which entries to keep.',
+            because: 'A follower makes its log match the leader’s log, in which the entries have terms 1 and 3.',
           },
         },
-        hint: 'Whose entry wins where two stand at one index?',
+        hint: 'What does a follower do when its entry conflicts with the leader’s entry at the same index?',
         until: 'applied-twice',
         observation: {
           text: 'What has S5 applied at index 2?',
-          answers: [{ text: 'x=A, as S1 did.' }, { text: 'x=B.', right: true }, { text: 'Nothing.' }],
+          answers: [{ text: 'x=A, the same command as S1.' }, { text: 'x=B.', right: true }, { text: 'Nothing.' }],
         },
-        because: 'S1 applied x=A at index 2, and S5 x=B: State Machine Safety is broken.',
+        because:
+          'S3 replaced x=A with the leader’s entry from term 3. S1 applied x=A at index 2 and S5 applied x=B at ' +
+          'the same index, which violates State Machine Safety (§5.4.3).',
       },
       claims: [],
     },
     {
       id: 'lost',
       at: 'end',
-      text: 'S1 loses x=A too, though it had applied it. A majority of copies of an older term proves nothing.',
+      text:
+        'When S1 restarts, it also deletes x=A from its log, even though it applied that entry earlier. An entry ' +
+        'from an earlier term is not necessarily safe just because a majority of the servers store it (§5.4.2).',
       claims: ['four-of-five-can-be-lost'],
     },
   ],

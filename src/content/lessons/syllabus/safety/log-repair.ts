@@ -3,15 +3,17 @@ import type { Lesson } from '../../types.ts';
 export const logRepair: Lesson = {
   id: 'log-repair',
   part: 'safety',
-  title: 'Repair by whole terms',
-  goal: 'Predict a follower’s log after its repair, and say which message removes extra entries.',
-  misconception: 'finding where two logs agree needs one message for every entry.',
+  title: 'Fast log backtracking',
+  goal: 'Predict a follower’s log after the leader repairs it, and identify the RPC that removes extra entries.',
+  misconception: 'a leader needs one RPC per entry to find where a follower’s log matches its own.',
   minutes: 6,
   sections: ['§5.3', 'diss. §3.5'],
   teacher:
-    'The six logs of Figure 7 again; nextIndex now goes back by whole terms: 19 refusals become 6. ' +
-    'Let everybody write S7’s log on paper first. Watch for “logs are merged” and “the longer log keeps its end”. ' +
-    'Ask why the paper calls this optional: failures are rare. 6 minutes. Next: Figure 8 without the commit rule.',
+    'This lesson reuses the logs from Figure 7, but nextIndex now moves back a whole term at a time, which ' +
+    'reduces 19 rejections to 6. Have students write down S7’s repaired log on paper first. Watch for the ' +
+    'misconceptions that logs are merged and that a longer log keeps its last entries. Ask why the paper ' +
+    'treats this optimization as optional (failures are rare). Allow 6 minutes. Next: Figure 8 without the ' +
+    'commit rule.',
   runs: { main: { scenario: 'figure-7-skipping' } },
   steps: [
     {
@@ -19,16 +21,24 @@ export const logRepair: Lesson = {
       at: 'elected',
       jump: true,
       shows: 'logs',
-      text: 'The six logs again. S1 leads term 8. A refusal now tells more (LR-6). It names the conflicting term and where that term begins. If a log is too short, the refusal says where it ends.',
-      speakerNotes: 'In the last lesson a refusal said no, and nothing else. Ask what S1 can do with the new answers.',
+      text:
+        'These are the logs from Figure 7 again, and S1 is the leader of term 8. This run uses an optimization ' +
+        'called fast log backtracking (§5.3, LR-6). A follower that rejects AppendEntries now reports the term ' +
+        'of its conflicting entry and its first index for that term. If the follower’s log is too short, the ' +
+        'follower reports where its log ends.',
+      speakerNotes:
+        'In the previous lesson, a rejection carried no information about the follower’s log. Ask the class how ' +
+        'S1 can use the new information to choose nextIndex.',
     },
     {
       id: 'too-short',
       at: 'a-repaired',
-      text: 'S2 is repaired. S3 is next, and its log ends at index 4. One entry at a time, S3 refused six times.',
+      text:
+        'S1 has repaired S2’s log. Next is S3, whose log ends at index 4. Without fast log backtracking, S3 ' +
+        'rejected six AppendEntries RPCs.',
       highlight: [{ kind: 'log', server: 3 }],
       question: {
-        text: 'How often will S3 refuse now?',
+        text: 'How many times will S3 reject AppendEntries now?',
         prompt: {
           kind: 'number',
           right: 1,
@@ -36,53 +46,58 @@ export const logRepair: Lesson = {
           wrong: [
             {
               answer: 6,
-              misconception: 'The leader still goes back one entry at a time.',
-              because: 'S3’s refusal said that its log ends at index 4. S1 went there at once.',
+              misconception: 'Even with fast log backtracking, the leader moves back one entry at a time.',
+              because: 'S3’s rejection reported that its log ends at index 4, so S1 immediately set nextIndex to 5.',
             },
             {
               answer: 2,
-              misconception: 'There is one refusal for each term that is missing.',
-              because: 'S3 has nothing that conflicts. The end of its log is all that S1 must know.',
+              misconception: 'A follower rejects one RPC for each term that is missing from its log.',
+              because:
+                'S3 has no conflicting entries, so S1 just needs to learn where S3’s log ends. One rejection provides that information.',
             },
             {
               answer: 0,
-              misconception: 'The leader knows the logs of its followers.',
-              because: 'S1 began at its own end, as every new leader does. S3 had to refuse that.',
+              misconception: 'A new leader already knows what is in its followers’ logs.',
+              because:
+                'Like every new leader, S1 started at the end of its own log. S3 has no entry at index 10, so it had to reject the first RPC.',
             },
           ],
           otherwise: {
-            misconception: 'S1 needs several tries to find the end of S3’s log.',
-            because: 'One refusal named the end of S3’s log. The next message fitted.',
+            misconception: 'The leader needs several attempts to find the end of a short log.',
+            because: 'S3’s first rejection reported where its log ends, so S1’s next AppendEntries RPC succeeded.',
           },
         },
-        hint: 'What does S1 know after the first refusal?',
+        hint: 'What does S1 learn from the first rejection?',
         until: 'b-repaired',
         observation: {
-          text: 'What came right after S3’s refusal?',
+          text: 'What did S1 send right after S3’s rejection?',
           answers: [
-            { text: 'A message that S3 refused too.' },
-            { text: 'A message with all that S3 lacks.', right: true },
-            { text: 'A heartbeat without entries.' },
+            { text: 'Another RPC that S3 rejected.' },
+            { text: 'An RPC with all of S3’s missing entries.', right: true },
+            { text: 'A heartbeat with no entries.' },
           ],
         },
-        because: 'The refusal said that S3’s log ends at index 4. So S1 sent everything from index 5 on.',
+        because:
+          'S3’s rejection reported that its log ends at index 4, so S1 sent entries 5 to 10 in the next AppendEntries RPC.',
       },
     },
     {
       id: 'two-refusals',
       at: 'e-repaired',
-      text: 'S6 needed two refusals. The first said how long its log is, the second where its term 4 begins.',
+      text:
+        'S6 rejected two RPCs. The first rejection reported where S6’s log ends, and the second reported where ' +
+        'its entries from term 4 begin.',
       highlight: [{ kind: 'log', server: 6 }],
     },
     {
       id: 'what-remains',
-      text: 'S7 is the last one. It holds eleven entries, one more than S1. From index 4 on its entries differ from S1’s.',
+      text: 'The last follower to repair is S7, which has eleven entries, one more than S1. The two logs differ starting at index 4.',
       highlight: [
         { kind: 'log', server: 1 },
         { kind: 'log', server: 7 },
       ],
       question: {
-        text: 'What will S7’s log be when it is repaired? Write the terms of its entries.',
+        text: 'What will S7’s log be after S1 repairs it? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 7,
@@ -90,80 +105,95 @@ export const logRepair: Lesson = {
           wrong: [
             {
               answer: '1 1 1 2 2 2 3 3 3 3 3',
-              misconception: 'The longer log wins.',
-              because: 'S1 leads, and its log ends in a later term. S7’s entries of terms 2 and 3 went.',
+              misconception: 'When two logs conflict, the longer log is kept.',
+              because:
+                'The leader’s log takes precedence regardless of length, so S7 deleted its entries from terms 2 and 3.',
             },
             {
               answer: '1 1 1 4 4 5 5 6 6 6 3',
-              misconception: 'Entries are replaced one by one, and the rest stays.',
-              because: 'The first conflict stands at index 4. S7 removed that entry and all after it (AE-3).',
+              misconception: 'A follower replaces conflicting entries one by one and keeps the entries after them.',
+              because: 'The first conflict is at index 4, so S7 deleted entry 4 and every entry after it (AE-3).',
             },
             {
               answer: '1 1 1 2 2 2 3 3 3 3 3 4 4 5 5 6 6 6',
-              misconception: 'Logs are merged.',
-              because: 'There is one entry at each index, and it is the leader’s.',
+              misconception: 'A follower merges the leader’s log with its own.',
+              because:
+                'A log has exactly one entry at each index. When two entries conflict, the follower replaces its own entry with the leader’s.',
             },
           ],
           otherwise: {
-            misconception: 'A repair keeps entries that conflict with the leader’s.',
-            because: 'Up to index 3 the logs agree. All that follows is the leader’s.',
+            misconception: 'A follower can keep entries that conflict with the leader’s entries.',
+            because:
+              'The two logs match up to index 3, and S7 replaces everything after that index with the leader’s entries.',
           },
         },
-        hint: 'Up to which index do the two logs agree?',
+        hint: 'What is the last index at which the logs of S1 and S7 match?',
         until: 'f-repaired',
         observation: {
-          text: 'How often did S7 refuse?',
+          text: 'How many times did S7 reject AppendEntries?',
           answers: [{ text: 'Once.' }, { text: 'Twice.', right: true }, { text: 'Seven times.' }],
         },
-        because: 'S7 refused for term 3 and for term 2. Then index 3 fitted, and all after it was replaced (AE-3).',
+        because:
+          'S7 rejected one RPC for its entries from term 3 and one for its entries from term 2. The consistency ' +
+          'check then succeeded at index 3, and S7 replaced all of its later entries with the leader’s entries ' +
+          '(AE-3).',
       },
       claims: ['what-follows-a-conflict-goes-too'],
     },
     {
       id: 'who-removes',
       at: 'written',
-      text: 'S1 takes its first write of term 8 and sends it as entry 11.',
+      text: 'S1 receives its first write of term 8, appends it as entry 11 and sends it to every follower.',
       highlight: [{ kind: 'entry', server: 1, index: 11 }],
       question: {
-        text: 'Which servers will remove entries when entry 11 arrives? Click them.',
+        text: 'Which servers will delete entries when entry 11 arrives? Click each one.',
         prompt: {
           kind: 'server',
           right: [4, 5],
           wrong: [
             {
               answer: 5,
-              misconception: 'S4’s entry of term 6 is safe, because S1 has entries of term 6 too.',
-              because: 'S4’s entry 11 is of term 6, and the new one of term 8. At one index that is a conflict.',
+              misconception: 'S4’s extra entry from term 6 is safe because the leader also has entries from term 6.',
+              because:
+                'S4’s entry 11 is from term 6, and the leader’s entry 11 is from term 8. Two entries conflict if they ' +
+                'have the same index but different terms.',
             },
             {
               answer: 4,
-              misconception: 'Entries of a later term than the leader’s log are safe.',
-              because: 'S5’s entries of term 7 were never committed. S1’s entry 11 replaced the first of them.',
+              misconception: 'S5’s extra entries are safe because they are from term 7, which the leader’s log skips.',
+              because:
+                'S5’s entries from term 7 were never committed. S1’s entry 11 conflicts with the first of them, so S5 deleted both.',
             },
             {
               answer: [2, 3, 4, 5, 6, 7],
-              misconception: 'A new entry replaces the logs.',
-              because: 'Where index 11 is free, it is appended. Nothing was removed there.',
+              misconception: 'Every follower has to delete entries to make room for a new entry.',
+              because:
+                'S2, S3, S6 and S7 had no entry at index 11, so they appended the new entry without deleting anything.',
             },
           ],
           otherwise: {
-            misconception: 'A server removes entries although none of them conflicts with the new one.',
-            because: 'Only S4 and S5 held another entry at index 11. Nobody else had anything to remove.',
+            misconception: 'A follower deletes entries even if none of them conflicts with the new entry.',
+            because: 'Only S4 and S5 had a different entry at index 11, so no other server had anything to delete.',
           },
         },
-        hint: 'Who holds something at index 11 already?',
+        hint: 'Which followers already have an entry at index 11?',
         until: 'all-equal',
         observation: {
-          text: 'How many entries does S5 hold now? It had twelve.',
+          text: 'S5 had twelve entries. How many entries does it have now?',
           answers: [{ text: 'Ten.' }, { text: 'Eleven.', right: true }, { text: 'Thirteen.' }],
         },
-        because: 'S4 and S5 held another entry at index 11. They removed it and all after it, and stored the new one.',
+        because:
+          'S4 and S5 each had a conflicting entry at index 11. They deleted that entry and any entries after it, ' +
+          'and then appended the leader’s entry.',
       },
       claims: ['what-follows-a-conflict-goes-too', 'removes-only-by-replacing'],
     },
     {
       id: 'summary',
-      text: 'Six refusals instead of nineteen, and the same logs in the end. A leader only appends to its log, and the others’ logs become like it.',
+      text:
+        'Fast log backtracking produced the same logs with 6 rejections instead of 19. With or without this ' +
+        'optimization, a leader only appends to its own log (the Leader Append-Only property), and the followers ' +
+        'change their logs to match the leader’s.',
       claims: ['leaders-only-append'],
     },
   ],

@@ -4,15 +4,16 @@ import fourCopies from './four-copies.json?raw';
 export const threeServers: Lesson = {
   id: 'three-servers-suffice',
   part: 'safety',
-  title: 'Three servers suffice',
-  goal: 'Say why three servers are enough for Figure 8, and why four of five copies are not safe.',
-  misconception: 'the danger of Figure 8 needs five servers.',
+  title: 'Figure 8 with three servers',
+  goal: 'Work out whether the problem in Figure 8 can occur with three servers, and whether four replicas out of five make an entry safe.',
+  misconception: 'the problem in Figure 8 requires five servers.',
   minutes: 7,
   sections: ['§5.4.2'],
   teacher:
-    'Ask for a plan before the first step: who must lead when? Fewer elections are not enough. ' +
-    'Let volunteers try it by hand afterwards. The second run asks the same of four copies, with all rules on. ' +
-    '7 minutes. Next: the part Partitions.',
+    'Before the first step, ask the class to plan which server must be the leader in each term. The problem ' +
+    'takes four elections, and afterward you can let volunteers try to reproduce it with fewer. The second ' +
+    'run asks whether four replicas out of five are safe, with every rule turned on. Allow 7 minutes. Next: ' +
+    'the part Network partitions.',
   runs: { three: { scenario: 'figure-8-three-servers' }, four: { text: fourCopies } },
   steps: [
     {
@@ -20,12 +21,17 @@ export const threeServers: Lesson = {
       at: 'entry-1',
       jump: true,
       shows: 'logs',
-      text: 'Three servers, and the rule is off again. Entry 1 is everywhere. Can an entry still be lost here?',
+      text:
+        'This cluster has three servers, and all three have entry 1. The current-term check in the commit rule ' +
+        '(§5.4.2) is turned off again, so a leader treats any entry on a majority as committed. Can such a small ' +
+        'cluster lose an applied entry?',
     },
     {
       id: 'two-leaders-later',
       at: 's2-appends',
-      text: 'S1 led term 2 and appended x=A. It crashed, S2 won term 3 with S3 and appended x=B. Nobody else has either.',
+      text:
+        'S1 became the leader of term 2, appended x=A and crashed. S2 then won the election for term 3 with S3’s ' +
+        'vote and appended x=B. Neither entry has been replicated.',
       highlight: [
         { kind: 'entry', server: 1, index: 2 },
         { kind: 'entry', server: 2, index: 2 },
@@ -34,50 +40,54 @@ export const threeServers: Lesson = {
     {
       id: 'third-election',
       at: 's1-leads-again',
-      text: 'S2 crashes. S1 is back and wins term 4 with S3’s vote. It is about to send x=A to S3.',
+      text: 'S2 crashes. S1 restarts and wins the election for term 4 with S3’s vote. S1 is about to send x=A to S3.',
     },
     {
       id: 'who-can-overwrite',
       at: 'counted',
-      text: 'S3 has stored x=A. S1 counts two copies on three servers, advances commitIndex too early and applies x=A. Then S1 will crash, and S2 will come back.',
+      text:
+        'S3 has stored x=A, so the entry is on two of the three servers. S1 advances commitIndex too early and ' +
+        'applies x=A. Next, S1 will crash and S2 will restart.',
       highlight: [{ kind: 'entry', server: 3, index: 2 }],
       question: {
-        text: 'Which server could then win and overwrite x=A? Click it.',
+        text: 'Which server could then win an election and overwrite x=A? Click that server.',
         prompt: {
           kind: 'server',
           right: [2],
           wrong: [
             {
               answer: 3,
-              misconception: 'Whoever wins next overwrites the old entries.',
-              because: 'S3 holds x=A, and as leader it would keep it.',
+              misconception: 'Every new leader overwrites the entries from earlier terms.',
+              because: 'S3 has x=A in its log and would keep that entry if it became leader.',
             },
             {
               answer: 1,
-              misconception: 'A leader that wins again replaces its old entries.',
-              because: 'S1 holds x=A, and as leader it would keep it.',
+              misconception: 'A leader that is reelected replaces its old entries.',
+              because: 'S1 has x=A in its log and would keep that entry if it became leader again.',
             },
           ],
           otherwise: {
-            misconception: 'A leader can overwrite an entry that its own log holds.',
-            because: 'S1 and S3 hold x=A and would keep it. Only S2 lacks it, and its log ends in the latest term.',
+            misconception: 'A leader can overwrite an entry in its own log.',
+            because:
+              'S1 and S3 have x=A and would keep it. Only S2 is missing x=A, and S2’s log ends in the latest term.',
           },
         },
-        hint: 'Whose log ends in the latest term?',
+        hint: 'Which server’s log ends in the latest term?',
         until: 's2-leads-again',
         observation: {
-          text: 'Whose vote did S2 win with, besides its own?',
-          answers: [{ text: 'S1’s.' }, { text: 'S3’s, which holds x=A.', right: true }, { text: 'Nobody’s.' }],
+          text: 'Which other server voted for S2?',
+          answers: [{ text: 'S1.' }, { text: 'S3, which has x=A.', right: true }, { text: 'No other server.' }],
         },
-        because: 'S2’s log ends in term 3, later than the term 2 of x=A. So S3 votes for it (RV-3).',
+        because:
+          'S2’s log ends in term 3 and S3’s log ends in term 2, so the election restriction lets S3 vote for S2 (§5.4.1, RV-3).',
       },
       claims: ['leaders-only-append', 'votes-for-no-log-behind', 'a-voter-may-hold-more'],
     },
     {
       id: 'fourth-election',
-      text: 'That was the fourth election won since entry 1. S2 leads term 5 and sends its entry to S3.',
+      text: 'S2 has won the fourth election since entry 1 was committed. As the leader of term 5, S2 now sends its own entry 2 to S3.',
       question: {
-        text: 'What will S3’s log be? Write the terms of its entries.',
+        text: 'What will S3’s log be afterward? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 3,
@@ -85,28 +95,37 @@ export const threeServers: Lesson = {
           wrong: [
             {
               answer: '1 2',
-              misconception: 'A follower keeps an entry that an earlier leader has applied.',
-              because: 'S3 cannot know. It follows its leader, and x=A is gone.',
+              misconception: 'A follower keeps any entry that an earlier leader has applied.',
+              because: 'S3 does not know that S1 applied x=A, so it replaces x=A with the current leader’s entry.',
             },
           ],
           otherwise: {
-            misconception: 'Logs are merged.',
-            because: 'One entry stands at each index, and it is the leader’s.',
+            misconception: 'A follower merges the leader’s log with its own.',
+            because:
+              'A log has exactly one entry at each index. When two entries conflict, the follower replaces its own entry with the leader’s.',
           },
         },
         until: 's3-overwritten',
         observation: {
-          text: 'Which values were applied at index 2?',
-          answers: [{ text: 'x=A on S1, x=B on S2.', right: true }, { text: 'x=A on both.' }, { text: 'x=B on both.' }],
+          text: 'Which commands were applied at index 2?',
+          answers: [
+            { text: 'x=A on S1 and x=B on S2.', right: true },
+            { text: 'x=A on both S1 and S2.' },
+            { text: 'x=B on both S1 and S2.' },
+          ],
         },
-        because: 'S1 applied x=A and S2 x=B at the same index. Three servers were enough.',
+        because:
+          'S3 replaced x=A with the leader’s entry from term 3. S1 applied x=A and S2 applied x=B at the same ' +
+          'index, so three servers are enough to violate State Machine Safety.',
       },
       claims: [],
     },
     {
       id: 'fewest',
       at: 'end',
-      text: 'It took four won elections and three servers. A search found no run that needs fewer.',
+      text:
+        'Losing an applied entry took three servers and four successful elections. The model checker found no ' +
+        'run that does it with fewer elections.',
       claims: ['counting-fails-with-three-servers', 'counting-fails-after-four-elections'],
     },
     {
@@ -114,7 +133,9 @@ export const threeServers: Lesson = {
       run: 'four',
       at: 'four-copies',
       jump: true,
-      text: 'Now five servers and all rules on. x=A of term 1 is on four of them. S1 leads term 3, so x=A is not committed.',
+      text:
+        'This second run has five servers, and every rule is turned on. The entry x=A is from term 1 and is ' +
+        'stored on four servers. S1 is now the leader of term 3, so x=A is still not committed.',
       highlight: [
         { kind: 'log', server: 4 },
         { kind: 'log', server: 5 },
@@ -124,48 +145,60 @@ export const threeServers: Lesson = {
       id: 'four-against-one',
       at: 's5-fails',
       jump: true,
-      text: 'S1 crashes and S5 comes back. It failed in term 3, where S2 and S3 had voted for S1. It will ask again in term 4.',
+      text:
+        'S1 crashes, and S5 restarts. S5 loses the election for term 3, because S2 and S3 already voted for S1 ' +
+        'in that term. S5 will try again in term 4.',
       highlight: [{ kind: 'log', server: 5 }],
       question: {
-        text: 'Which of S2, S3 and S4 will vote for S5 in term 4? Click them.',
+        text: 'Which of S2, S3 and S4 will vote for S5 in term 4? Click each one.',
         prompt: {
           kind: 'server',
           right: [2, 3, 4],
           wrong: [
             {
               answer: 4,
-              misconception: 'Whoever has voted against a candidate once refuses it again.',
-              because: 'A vote is of one term. In term 4 nobody had voted, and S2 and S3 voted for S5.',
+              misconception: 'A server that has denied a candidate its vote will do so again in later terms.',
+              because:
+                'Each vote applies to a single term. S2 and S3 had not voted in term 4 yet, so they voted for S5.',
             },
             {
               answer: 5,
-              misconception: 'An entry on more than a majority keeps others from winning.',
-              because: 'S2, S3 and S4 hold x=A and voted for S5 all the same.',
+              misconception:
+                'If more than a bare majority stores an entry, a candidate without that entry gets no votes.',
+              because: 'S2, S3 and S4 all have x=A, and they still voted for S5.',
             },
           ],
           otherwise: {
-            misconception: 'Whoever holds the entry refuses a candidate that lacks it.',
-            because: 'Voters compare the last entries (RV-3). S5’s is of term 2, theirs of term 1.',
+            misconception: 'A server that has an entry denies its vote to any candidate that is missing the entry.',
+            because:
+              'A voter compares just the last entries of the two logs (RV-3). S5’s last entry is from term 2, while ' +
+              'the logs of S2, S3 and S4 end in term 1.',
           },
         },
-        hint: 'In which term does S5’s log end, and in which those of the others?',
+        hint: 'In which term does S5’s log end, and in which term do the other logs end?',
         until: 's5-leads-again',
         observation: {
-          text: 'How many of the servers that voted for S5 hold x=A?',
+          text: 'How many of the servers that voted for S5 have x=A?',
           answers: [{ text: 'None.' }, { text: 'One.' }, { text: 'Three.', right: true }],
         },
-        because: 'S5’s log ends in the latest term, so all three vote for it. The four copies protect nothing.',
+        because:
+          'S5’s log ends in the latest term, so S2, S3 and S4 all vote for S5. Having four replicas does not protect x=A.',
       },
       claims: ['four-of-five-can-be-lost', 'a-voter-may-hold-more'],
     },
     {
       id: 'three-gone',
       at: 'overwritten',
-      text: 'S5 overwrites three of the four copies. No promise is broken: x=A was not committed, and no client was told that it was.',
+      text:
+        'S5 overwrites x=A on S2, S3 and S4. No safety property is violated, because x=A was not committed and ' +
+        'no client was told that the write succeeded.',
     },
     {
       id: 'summary',
-      text: 'Four of five copies do not protect an entry of an older term. The rule keeps a leader from promising it.',
+      text:
+        'An entry from an earlier term can be overwritten even when four of the five servers store it. The ' +
+        'commit rule prevents a leader from reporting such an entry as committed just because it has enough ' +
+        'replicas (§5.4.2).',
       claims: ['four-of-five-can-be-lost', 'commits-by-its-own-term'],
     },
   ],

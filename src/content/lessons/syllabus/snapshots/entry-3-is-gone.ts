@@ -4,13 +4,14 @@ export const entry3IsGone: Lesson = {
   id: 'entry-3-is-gone',
   part: 'snapshots',
   title: 'Catching up after log compaction',
-  goal: 'Say how a follower catches up when its leader no longer has the entries that it lacks.',
-  misconception: 'a leader can send every entry again at any time.',
+  goal: 'Explain how a follower catches up when the leader has already discarded the entries that the follower needs.',
+  misconception: 'a leader can resend any log entry at any time.',
   minutes: 6,
   sections: ['§7'],
   teacher:
-    'Before the network heals, ask where entry 3 is: on S2, and its result in two stores. Then ask what S3 really needs. ' +
-    '6 minutes. Next: A snapshot meets a log.',
+    'Before the partition heals, ask the class where entry 3 still exists. The entry itself is in S2’s log, ' +
+    'and S1 and S2 have both applied it to their state machines. Then ask what S3 actually needs in order to ' +
+    'catch up. Allow 6 minutes. Next: InstallSnapshot and the follower’s log.',
   runs: { behind: { scenario: 'install-snapshot' } },
   steps: [
     {
@@ -19,19 +20,24 @@ export const entry3IsGone: Lesson = {
       at: 'ten-entries',
       jump: true,
       shows: 'logs',
-      text: 'S3 is cut off. Meanwhile ten writes, to a and to b in turn, were committed on S1 and S2.',
+      text:
+        'S3 is isolated from the other two servers, and its log is empty. Meanwhile, ten writes that alternate ' +
+        'between the keys a and b have been committed on S1 and S2.',
       highlight: [{ kind: 'log', server: 3 }],
     },
     {
       id: 'snapshot',
       at: 'snapshot',
-      text: 'S1 takes a snapshot up to entry 8. One block stands for eight entries and holds what they have left: a=4 and b=4.',
+      text:
+        'S1 compacts its log by taking a snapshot up to entry 8. The snapshot replaces those eight entries with ' +
+        'the state that they produced: a=4 and b=4. Its lastIncludedIndex, the index of the last entry that it ' +
+        'covers, is 8.',
       highlight: [{ kind: 'log', server: 1 }],
     },
     {
       id: 'entry-3',
       at: 'healed',
-      text: 'The network is whole again. S3 has no entry at all, and S1 leads.',
+      text: 'The partition has healed. S1 is still the leader, and it has to bring S3’s empty log up to date.',
       highlight: [
         { kind: 'log', server: 1 },
         { kind: 'log', server: 3 },
@@ -45,42 +51,51 @@ export const entry3IsGone: Lesson = {
               text: 'Yes',
               detail: 'Entry 3 is committed.',
               misconception: 'A leader can resend any committed entry.',
-              because: 'S1 has dropped entry 3. Its log begins with entry 9.',
+              because: 'S1 discarded entry 3 when it compacted its log, which now starts at entry 9.',
             },
-            { text: 'No', detail: 'It sends its snapshot instead.', right: true },
+            { text: 'No', detail: 'S1 sends its snapshot instead.', right: true },
             {
               text: 'No',
-              detail: 'S2 sends the entry.',
-              misconception: 'Whoever has an entry sends it.',
-              because: 'S2 has entry 3, but a follower sends no entries. S1 sent something in their place.',
+              detail: 'S2 sends the entry instead.',
+              misconception: 'Any server that has an entry can replicate it.',
+              because:
+                'S2 still has entry 3, but followers do not send entries to other servers. The leader, S1, sends its snapshot instead.',
             },
             {
               text: 'No',
-              detail: 'S3 has to be set up anew.',
-              misconception: 'Without the whole history a server cannot take part.',
-              because: 'S3 needs what the entries have brought about, not the entries.',
+              detail: 'S3 has to be set up from scratch.',
+              misconception: 'A server needs the complete log in order to rejoin the cluster.',
+              because:
+                'S3 needs the state that entries 1 to 8 produced, not the entries themselves. S1’s snapshot contains that state.',
             },
           ],
         },
-        hint: 'Look at S1’s log. With which entry does it begin?',
+        hint: 'What is the first entry that is still in S1’s log?',
         until: 'first-part',
         observation: {
-          text: 'What has S1 sent?',
-          answers: [{ text: 'Entry 1.' }, { text: 'A part of its snapshot.', right: true }, { text: 'Entry 9.' }],
+          text: 'What did S1 send to S3?',
+          answers: [{ text: 'Entry 1.' }, { text: 'A chunk of its snapshot.', right: true }, { text: 'Entry 9.' }],
         },
-        because: 'Entries 1 to 8 are gone from S1’s log. So it sends the snapshot that stands for them (SN-3).',
+        because:
+          'S1 has discarded entries 1 to 8, so it cannot send them with AppendEntries. When a follower needs ' +
+          'compacted entries, the leader sends its snapshot in an InstallSnapshot RPC instead (§7, SN-3).',
       },
       claims: [],
     },
     {
       id: 'in-parts',
-      text: 'A snapshot can be large, so it travels in parts: here in four. S3 has the first. Its log stays as it is until the last one is there.',
+      text:
+        'A snapshot can be large, so the leader splits it into chunks and sends one InstallSnapshot RPC per ' +
+        'chunk. This snapshot has four chunks, and S3 has received the first. S3’s log and state machine stay ' +
+        'unchanged until the last chunk arrives.',
       highlight: [{ kind: 'server', server: 3 }],
     },
     {
       id: 'installed',
       at: 'installed',
-      text: 'All four parts have arrived. S3 has a=4 and b=4, as if it had applied eight entries itself. S1’s log ends with entry 10.',
+      text:
+        'All four chunks have arrived, and S3 has installed the snapshot. Its state machine contains a=4 and ' +
+        'b=4, just as if S3 had applied the first eight entries itself. S1’s log ends at entry 10.',
       highlight: [{ kind: 'log', server: 3 }],
       question: {
         text: 'How many entries will S1 send to S3 now?',
@@ -91,33 +106,38 @@ export const entry3IsGone: Lesson = {
           wrong: [
             {
               answer: 10,
-              misconception: 'A snapshot is a start, and the entries are needed all the same.',
-              because: 'The snapshot stands for entries 1 to 8. Only what follows is missing.',
+              misconception: 'A follower that installs a snapshot still needs the entries that the snapshot covers.',
+              because: 'The snapshot replaces entries 1 to 8, so S3 needs only entries 9 and 10.',
             },
             {
               answer: 0,
-              misconception: 'A snapshot holds all that there is.',
-              because: 'It ends with entry 8. Entries 9 and 10 came later.',
+              misconception: 'A snapshot includes every entry that the leader has.',
+              because: 'The snapshot ends at entry 8, so it does not include entries 9 and 10.',
             },
           ],
           otherwise: {
-            misconception: 'A snapshot ends where the follower’s log ended.',
-            because: 'It ends with entry 8, and the log with entry 10.',
+            misconception: 'A snapshot ends where the follower’s log used to end.',
+            because: 'The snapshot ends at entry 8 and S1’s log ends at entry 10, so S3 is missing two entries.',
           },
         },
-        hint: 'With which entry does the snapshot end?',
+        hint: 'What is the last entry that the snapshot covers?',
         until: 'caught-up',
         observation: {
-          text: 'What is a in S3’s store now?',
+          text: 'What is the value of a in S3’s state machine now?',
           answers: [{ text: '4.' }, { text: '5.', right: true }],
         },
-        because: 'Entries 9 and 10 followed the snapshot as usual. Now S3 has a=5 and b=5, like the others.',
+        because:
+          'After the snapshot, S1 sent entries 9 and 10 in an ordinary AppendEntries RPC. S3 applied both entries ' +
+          'and now has a=5 and b=5, like S1 and S2.',
       },
       claims: [],
     },
     {
       id: 'summary',
-      text: 'Who lacks entries that are gone gets the result in their place. Then it goes on with entries.',
+      text:
+        'When a follower needs entries that the leader has compacted, the leader sends its snapshot with ' +
+        'InstallSnapshot (§7). Replication then continues with AppendEntries, starting at the first entry after ' +
+        'lastIncludedIndex.',
     },
   ],
   quiz: ['q29'],

@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const snapshotMeetsLog: Lesson = {
   id: 'snapshot-meets-log',
   part: 'snapshots',
-  title: 'A snapshot meets a log',
-  goal: 'Say what becomes of a follower’s own entries when a snapshot arrives.',
-  misconception: 'a snapshot takes the place of whatever a follower has.',
+  title: 'InstallSnapshot and the follower’s log',
+  goal: 'Predict what happens to a follower’s existing log entries when the follower receives a snapshot.',
+  misconception: 'a snapshot from the leader replaces everything that the follower has.',
   minutes: 7,
   sections: ['§7'],
   teacher:
-    'Three cases: the log conflicts, the log goes further, the snapshot is old. Let the class say before each what could go wrong. ' +
-    'In the second the rule protects entries that a majority rests on. 7 minutes.',
+    'This lesson covers three cases: the follower’s log conflicts with the snapshot, the log extends past ' +
+    'the snapshot, and the snapshot is out of date. Before each case, ask the class what could go wrong. In ' +
+    'the second case, the rule protects entries that the leader may count toward a majority. Allow 7 minutes.',
   runs: {
     conflict: { scenario: 'snapshot-replaces-log' },
     further: { scenario: 'snapshot-keeps-suffix' },
@@ -23,13 +24,16 @@ export const snapshotMeetsLog: Lesson = {
       at: 'healed',
       jump: true,
       shows: 'logs',
-      text: 'S3 was cut off as leader of term 1, and has taken three writes since: entries 5 to 7. S1 leads term 2 and has a snapshot of eight entries. The network is whole again, and S1 will send it.',
+      text:
+        'S3 was the leader of term 1 when it was isolated, and it has since appended entries 5 to 7, which no ' +
+        'other server received. S1 is now the leader of term 2 and has a snapshot of entries 1 to 8. The ' +
+        'partition has healed, so S1 is about to send that snapshot to S3 with InstallSnapshot RPCs.',
       highlight: [
         { kind: 'log', server: 1 },
         { kind: 'log', server: 3 },
       ],
       question: {
-        text: 'How many of its own seven entries will S3’s log still hold?',
+        text: 'How many of S3’s seven entries will remain in its log after it installs the snapshot?',
         prompt: {
           kind: 'number',
           right: 0,
@@ -37,80 +41,98 @@ export const snapshotMeetsLog: Lesson = {
           wrong: [
             {
               answer: 3,
-              misconception: 'What a follower has taken itself stays behind the snapshot.',
-              because: 'The snapshot covers indexes 1 to 8, and entries 5 to 7 among them. They were not committed.',
+              misconception: 'A server keeps the entries that it created and places them after the snapshot.',
+              because:
+                'The snapshot covers indexes 1 to 8, which include the indexes of S3’s entries 5 to 7. Those three ' +
+                'entries were not committed, so S3 discards them.',
             },
             {
               answer: 4,
-              misconception: 'What agrees stays in the log.',
-              because: 'Entries 1 to 4 agree, but the snapshot holds their result. The log does not need them.',
+              misconception: 'Entries that match the leader’s entries stay in the log.',
+              because:
+                'Entries 1 to 4 do match, but the snapshot already includes their effects, so S3 no longer needs them.',
             },
             {
               answer: 7,
-              misconception: 'A snapshot is added to what is there.',
-              because: 'Entries 5 to 7 conflict with what was committed. They have to go.',
+              misconception: 'Installing a snapshot leaves the existing log unchanged.',
+              because:
+                'S3’s entries 5 to 7 conflict with the committed entries in the snapshot, so S3 must discard them.',
             },
           ],
           otherwise: {
-            misconception: 'S3 and S1 agree on what stays.',
+            misconception: 'The leader and the follower negotiate which entries to keep.',
             because:
-              'The snapshot stands for all that S3 has, and S3’s log does not match it at entry 8. So all of it goes.',
+              'S3 checks whether its log contains the snapshot’s last entry, entry 8 from term 2. That entry is ' +
+              'missing, so S3 discards its entire log.',
           },
         },
-        hint: 'How far does the snapshot go, and how far does S3’s log?',
+        hint: 'At which index does the snapshot end, and at which index does S3’s log end?',
         until: 'installed',
         observation: {
-          text: 'What is a in S3’s store now?',
+          text: 'What is the value of a in S3’s state machine now?',
           answers: [{ text: '9, from S3’s own entries.' }, { text: '4, from S1’s snapshot.', right: true }],
         },
-        because: 'S3’s log does not match the snapshot, so all of it goes (SN-8). Nothing is lost that was committed.',
+        because:
+          'A snapshot identifies its last entry by lastIncludedIndex and lastIncludedTerm. S3’s log has no entry ' +
+          'with that index and term, so S3 discards its entire log (§7, SN-8). No committed data is lost, because ' +
+          'the snapshot includes it.',
       },
-      speakerNotes: 'Compare with Back from isolation: there the entries were replaced one by one.',
+      speakerNotes:
+        'Compare this case with ordinary log repair, in which AppendEntries replaces the conflicting entries with the leader’s entries.',
     },
     {
       id: 'further',
       run: 'further',
       at: 'on-its-way',
       jump: true,
-      text: 'Another run. S3 has stored five entries, but its answer is late. S1 takes S3 for empty and sends it a snapshot of entries 1 to 3.',
+      text:
+        'In this second run, S3 has stored five entries, but its reply to S1 is delayed. S1 assumes that S3’s ' +
+        'log is still empty, so it sends S3 a snapshot of entries 1 to 3.',
       highlight: [
         { kind: 'log', server: 1 },
         { kind: 'log', server: 3 },
       ],
       question: {
-        text: 'What becomes of entries 4 and 5 in S3’s log?',
+        text: 'What happens to entries 4 and 5 in S3’s log?',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'They go',
-              detail: 'The snapshot takes the place of the log.',
-              misconception: 'A snapshot takes the place of the whole log.',
-              because: 'S3 has answered that it holds five entries. The leader may count on that answer.',
+              text: 'S3 discards them',
+              detail: 'The snapshot replaces the log.',
+              misconception: 'A snapshot replaces the follower’s entire log in every case.',
+              because:
+                'S3 has already acknowledged all five entries. The leader may count that acknowledgment toward a ' +
+                'majority, so S3 must keep entries 4 and 5.',
             },
-            { text: 'They stay', detail: 'Nothing speaks against them.', right: true },
+            { text: 'S3 keeps them', detail: 'They do not conflict with the snapshot.', right: true },
             {
-              text: 'They go and come again',
-              detail: 'S1 sends them after the snapshot.',
-              misconception: 'What can be sent again can be dropped.',
-              because: 'S1 can crash before it sends them. Then nobody who is up would have them.',
+              text: 'S3 receives them again',
+              detail: 'S1 resends them after the snapshot.',
+              misconception: 'A follower can safely discard any entry that the leader can resend.',
+              because: 'S1 could crash before resending entries 4 and 5, and then no running server would have them.',
             },
           ],
         },
-        hint: 'Does S3’s log hold the last entry that the snapshot stands for?',
+        hint: 'Does S3’s log contain the last entry that the snapshot covers?',
         until: 'kept',
         observation: {
           text: 'How many entries has S3 applied now?',
           answers: [{ text: 'None.' }, { text: 'Three.', right: true }, { text: 'Five.' }],
         },
         because:
-          'S3 has entry 3, so it keeps the entries after it (SN-7). The paper deletes entries 1 to 3 here. This simulator uses a variant: S3 applies them and keeps them until its own next snapshot.',
+          'S3’s log contains the snapshot’s last entry, entry 3, so S3 keeps the entries after it (§7, SN-7). In ' +
+          'the paper, the follower also deletes the entries that the snapshot covers. This simulator uses a ' +
+          'variant: S3 applies entries 1 to 3 and keeps them until it takes its own snapshot.',
       },
     },
     {
       id: 'why-it-matters',
       at: 's3-leads',
-      text: 'That mattered. S3’s response arrived, and S1 counted it to advance commitIndex to 5. Then S1 crashed. S3 was the last running server with entries 4 and 5, and now it leads.',
+      text:
+        'Keeping entries 4 and 5 turned out to be essential. When S3’s delayed reply arrived, S1 counted it and ' +
+        'advanced commitIndex to 5. Then S1 crashed, leaving S3 as the one running server with those two ' +
+        'committed entries. S3 is now the leader.',
       highlight: [{ kind: 'log', server: 3 }],
     },
     {
@@ -118,10 +140,13 @@ export const snapshotMeetsLog: Lesson = {
       run: 'late',
       at: 'own-snapshot',
       jump: true,
-      text: 'A third run. The network has doubled each part of an old snapshot, with a=1 and b=1. S3 has long had four entries applied: a=2 and b=2. Now the copies arrive, all four parts.',
+      text:
+        'In this third run, the network has duplicated all four chunks of an old snapshot that contains a=1 and ' +
+        'b=1. S3 has since applied entries up to index 4, so its state machine contains a=2 and b=2. The ' +
+        'duplicate chunks are about to arrive at S3.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
-        text: 'What will b be in S3’s store?',
+        text: 'What will the value of b be in S3’s state machine after the duplicates arrive?',
         prompt: {
           kind: 'number',
           right: 2,
@@ -129,31 +154,39 @@ export const snapshotMeetsLog: Lesson = {
           wrong: [
             {
               answer: 1,
-              misconception: 'What arrives last is the newest.',
-              because: 'Messages can come late. S3’s commitIndex is past the end of this snapshot, so S3 ignores it.',
+              misconception: 'The snapshot that arrives last is the most recent one.',
+              because:
+                'The network can delay and duplicate messages. S3’s commitIndex is already past the end of the old ' +
+                'snapshot, so S3 ignores that snapshot.',
             },
           ],
           otherwise: {
-            misconception: 'Two snapshots are added up.',
-            because: 'S3 leaves the old one aside, so its store stays as it is.',
+            misconception: 'A follower combines an incoming snapshot with its current state.',
+            because: 'S3 ignores the old snapshot, so its state machine does not change.',
           },
         },
-        hint: 'How far does the old snapshot go, and what is S3’s commitIndex?',
+        hint: 'Compare the old snapshot’s lastIncludedIndex with S3’s commitIndex.',
         until: 'left-aside',
         observation: {
-          text: 'What did S3 answer to the old parts?',
+          text: 'How did S3 respond to the duplicate chunks?',
           answers: [
-            { text: 'That it has all that already.', right: true },
-            { text: 'That it wants the next part.' },
-            { text: 'Nothing.' },
+            { text: 'It reported that it already has the data.', right: true },
+            { text: 'It asked S1 for the next chunk.' },
+            { text: 'It did not reply.' },
           ],
         },
-        because: 'S3’s commitIndex is 4, and the snapshot ends with entry 2. So S3 ignores it (SN-6).',
+        because:
+          'The old snapshot ends at entry 2, and S3’s commitIndex is already 4. Installing the snapshot would roll ' +
+          'back S3’s state machine, so S3 ignores it (SN-6).',
       },
     },
     {
       id: 'summary',
-      text: 'If the log lacks the snapshot’s last entry, the snapshot replaces the whole log. Otherwise, the paper (§7) deletes the covered entries and keeps the rest. A follower ignores a snapshot that ends at or before its commitIndex.',
+      text:
+        'A follower ignores a snapshot that ends at or before its commitIndex. Otherwise, the follower looks in ' +
+        'its log for an entry that matches lastIncludedIndex and lastIncludedTerm (§7). If there is no such ' +
+        'entry, the snapshot replaces the entire log. If there is one, the follower can delete the entries that ' +
+        'the snapshot covers, but it must keep the later entries.',
     },
   ],
   quiz: ['q30'],

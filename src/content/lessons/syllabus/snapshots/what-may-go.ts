@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const whatMayGo: Lesson = {
   id: 'what-may-go',
   part: 'snapshots',
-  title: 'What a server may forget',
-  goal: 'Say which entries a server may drop, and who has to agree.',
-  misconception: 'the leader decides when entries are dropped, for all at once.',
+  title: 'Taking a snapshot',
+  goal: 'Explain which log entries a server can discard after it takes a snapshot, and whether other servers have to agree.',
+  misconception: 'the leader decides when log entries are discarded, and all servers discard them together.',
   minutes: 5,
   sections: ['§7', 'diss. §5.1'],
   teacher:
-    'Begin with the disk: ten writes a second are 315 million entries a year, for a store that may hold ten values. ' +
-    'Three logs of different length and one store are the point. 5 minutes. Next: Catching up after log compaction.',
+    'Start with disk space: ten writes per second add up to 315 million log entries per year, even if the ' +
+    'key-value store contains just ten values. The main point is that the servers end up with logs of ' +
+    'different lengths but identical state machines. Allow 5 minutes. Next: Catching up after log compaction.',
   runs: { own: { scenario: 'own-snapshots' } },
   steps: [
     {
@@ -19,7 +20,10 @@ export const whatMayGo: Lesson = {
       at: 'four-applied',
       jump: true,
       shows: 'logs',
-      text: 'Each write makes every log longer, and one day a disk is full. Here all three servers have applied four entries: a=2 and b=2. But their key-value stores are in memory, so a restart still needs the log.',
+      text:
+        'Every write makes the log longer, so the log would eventually fill the disk. Here, all three servers ' +
+        'have applied four entries, and each state machine (a key-value store) contains a=2 and b=2. The state ' +
+        'machine is kept in memory, so a server still needs its log to rebuild that state after a restart.',
       highlight: [
         { kind: 'log', server: 1 },
         { kind: 'log', server: 2 },
@@ -29,77 +33,96 @@ export const whatMayGo: Lesson = {
     {
       id: 'which-entries',
       at: 'five-stored',
-      text: 'S3 has stored entry 5, a=3, and has not applied it yet. Now S3 takes a snapshot: it writes its key-value store to disk. Then it discards the entries that the snapshot covers.',
+      text:
+        'S3 has stored entry 5 (a=3) but has not applied it yet. S3 is about to take a snapshot, which means ' +
+        'writing the current state of its state machine to disk. S3 can then discard the entries that the ' +
+        'snapshot covers. This is called log compaction (§7).',
       highlight: [{ kind: 'log', server: 3 }],
       question: {
-        text: 'Click the last entry that S3 may drop.',
+        text: 'Click the last entry that S3 can discard.',
         prompt: {
           kind: 'entry',
           right: [{ server: 3, index: 4 }],
           otherwise: {
-            misconception: 'What is stored can be dropped, or what the leader has dropped.',
+            misconception:
+              'Log compaction depends on which entries a server has stored, or on which entries the leader has discarded.',
             because:
-              'S3 can discard an entry once a snapshot on disk includes its result. The snapshot includes the applied entries, 1 to 4.',
+              'A server can discard an entry once a snapshot on its own disk includes the effect of that entry. S3’s ' +
+              'snapshot includes the entries that S3 has applied, which are entries 1 to 4.',
           },
         },
-        hint: 'The result of which entries is in S3’s store?',
+        hint: 'Which entries has S3 applied to its state machine?',
         until: 's3-snapshot',
         observation: {
-          text: 'What did S1 and S2 drop?',
-          answers: [{ text: 'The same entries.' }, { text: 'Nothing.', right: true }],
+          text: 'Which entries did S1 and S2 discard?',
+          answers: [{ text: 'The same entries as S3.' }, { text: 'No entries.', right: true }],
         },
         because:
-          'The snapshot covers the four applied entries (SN-1). It is on disk, with lastIncludedIndex and lastIncludedTerm, so S3 can discard them (SN-2). Entry 5 stays in the log.',
+          'A snapshot covers applied entries, so S3’s snapshot ends at entry 4 (SN-1). The snapshot records the ' +
+          'index and term of that entry as lastIncludedIndex and lastIncludedTerm. Once the snapshot is on disk, ' +
+          'S3 discards entries 1 to 4 and keeps entry 5 (SN-2).',
       },
-      speakerNotes: 'Whoever clicks entry 5: ask what a is in S3’s store. It is 2, so a=3 would be lost.',
+      speakerNotes:
+        'If students pick entry 5, ask for the value of a in S3’s state machine. The value is still 2, so ' +
+        'discarding entry 5 would lose the write a=3.',
     },
     {
       id: 'own-snapshot',
-      text: 'S3’s log now begins with a block that stands for entries 1 to 4. The other two logs are as before. S3 has asked nobody.',
+      text:
+        'S3’s log now starts with a snapshot, drawn as a single block in place of entries 1 to 4. S3 took the ' +
+        'snapshot without contacting any other server, and the logs of S1 and S2 are unchanged.',
       highlight: [{ kind: 'log', server: 3 }],
     },
     {
       id: 'sent-again',
       at: 'healed',
-      text: 'S1 has not heard S3 for a while. It does not know how much S3 has, so it will send entries 3 to 5 once more.',
+      text:
+        'S3’s recent replies were lost, so the leader, S1, does not know that S3 has any entries after index 2. ' +
+        'S1 is about to send entries 3 to 5 again in an AppendEntries RPC.',
       highlight: [
         { kind: 'log', server: 1 },
         { kind: 'log', server: 3 },
       ],
       question: {
-        text: 'S3 no longer has entries 3 and 4. What will it answer?',
+        text: 'S3 has already discarded entries 3 and 4. How will S3 reply to the AppendEntries RPC?',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'That the logs do not match',
-              detail: 'There is nothing to compare with.',
-              misconception: 'What is not in the log does not match.',
-              because: 'The snapshot stands for what was committed. The leader’s entries there are the same (SN-9).',
+              text: 'It rejects the RPC',
+              detail: 'The consistency check fails.',
+              misconception: 'The consistency check fails for any entry that is no longer in the log.',
+              because:
+                'A snapshot covers committed entries, and the leader has the same entries at those indexes. S3 therefore ' +
+                'treats the entries covered by its snapshot as matching (SN-9).',
             },
-            { text: 'That it has all five', detail: 'Its snapshot covers the rest.', right: true },
+            { text: 'It replies with success', detail: 'Its snapshot covers those entries.', right: true },
             {
-              text: 'That it needs a snapshot',
-              detail: 'Entries are missing.',
-              misconception: 'A server without an entry lacks what the entry has done.',
-              because: 'S3 lacks nothing: the results of entries 3 and 4 are in its snapshot.',
+              text: 'It requests a snapshot',
+              detail: 'Its log is missing entries.',
+              misconception: 'A server that discards an entry also loses the effect of that entry.',
+              because: 'S3 has lost no data, because its snapshot includes the effects of entries 3 and 4.',
             },
           ],
         },
-        hint: 'Does S3 lack anything that these entries have brought about?',
+        hint: 'Did S3 lose the effects of entries 3 and 4 when it discarded them?',
         until: 's1-knows',
         observation: {
           text: 'What is S1’s commitIndex now?',
           answers: [{ text: '4.' }, { text: '5.', right: true }],
         },
         because:
-          'What a snapshot covers is committed, so it matches. S3 has entry 5 as well, so S1 advances commitIndex to 5.',
+          'The entries in S3’s snapshot are committed, so they match the leader’s entries. S3 also has entry 5, so ' +
+          'it replies with success, and S1 advances commitIndex to 5.',
       },
     },
     {
       id: 'summary',
       at: 'end',
-      text: 'A server can discard applied entries once a snapshot of them is on disk. Each server takes its own snapshots, at any time. Logs then differ in length, and the stores are equal.',
+      text:
+        'In log compaction, a server writes a snapshot of its state machine to disk and then discards the ' +
+        'applied entries that the snapshot covers. Each server decides independently when to take a snapshot ' +
+        '(§7). The logs may then have different lengths, but they still produce the same state.',
     },
   ],
   quiz: ['q28'],
