@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const leaderIsolated: Lesson = {
   id: 'leader-isolated',
   part: 'elections',
-  title: 'Back from isolation',
-  goal: 'Explain what a leader that was cut off keeps, and what it gives up when it comes back.',
-  misconception: 'a healed network merges what both sides have written.',
+  title: 'An isolated leader rejoins',
+  goal: 'Explain which entries an isolated leader keeps and which it deletes when it rejoins the cluster.',
+  misconception: 'when a partition heals, the writes from both sides are merged.',
   minutes: 6,
   sections: ['§5.3', '§5.4.1'],
   teacher:
-    'Let everyone write S1’s log on paper before the network heals: terms only. ' +
-    'Watch for logs that hold all writes of both sides: that is merging. 6 minutes. Next: From a write to its commit.',
+    'Before the partition heals, have every student write down a prediction of S1’s log as a list of terms. Watch ' +
+    'for predictions that include the writes from both sides, which show that the student expects the logs to be ' +
+    'merged. Allow six minutes. Next: Replicating and committing an entry.',
   runs: { isolated: { scenario: 'leader-isolated' } },
   steps: [
     {
@@ -18,35 +19,38 @@ export const leaderIsolated: Lesson = {
       run: 'isolated',
       at: 'two-committed',
       jump: true,
-      text: 'S1 leads term 1. Entries 1 and 2 are committed, and all five servers have stored them.',
+      text: 'S1 is the leader of term 1. Entries 1 and 2 are committed, and all five servers have stored them.',
       shows: 'logs',
     },
     {
       id: 'cut-off',
       at: 'cut-off',
-      text: 'The network cuts S1 off from all others. A client can still reach S1, and sends it three writes.',
+      text: 'A network partition isolates S1, which means that S1 cannot exchange messages with any other server. A client can still reach S1 and sends it three writes.',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
-        text: 'How far does S1’s commitIndex come while S1 is cut off?',
+        text: 'What will S1’s commitIndex be after S1 receives the three writes?',
         prompt: {
           kind: 'number',
           right: 2,
-          unit: 'entries',
+          unit: '',
           wrong: [
             {
               answer: 5,
-              misconception: 'A leader’s own copy is enough to commit.',
-              because: 'S1 alone is one of five. It needs three copies (CM-1).',
+              misconception: 'An entry is committed as soon as the leader has stored it.',
+              because:
+                'S1 is only one of five servers, and it needs three copies of an entry before it can advance commitIndex (§5.3, rule CM-1).',
             },
             {
               answer: 0,
-              misconception: 'A leader that is cut off loses what was committed.',
-              because: 'Entries 1 and 2 stay committed. While S1 is up, its commitIndex never goes back (CM-3).',
+              misconception: 'An isolated leader forgets which entries were committed.',
+              because:
+                'Entries 1 and 2 stay committed, and S1’s commitIndex never decreases while S1 is running (Figure 2, rule CM-3).',
             },
           ],
           otherwise: {
-            misconception: 'S1 can commit some of the new writes alone.',
-            because: 'None of them has a second copy. A commit needs three of five.',
+            misconception: 'Some of the new writes can be committed without the followers.',
+            because:
+              'The three new entries are stored only on S1, and an entry must be on three of the five servers to be committed.',
           },
         },
         hint: 'How many servers can store the three new entries?',
@@ -54,28 +58,30 @@ export const leaderIsolated: Lesson = {
         observation: {
           text: 'What did S1 do with the three writes?',
           answers: [
-            { text: 'It refused them.' },
-            { text: 'It stored them, but did not apply them.', right: true },
-            { text: 'It stored and applied them.' },
+            { text: 'S1 rejected them.' },
+            { text: 'S1 stored them but did not apply them.', right: true },
+            { text: 'S1 stored and applied them.' },
           ],
         },
-        because: 'S1 stored entries 3 to 5, but nobody could confirm them. So commitIndex stays 2.',
+        because:
+          'S1 appended entries 3 to 5, but its AppendEntries RPCs did not reach any follower, so its commitIndex stays at 2.',
       },
       claims: ['commits-with-a-majority', 'commit-index-grows'],
     },
     {
       id: 's2-leads',
       at: 's2-leads',
-      text: 'S2 has not heard a heartbeat in time. It wins term 2 with the votes of S3 and S4.',
+      text: 'S2 stops receiving heartbeats, times out and wins the election for term 2 with votes from S3 and S4.',
       highlight: [{ kind: 'server', server: 2 }],
-      speakerNotes: 'Two servers say “leader” now. Ask whether that is a bug: the terms differ, so it is none.',
+      speakerNotes:
+        'Two servers are now labeled as leaders. Ask whether this is a bug. Raft allows two leaders as long as their terms differ.',
       claims: ['two-leaders-at-once'],
     },
     {
       id: 'both-sides',
       at: 'both-sides',
       jump: true,
-      text: 'S2 takes two writes of its own. Four servers store them, so both are committed.',
+      text: 'S2 accepts two new writes as entries 3 and 4. Four servers store these entries, so both entries are committed.',
       highlight: [
         { kind: 'entry', server: 2, index: 3 },
         { kind: 'entry', server: 2, index: 4 },
@@ -84,13 +90,13 @@ export const leaderIsolated: Lesson = {
     {
       id: 's1-log',
       at: 'healed',
-      text: 'The network heals. S1’s log is 1 1 1 1 1, and S2’s is 1 1 2 2. S2’s next message reaches S1. It carries entries 3 and 4.',
+      text: 'The partition heals. Written as a list of terms, S1’s log is 1 1 1 1 1 and S2’s log is 1 1 2 2. S2’s next AppendEntries to S1 carries entries 3 and 4.',
       highlight: [
         { kind: 'log', server: 1 },
         { kind: 'log', server: 2 },
       ],
       question: {
-        text: 'Write S1’s log after that message: the term of each entry.',
+        text: 'What will S1’s log be after S2’s AppendEntries arrives? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 1,
@@ -98,50 +104,55 @@ export const leaderIsolated: Lesson = {
           wrong: [
             {
               answer: '1 1 1 1 1',
-              misconception: 'A log only ever grows.',
-              because: 'That holds for a leader’s own log. S1 sees term 2, so it is a follower now.',
+              misconception: 'A server never deletes entries from its log.',
+              because: 'A leader never deletes its own entries, but S1 becomes a follower as soon as it sees term 2.',
             },
             {
               answer: '1 1 1 1 1 2 2',
-              misconception: 'Both sides are merged.',
-              because: 'Index 3 holds one entry. S1’s entry of term 1 there conflicts with S2’s of term 2 (AE-3).',
+              misconception: 'The logs from the two sides of the partition are merged.',
+              because:
+                'A log has only one entry at each index. S1’s entry 3 from term 1 conflicts with S2’s entry 3 from term 2, so S1 deletes its own entry (§5.3).',
             },
             {
               answer: '1 1 2 2 1 1 1',
-              misconception: 'S1 keeps its writes behind those of S2.',
-              because: 'Terms never go down along a log. Entries 3 to 5 of S1 are removed.',
+              misconception: 'S1 keeps its own writes and moves them after S2’s writes.',
+              because:
+                'The terms in a log never decrease from one entry to the next. S1 deletes its entries 3 to 5 instead of moving them.',
             },
             {
               answer: '2 2',
-              misconception: 'A follower throws its whole log away.',
-              because: 'Entries 1 and 2 agree in both logs. Only what conflicts is removed.',
+              misconception: 'A follower discards its whole log when it finds a conflict.',
+              because:
+                'Entries 1 and 2 match in both logs, so S1 keeps them. S1 deletes entries only from the first conflict onward.',
             },
           ],
           otherwise: {
-            misconception: 'S1 and S2 negotiate which entries stay.',
-            because: 'S1 keeps what agrees with S2 and takes S2’s entries from the first conflict on.',
+            misconception: 'S1 and S2 negotiate which entries to keep.',
+            because:
+              'S1 keeps the entries that match S2’s log, and replaces everything from the first conflict onward with S2’s entries.',
           },
         },
         hint: 'Find the first index at which the two logs differ.',
         until: 's1-follows',
         observation: {
-          text: 'Which entries did S1 remove?',
+          text: 'Which entries did S1 delete?',
           answers: [{ text: 'Entries 1 to 5.' }, { text: 'Entries 3 to 5.', right: true }, { text: 'None.' }],
         },
-        because: 'Entry 3 was the first conflict. S1 removed it and all after it, then stored S2’s entries (AE-3).',
+        because:
+          'Two entries conflict if they have the same index but different terms. The first conflict was at index 3, so S1 deleted entry 3 and every entry after it, and then appended S2’s entries (§5.3, rule AE-3).',
       },
-      speakerNotes: 'Compare logs in pairs before the reveal.',
+      speakerNotes: 'Have students compare their predictions in pairs before you reveal the answer.',
       claims: ['leaders-only-append', 'terms-grow-along-a-log', 'removes-only-by-replacing'],
     },
     {
       id: 'clients',
       at: 'clients-told',
-      text: 'S1 tells the client that the outcome of its three writes is unknown. When S1 steps down, it cannot know yet what other servers hold.',
+      text: 'S1 tells the client that the outcome of its three writes is unknown. At the point when a leader steps down, it cannot know whether other servers have stored its latest entries.',
       claims: [],
     },
     {
       id: 'summary',
-      text: 'Nothing is merged. What was committed stayed, and what one server alone had stored is gone.',
+      text: 'Raft does not merge logs after a partition. The committed entries survived, and the three entries that were stored only on S1 were deleted.',
       claims: ['committed-stays'],
     },
   ],

@@ -5,60 +5,64 @@ export const normalElection: Lesson = {
   id: 'normal-election',
   part: 'elections',
   title: 'A normal election',
-  goal: 'Explain who campaigns, which votes make a leader, and what keeps the others from campaigning.',
-  misconception: 'the servers compare one another and choose the best.',
+  goal: 'Explain which server starts an election, how many votes it needs, and what prevents further elections.',
+  misconception: 'the servers compare the candidates and choose the best one.',
   minutes: 5,
   sections: ['§5.1', '§5.2'],
   teacher:
-    'Let the class point at a server before the first timer ends. Count the votes aloud: the candidate’s own is the first. ' +
-    'Watch for those who wait for all five votes. 5 minutes. Next: Split votes.',
+    'Have the class pick a server before the first election timer expires. Count the votes aloud, starting with ' +
+    'the candidate’s own vote. Watch for students who expect the candidate to wait for all five votes. Allow five ' +
+    'minutes. Next: Split votes.',
   runs: { election: { text: fourVotes } },
   steps: [
     {
       id: 'followers',
       run: 'election',
       at: 'followers',
-      text: 'Five servers start as followers in term 0. Nobody leads. Each waits for an election timeout of its own length.',
-      speakerNotes: 'No server knows the timers of the others. Point at the rings: each is drawn at random.',
+      text: 'Five servers start as followers in term 0, with no leader. Each server picks a random election timeout, which is how long it will wait to hear from a leader before it starts an election (§5.2).',
+      speakerNotes:
+        'Point to the rings, which show the election timers. Each server picks its timeout at random and does not know the other servers’ timeouts.',
     },
     {
       id: 'who-campaigns',
       at: 'nearly',
-      text: '180 ms have passed. A follower whose election timeout ends becomes a candidate.',
+      text: 'The servers have now been waiting for 180 ms. When a follower’s election timer expires, the follower becomes a candidate.',
       question: {
-        text: 'Which server becomes a candidate first?',
+        text: 'Which server will become a candidate first?',
         prompt: {
           kind: 'server',
           right: [4],
           wrong: [
             {
               answer: 1,
-              misconception: 'The lowest number goes first.',
-              because: 'Numbers are only names. S1 still waits when S4 campaigns.',
+              misconception: 'The server with the lowest number goes first.',
+              because: 'Server numbers are only names. S1 is still waiting when S4 starts its election.',
             },
           ],
           otherwise: {
-            misconception: 'Servers take turns, or the others pick one.',
-            because: 'Nobody picks. S4’s timeout was the shortest, so it ends first.',
+            misconception: 'The servers take turns, or they nominate a candidate.',
+            because:
+              'Raft has no turns or nominations. S4 picked the shortest election timeout, so its timer expires first.',
           },
         },
-        hint: 'The ring around a server shows how much of its timeout is left.',
+        hint: 'The ring around each server shows how much time is left on its election timer.',
         until: 'candidate',
         observation: {
-          text: 'What made it a candidate?',
+          text: 'What caused S4 to become a candidate?',
           answers: [
-            { text: 'Its own election timeout ended.', right: true },
-            { text: 'Another server proposed it.' },
-            { text: 'A message from a leader arrived.' },
+            { text: 'Its own election timer expired.', right: true },
+            { text: 'Another server nominated it.' },
+            { text: 'It received a message from a leader.' },
           ],
         },
-        because: 'S4’s timeout ended first. It needed nobody’s permission (EL-1).',
+        because:
+          'S4’s election timer expired first. A follower that times out starts an election without asking for permission (§5.2, rule EL-1).',
       },
       claims: [],
     },
     {
       id: 'asks-all',
-      text: 'S4 starts term 1 and votes for itself. Then it asks all others at once.',
+      text: 'S4 increments its currentTerm to 1, votes for itself and sends RequestVote to all the other servers in parallel. RequestVote is a remote procedure call, or RPC: a request that the receiver answers with a reply.',
       highlight: [
         { kind: 'server', server: 4 },
         { kind: 'message', message: { type: 'RequestVote', from: 4, to: 5 } },
@@ -67,91 +71,95 @@ export const normalElection: Lesson = {
     {
       id: 'first-voter',
       at: 'first-voter',
-      text: 'The first request reaches S5. S5 adopts term 1 and gives S4 its one vote of that term (RV-2).',
+      text: 'The first RequestVote reaches S5, which updates its currentTerm to 1 and votes for S4. S5 records the vote in votedFor, because a server may vote for only one candidate per term (§5.2, rule RV-2).',
       highlight: [{ kind: 'server', server: 5 }],
-      speakerNotes: 'S5 compares nobody. It votes for the first candidate that asks and whose log is not behind.',
+      speakerNotes:
+        'Point out that S5 does not compare candidates. S5 votes for the first candidate that asks, provided that the candidate’s log is at least as up to date as its own.',
       claims: ['one-vote-per-term'],
     },
     {
       id: 'which-vote',
       at: 'all-voted',
-      text: 'All four have voted for S4. Their answers will arrive in this order: S5, S2, S1, S3.',
+      text: 'All four followers have voted for S4. Their RequestVote replies will arrive in this order: S5, S2, S1, S3.',
       question: {
-        text: 'Click the vote that makes S4 the leader.',
+        text: 'Select the reply that will make S4 the leader.',
         prompt: {
           kind: 'message',
           right: [{ type: 'RequestVoteResponse', from: 2, to: 4 }],
           otherwise: {
-            misconception: 'Two votes are enough, or the candidate’s own does not count, or all must agree.',
-            because: 'Three of five are a majority. S4’s own vote is the first, S5’s the second, S2’s the third.',
+            misconception: 'A candidate needs just two votes, or needs every vote, or cannot count its own vote.',
+            because:
+              'A majority of five is three. S4’s own vote is the first, S5’s is the second and S2’s is the third.',
             proof: 'third-vote',
           },
         },
-        hint: 'A majority of five is three. S4 has voted for itself.',
+        hint: 'A majority of five is three, and S4 has already voted for itself.',
         until: 'third-vote',
         observation: {
           text: 'How many votes did S4 have when it became leader?',
           answers: [
-            { text: 'Two: those of S5 and S2.' },
+            { text: 'Two: S5’s and S2’s.' },
             { text: 'Three: its own, S5’s and S2’s.', right: true },
-            { text: 'Five: all of them.' },
+            { text: 'Five: one from every server.' },
           ],
         },
-        because: 'S2’s vote was the third of five. A majority is enough, so S4 led at once (EL-3).',
+        because:
+          'S2’s vote gave S4 three of the five votes. A candidate becomes leader as soon as it has votes from a majority of the cluster (§5.2, rule EL-3).',
       },
-      speakerNotes: 'Count hands for the first, second, third and last vote before anyone explains.',
+      speakerNotes: 'Before anyone explains, ask for a show of hands for each of the four replies.',
       claims: ['majority-goes-on'],
     },
     {
       id: 'late-votes',
       at: 'late-votes',
-      text: 'Two more votes arrive late. They change nothing, because the election is over.',
+      text: 'The votes from S1 and S3 arrive after S4 has already won, so they have no effect.',
     },
     {
       id: 'next-election',
-      text: 'S4 sends heartbeats: AppendEntries without entries. The next 350 ms run without a fault.',
+      text: 'As leader, S4 sends periodic heartbeats, which are AppendEntries RPCs with no log entries. The cluster will now run for 350 ms without any failures.',
       question: {
-        text: 'The longest election timeout is 300 ms. How many new elections begin in 350 ms?',
+        text: 'The maximum election timeout is 300 ms. How many new elections will start in the next 350 ms?',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'None',
-              detail: 'Each heartbeat starts the timers again.',
+              detail: 'Each heartbeat resets the election timers.',
               right: true,
             },
             {
               text: 'At least one',
-              detail: 'Each timeout ends before 350 ms are over.',
-              misconception: 'Election timers run out although heartbeats arrive.',
-              because: 'Every heartbeat from S4 resets the timer of the follower that hears it.',
+              detail: 'Every election timer expires within 350 ms.',
+              misconception: 'Election timers expire even while heartbeats are arriving.',
+              because: 'A follower resets its election timer every time it receives a heartbeat from S4.',
               proof: 'heartbeat',
             },
             {
               text: 'Two',
-              detail: 'A leader rules for a fixed time.',
-              misconception: 'A term lasts a fixed time.',
-              because: 'A term has no fixed length. Term 1 went on, because nobody started another.',
+              detail: 'A leader serves for a fixed length of time.',
+              misconception: 'A term lasts for a fixed length of time.',
+              because: 'Terms have no fixed length. Term 1 continues until some server starts a new election.',
             },
           ],
         },
-        hint: 'Watch the rings of the followers when a heartbeat arrives.',
+        hint: 'Watch what happens to a follower’s ring when a heartbeat arrives.',
         until: 'quiet',
         observation: {
-          text: 'In which term are the servers now?',
+          text: 'Which term are the servers in now?',
           answers: [
-            { text: 'In term 1, as before.', right: true },
-            { text: 'In term 2.' },
-            { text: 'In different terms.' },
+            { text: 'They are all still in term 1.', right: true },
+            { text: 'They are all in term 2.' },
+            { text: 'They are in different terms.' },
           ],
         },
-        because: 'No election timer ended, because each heartbeat reset it. So term 1 goes on.',
+        because:
+          'S4’s heartbeats reset each follower’s election timer before it could expire, so the cluster stays in term 1.',
         proof: 'heartbeat',
       },
     },
     {
       id: 'summary',
-      text: 'Time decides who asks first, and a majority decides who leads. What happens if two servers ask at once?',
+      text: 'Election timeouts determine which server becomes a candidate first, and a majority vote determines which candidate becomes leader. The next lesson shows what happens when two servers become candidates at the same time.',
     },
   ],
   quiz: ['q01'],

@@ -4,28 +4,30 @@ import equalTimeouts from './equal-timeouts.json?raw';
 export const randomTimeouts: Lesson = {
   id: 'random-timeouts',
   part: 'elections',
-  title: 'Why timeouts are random',
-  goal: 'Say what happens without chance in the timeouts, and how a little of it ends the tie.',
-  misconception: 'random timeouts only make elections a little faster.',
+  title: 'Randomized election timeouts',
+  goal: 'Explain what happens when all election timeouts are equal, and how a little randomness breaks the tie.',
+  misconception: 'randomized timeouts only make elections a little faster.',
   minutes: 6,
   sections: ['§5.2', '§9.3', 'diss. §9.2', 'diss. §9.4'],
   teacher:
-    'Ask how long the tie lasts before you let it run. The network has no jitter here, so the tie is perfect; ' +
-    'the paper’s 150-150 ms took more than 10 s, and ended only because real clocks jitter a little. ' +
-    'The experiment shows six ranges; ask for the fastest median first. 6 minutes. Next: Back from isolation.',
+    'Before you continue the run, ask how long the tie will last. The simulated network has no jitter here, so the ' +
+    'tie repeats exactly. In the paper’s experiment, elections with a fixed 150 ms timeout took more than 10 ' +
+    'seconds, and they ended only because real timers vary slightly. The experiment at the end compares six ' +
+    'timeout ranges, so ask students first which range will have the lowest median election time. Allow six ' +
+    'minutes. Next: An isolated leader rejoins.',
   runs: { equal: { text: equalTimeouts } },
   steps: [
     {
       id: 'leader',
       run: 'equal',
       at: 's3-leads',
-      text: 'S3 leads. Until now each election timeout was drawn between 150 and 300 ms.',
+      text: 'S3 is the leader. So far, each server has picked its election timeouts at random between 150 and 300 ms.',
       highlight: [{ kind: 'server', server: 3 }],
     },
     {
       id: 'equal',
       at: 'together',
-      text: 'Now every timeout is exactly 150 ms. A heartbeat has just reset all four timers at the same instant.',
+      text: 'Now we remove the randomness, so that every election timeout is exactly 150 ms. A heartbeat from S3 has just reset all four followers’ timers at the same instant.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 2 },
@@ -36,105 +38,116 @@ export const randomTimeouts: Lesson = {
     {
       id: 'who-asks',
       at: 'crashed',
-      text: 'S3 crashes. The four others hear no heartbeat any more.',
+      text: 'S3 crashes, so the four followers stop receiving heartbeats.',
       question: {
-        text: 'Click every server that becomes a candidate next.',
+        text: 'Which servers will become candidates next? Select all that apply.',
         prompt: {
           kind: 'server',
           right: [1, 2, 4, 5],
           wrong: [
             {
               answer: 3,
-              misconception: 'A leader that has crashed asks for votes again.',
-              because: 'S3 is down and sends nothing. The timers of the four others run out.',
+              misconception: 'A crashed leader runs for election again.',
+              because: 'S3 is down, so it sends no messages. The election timers of the other four servers expire.',
             },
           ],
           otherwise: {
-            misconception: 'There is always one that is first, or a server that is down asks too.',
-            because: 'Equal timers, reset together, end together. The four that are up asked in the same instant.',
+            misconception: 'One server always times out first, or a crashed server can also become a candidate.',
+            because:
+              'Timers that have the same length and start together also expire together. All four running servers became candidates at the same instant.',
           },
         },
-        hint: 'Compare the rings of the four servers.',
+        hint: 'Compare the election timer rings of the four followers.',
         until: 'all-ask',
         observation: {
-          text: 'Whom did S2 vote for?',
-          answers: [{ text: 'For S1.' }, { text: 'For itself.', right: true }, { text: 'For nobody yet.' }],
+          text: 'Which server did S2 vote for?',
+          answers: [
+            { text: 'S2 voted for S1.' },
+            { text: 'S2 voted for itself.', right: true },
+            { text: 'S2 has not voted yet.' },
+          ],
         },
-        because: 'All four timeouts ended at once. Each server started term 2 and voted for itself (EL-1).',
+        because:
+          'All four election timers expired at the same time, so each of the four servers became a candidate in term 2 and voted for itself (§5.2, rule EL-1).',
       },
       claims: [],
     },
     {
       id: 'how-long',
-      text: 'Their requests are on the way. A majority of five is three.',
+      text: 'The four candidates have sent their RequestVote RPCs. A candidate needs three of the five votes to win.',
       question: {
-        text: 'When do the four have a leader?',
+        text: 'When will the four remaining servers elect a leader?',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'In term 2',
-              detail: 'The requests decide.',
-              misconception: 'A candidate gives up its own vote for another candidate.',
-              because: 'Each has voted for itself, and a vote binds for its term (RV-2). All refuse.',
+              detail: 'The RequestVote RPCs will settle the election.',
+              misconception: 'A candidate withdraws its vote for itself to support another candidate.',
+              because:
+                'Each candidate has already voted for itself in term 2, and a vote is final for its term, so every vote request is denied (§5.2).',
               proof: 'refused',
             },
             {
               text: 'In term 3',
-              detail: 'After one tie somebody is faster.',
-              misconception: 'After a tie somebody is faster, even with equal timeouts.',
-              because: 'The timers were reset together again, so term 3 begins exactly like term 2.',
+              detail: 'After one split vote, some server will be faster.',
+              misconception: 'After a split vote, one server times out first even if the timeouts are equal.',
+              because:
+                'The four election timers were reset at the same instant again, so term 3 starts exactly as term 2 did.',
               proof: 'term-3',
             },
             {
-              text: 'Not while timeouts are equal',
-              detail: 'Each term repeats the last.',
+              text: 'Not while the timeouts are equal',
+              detail: 'Every term will repeat the split vote.',
               right: true,
             },
             {
-              text: 'Never: S3 is needed',
-              detail: 'It was the leader.',
-              misconception: 'Without its leader a cluster cannot elect.',
-              because: 'Four of five servers are up, and three votes are enough. The tie is the obstacle.',
+              text: 'Never',
+              detail: 'An election needs the old leader, S3.',
+              misconception: 'A cluster cannot hold an election without its old leader.',
+              because:
+                'Four of the five servers are up, and a candidate needs only three votes. The elections fail because the votes keep splitting.',
             },
           ],
         },
-        hint: 'What is different when term 3 begins?',
+        hint: 'Will anything be different when term 3 starts?',
         until: 'term-3',
         observation: {
           text: 'How did term 2 end?',
           answers: [
-            { text: 'One server won it.' },
-            { text: 'Four candidates had one vote each, and all start again.', right: true },
-            { text: 'The servers stopped asking.' },
+            { text: 'One candidate won the election.' },
+            { text: 'Each candidate got one vote and timed out again.', right: true },
+            { text: 'The candidates stopped requesting votes.' },
           ],
         },
-        because: 'Term 3 begins as term 2 did. Nothing makes one server earlier than the others.',
+        because:
+          'With equal timeouts and no variation in timing, no server ever gets a head start, so term 3 starts exactly as term 2 did.',
       },
-      speakerNotes: 'Leave time here. Ask what one would change, before the next step tells.',
+      speakerNotes: 'Pause here, and ask students what they would change before the next step reveals the fix.',
       claims: ['one-vote-per-term', 'majority-goes-on'],
     },
     {
       id: 'try',
       at: 'term-4',
       jump: true,
-      text: 'Term 3 has ended in the same tie. Now it is your cluster: give chance a little room.',
+      text: 'Term 3 has also ended in a split vote. Try to break the tie yourself by making the election timeouts random again.',
       task: {
-        instruction: 'Raise “Election timeout, longest” above 150 ms, and let the clock run.',
+        instruction: 'Raise “Maximum election timeout” above 150 ms, and let the simulation run.',
         until: { condition: 'leaderElected', args: { server: 0 } },
-        hint: 'Try 300 ms, then press Play. The new range holds from the next timeout on that a server draws.',
+        hint: 'Try 300 ms, and then press Play. Each server uses the new range the next time it picks a timeout.',
         settings: ['electionTimeoutMax'],
       },
     },
     {
       id: 'chance',
-      text: 'One server timed out early enough: when its requests arrived, a majority could still vote for it (EL-2).',
+      text: 'With randomized election timeouts, one server timed out early enough that its RequestVote RPCs arrived while a majority could still vote for it. Raft relies on this randomness to make split votes rare and to resolve them quickly (§5.2, rule EL-2).',
     },
     {
       id: 'how-much',
-      text: 'More chance means fewer ties, but longer timeouts. The experiment tries six ranges, most of them a thousand times.',
+      text: 'A wider timeout range causes fewer split votes, but it also makes the average timeout longer. The experiment measures this trade-off for the six ranges in Figure 16 of the paper (§9.3), with 1,000 trials for most of the ranges.',
       page: 'experiment',
-      speakerNotes: 'Ask the class which range has the fastest median before the experiment runs.',
+      speakerNotes:
+        'Before you run the experiment, ask the class which range will have the lowest median election time.',
     },
   ],
   quiz: ['q03', 'q25'],

@@ -4,20 +4,21 @@ export const splitVote: Lesson = {
   id: 'split-vote',
   part: 'elections',
   title: 'Split votes',
-  goal: 'Say why a term may end without a leader, and why a later one soon has one.',
-  misconception: 'a tie breaks Raft, or that the servers must vote again in the same term.',
+  goal: 'Explain why a term can end without a leader, and why a later term soon has one.',
+  misconception: 'a tied election breaks Raft, or the servers have to vote again in the same term.',
   minutes: 4,
   sections: ['§5.2'],
   teacher:
-    'Ask who leads term 1, wait for the tie, and ask again at the end: nobody ever does. ' +
-    'Watch for “they vote again”: a vote binds for its term. 4 minutes. Next: Why timeouts are random.',
+    'Ask which server will be the leader of term 1, let the tie happen, and ask again at the end: term 1 never has ' +
+    'a leader. If students suggest voting again, remind them that a vote is final for its term. Allow four ' +
+    'minutes. Next: Randomized election timeouts.',
   runs: { tie: { scenario: 'split-vote' } },
   steps: [
     {
       id: 'two-candidates',
       run: 'tie',
       at: 'second-candidate',
-      text: 'Four servers, so a majority is three. S1 and S3 time out almost together. Both start term 1 and vote for themselves.',
+      text: 'This cluster has four servers, so a majority is three. S1 and S3 time out at almost the same time. Both become candidates in term 1, vote for themselves and send RequestVote RPCs.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 3 },
@@ -26,7 +27,7 @@ export const splitVote: Lesson = {
     {
       id: 'first-come',
       at: 'two-and-two',
-      text: 'S1’s request reaches S2 first, and S3’s reaches S4 first. Each gives its one vote to whoever asked first (RV-2).',
+      text: 'S2 receives S1’s RequestVote first and votes for S1, while S4 receives S3’s RequestVote first and votes for S3. Each server has one vote per term and grants it on a first-come, first-served basis (§5.2, rule RV-2).',
       highlight: [
         { kind: 'server', server: 2 },
         { kind: 'server', server: 4 },
@@ -35,57 +36,60 @@ export const splitVote: Lesson = {
     },
     {
       id: 'who-leads-term-1',
-      text: 'All other requests and answers are still on their way. Now they arrive.',
+      text: 'The remaining RequestVote RPCs and their replies are about to be delivered.',
       question: {
-        text: 'Who leads term 1?',
+        text: 'Which server will be the leader of term 1?',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'S1',
-              detail: 'It asked first.',
+              detail: 'S1 requested votes first.',
               misconception: 'The first candidate wins a tie.',
-              because: 'S1 has its own vote and S2’s. Two of four are no majority.',
+              because: 'S1 has only its own vote and S2’s, and two votes out of four are not a majority.',
             },
             {
               text: 'S1 or S3',
-              detail: 'One voter changes its mind.',
-              misconception: 'A server may change its vote within a term.',
-              because: 'S4 refused S1’s request, and S2 refused S3’s. A vote binds for its term (RV-2).',
+              detail: 'One of the voters will change its vote.',
+              misconception: 'A server can change its vote within a term.',
+              because:
+                'S4 denied its vote to S1, and S2 denied its vote to S3, because a vote is final for its term (§5.2).',
               proof: 's4-refuses',
             },
             {
-              text: 'Nobody, now or later',
-              detail: 'No votes are left.',
+              text: 'No server, now or later',
+              detail: 'All the votes have been cast.',
               right: true,
             },
             {
-              text: 'Both',
+              text: 'Both S1 and S3',
               detail: 'Each has half of the votes.',
-              misconception: 'Half of the servers are enough.',
-              because: 'With half there could be two leaders in one term. So a majority of four is three.',
+              misconception: 'Half of the votes are enough to win an election.',
+              because:
+                'If half of the votes were enough, one term could have two leaders. A candidate needs more than half, which is three out of four.',
             },
           ],
         },
-        hint: 'Count the votes that nobody has given yet.',
+        hint: 'Count the servers that have not voted in term 1 yet.',
         until: 'nobody-wins',
         observation: {
-          text: 'What did S4 answer to S1’s request?',
+          text: 'How did S4 respond to S1’s RequestVote?',
           answers: [
-            { text: 'It gave S1 a vote as well.' },
-            { text: 'It refused.', right: true },
-            { text: 'It did not answer.' },
+            { text: 'S4 voted for S1 as well as S3.' },
+            { text: 'S4 denied its vote.', right: true },
+            { text: 'S4 did not reply.' },
           ],
         },
-        because: 'Each candidate has two of four votes, and no vote is left. Term 1 never has a leader.',
+        because:
+          'Each candidate has two of the four votes, and every server has voted, so term 1 will never have a leader. An election in which the votes are divided and no candidate wins a majority is called a split vote (§5.2).',
       },
-      speakerNotes: 'Whoever says “both” has found why a majority must be more than half.',
+      speakerNotes: 'Use the answer “both” to show why a candidate needs more than half of the votes.',
       claims: ['a-tie-has-no-leader', 'half-decides-nothing', 'one-vote-per-term'],
     },
     {
       id: 'still-candidates',
       at: 'clock-runs',
-      text: 'S1 and S3 stay candidates. Each has drawn a new election timeout, and now the clock runs.',
+      text: 'S1 and S3 remain candidates. Each of them picked a new election timeout when it started its election, and those timers are now running.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 3 },
@@ -94,47 +98,48 @@ export const splitVote: Lesson = {
     {
       id: 'who-leads-next',
       at: 'nearly',
-      text: 'Every election timeout is drawn anew at random (EL-2). No two of them end together here.',
+      text: 'A server picks a new random timeout every time it resets its election timer (§5.2, rule EL-2). In this run, no two timers expire at the same time.',
       question: {
-        text: 'Click the server that will lead next.',
+        text: 'Select the server that will become the next leader.',
         prompt: {
           kind: 'server',
           right: [1],
           wrong: [
             {
               answer: 3,
-              misconception: 'After a tie it is the other candidate’s turn.',
-              because: 'Nobody takes turns. S3’s new timeout was longer than S1’s.',
+              misconception: 'After a split vote, it is the other candidate’s turn.',
+              because: 'Candidates do not take turns. S3’s election timer simply had longer to run than S1’s.',
             },
             {
               answer: [1, 3],
-              misconception: 'Those who tied always start again together.',
-              because: 'Each drew a new timeout when it became a candidate. S1’s ended first, alone.',
+              misconception: 'Candidates that tied always start their next elections at the same time.',
+              because: 'Each candidate picked its own random timeout, and S1’s timer expired before S3’s.',
             },
           ],
           otherwise: {
-            misconception: 'Those who tied make room for the others.',
-            because: 'S1’s new timeout ended first, so it alone asked for votes of term 2.',
+            misconception: 'Candidates that tied let the other servers go first.',
+            because: 'S1’s election timer expired first, so S1 was the only candidate in term 2.',
           },
         },
-        hint: 'Whose ring is nearly empty?',
+        hint: 'Which server’s ring is almost empty?',
         until: 'term-2-led',
         observation: {
-          text: 'Which term does S1 lead?',
+          text: 'In which term did S1 become leader?',
           answers: [
-            { text: 'Term 1: its votes were counted again.' },
-            { text: 'Term 2: it started a new one.', right: true },
-            { text: 'No term: it is still a candidate.' },
+            { text: 'Term 1, after the votes were recounted.' },
+            { text: 'Term 2, after it started a new election.', right: true },
+            { text: 'Neither term, because it is still a candidate.' },
           ],
         },
-        because: 'S1 started term 2 alone (EL-4). In a new term every server has a vote again.',
+        because:
+          'When a candidate’s election timer expires, the candidate starts a new election in the next term (§5.2, rule EL-4). Every server could vote again in term 2, and S1 was the only candidate.',
       },
       claims: ['a-later-term-ends-a-tie'],
     },
     {
       id: 'summary',
       at: 'end',
-      text: 'Term 1 stays without a leader for ever. No entry was lost: the tie cost time and nothing else.',
+      text: 'Term 1 will never have a leader. The split vote delayed the election of a leader, but no log entries were lost.',
       claims: ['a-tie-has-no-leader'],
     },
   ],

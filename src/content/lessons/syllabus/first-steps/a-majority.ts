@@ -4,143 +4,153 @@ import majority from './majority.json?raw';
 export const aMajority: Lesson = {
   id: 'a-majority',
   part: 'first-steps',
-  title: 'A majority keeps the system up',
-  goal: 'Explain how many of five servers may be down, and what the others can still do.',
-  misconception: 'every server has to take part, or that a majority of those that are up is enough.',
+  title: 'Majorities and quorums',
+  goal: 'Explain how many servers in a five-server cluster can fail, and what the remaining servers can still do.',
+  misconception: 'every write needs all of the servers, or just a majority of the servers that are up.',
   minutes: 5,
   sections: ['§2', '§5.1', '§5.3'],
   teacher:
-    'Write 5, 3, 2 on the board: servers, majority, crashes survived. Watch for those who count a majority of the servers that are up. Five minutes. Next: An ordered log.',
+    'Write three numbers on the board: 5 servers, a majority of 3, and 2 crashes tolerated. Watch for students who ' +
+    'compute the majority from the servers that are up instead of from the whole cluster. Allow five minutes. ' +
+    'Next: The replicated log.',
   runs: { main: { text: majority } },
   steps: [
     {
       id: 'all-five',
-      text: 'Five servers hold x=1. S1 leads them.',
+      text: 'S1 is the leader of this five-server cluster. Each write becomes one entry in the log, and all five servers have stored entry 1, x=1. Once enough servers have stored an entry, the entry is committed, which makes the write permanent.',
       at: 'all-five',
       shows: 'logs',
-      speakerNotes: 'Point at the five logs: one entry each.',
+      speakerNotes: 'Point out that each of the five logs has one entry.',
     },
     {
       id: 'two-down',
-      text: 'S4 and S5 have crashed. S1 takes x=2 and stores it in its own log.',
+      text: 'S4 and S5 have crashed, and S1 appends a new write, x=2, to its log as entry 2. S1’s commitIndex, the number of the last entry that S1 knows to be committed, is still 1.',
       at: 'taken-2',
       question: {
-        text: 'S4 and S5 stay down. Which servers must hold x=2 before it is committed? Click them all.',
-        hint: 'An entry of the leader’s term is committed once a majority of all servers has stored it.',
+        text: 'S4 and S5 stay down. Which servers must store x=2 for it to be committed? Select all that apply.',
+        hint: 'A leader’s new entry is committed once a majority of the whole cluster has stored it.',
         prompt: {
           kind: 'server',
           right: [1, 2, 3],
           wrong: [
             {
               answer: 1,
-              misconception: 'The leader’s own copy is enough to commit.',
-              because: 'If only S1 has x=2 and crashes, x=2 may be lost. One copy is no majority.',
+              misconception: 'An entry is committed as soon as the leader has stored it.',
+              because:
+                'If S1 had the only copy of x=2 and crashed, x=2 could be lost. One server out of five is not a majority.',
             },
             {
               answer: [1, 2],
               misconception: 'A majority of the servers that are up is enough.',
-              because: 'After the first response S1 knew of two copies, and did not advance commitIndex.',
+              because:
+                'After the first follower replied, S1 knew of two copies of x=2 and did not advance commitIndex.',
               proof: 'first-answer-2',
             },
             {
               answer: [1, 3],
               misconception: 'A majority of the servers that are up is enough.',
-              because: 'After the first response S1 knew of two copies, and did not advance commitIndex.',
+              because:
+                'After the first follower replied, S1 knew of two copies of x=2 and did not advance commitIndex.',
               proof: 'first-answer-2',
             },
             {
               answer: [2, 3],
-              misconception: 'The leader’s own copy does not count.',
-              because: 'S1 counts its own copy too: with S2 and S3 that makes three.',
+              misconception: 'The leader’s own copy does not count toward the majority.',
+              because:
+                'S1 counts its own copy too. Together with the copies on S2 and S3, that makes three out of five.',
             },
             {
               answer: [1, 2, 3, 4, 5],
-              misconception: 'A write is committed only when every server has it.',
-              because: 'S4 and S5 are down, and x=2 was committed without them.',
+              misconception: 'A write is committed only when every server has stored it.',
+              because: 'x=2 was committed while S4 and S5 were down.',
             },
           ],
           otherwise: {
-            misconception: 'One copy is enough, or a server that is down can store one.',
-            because: 'Three of five must store x=2, and only S1, S2 and S3 are up.',
+            misconception: 'One copy is enough, or a crashed server can still store an entry.',
+            because: 'Three of the five servers must store x=2, and only S1, S2 and S3 are up.',
           },
         },
         until: 'committed-2',
         observation: {
           text: 'When did S1 advance commitIndex to 2?',
           answers: [
-            { text: 'When the first follower had answered.' },
-            { text: 'When both S2 and S3 had answered.', right: true },
-            { text: 'When it had stored x=2 itself.' },
+            { text: 'When the first follower replied.' },
+            { text: 'When both S2 and S3 had replied.', right: true },
+            { text: 'When S1 stored x=2 in its own log.' },
           ],
         },
-        because: 'S1, S2 and S3 are three of five: a majority. That is enough, and less is not.',
+        because:
+          'An entry is committed once the leader that created it has replicated it on a majority of the servers (§5.3), and S1, S2 and S3 are three out of five. A group of servers that is large enough to make a decision is called a quorum, and in Raft a quorum is any majority.',
       },
       claims: ['commits-with-a-majority', 'a-minority-may-lack-it'],
     },
     {
       id: 'two-survived',
-      text: 'The client is answered. Five servers work on with two of them down.',
+      text: 'S1 tells the client that the write succeeded. A five-server cluster keeps working with two servers down (§5.1).',
       at: 'done-2',
       claims: ['majority-goes-on'],
     },
     {
       id: 'three-down',
-      text: 'Now S3 has crashed too. S1 and S2 are up, and S1 takes x=3.',
+      text: 'Now S3 has crashed too, leaving only S1 and S2. S1 receives another write, x=3.',
       at: 'taken-3',
       question: {
         text: 'What happens to x=3 while only S1 and S2 are up?',
-        hint: 'Count the copies that S1 can get.',
+        hint: 'Count the servers that can store x=3.',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'It is committed once S2 has stored it',
-              detail: 'Then all that are up have it.',
-              misconception: 'A majority is counted of the servers that are up.',
-              because: 'S2 has stored x=3 here, and it is not committed. Two of five are no majority.',
+              text: 'x=3 is committed once S2 stores it',
+              detail: 'Every running server then has it.',
+              misconception: 'A majority means more than half of the servers that are up.',
+              because:
+                'S2 has stored x=3, but the entry is not committed, because two servers out of five are not a majority.',
               proof: 'two-copies',
             },
-            { text: 'It is stored but not committed', detail: 'Two copies are too few.', right: true },
+            { text: 'x=3 is stored but not committed', detail: 'Two copies are not enough.', right: true },
             {
-              text: 'S1 refuses it',
-              detail: 'It knows that three servers are down.',
-              misconception: 'A leader knows who is up.',
-              because: 'S1 only knows who has answered. It stores x=3 and sends it to all four.',
+              text: 'S1 rejects x=3',
+              detail: 'S1 knows that three servers are down.',
+              misconception: 'A leader knows which servers are up.',
+              because:
+                'S1 knows only which followers have replied. S1 stores x=3 and sends it to all four followers as usual.',
             },
             {
-              text: 'S1 steps down at once',
-              detail: 'It has lost its majority.',
+              text: 'S1 immediately stops being leader',
+              detail: 'S1 has lost its majority.',
               misconception: 'A leader steps down as soon as it loses its majority.',
               because:
-                'In Figure 2 only a higher term makes a leader step down. Some systems add a check, but it takes time.',
+                'In basic Raft (Figure 2 of the paper), a leader steps down only when it learns of a newer election. Some implementations also check that the leader can reach a majority, but that check takes time.',
             },
           ],
         },
         until: 'waiting',
         observation: {
-          text: 'How far did x=3 come?',
+          text: 'What happened to x=3?',
           answers: [
             { text: 'S1 and S2 stored it, and it is committed.' },
-            { text: 'S1 and S2 stored it, and it is not committed.', right: true },
+            { text: 'S1 and S2 stored it, but it is not committed.', right: true },
             { text: 'Only S1 stored it.' },
           ],
         },
-        because: 'A majority is three of all five servers. S1 waits for a third copy, and the client waits too.',
+        because:
+          'A majority is three of the five servers, no matter how many are up. S1 keeps waiting for a third copy of x=3, so the client gets no response yet.',
         proof: 'two-copies',
       },
       speakerNotes:
-        'Most hands go to the first answer. Ask what would happen if S3, S4 and S5 were alive behind a cut cable.',
+        'Expect most students to choose the first option. Ask what would happen if S3, S4 and S5 were still running but disconnected from S1 and S2.',
       claims: ['commits-with-a-majority', 'leads-until-a-later-term'],
     },
     {
       id: 'third-copy',
-      text: 'S3 restarts and stores x=3. Three of five have it now, so it is committed.',
+      text: 'S3 restarts and stores x=3. Three of the five servers now have x=3, so the entry is committed.',
       at: 'committed-3',
       highlight: [{ kind: 'entry', server: 3, index: 3 }],
     },
     {
       id: 'why-a-majority',
-      text: 'Why more than half? Any two majorities of five share at least one server. So every later majority has a server that stored the entry.',
+      text: 'Raft requires more than half of the servers because any two majorities overlap in at least one server. Once a majority has stored an entry, every later majority includes a server that stored that entry.',
     },
   ],
   quiz: [],

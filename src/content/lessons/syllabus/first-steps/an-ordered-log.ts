@@ -4,66 +4,69 @@ import orderedLog from './ordered-log.json?raw';
 export const anOrderedLog: Lesson = {
   id: 'an-ordered-log',
   part: 'first-steps',
-  title: 'An ordered log',
-  goal: 'Explain who decides the order of two writes, and why all servers end with the same value.',
-  misconception: 'writes are ordered by the time at which they were sent.',
+  title: 'The replicated log',
+  goal: 'Explain what determines the order of two writes, and why every server ends up with the same value.',
+  misconception: 'writes are ordered by the time they were sent.',
   minutes: 6,
   sections: ['§2', '§5.3'],
   teacher:
-    'Let two students shout a value each, and write down the one that you heard first: that is the leader. Watch for clocks: no time of day is in any message. Six minutes. Next: Terms and votes.',
+    'Have two students each call out a value, and write the values down in the order you hear them, just as a ' +
+    'leader does. Watch for students who want to order writes by timestamp: Raft messages do not carry the time of ' +
+    'day. Allow six minutes. Next: Terms and votes.',
   runs: { main: { text: orderedLog } },
   steps: [
     {
       id: 'logs',
-      text: 'Three servers, and S1 leads. Each keeps a log: a numbered list of writes, still empty.',
+      text: 'S1 is the leader of this three-server cluster. Each server keeps a log, a numbered list of entries with one write in each entry. An entry’s position in the log is called its index. All three logs are still empty.',
       at: 'ready',
       jump: true,
       shows: 'logs',
     },
     {
       id: 'two-writes',
-      text: 'A client has sent x=1, and then x=2. The second message reaches S1 first.',
+      text: 'A client has sent the write x=1 and then the write x=2, but the network will deliver x=2 to S1 first.',
       at: 'both-sent',
       question: {
-        text: 'In which order will the logs hold the two writes?',
-        hint: 'S1 puts each write behind what its log already holds.',
+        text: 'In what order will the two writes appear in the logs?',
+        hint: 'S1 appends each write to the end of its log when the write arrives.',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'x=1, then x=2, on every server',
               detail: 'x=1 was sent first.',
-              misconception: 'Writes are ordered by the time at which they were sent.',
-              because: 'x=2 arrived first, so S1 put it at index 1. No message says when it was sent.',
+              misconception: 'Writes are ordered by the time they were sent.',
+              because: 'x=2 arrived first, so S1 put it at index 1. A request does not say when it was sent.',
               proof: 'x2-arrives',
             },
             { text: 'x=2, then x=1, on every server', detail: 'x=2 arrives at S1 first.', right: true },
             {
-              text: 'Each server has its own order',
-              detail: 'It depends on which message arrives first there.',
-              misconception: 'Each server orders the writes by itself.',
-              because: 'Followers take the entries at the indexes that the leader gave them.',
+              text: 'A different order on each server',
+              detail: 'The order depends on what reaches that server first.',
+              misconception: 'Each server decides the order of the writes for itself.',
+              because: 'Followers store each entry at the index that the leader assigned to it.',
             },
           ],
         },
         until: 'same-order',
         observation: {
-          text: 'Which write stands at index 1 of S1?',
-          answers: [{ text: 'x=1' }, { text: 'x=2', right: true }, { text: 'Both of them' }],
+          text: 'Which write is at index 1 in S1’s log?',
+          answers: [{ text: 'x=1' }, { text: 'x=2', right: true }, { text: 'Both writes' }],
         },
-        because: 'S1 gave x=2 index 1, because it arrived first. S2 and S3 follow that order.',
+        because:
+          'S1 assigned index 1 to x=2 because x=2 arrived first. S1 then sent the entries to S2 and S3 in AppendEntries messages, which tell a follower where each entry belongs (§5.3).',
         proof: 'x2-arrives',
       },
-      speakerNotes: 'Two messages, one leader: its log alone decides the order.',
+      speakerNotes: 'Emphasize that the leader’s log is the only thing that determines the order of the two writes.',
       claims: [],
     },
     {
       id: 'one-value',
-      text: 'Every server applies its entries in the order of the log, index 1 first. Each entry sets x.',
+      text: 'Each server also has a state machine, which here is a key-value store that holds the value of x. A server applies committed entries to its state machine in log order, starting at index 1.',
       at: 'same-order',
       question: {
-        text: 'Which entry decides what x is in the end? Click it on any server.',
-        hint: 'A later write replaces an earlier one.',
+        text: 'Which entry determines the final value of x? Select that entry in any server’s log.',
+        hint: 'A later write to x overwrites an earlier one.',
         prompt: {
           kind: 'entry',
           right: [
@@ -72,30 +75,30 @@ export const anOrderedLog: Lesson = {
             { server: 3, index: 2 },
           ],
           otherwise: {
-            misconception: 'The first entry, or the larger value, wins.',
-            because: 'Entry 1 sets x to 2. Then entry 2 sets x to 1, on every server.',
+            misconception: 'The first entry, or the entry with the larger value, determines the result.',
+            because: 'On every server, entry 1 sets x to 2, and then entry 2 sets x to 1.',
           },
         },
         until: 'applied',
         observation: {
-          text: 'What is x on the three servers now?',
+          text: 'What is the value of x on the three servers now?',
           answers: [
-            { text: '1 on all three.', right: true },
-            { text: '2 on all three.' },
+            { text: '1 on all three servers.', right: true },
+            { text: '2 on all three servers.' },
             { text: '1 on S1, and 2 on S2 and S3.' },
           ],
         },
-        because: 'The same entries in the same order give the same value: x is 1 everywhere.',
+        because: 'Applying the same entries in the same order gives the same result, so x is 1 on every server.',
       },
     },
     {
       id: 'old-message',
-      text: 'The network has made a copy of an old message from S1 to S3. It carries entry 1 alone, x=2.',
+      text: 'The network has duplicated an old AppendEntries message from S1 to S3, which carries only entry 1, x=2. Every entry is labeled with a number called its term, which the next lesson explains. Both entries in S3’s log have term 1, so we write that log as 1 1.',
       at: 'quiet',
       highlight: [{ kind: 'message', message: { type: 'AppendEntries', from: 1, to: 3 } }],
       question: {
-        text: 'What will S3’s log be when the copy has arrived? Write the terms of its entries.',
-        hint: 'Both entries are of term 1. S3 already holds entry 1.',
+        text: 'What will S3’s log be after the duplicate message arrives? Enter the term of each entry.',
+        hint: 'S3 already has entry 1, and both of its entries have term 1.',
         prompt: {
           kind: 'log',
           server: 3,
@@ -103,33 +106,41 @@ export const anOrderedLog: Lesson = {
           wrong: [
             {
               answer: '1 1 1',
-              misconception: 'A message that arrives twice is stored twice.',
-              because: 'The message names index 1, and S3 has this entry there. It stores nothing.',
+              misconception: 'An entry that arrives twice is stored twice.',
+              because:
+                'The message says that its entry belongs at index 1. S3 already has that entry at index 1, so S3 appends nothing.',
             },
             {
               answer: '1',
-              misconception: 'A message replaces the whole log.',
-              because: 'S3 removes entries only if the message conflicts with one of them. Entry 1 is the same.',
+              misconception: 'An AppendEntries message replaces the follower’s whole log.',
+              because:
+                'S3 deletes entries only if they conflict with an entry in the message. Entry 1 in the message matches entry 1 in S3’s log, so entry 2 stays.',
             },
           ],
           otherwise: {
-            misconception: 'A message that comes twice changes the log.',
-            because: 'S3 holds entry 1 already, and keeps entry 2.',
+            misconception: 'A duplicate message changes the follower’s log.',
+            because: 'S3 already has entry 1, and it keeps entry 2.',
           },
         },
         until: 'old-message',
         observation: {
-          text: 'What did the copy change in S3’s log?',
-          answers: [{ text: 'Nothing.', right: true }, { text: 'It removed entry 2.' }, { text: 'It added an entry.' }],
+          text: 'How did the duplicate message affect S3’s log?',
+          answers: [
+            { text: 'It changed nothing.', right: true },
+            { text: 'It deleted entry 2.' },
+            { text: 'It added an entry.' },
+          ],
         },
-        because: 'Index and term tell S3 that it holds this entry already. So it changes nothing.',
+        because:
+          'S3 can tell from the index and the term that it already has this entry, so its log does not change. Raft’s messages are idempotent: receiving the same message twice does no harm (§5.5).',
       },
       claims: ['removes-only-by-replacing'],
     },
     {
       id: 'one-order',
-      text: 'One leader gives every write an index. The same log, applied in the same order, gives the same state.',
-      speakerNotes: 'This is a replicated state machine. The next lesson asks who the leader is.',
+      text: 'The leader assigns an index to every write, and all servers apply the same log in the same order, so they all reach the same state. This design is called a replicated state machine (§2).',
+      speakerNotes:
+        'Make sure that students can explain the term “replicated state machine”. The next lesson shows how the leader is chosen.',
       claims: ['committed-stays'],
     },
   ],

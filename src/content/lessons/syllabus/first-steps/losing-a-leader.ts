@@ -4,123 +4,131 @@ import losingALeader from './losing-a-leader.json?raw';
 export const losingALeaderLesson: Lesson = {
   id: 'losing-a-leader',
   part: 'first-steps',
-  title: 'Losing a leader',
-  goal: 'Explain what an old leader can still do while the others have a new one.',
-  misconception: 'a leader knows at once that it has been replaced.',
+  title: 'Replacing an unreachable leader',
+  goal: 'Explain what an old leader can still do after the other servers have elected a new leader.',
+  misconception: 'a leader knows immediately when it has been replaced.',
   minutes: 8,
   sections: ['§5.1', '§5.2', '§5.3'],
   teacher:
-    'The fifth step is the one to take hands on. Watch for split brain: ask which of the two leaders can commit a new write. Eight minutes. Next: The next leader has what was committed.',
+    'Ask for a show of hands at the fifth step. If students call the two leaders “split brain”, ask which leader ' +
+    'can get a new write committed. Allow eight minutes. Next: The election restriction.',
   runs: { main: { text: losingALeader } },
   steps: [
     {
       id: 'heartbeats',
-      text: 'S1 leads term 3, and all five hold x=7. Its heartbeats keep the others from starting an election.',
+      text: 'S1 is the leader of term 3, and all five servers have stored x=7. Each follower runs an election timer and starts an election if the timer expires. S1 prevents elections by sending regular heartbeats, which reset the followers’ timers (§5.2).',
       at: 'committed-7',
       jump: true,
     },
     {
       id: 'the-cut',
-      text: 'The network is cut: S1 and S2 on one side, S3, S4 and S5 on the other.',
+      text: 'A network failure splits the cluster into two groups that cannot reach each other. This kind of failure is called a network partition. S1 and S2 are on one side, and S3, S4 and S5 are on the other.',
       at: 'cut',
       question: {
-        text: 'Which followers’ election timers are no longer reset by heartbeats? Click them all.',
-        hint: 'Every heartbeat from S1 that arrives resets a timer.',
+        text: 'Which followers no longer have their election timers reset by heartbeats? Select all that apply.',
+        hint: 'A follower resets its election timer whenever a heartbeat from S1 reaches it.',
         prompt: {
           kind: 'server',
           right: [3, 4, 5],
           wrong: [
             {
               answer: [2, 3, 4, 5],
-              misconception: 'Every follower notices that the network is cut.',
-              because: 'S2 still hears S1’s heartbeats, and each of them resets its timer.',
+              misconception: 'Every follower is affected by a partition.',
+              because: 'S2 still receives S1’s heartbeats, and each heartbeat resets S2’s election timer.',
             },
             {
               answer: 1,
-              misconception: 'The leader notices at once that it has lost the others.',
-              because: 'A leader sends heartbeats and waits for none. S1 goes on as before.',
+              misconception: 'The leader notices immediately when it loses contact with its followers.',
+              because: 'A leader sends heartbeats but does not wait to receive any, so S1 continues as before.',
             },
             {
               answer: [1, 2],
-              misconception: 'The smaller side knows that it is the smaller one.',
-              because: 'Nobody tells S1 and S2. S1 goes on leading, and S2 goes on following.',
+              misconception: 'The servers on the smaller side of a partition know that they are in the minority.',
+              because: 'Nothing tells S1 and S2 about the partition. S1 remains a leader, and S2 remains its follower.',
             },
             {
               answer: [1, 3, 4, 5],
-              misconception: 'A leader waits for heartbeats too.',
-              because: 'S1 sends the heartbeats. While it leads, it waits for none.',
+              misconception: 'A leader also waits for heartbeats.',
+              because: 'S1 is the server that sends the heartbeats. A leader does not wait to receive heartbeats.',
             },
           ],
           otherwise: {
-            misconception: 'Some heartbeats still cross the cut, or S2 gets none either.',
-            because: 'No heartbeat reaches S3, S4 and S5, beyond the cut. S2 is on S1’s side and gets them all.',
+            misconception: 'Some heartbeats still cross the partition, or S2 stops receiving them too.',
+            because:
+              'No heartbeat crosses the partition to S3, S4 or S5. S2 is on the same side as S1, so S2 receives every heartbeat.',
           },
         },
         until: 'one-round',
         observation: {
-          text: 'Where did S1’s heartbeats arrive?',
-          answers: [{ text: 'Nowhere.' }, { text: 'At S2 alone.', right: true }, { text: 'At all four others.' }],
+          text: 'Which followers received S1’s heartbeats?',
+          answers: [{ text: 'None of them.' }, { text: 'Only S2.', right: true }, { text: 'All four.' }],
         },
-        because: 'S3, S4 and S5 are cut off from the leader, so no heartbeat resets their timers.',
+        because: 'The partition separates S3, S4 and S5 from the leader, so no heartbeat resets their election timers.',
       },
+      claims: [],
     },
     {
       id: 'first-timeout',
-      text: 'S4’s timer is the first to end. S4 starts term 4, votes for itself and asks the others.',
+      text: 'S4’s election timer expires first. S4 becomes a candidate in term 4, votes for itself and sends RequestVote to the other servers.',
       at: 's4-starts',
       highlight: [{ kind: 'server', server: 4 }],
-      speakerNotes: 'Two of its four requests end at the cut. Ask whether that matters.',
+      speakerNotes:
+        'Two of S4’s four RequestVote messages are lost because of the partition. Ask the class whether S4 can still win.',
     },
     {
       id: 'first-vote',
-      text: 'S3 votes for S4. S5 will be asked next, and S1 has heard of nothing.',
+      text: 'S3 votes for S4, and S4’s RequestVote is about to reach S5. S1 knows nothing about this election.',
       at: 'one-vote',
       highlight: [{ kind: 'message', message: { type: 'RequestVoteResponse', from: 3, to: 4 } }],
     },
     {
       id: 'a-write-to-s1',
-      text: 'S4 is about to win the election in term 4. S1 still leads term 3.',
+      text: 'S4 is about to win the election for term 4, while S1 is still the leader of term 3.',
       at: 'one-vote',
       question: {
-        text: 'S4 wins, and then a client writes x=8 to S1. What happens?',
-        hint: 'Count the servers that S1 can reach, itself included.',
+        text: 'After S4 wins, a client sends the write x=8 to S1. What happens to x=8?',
+        hint: 'Count the servers that S1 can reach, including S1 itself.',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'It is committed',
-              detail: 'S1 is still a leader, so its writes count.',
-              misconception: 'Whatever a leader takes is committed.',
-              because: 'S1 needs a majority for each write. It reaches S2 alone: two of five.',
+              text: 'x=8 is committed',
+              detail: 'S1 is still a leader, so its writes still count.',
+              misconception: 'Every write that a leader accepts is committed.',
+              because:
+                'A write has to be stored on a majority to be committed. S1 can reach only S2, so x=8 is stored on just two of the five servers.',
             },
             {
-              text: 'S1 stores it, uncommitted',
-              detail: 'In term 3 it cannot gather enough copies.',
+              text: 'x=8 is stored but not committed',
+              detail: 'S1 cannot reach enough servers in term 3.',
               right: true,
             },
             {
-              text: 'S1 refuses it',
+              text: 'S1 rejects x=8',
               detail: 'S1 knows that it has been replaced.',
-              misconception: 'A leader knows at once that it has been replaced.',
-              because: 'No message of term 4 can reach S1. It takes x=8 and sends it to the others.',
+              misconception: 'A leader knows immediately when it has been replaced.',
+              because:
+                'No message from term 4 can reach S1, so S1 appends x=8 to its log and tries to replicate it as usual.',
             },
             {
-              text: 'Both leaders commit it',
-              detail: 'Each side has its own log.',
-              misconception: 'Each side of a cut goes on as a cluster of its own.',
-              because: 'A majority is three of all five. Only one side can have it, and S1’s side has two servers.',
+              text: 'x=8 is committed by both leaders',
+              detail: 'Each side of the partition has its own log.',
+              misconception: 'Each side of a partition keeps working as a separate cluster.',
+              because:
+                'A majority is three of the five servers, so only one side of a partition can have a majority. S1’s side has just two servers.',
             },
           ],
         },
         until: 'not-committed',
         observation: {
-          text: 'Which servers hold x=8 now?',
-          answers: [{ text: 'S1 alone.' }, { text: 'S1 and S2.', right: true }, { text: 'S1, S2 and S4.' }],
+          text: 'Which servers have x=8 in their logs now?',
+          answers: [{ text: 'Only S1.' }, { text: 'S1 and S2.', right: true }, { text: 'S1, S2 and S4.' }],
         },
-        because: 'S1 cannot know that it was replaced, and two copies of five commit nothing.',
+        because:
+          'S1 has no way of knowing that it has been replaced, so it accepts x=8. The entry reaches only two of the five servers, so it is not committed.',
       },
       speakerNotes:
-        'Two leaders, but in different terms. Ask: is this split brain? It would be if they could commit different entries at one index.',
+        'The cluster now has two leaders, but in different terms. Ask whether this is split brain. It would be split brain if the two leaders could get different entries committed at the same index.',
       claims: [
         'commits-with-a-majority',
         'nothing-new-in-the-old-term',
@@ -130,18 +138,18 @@ export const losingALeaderLesson: Lesson = {
     },
     {
       id: 'the-other-side',
-      text: 'S4 takes x=9 and sends it to S3 and S5. Three of five hold it, so it is committed.',
+      text: 'A client sends x=9 to S4, which replicates the entry to S3 and S5. Three of the five servers have stored x=9, so it is committed.',
       at: 'committed-9',
       shows: 'logs',
       highlight: [{ kind: 'entry', server: 4, index: 2 }],
     },
     {
       id: 'whole-again',
-      text: 'The network is whole again. Servers of term 4 refuse what S1 sends, so S1 becomes a follower.',
+      text: 'The partition heals. The servers in term 4 reject S1’s messages because term 3 is out of date, or stale. S1 learns about term 4 from their replies and steps down, which means that it becomes a follower (§5.1).',
       at: 's1-steps-down',
       question: {
-        text: 'What will S1’s log be when S4’s entries have arrived? Write the terms of its entries.',
-        hint: 'x=7 is of term 3. At index 2, S1 holds x=8 of term 3, and S4 holds x=9 of term 4.',
+        text: 'What will S1’s log be after S4’s entries arrive? Enter the term of each entry.',
+        hint: 'Entry 1, x=7, is from term 3. At index 2, S1 has x=8 from term 3, and S4 has x=9 from term 4.',
         prompt: {
           kind: 'log',
           server: 1,
@@ -149,42 +157,45 @@ export const losingALeaderLesson: Lesson = {
           wrong: [
             {
               answer: '3 3 4',
-              misconception: 'Both writes are kept, one after the other.',
-              because: 'Only one entry can stand at index 2, and x=9 is committed there.',
+              misconception: 'The writes from both leaders are kept, one after the other.',
+              because: 'A log has only one entry at index 2, and the committed entry at that index is x=9.',
             },
             {
               answer: '3 3',
-              misconception: 'A server never gives up what it has stored.',
-              because: 'S1 follows S4 now. An entry that conflicts with the leader’s is removed.',
+              misconception: 'A server never deletes an entry that it has stored.',
+              because:
+                'S1 is now a follower of S4, and a follower deletes any entry that conflicts with the leader’s log.',
             },
             {
               answer: '4',
-              misconception: 'A new leader replaces the whole log.',
-              because: 'Entry 1 is the same in both logs, so it stays.',
+              misconception: 'A new leader replaces a follower’s whole log.',
+              because: 'Entry 1 is the same in both logs, so S1 keeps it.',
             },
           ],
           otherwise: {
-            misconception: 'The two logs are mixed.',
-            because: 'S1’s log becomes like S4’s: x=7 of term 3, then x=9 of term 4.',
+            misconception: 'The logs of the old leader and the new leader are merged.',
+            because: 'S1’s log ends up identical to S4’s: x=7 from term 3, followed by x=9 from term 4.',
           },
         },
         until: 's1-follows',
         observation: {
-          text: 'What became of x=8 on S1?',
+          text: 'What happened to x=8 in S1’s log?',
           answers: [
-            { text: 'It was removed.', right: true },
-            { text: 'It moved behind x=9.' },
-            { text: 'It stayed at index 2.' },
+            { text: 'S1 deleted it.', right: true },
+            { text: 'S1 moved it after x=9.' },
+            { text: 'S1 kept it at index 2.' },
           ],
         },
-        because: 'x=8 was never committed, so it may be lost. x=9 was, so it stays for ever.',
+        because:
+          'Two entries conflict when they have the same index but different terms, and the follower then deletes its own entry (§5.3). Raft is allowed to discard x=8 because it was never committed, whereas the committed entry x=9 is permanent.',
       },
-      speakerNotes: 'The client of x=8 is told that the outcome is unknown. It was never told that x=8 is done.',
+      speakerNotes:
+        'S1 tells the client that the outcome of x=8 is unknown. The client was never told that x=8 succeeded.',
       claims: ['old-leaders-are-refused', 'committed-stays'],
     },
     {
       id: 'at-most-one',
-      text: 'Two leaders can live at once, in different terms. Only the newer one can commit new writes.',
+      text: 'A cluster can have two leaders at the same time, as long as they are in different terms. Only the newer leader can get new writes committed.',
       at: 'whole-again',
       claims: ['two-leaders-at-once', 'nothing-new-in-the-old-term'],
     },

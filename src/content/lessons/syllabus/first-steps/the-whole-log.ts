@@ -4,92 +4,99 @@ import wholeLog from './whole-log.json?raw';
 export const theWholeLog: Lesson = {
   id: 'the-whole-log',
   part: 'first-steps',
-  title: 'The next leader has what was committed',
-  goal: 'Explain why a server that lacks a committed entry cannot win a later term.',
-  misconception: 'any server can win an election, and fetch what it lacks afterwards.',
+  title: 'The election restriction',
+  goal: 'Explain why a server that is missing a committed entry cannot win an election in a later term.',
+  misconception: 'any server can win an election and fetch its missing entries afterward.',
   minutes: 6,
   sections: ['§5.4.1'],
   teacher:
-    'Draw two majorities of five on the board, one that stored x=1 and one that votes. Ask for the server in both. Six minutes. Next: The system heals itself.',
+    'Draw five servers on the board and circle two majorities: the servers that stored x=1 and the servers that ' +
+    'vote for a candidate. Ask students to find a server that is in both groups. Allow six minutes. Next: ' +
+    'Recovering from failures.',
   runs: { main: { text: wholeLog } },
   steps: [
     {
       id: 'committed',
-      text: 'S1 leads term 1, and its entry x=1 is committed: S1, S2 and S3 hold it. The client has been told. S4 and S5 have not heard of it.',
+      text: 'S1 is the leader of term 1. Its entry x=1 is committed because S1, S2 and S3 have stored it, and the client knows that the write succeeded. S4 and S5 have not received the entry yet.',
       at: 'done',
       jump: true,
       shows: 'logs',
     },
     {
       id: 'leader-crashes',
-      text: 'S1 crashes. What it had sent to S4 and S5 is lost.',
+      text: 'S1 crashes, and the messages that it had sent to S4 and S5 are lost.',
       at: 's1-crashes',
     },
     {
       id: 's5-asks',
-      text: 'S5 is the first to time out. Its log is empty, and each of its requests says so.',
+      text: 'S5 times out first and becomes a candidate in term 2. A RequestVote message describes the candidate’s last log entry in the fields lastLogIndex and lastLogTerm. S5’s log is empty, so both fields are 0.',
       at: 's5-asks',
       highlight: [{ kind: 'log', server: 5 }],
       question: {
-        text: 'Which of the others will vote for S5? Click them.',
-        hint: 'Each voter compares the end of its own log with that of the candidate.',
+        text: 'Which of the other servers will vote for S5? Select all that apply.',
+        hint: 'Each voter compares the last entry in its own log with the last entry in the candidate’s log.',
         prompt: {
           kind: 'server',
           right: [4],
           wrong: [
             {
               answer: [2, 3, 4],
-              misconception: 'Who asks first gets every vote.',
-              because: 'S2 and S3 have votes left. They refuse because S5’s log is behind theirs.',
+              misconception: 'The first candidate to ask gets every vote.',
+              because:
+                'S2 and S3 have not voted in term 2, but they deny their votes because S5’s log is less up to date than theirs.',
             },
             {
               answer: [1, 2, 3, 4],
-              misconception: 'Who asks first gets every vote.',
-              because: 'S2 and S3 refuse because S5’s log is behind theirs, and S1 is down.',
+              misconception: 'The first candidate to ask gets every vote.',
+              because: 'S1 is down, and S2 and S3 deny their votes because S5’s log is less up to date than theirs.',
             },
             {
               answer: [2, 3],
-              misconception: 'Voters help a candidate whose log is behind theirs.',
-              because: 'It is the other way round: S2 and S3 refuse, since S5’s log is behind theirs.',
+              misconception: 'Voters favor a candidate whose log is behind their own.',
+              because: 'S2 and S3 deny their votes precisely because S5’s log is less up to date than theirs.',
             },
             {
               answer: [4, 5],
-              misconception: 'A candidate’s own vote is still open.',
-              because: 'S5 voted for itself when it timed out. Of the others only S4 votes for it.',
+              misconception: 'A candidate still has to cast its own vote after the election starts.',
+              because:
+                'S5 already voted for itself when it became a candidate. S4 is the only other server that votes for S5.',
             },
           ],
           otherwise: {
-            misconception: 'The vote does not depend on the log.',
-            because: 'S2 and S3 hold x=1, which S5 lacks, so they refuse. S4’s log is empty too, and S1 is down.',
+            misconception: 'A server’s vote does not depend on the candidate’s log.',
+            because:
+              'S2 and S3 deny their votes because they have x=1 and S5 does not. S1 is down, and S4 votes for S5 because S4’s log is empty too.',
           },
         },
         until: 'all-asked',
         observation: {
-          text: 'What did S2 and S3 do with S5’s requests?',
+          text: 'How did S2 and S3 handle S5’s RequestVote?',
           answers: [
             { text: 'They voted for S5.' },
-            { text: 'They took the new term, but did not vote for S5.', right: true },
-            { text: 'They took no notice, because they follow S1.' },
+            { text: 'They moved to term 2 but did not vote for S5.', right: true },
+            { text: 'They ignored it because they still follow S1.' },
           ],
         },
-        because: 'A server votes only for a candidate whose log is not behind its own. S4’s log is empty too.',
+        because:
+          'A server votes for a candidate only if the candidate’s log is at least as up to date as its own. This rule is called the election restriction (§5.4.1). S4 can vote for S5 because both of their logs are empty.',
       },
-      speakerNotes: 'Most of the class will have S2, S3 and S4: first come, first served. That rule has a second half.',
+      speakerNotes:
+        'Expect most of the class to choose S2, S3 and S4, since votes are first come, first served. Explain that a voter also checks the candidate’s log.',
       claims: ['votes-for-no-log-behind'],
     },
     {
       id: 'not-enough',
-      text: 'S5 has two votes of five, its own and S4’s. So it does not lead term 2.',
+      text: 'S5 has two of the five votes, its own and S4’s, so S5 does not become the leader of term 2.',
       at: 's5-has-two',
     },
     {
       id: 's2-asks',
-      text: 'S2 is next to time out, and starts term 3. Its log holds x=1.',
+      text: 'S2 times out next and becomes a candidate in term 3. S2’s log contains x=1.',
       at: 's2-asks',
       highlight: [{ kind: 'log', server: 2 }],
       question: {
-        text: 'Which of the others will vote for S2? Click them.',
-        hint: 'A log that is equal is not behind. And term 3 is new.',
+        text: 'Which of the other servers will vote for S2? Select all that apply.',
+        hint: 'An identical log is up to date enough, and S2 is the first candidate in term 3.',
         prompt: {
           kind: 'server',
           right: [3, 4, 5],
@@ -97,59 +104,64 @@ export const theWholeLog: Lesson = {
             {
               answer: [4, 5],
               misconception: 'The candidate’s log has to be longer than the voter’s.',
-              because: 'Equal is enough. S3’s log is the same as S2’s, and S3 votes for it.',
+              because: 'An identical log is good enough. S3’s log is the same as S2’s, and S3 votes for S2.',
             },
             {
               answer: 3,
-              misconception: 'Whoever has voted in one term has no vote in the next, or votes only for an equal log.',
-              because: 'In term 3 S4 and S5 have new votes. They hold less than S2, so its log is not behind theirs.',
+              misconception:
+                'A server that voted in one term cannot vote in the next, or it votes only for a candidate with an identical log.',
+              because:
+                'S4 and S5 can vote again in term 3. Their logs are empty, so S2’s log is more up to date than theirs.',
             },
             {
               answer: [3, 4],
-              misconception: 'Whoever was a candidate votes for nobody else, even in a later term.',
-              because: 'S5 was a candidate in term 2. In term 3 it has a new vote, and is a follower again.',
+              misconception: 'A former candidate never votes for another server, even in a later term.',
+              because:
+                'S5 was a candidate in term 2. When S5 learns about term 3, it becomes a follower and can vote again.',
             },
             {
               answer: [3, 5],
-              misconception: 'A vote for one candidate also binds in later terms.',
-              because: 'S4 voted in term 2. In term 3 it has a new vote.',
+              misconception: 'A vote for a candidate remains binding in later terms.',
+              because: 'S4’s vote for S5 applied only to term 2, so S4 can vote again in term 3.',
             },
           ],
           otherwise: {
-            misconception: 'A server that is down can vote, or an equal log is refused.',
-            because: 'S1 is down and reads no requests. S3’s log is equal to S2’s, and that is enough.',
+            misconception: 'A crashed server can vote, or a voter turns down a candidate with an identical log.',
+            because:
+              'S1 is down, so it cannot receive S2’s RequestVote. S3 votes for S2 because an identical log is up to date enough.',
           },
         },
         until: 'all-asked-again',
         observation: {
-          text: 'What did S5, the candidate of term 2, do?',
+          text: 'What did S5, the candidate from term 2, do?',
           answers: [
-            { text: 'It voted for S2.', right: true },
-            { text: 'It stayed a candidate and refused.' },
-            { text: 'It asked S2 for its vote again.' },
+            { text: 'S5 voted for S2.', right: true },
+            { text: 'S5 remained a candidate and denied its vote.' },
+            { text: 'S5 requested S2’s vote again.' },
           ],
         },
-        because: 'S2’s log is behind nobody’s, and each of the three has a new vote in term 3.',
+        because:
+          'S3, S4 and S5 can all vote again in term 3, and S2’s log is at least as up to date as each of their logs.',
       },
       claims: ['votes-for-no-log-behind', 'one-vote-per-term'],
     },
     {
       id: 's2-leads',
-      text: 'S2 leads term 3, and x=1 is in its log.',
+      text: 'S2 becomes the leader of term 3, and the committed entry x=1 is in its log.',
       at: 's2-leads',
       highlight: [{ kind: 'entry', server: 2, index: 1 }],
     },
     {
       id: 'all-have-it',
-      text: 'S2 brings x=1 to S4 and S5. As long as disks keep their data, what was committed is never lost.',
+      text: 'S2 replicates x=1 to S4 and S5. As long as the servers’ disks keep their data, a committed entry is never lost.',
       at: 'all-have-x',
       claims: ['committed-stays', 'later-leaders-hold-it'],
     },
     {
       id: 'two-majorities',
-      text: 'One majority stored S1’s entry, and another one votes. They share a server, and it refuses a log that is behind.',
+      text: 'The majority that stored x=1 overlaps with any majority that could elect a new leader. A server in that overlap denies its vote to any candidate whose log is less up to date than its own. As a result, the leaders of later terms have every committed entry, a guarantee called Leader Completeness (§5.4).',
       speakerNotes:
-        'This is Leader Completeness. The part on safety shows the one case in which counting copies is not enough.',
+        'The lessons on safety show the one case in which an entry that is stored on a majority is not yet committed.',
       claims: ['later-leaders-hold-it', 'votes-for-no-log-behind'],
     },
   ],

@@ -2,83 +2,86 @@ import { TOUR_ID } from '../../next-lesson.ts';
 import type { Lesson } from '../../types.ts';
 import tourRun from './tour.json?raw';
 
-/** What the page can do, tried on a cluster that is the reader's own. It is in no list of lessons. */
+/** A hands-on introduction to the page's controls. The tour is not listed in the syllabus. */
 export const tour: Lesson = {
   id: TOUR_ID,
   part: 'first-steps',
   title: 'Two-minute tour',
-  goal: 'Run a cluster, crash a server, write to it, go back in time and share a moment.',
+  goal: 'Run a cluster, crash a server, write a value, step back in time and share a link.',
   misconception: '',
   minutes: 2,
   sections: [],
-  teacher: 'For whoever is here for the first time. It asks nothing and can be left at any step.',
+  teacher: 'This tour is for first-time visitors. It has no questions, and students can leave it at any step.',
   runs: { main: { text: tourRun } },
   steps: [
     {
       id: 'first-election',
-      text: 'Five servers start as followers. The ring around each is a timer: the first to run out asks for votes.',
+      text: 'These five servers form a Raft cluster, and they all start as followers. The ring around each server is its election timer. When a server’s timer expires, that server asks the other servers to elect it leader.',
       at: 'start',
       task: {
-        instruction: 'Press Play, and watch until a server leads.',
+        instruction: 'Press Play, and watch until a leader is elected.',
         until: { condition: 'leaderElected', args: { server: 0 } },
-        hint: 'Play is below the picture. The space bar does the same.',
+        hint: 'The Play button is below the cluster. You can also press the space bar.',
         because:
-          'Its timer ran out, and a majority of the servers voted for it. The dash in its log is a no-op, the first entry of its term: it changes no data.',
+          'One server’s election timer expired, and a majority of the servers voted for that server. The dash in the new leader’s log is a no-op: an entry that starts the leader’s term and changes no data.',
       },
     },
     {
       id: 'crash',
-      text: 'A crown marks the leader. The number on a server is its term, which only grows.',
+      text: 'A crown marks the leader. The number on each server is its current term, a counter that increases with each new election.',
       task: {
-        instruction: 'Double-click the leader, or double-tap it. It crashes.',
+        instruction: 'Double-click or double-tap the leader to crash it.',
         until: { condition: 'serverCrashes', args: { server: 0 } },
-        hint: 'Or select it and press C.',
-        because: 'A crashed server sends nothing, so the heartbeats of a leader stop with it.',
+        hint: 'You can also select the leader and press C.',
+        because:
+          'A crashed server sends no messages. When the leader crashes, the followers stop receiving its heartbeats, the regular messages that reset their election timers.',
       },
       claims: ['terms-only-grow'],
     },
     {
       id: 'new-leader',
-      text: 'When the leader is silent, a follower’s timer runs out. It starts a new term and asks for votes.',
+      text: 'Without heartbeats from the leader, a follower’s election timer expires. That follower starts a new term and requests votes from the other servers.',
       task: {
-        instruction: 'Press Play again, and watch until there is a new leader.',
+        instruction: 'Press Play again, and watch until a new leader is elected.',
         until: { condition: 'leaderElected', args: { server: 0 } },
-        hint: 'If a follower crashed instead of the leader, crash the leader too.',
-        because: 'Its timer ran out before a heartbeat came, and a majority voted for it.',
+        hint: 'If you crashed a follower instead of the leader, crash the leader too.',
+        because:
+          'A follower’s election timer expired before any heartbeat arrived, and a majority of the servers voted for that follower.',
       },
       why: true,
     },
     {
       id: 'restart',
-      text: 'Three of five servers are a majority. So the cluster goes on while one is down.',
+      text: 'Any three of the five servers form a majority, so the cluster keeps working while one server is down.',
       task: {
-        instruction: 'Double-click the server that is down, or double-tap it. It restarts.',
+        instruction: 'Double-click or double-tap the crashed server to restart it.',
         until: { condition: 'serverRestarts', args: { server: 0 } },
-        hint: 'Or select it and press C. It comes back as a follower.',
-        because: 'Its term, its vote and its log were on its disk, so it goes on from there.',
+        hint: 'You can also select the crashed server and press C. A server restarts as a follower.',
+        because: 'The server had saved its term, its vote and its log to disk, so it restarts with all three intact.',
       },
     },
     {
       id: 'write',
-      text: 'Clients write to the cluster. The leader sends each write to all, and answers once a majority has it.',
+      text: 'Clients send their writes to the leader. The leader replicates each write to the followers, and responds to the client once a majority of the servers has stored the write.',
       task: {
-        instruction: 'Choose Write, send x=1, and watch it go round.',
+        instruction: 'Choose Write, send x=1, and watch the leader replicate it.',
         until: { condition: 'clientHears', args: { outcome: 'done' } },
-        hint: 'The key W opens it as well. If the clock stands still, press Play.',
-        because: 'A majority had stored the entry, so it was committed, and the leader answered the client.',
+        hint: 'You can also press W to start a write. If the simulation is paused, press Play.',
+        because:
+          'A majority of the servers stored the new log entry, so the entry was committed and the leader responded to the client.',
       },
     },
     {
       id: 'back',
-      text: 'Everything that happened is on the timeline. Drag on it, or press the left arrow key, and go back a few events.',
+      text: 'The timeline records every event. To go back a few events, drag along the timeline or press the left arrow key.',
     },
     {
       id: 'share',
-      text: 'Each moment has a link of its own. After the tour the Share button, at the top, offers the link to what you see.',
+      text: 'You can link to any point in a run. After the tour, use the Share button at the top of the page to get a link to what you see.',
     },
     {
       id: 'go-on',
-      text: 'Nothing here can be broken: every act can be undone. The first lesson tells why there are several copies.',
+      text: 'You can undo every action, so feel free to experiment. The first lesson explains why a service keeps its data on several servers.',
     },
   ],
   quiz: [],

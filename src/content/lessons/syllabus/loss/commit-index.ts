@@ -4,13 +4,14 @@ export const commitIndex: Lesson = {
   id: 'commit-index',
   part: 'loss',
   title: 'commitIndex and restarts',
-  goal: 'Say why commitIndex never goes back while a server is up, and why it may start again from 0.',
-  misconception: 'commitIndex must be on disk, or committed entries could be lost.',
+  goal: 'Explain why commitIndex never decreases while a server is running, and why a restart can safely reset it to 0.',
+  misconception: 'commitIndex must be stored on disk, or committed entries could be lost.',
   minutes: 6,
   sections: ['§5.1', '§5.3', '§5.4.2', '§8'],
   teacher:
-    'Ask for the value of x while commitIndex is 0 everywhere: no server may say. ' +
-    'Watch for “then x is lost”: the entries are on disk, only the knowledge is gone. 6 minutes. Next: How many servers?',
+    'While commitIndex is 0 on every server, ask for the value of x: no server can answer yet. If students ' +
+    'conclude that x is lost, point out that the entries are still on disk, and that the servers have only ' +
+    'forgotten which entries are committed. Allow six minutes. Next: Cluster size and fault tolerance.',
   runs: { late: { scenario: 'commit-index-never-decreases' }, restart: { scenario: 'whole-cluster-restart' } },
   steps: [
     {
@@ -18,48 +19,51 @@ export const commitIndex: Lesson = {
       run: 'late',
       at: 'm26-sent',
       jump: true,
-      text: 'S1 leads. Several AppendEntries are on their way to S3. Watch two: m13 with leaderCommit 1, and the later m26 with leaderCommit 3.',
+      text: 'A server’s commitIndex is the highest log index that it knows to be committed, and the leader sends its own commitIndex to the followers as leaderCommit (§5.3). The leader, S1, has several AppendEntries RPCs in flight to S3. Watch two of them: message m13, with leaderCommit 1, and the later message m26, with leaderCommit 3.',
       highlight: [{ kind: 'server', server: 3 }],
       shows: 'logs',
     },
     {
       id: 'late-message',
       at: 'overtaken',
-      text: 'm26 overtakes m13. S3 stores three entries and sets commitIndex to 3. Now the older m13 arrives.',
+      text: 'Message m26 overtakes m13, so S3 stores three entries and advances commitIndex to 3. The older message, m13, arrives next.',
       question: {
-        text: 'What is S3’s commitIndex after m13?',
+        text: 'What will S3’s commitIndex be after message m13 arrives?',
         prompt: {
           kind: 'number',
           right: 3,
-          unit: 'commitIndex',
+          unit: '',
           wrong: [
             {
               answer: 1,
-              misconception: 'commitIndex is whatever the last message says.',
-              because: 'm13 tells of a time when less was committed. What is committed stays committed.',
+              misconception: 'A follower sets commitIndex to the leaderCommit of the last message that it received.',
+              because:
+                'S1 sent m13 when fewer entries were committed. Entries 2 and 3 stay committed no matter what an old message says.',
             },
             {
               answer: 0,
-              misconception: 'A message out of order makes S3 start again.',
-              because: 'Only a restart sets commitIndex to 0. m13 cannot lower it.',
+              misconception: 'An out-of-order message makes a follower reset its commitIndex.',
+              because: 'Only a restart resets commitIndex to 0. A late message such as m13 cannot lower commitIndex.',
             },
           ],
           otherwise: {
-            misconception: 'The two messages are added up.',
-            because: 'S3 takes leaderCommit only when it is higher than its own commitIndex (CM-3).',
+            misconception: 'A follower combines the leaderCommit values from the two messages.',
+            because:
+              'S3 updates commitIndex only when leaderCommit is higher than its current commitIndex (Figure 2, rule CM-3).',
           },
         },
-        hint: 'Can an entry that was committed become uncommitted?',
+        hint: 'Can a committed entry ever become uncommitted?',
         until: 'late',
         observation: {
-          text: 'What did m13 change in S3’s log or commitIndex?',
+          text: 'How did message m13 affect S3’s log and commitIndex?',
           answers: [
-            { text: 'It removed entries 2 and 3.' },
-            { text: 'Nothing.', right: true },
+            { text: 'It deleted entries 2 and 3.' },
+            { text: 'It changed nothing.', right: true },
             { text: 'It lowered commitIndex.' },
           ],
         },
-        because: 'commitIndex follows leaderCommit only upwards (AE-5, CM-3). So a late message does no harm.',
+        because:
+          'A follower ignores a leaderCommit that is lower than its own commitIndex, so a late AppendEntries does no harm (Figure 2, rules AE-5 and CM-3).',
       },
       claims: ['commit-index-grows'],
     },
@@ -68,69 +72,73 @@ export const commitIndex: Lesson = {
       run: 'restart',
       at: 'known-everywhere',
       jump: true,
-      text: 'Another cluster. Entry 1 is a no-op: here a new leader begins its term with one, and it changes no data. Entry 2 is x=1. All three servers know that both are committed.',
+      text: 'In this second cluster, each new leader starts its term by appending a no-op, an entry that changes no data (§8). Entry 1 is S1’s no-op, and entry 2 is x=1. All three servers know that both entries are committed.',
     },
     {
       id: 'all-down',
       at: 'all-down',
-      text: 'All three servers crash at once. Their disks hold only what the paper asks for. They restart from that.',
+      text: 'All three servers crash at the same time. Each server will restart with only the persistent state listed in Figure 2 of the paper.',
       question: {
-        text: 'What is S1’s commitIndex after the restart?',
+        text: 'What will S1’s commitIndex be after the restart?',
         prompt: {
           kind: 'number',
           right: 0,
-          unit: 'commitIndex',
+          unit: '',
           wrong: [
             {
               answer: 2,
-              misconception: 'commitIndex has to be on disk.',
-              because: 'In the paper only currentTerm, votedFor and the log are. commitIndex is volatile (PS-4).',
+              misconception: 'commitIndex has to be stored on disk.',
+              because:
+                'In the paper, only currentTerm, votedFor and the log are stored on disk. A server keeps commitIndex in memory (Figure 2, rule PS-4).',
             },
           ],
           otherwise: {
-            misconception: 'A server reads from its log what is committed.',
-            because: 'A log does not say what others hold. Each server starts again from 0 (PS-4).',
+            misconception: 'A server can tell from its own log which entries are committed.',
+            because:
+              'A server’s log does not show which entries the other servers have stored, so each server restarts with a commitIndex of 0 (Figure 2, rule PS-4).',
           },
         },
-        hint: 'Three things are on disk: currentTerm, votedFor and the log.',
+        hint: 'A server stores three things on disk: currentTerm, votedFor and the log.',
         until: 'restarted',
         observation: {
           text: 'What did the servers still have after the restart?',
           answers: [
-            { text: 'Their logs, but no entry applied.', right: true },
-            { text: 'Empty logs.' },
-            { text: 'Their logs and the value of x.' },
+            { text: 'Their logs, but not the value of x.', right: true },
+            { text: 'Neither their logs nor the value of x.' },
+            { text: 'Both their logs and the value of x.' },
           ],
         },
-        because: 'The logs came from disk. commitIndex starts again from 0, and the store is built again.',
+        because:
+          'The servers reload their logs from disk, but commitIndex is volatile state, which means that a crash erases it. Each server restarts with a commitIndex of 0 and has to rebuild its state machine from the log.',
         proof: 's1-restarts',
       },
-      speakerNotes: 'Ask: what is x now? No server may answer yet.',
+      speakerNotes:
+        'Ask the class for the current value of x. No server can answer yet, because no server knows which entries are committed.',
       claims: [],
     },
     {
       id: 'which-entry',
       at: 's2-leads',
-      text: 'S2 leads term 2 and appends a no-op at once. It still does not know what is committed.',
+      text: 'S2 becomes the leader of term 2 and immediately appends a no-op. S2 does not know yet which entries are committed.',
       question: {
-        text: 'Click the entry whose copies S2 will count to advance commitIndex.',
+        text: 'Select the entry in S2’s log whose replicas S2 will count in order to advance commitIndex.',
         prompt: {
           kind: 'entry',
           right: [{ server: 2, index: 3 }],
           otherwise: {
-            misconception: 'A new leader advances commitIndex by counting copies of old entries.',
+            misconception: 'A new leader advances commitIndex by counting the replicas of entries from earlier terms.',
             because:
-              'It counts only entries of its own term (CM-1). commitIndex then moves past the earlier entries too (CM-2).',
+              'A leader counts replicas only for entries from its current term (§5.4.2, rule CM-1). When commitIndex advances to such an entry, it covers all the earlier entries too.',
           },
         },
-        hint: 'Which entry is of S2’s own term?',
+        hint: 'Which entry is from S2’s current term?',
         until: 'committed-again',
         observation: {
-          text: 'How far did S2’s commitIndex go in that one event?',
+          text: 'How did S2’s commitIndex change in that one event?',
           answers: [{ text: 'From 0 to 1.' }, { text: 'From 0 to 3.', right: true }, { text: 'From 2 to 3.' }],
         },
         because:
-          'Entry 3 of term 2 is on two of three servers. So S2 learns that entries 1 and 2 are committed as well (CM-2).',
+          'Entry 3 is from term 2 and is stored on two of the three servers, so it is committed. S2 therefore knows that entries 1 and 2, which come before it, are committed too (§5.4.2, rule CM-2).',
       },
       claims: [
         'commits-by-its-own-term',
@@ -141,7 +149,7 @@ export const commitIndex: Lesson = {
     {
       id: 'summary',
       at: 'known-again',
-      text: 'commitIndex is knowledge, not a promise. A new leader finds it again when it commits an entry of its own.',
+      text: 'A server does not need to persist commitIndex, because the value can be recovered after a restart. Once an entry from the new leader’s term is committed, the leader advances commitIndex and passes the new value to the followers (dissertation §3.8).',
       claims: ['restarted-servers-wait-for-a-new-entry'],
     },
   ],

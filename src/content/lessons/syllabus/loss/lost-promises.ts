@@ -3,70 +3,74 @@ import type { Lesson } from '../../types.ts';
 export const lostPromises: Lesson = {
   id: 'lost-promises',
   part: 'loss',
-  title: 'What a restart must not lose',
-  goal: 'Show what breaks when a server forgets its vote or an entry that it has confirmed.',
-  misconception: 'a server that has lost only its vote, or only its last entry, can simply go on.',
+  title: 'Persistent state',
+  goal: 'Explain what goes wrong when a server forgets its vote or an entry that it has acknowledged.',
+  misconception: 'a server that has lost only its vote, or only its last entry, can safely rejoin the cluster.',
   minutes: 8,
   sections: ['§5.1', '§5.2', 'diss. §3.8'],
   teacher:
-    'One of the three hard questions of the Raft user study. The disk is at fault here, not the protocol. ' +
-    'Ask each time which promise was broken: a vote, and then an acknowledgement. 8 minutes. Next: commitIndex and restarts.',
+    'This lesson covers one of the three hard questions in the Raft user study. Make it clear that a faulty disk ' +
+    'causes these failures, not the protocol. In each run, ask what the other servers were relying on S2 to ' +
+    'remember: first a vote, and then an acknowledged entry. Allow eight minutes. Next: commitIndex and restarts.',
   runs: { vote: { scenario: 'forgotten-vote' }, entry: { scenario: 'forgotten-entry' } },
   steps: [
     {
       id: 'vote-given',
       run: 'vote',
       at: 's1-leads',
-      text: 'S2 votes for S1, so S1 leads term 1 with two of three votes. The vote is on S2’s disk.',
+      text: 'Raft assumes that each server’s persistent state (currentTerm, votedFor and the log) survives a crash. This lesson shows what happens when a faulty disk breaks that assumption. S1 has won term 1 with its own vote and S2’s, and S2 has saved votedFor to disk.',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {
       id: 'vote-lost',
       at: 'restarted',
-      text: 'S2 crashes and restarts. Its disk has lost the vote and nothing else: S2 is in term 1 without a votedFor.',
+      text: 'S2 crashes and restarts, and its disk has lost the vote but nothing else. S2 is still in term 1, but its votedFor is empty.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        text: 'S3 starts an election in term 1 and asks S2. Click every server that leads term 1 afterwards.',
+        text: 'S3 now starts an election in term 1 and sends RequestVote to S2. Which servers will be leaders of term 1 afterward? Select all that apply.',
         prompt: {
           kind: 'server',
           right: [1, 3],
           wrong: [
             {
               answer: 1,
-              misconception: 'The term and the log are enough to refuse a second vote.',
-              because: 'Neither tells S2 that it has voted. Only votedFor did, and it is lost.',
+              misconception: 'A server can tell from its term and its log that it has already voted.',
+              because:
+                'The only record of S2’s vote was votedFor. Neither currentTerm nor the log shows that S2 has voted.',
               proof: 'second-vote',
             },
             {
               answer: 3,
-              misconception: 'A new leader replaces the old one in the same term.',
-              because: 'S1 steps down only for a higher term. S3 has the same one.',
+              misconception: 'A new leader replaces an old leader in the same term.',
+              because: 'S1 steps down only when it sees a higher term, and S3 is in the same term as S1.',
             },
           ],
           otherwise: {
-            misconception: 'A lost vote does no harm.',
-            because: 'S2 votes again, so S1 and S3 both have two of three votes in term 1.',
+            misconception: 'Losing a vote does no harm.',
+            because: 'S2 votes a second time, so S1 and S3 each get two of the three votes in term 1.',
           },
         },
-        hint: 'What does S2 look at when it is asked for a vote (RV-2)?',
+        hint: 'Which variable does S2 check to see whether it has already voted?',
         until: 'two-leaders',
         observation: {
-          text: 'Which terms do S1 and S3 lead?',
+          text: 'In which terms are S1 and S3 leaders?',
           answers: [
-            { text: 'Both lead term 1.', right: true },
-            { text: 'S1 leads term 1, S3 term 2.' },
-            { text: 'Only S3 still leads.' },
+            { text: 'S1 and S3 are both leaders of term 1.', right: true },
+            { text: 'S1 is the leader of term 1, and S3 of term 2.' },
+            { text: 'Only S3 is still a leader.' },
           ],
         },
-        because: 'S2 voted twice in one term. Two majorities of term 1 exist, and Election Safety is broken.',
+        because:
+          'S2 voted twice in term 1, so S1 and S3 each won a majority. Having two leaders in the same term violates Election Safety (§5.2).',
       },
-      speakerNotes: 'In other lessons two leaders were no bug, because their terms differed. Here they do not.',
+      speakerNotes:
+        'In earlier lessons, having two leaders was not a bug because their terms differed. Point out that these two leaders share the same term.',
       claims: ['leads-until-a-later-term'],
     },
     {
       id: 'two-values',
       at: 's3-applies',
-      text: 'Both write to index 1 of term 1. S2 takes one entry for the other, so S1 applies x=1 and S3 applies x=2.',
+      text: 'Each leader appends a different command at index 1 in term 1. S2 stores S1’s entry, and then acknowledges S3’s entry too because the index and the term match. S1 applies x=1 while S3 applies x=2, which violates State Machine Safety.',
       highlight: [
         { kind: 'entry', server: 1, index: 1 },
         { kind: 'entry', server: 3, index: 1 },
@@ -77,7 +81,7 @@ export const lostPromises: Lesson = {
       id: 'entry-committed',
       run: 'entry',
       at: 'client-told',
-      text: 'Another run. S1 and S2 store x=1: two of three, so it is committed. The client hears that it is done.',
+      text: 'In a second run, S1 and S2 store x=1. They are two of the three servers, so the entry is committed, and S1 tells the client that the write succeeded.',
       highlight: [
         { kind: 'entry', server: 1, index: 1 },
         { kind: 'entry', server: 2, index: 1 },
@@ -86,7 +90,7 @@ export const lostPromises: Lesson = {
     {
       id: 'entry-lost',
       at: 'restarted',
-      text: 'S2 restarts. Its disk has lost the entry, so its log is empty. S1 is up and leads.',
+      text: 'S2 crashes and restarts, and its disk has lost the entry, so its log is empty. S1 is still running and is still the leader.',
       highlight: [{ kind: 'log', server: 2 }],
       question: {
         text: 'Can x=1 still be lost?',
@@ -95,27 +99,28 @@ export const lostPromises: Lesson = {
           answers: [
             {
               text: 'No',
-              detail: 'What is committed is never lost.',
-              misconception: 'A commit protects an entry whatever disks do.',
-              because: 'The commit counted S2’s copy. With it gone, one of three servers has x=1.',
+              detail: 'A committed entry is never lost.',
+              misconception: 'A committed entry is safe even if disks lose data.',
+              because:
+                'x=1 was committed on the assumption that S2 would keep its copy. Now only one of the three servers has x=1.',
             },
             {
               text: 'No',
-              detail: 'S1 sends it to S2 again.',
-              misconception: 'The leader repairs a lost entry in time.',
-              because: 'Nothing makes S2 wait for S1. S3 can ask it for a vote first.',
+              detail: 'S1 will send the entry to S2 again.',
+              misconception: 'The leader always restores a lost entry in time.',
+              because: 'S2 does not wait for S1 before it votes, so S3’s RequestVote can reach S2 first.',
               proof: 's2-votes',
             },
             {
-              text: 'Yes, if S3 asks S2 first',
-              detail: 'Two of three have an empty log.',
+              text: 'Yes, if S3 requests S2’s vote first',
+              detail: 'S2 and S3 both have empty logs.',
               right: true,
             },
             {
               text: 'Yes, but only if S1 crashes',
-              detail: 'S1 holds the only copy.',
-              misconception: 'A leader that is up cannot be replaced.',
-              because: 'S1 is up the whole time. S2 and S3 are a majority without it.',
+              detail: 'S1 has the only remaining copy.',
+              misconception: 'A leader cannot be replaced while it is running.',
+              because: 'S1 was running the whole time, but S2 and S3 form a majority without S1.',
             },
           ],
         },
@@ -125,46 +130,51 @@ export const lostPromises: Lesson = {
           text: 'Why did S2 vote for S3?',
           answers: [
             { text: 'S3’s log was longer than S2’s.' },
-            { text: 'S3’s log was not behind S2’s: both were empty.', right: true },
-            { text: 'S1 was down.' },
+            { text: 'S3’s log was as up to date as S2’s.', right: true },
+            { text: 'S1 had crashed and was still down.' },
           ],
         },
-        because: 'S2 checks its own log only (RV-3). It has forgotten x=1, so S3 leads term 2 without it.',
+        because:
+          'The election restriction (§5.4.1, rule RV-3) compares the candidate’s log only with the voter’s own log. S2 has lost x=1, so it votes for S3, and S3 becomes the leader of term 2 without the committed entry.',
         proof: 's2-votes',
       },
-      speakerNotes: 'S2’s acknowledgement was a promise to keep the entry. The disk broke it.',
+      speakerNotes:
+        'Point out that S1 relied on S2 to keep the entry once S2 had acknowledged it. The faulty disk broke that guarantee.',
       claims: ['two-leaders-at-once'],
     },
     {
       id: 'what-is-removed',
       at: 's3-commits',
-      text: 'S3 takes x=2 at index 1, and S2 stores it. That makes two of three, so S3 advances commitIndex and applies x=2.',
+      text: 'S3 appends x=2 at index 1, and S2 stores the entry. Two of the three servers now have x=2, so S3 advances commitIndex to 1 and applies x=2.',
       question: {
-        text: 'S3’s messages reach S1. Click the entry that is removed.',
+        text: 'S3’s AppendEntries RPCs are about to reach S1. Select the entry that will be deleted.',
         prompt: {
           kind: 'entry',
           right: [{ server: 1, index: 1 }],
           otherwise: {
-            misconception: 'A server keeps what it has applied, whatever other disks lose.',
-            because: 'S1 follows the higher term. Its x=1 conflicts with x=2 at index 1 and goes (AE-3).',
+            misconception: 'A server always keeps an entry that it has applied, even if other servers lose data.',
+            because:
+              'S1 sees the higher term and becomes S3’s follower. S1’s entry x=1 conflicts with x=2 at index 1, so S1 deletes x=1 (§5.3, rule AE-3).',
           },
         },
-        hint: 'Which term does S1 lead, and which does S3?',
+        hint: 'Which leader has the higher term, S1 or S3?',
         until: 'erased',
         observation: {
-          text: 'What does the client of x=1 know?',
+          text: 'What was the client told about x=1?',
           answers: [
-            { text: 'That x=1 failed.' },
-            { text: 'That x=1 was done.', right: true },
-            { text: 'That the outcome is unknown.' },
+            { text: 'The write failed.' },
+            { text: 'The write succeeded.', right: true },
+            { text: 'The outcome is unknown.' },
           ],
         },
-        because: 'S1 removed an entry that was committed and confirmed to a client. Leader Completeness is broken.',
+        because:
+          'S1 deleted a committed entry after telling the client that the write had succeeded. The write was lost because S3 became leader without it, which violates Leader Completeness (§5.4).',
       },
+      claims: [],
     },
     {
       id: 'summary',
-      text: 'currentTerm, votedFor and the log are promises: on disk before any answer (PS-1 to PS-3). A server that lost one must not return under its name.',
+      text: 'A server must write currentTerm, votedFor and its log to stable storage before it replies to an RPC (Figure 2). A server that has lost any of this persistent state must not rejoin the cluster under its old identity (dissertation §3.8).',
     },
   ],
   quiz: ['q09'],

@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const sizes: Lesson = {
   id: 'sizes',
   part: 'loss',
-  title: 'How many servers?',
-  goal: 'Say how many failures a cluster of two, three, four or five servers survives.',
-  misconception: 'every server added lets one more fail.',
+  title: 'Cluster size and fault tolerance',
+  goal: 'Work out how many server failures a cluster of two, three, four or five servers can tolerate.',
+  misconception: 'each additional server lets the cluster tolerate one more failure.',
   minutes: 6,
   sections: ['§5.2', '§5.3'],
   teacher:
-    'Write the table with the class: of 2, 3, 4 and 5 servers a majority is 2, 2, 3, 3; they survive 0, 1, 1, 2 failures. ' +
-    'Watch for majorities counted among the servers that are up. 6 minutes.',
+    'Build a table with the class: clusters of 2, 3, 4 and 5 servers need majorities of 2, 2, 3 and 3, so they ' +
+    'tolerate 0, 1, 1 and 2 failures. Watch for students who compute the majority from the servers that are up ' +
+    'instead of from the whole cluster. Allow six minutes.',
   runs: {
     two: { scenario: 'two-servers' },
     three: { scenario: 'three-servers' },
@@ -22,54 +23,57 @@ export const sizes: Lesson = {
       run: 'two',
       at: 'first-write',
       jump: true,
-      text: 'Two servers. S1 leads, and x=1 is committed: both have stored it.',
+      text: 'A cluster’s fault tolerance is the number of servers that can fail without stopping the service. We start with a cluster of two servers. S1 is the leader, and x=1 is committed because both servers have stored it.',
     },
     {
       id: 'two-minus-one',
       at: 's2-down',
-      text: 'S2 crashes. A client writes x=2 to S1, which still leads.',
+      text: 'S2 crashes, and a client sends x=2 to S1, which is still the leader.',
       question: {
-        text: 'Can S1 commit x=2 alone?',
+        text: 'Can x=2 be committed while S2 is down?',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'Yes',
-              detail: 'It is the leader.',
-              misconception: 'A leader decides alone.',
-              because: 'A leader needs a majority for each commit. One of two is none.',
+              detail: 'S1 is the leader, so its copy is enough.',
+              misconception: 'An entry is committed as soon as the leader has stored it.',
+              because:
+                'An entry must be stored on a majority to be committed, and one server out of two is not a majority.',
             },
             {
               text: 'Yes',
-              detail: 'It is all servers that are up.',
-              misconception: 'A majority is counted among the servers that are up.',
-              because: 'It is counted of all servers. S1 cannot tell a crash from a cut.',
+              detail: 'S1 is the only server that is up.',
+              misconception: 'A majority means more than half of the servers that are up.',
+              because:
+                'A majority is more than half of the whole cluster, because S1 cannot tell whether S2 has crashed or is just unreachable.',
             },
             {
               text: 'No',
-              detail: 'A majority of two is two.',
+              detail: 'A majority of two servers is both servers.',
               right: true,
             },
             {
               text: 'No',
-              detail: 'It steps down at once.',
+              detail: 'S1 steps down as soon as S2 crashes.',
               misconception: 'A leader steps down as soon as it loses its majority.',
               because:
-                'In Figure 2 only a higher term makes a leader step down. Some systems add a check, but it takes time.',
+                'In basic Raft (Figure 2), a leader steps down only when it sees a higher term. Some implementations add a check called CheckQuorum, but that check takes time.',
             },
           ],
         },
-        hint: 'How many of two are more than half?',
+        hint: 'How many servers make up more than half of a two-server cluster?',
         until: 'not-stored',
         observation: {
-          text: 'What became of S1’s messages to S2?',
+          text: 'What happened to S1’s AppendEntries RPCs to S2?',
           answers: [
-            { text: 'S2 stored x=2.' },
-            { text: 'They were lost, and S1 sent them again.', right: true },
+            { text: 'S2 received them and stored x=2.' },
+            { text: 'They were lost, and S1 kept retrying.', right: true },
             { text: 'S1 sent none, because S2 is down.' },
           ],
         },
-        because: 'S1 stored x=2 and waits for S2’s copy in vain. Two servers survive no failure at all.',
+        because:
+          'S1 has stored x=2, but the entry cannot be committed until S2 stores it too (§5.3). A two-server cluster cannot tolerate any failures.',
       },
       claims: ['half-decides-nothing', 'commits-with-a-majority', 'leads-until-a-later-term'],
     },
@@ -77,7 +81,7 @@ export const sizes: Lesson = {
       id: 'two-stop',
       at: 'gave-up',
       jump: true,
-      text: 'The client stops waiting after a second. S1 still leads term 1 and commits nothing.',
+      text: 'The client gives up after one second. S1 is still the leader of term 1, but x=2 remains uncommitted.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
     },
     {
@@ -85,52 +89,54 @@ export const sizes: Lesson = {
       run: 'three',
       at: 's1-down',
       jump: true,
-      text: 'Three servers. S1 led, and all three hold x=1. Now S1 crashes and stays down.',
+      text: 'The next cluster has three servers, and all three have stored x=1. The leader, S1, now crashes and stays down.',
       question: {
-        text: 'Click every server that could lead next.',
+        text: 'Which servers could become the next leader? Select all that apply.',
         prompt: {
           kind: 'server',
           right: [2, 3],
           wrong: [
             {
               answer: 2,
-              misconception: 'The next number takes over.',
-              because: 'Numbers are names. S3’s timeout could have ended first as well.',
+              misconception: 'The server with the next number takes over.',
+              because:
+                'Server numbers are only names. S3 could just as well have timed out first and won the election.',
             },
             {
               answer: 3,
-              misconception: 'Only the server that heard the leader last can follow it.',
-              because: 'S2 and S3 hold the same log. Either could win with the other’s vote.',
+              misconception: 'Only the server that heard from the leader most recently can replace it.',
+              because: 'S2 and S3 have identical logs, so either server could win with the other’s vote.',
             },
             {
               answer: 1,
-              misconception: 'A cluster waits for its leader.',
-              because: 'S1 is down. S2 and S3 are two of three: a majority without it.',
+              misconception: 'A cluster waits for its crashed leader to return.',
+              because: 'S2 and S3 are a majority of the three servers, so they can elect a leader while S1 is down.',
             },
           ],
           otherwise: {
-            misconception: 'A server that is down can be elected.',
-            because: 'S1 is down and asks nobody. S2 and S3 are two of three, a majority without it.',
+            misconception: 'A crashed server can be elected.',
+            because: 'S1 is down, so it cannot send RequestVote. S2 and S3 form a majority without S1.',
           },
         },
-        hint: 'Who is up, and whose log is not behind?',
+        hint: 'Which servers are running and have an up-to-date log?',
         until: 'next-leader',
         observation: {
-          text: 'How many votes made S2 the leader?',
+          text: 'How many votes did S2 have when it became leader?',
           answers: [
             { text: 'One: its own.' },
             { text: 'Two: its own and S3’s.', right: true },
-            { text: 'Three: of all servers.' },
+            { text: 'Three: one from every server.' },
           ],
         },
-        because: 'S2 timed out first and had two of three votes. Three servers survive one failure.',
+        because:
+          'S2 timed out first and won with two of the three votes (§5.2). A three-server cluster tolerates one failure.',
       },
       claims: ['majority-goes-on'],
     },
     {
       id: 'three-write',
       at: 'second-write',
-      text: 'x=2 is committed on the two that are left. The client noticed only a short wait.',
+      text: 'The write x=2 is committed once the two remaining servers have stored it. The client noticed only a short delay.',
       claims: [],
     },
     {
@@ -138,47 +144,50 @@ export const sizes: Lesson = {
       run: 'four',
       at: 'three-copies',
       jump: true,
-      text: 'Four servers, and S4 is down. A write works with three copies. One failure is survived here too.',
+      text: 'The last cluster has four servers, and S4 is down. A write still succeeds because the other three servers store it, so a four-server cluster also tolerates one failure.',
     },
     {
       id: 'halves',
       at: 'sent-again',
-      text: 'S4 is back, and the network is cut in half: S1 and S2 here, S3 and S4 there. A client writes to S1.',
+      text: 'S4 has restarted, but a network partition now separates S1 and S2 from S3 and S4. A client sends a write to S1.',
       question: {
-        text: 'Which half can make progress?',
+        text: 'Which half of the cluster can make progress?',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'S1’s half',
-              detail: 'It has the leader.',
-              misconception: 'The half with the leader goes on.',
-              because: 'S1 needs three copies of four. It reaches one other server.',
+              detail: 'That half has the leader.',
+              misconception: 'The half that has the leader keeps working.',
+              because:
+                'An entry must be stored on three of the four servers to be committed, and S1 can reach only one other server.',
             },
             {
-              text: 'The other half too',
-              detail: 'It elects a leader of its own.',
-              misconception: 'Half of the servers are enough.',
-              because: 'Then both halves could decide. Two of four votes are no majority.',
+              text: 'Both halves',
+              detail: 'S3 and S4 elect their own leader.',
+              misconception: 'Half of the servers are enough to make a decision.',
+              because:
+                'If half of the servers were enough, the two halves could make conflicting decisions. Two votes out of four are not a majority.',
             },
             {
-              text: 'Neither',
-              detail: 'Both need three of four.',
+              text: 'Neither half',
+              detail: 'Each half would need three servers.',
               right: true,
             },
           ],
         },
-        hint: 'What is a majority of four?',
+        hint: 'How many servers make up a majority of four?',
         until: 'two-of-four',
         observation: {
-          text: 'How many copies of the write does S1 count?',
+          text: 'How many copies of the new entry does S1 know about?',
           answers: [
             { text: 'One: its own.' },
             { text: 'Two: its own and S2’s.', right: true },
-            { text: 'Three: a majority.' },
+            { text: 'Three: a majority of the cluster.' },
           ],
         },
-        because: 'S1 counts two of four copies, and four servers need three. The other half has two as well.',
+        because:
+          'A majority of four servers is three. Each half has only two servers, so neither half can elect a leader or get an entry committed.',
       },
       claims: ['half-decides-nothing'],
     },
@@ -186,18 +195,18 @@ export const sizes: Lesson = {
       id: 'no-winner',
       at: 'no-winner',
       jump: true,
-      text: 'S3 and S4 ask each other for votes. Neither can have three of four: no split brain, and no progress.',
+      text: 'S3 and S4 request each other’s votes, but neither candidate can collect three of the four votes. The cluster avoids split brain, but it makes no progress.',
       highlight: [
         { kind: 'server', server: 3 },
         { kind: 'server', server: 4 },
       ],
       speakerNotes:
-        'A fourth server made a majority larger. No more servers may fail than before. It also splits votes more often.',
+        'Point out that the fourth server makes the majority larger without letting the cluster tolerate more failures. With one server down, split votes are also more common in a four-server cluster than in a three-server cluster.',
       claims: ['half-decides-nothing'],
     },
     {
       id: 'summary',
-      text: 'Of 2, 3, 4 and 5 servers a majority is 2, 2, 3 and 3. They survive 0, 1, 1 and 2 failures.',
+      text: 'Clusters of 2, 3, 4 and 5 servers need majorities of 2, 2, 3 and 3, so they tolerate 0, 1, 1 and 2 failures. Adding one server to an odd-sized cluster does not improve its fault tolerance, which is why clusters usually have three or five servers.',
     },
   ],
   quiz: ['q22'],

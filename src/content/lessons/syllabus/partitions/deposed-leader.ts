@@ -4,13 +4,15 @@ export const deposedLeader: Lesson = {
   id: 'deposed-leader',
   part: 'partitions',
   title: 'A deposed leader',
-  goal: 'Decide which entries a leader of an old term can still commit, and why none of them is lost.',
-  misconception: 'an old leader can do nothing any more once a new one is elected.',
+  goal: 'Determine which of an old leader’s entries can still be committed in its term, and explain why those entries are never lost.',
+  misconception: 'once a new leader is elected, the old leader can no longer get any entry committed.',
   minutes: 8,
   sections: ['§5.4.1', '§5.4.3'],
   teacher:
-    'One of the hardest questions of the Raft user study. Ask which server is in both majorities: S2 itself. ' +
-    'Watch for “the new leader will overwrite it”. 8 minutes; ask it again a week later. Next: What a restart must not lose.',
+    'This lesson covers one of the hardest questions in the Raft user study. Ask which server belongs both to the ' +
+    'majority that stored x=1 and to the majority that elected S2: the answer is S2 itself. Watch for students who ' +
+    'expect the new leader to overwrite x=1. Allow eight minutes, and ask the question again a week later. Next: ' +
+    'Persistent state.',
   runs: { deposed: { scenario: 'deposed-leader-commits' } },
   steps: [
     {
@@ -18,7 +20,7 @@ export const deposedLeader: Lesson = {
       run: 'deposed',
       at: 'two-copies',
       jump: true,
-      text: 'S1 leads term 1 and has taken x=1. S2 has stored it, so there are two copies of five.',
+      text: 'S1 is the leader of term 1 and has appended x=1 to its log. S2 has stored and acknowledged the entry, so x=1 is on two of the five servers.',
       shows: 'logs',
       highlight: [
         { kind: 'entry', server: 1, index: 1 },
@@ -28,134 +30,141 @@ export const deposedLeader: Lesson = {
     {
       id: 's2-leads',
       at: 's2-leads',
-      text: 'S2 times out and wins term 2 with S4 and S5. Nothing of term 2 has reached S1 and S3 yet.',
+      text: 'S2 times out and wins the election for term 2 with votes from S4 and S5. S1 is now a deposed leader: it has been replaced by a leader with a higher term. However, no message from term 2 has reached S1 or S3 yet.',
       highlight: [{ kind: 'server', server: 2 }],
-      speakerNotes: 'Write on the board: in term 1 are S1 and S3; in term 2 are S2, S4 and S5.',
+      speakerNotes: 'Write on the board that S1 and S3 are in term 1, while S2, S4 and S5 are in term 2.',
     },
     {
       id: 'what-becomes-of-x',
-      text: 'S1 does not know of term 2. Its AppendEntries with x=1 reaches S3, which is still in term 1.',
+      text: 'S1 does not know about term 2. Its AppendEntries RPC with x=1 is about to reach S3, which is still in term 1.',
       question: {
-        text: 'What becomes of x=1?',
+        text: 'What will happen to x=1?',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'S3 refuses it',
+              text: 'S3 rejects x=1',
               detail: 'Term 1 is over.',
-              misconception: 'Every server knows of a new term as soon as it has a leader.',
-              because: 'S3 has heard nothing of term 2. For S3 the leader of term 1 is valid.',
+              misconception: 'Every server learns about a new term as soon as that term has a leader.',
+              because: 'S3 has received no message from term 2, so S3 still accepts S1 as the current leader.',
             },
             {
-              text: 'S3 stores it, but it is not committed',
-              detail: 'S1 was deposed.',
-              misconception: 'An election ends the power of an old leader at once.',
-              because: 'S1 has three confirmed copies in its own term. That is all that CM-1 asks for.',
-            },
-            {
-              text: 'It is committed, but S2 may overwrite it',
-              detail: 'S2 leads now.',
-              misconception: 'A new leader may lack what an old leader still commits.',
+              text: 'S3 stores x=1, but it is not committed',
+              detail: 'S1 has been deposed.',
+              misconception: 'An old leader loses its authority the instant a new leader is elected.',
               because:
-                'S2 confirmed x=1 before it was elected, so x=1 is in its own log. A leader removes nothing there.',
+                'Three servers, including S1, stored x=1 while they were in term 1, and the commit rule requires nothing more (§5.3).',
+            },
+            {
+              text: 'x=1 is committed, but S2 may overwrite it',
+              detail: 'S2 is the new leader.',
+              misconception: 'A new leader might be missing an entry that is committed in the old leader’s term.',
+              because:
+                'S2 stored x=1 before it was elected, and a leader never deletes or overwrites entries in its own log.',
               proof: 'two-copies',
             },
             {
-              text: 'It is committed, and it stays',
-              detail: 'S2 holds it too.',
+              text: 'x=1 is committed and will never be overwritten',
+              detail: 'S2 has the entry too.',
               right: true,
             },
           ],
         },
-        hint: 'Who has stored x=1 once S3 has? Does S2’s log hold it?',
+        hint: 'Which servers will have x=1 once S3 has stored it? Is S2 one of them?',
         until: 's1-commits',
         observation: {
-          text: 'Which copies did S1 count?',
+          text: 'Which copies of x=1 did S1 count?',
           answers: [
             { text: 'Its own and S3’s.' },
             { text: 'Its own, S2’s and S3’s.', right: true },
-            { text: 'Those of all servers in term 1.' },
+            { text: 'Only the copies on servers that are still in term 1.' },
           ],
         },
         because:
-          'S2 confirmed x=1 while it was in term 1. With S3’s copy that makes three of five, so x=1 is committed (CM-1).',
+          'S2 acknowledged x=1 while it was still in term 1. The copies on S1, S2 and S3 make three out of five, so x=1 is committed (§5.3, rule CM-1).',
       },
-      speakerNotes: 'Let neighbours argue for two minutes before the reveal.',
+      speakerNotes: 'Give students two minutes to discuss the question with a neighbor before you reveal the answer.',
       claims: ['a-deposed-leader-can-commit', 'later-leaders-hold-it', 'leaders-only-append'],
     },
     {
       id: 'why-safe',
-      text: 'Any three servers with x=1 share one with S2’s voters, S2 included. Here it is S2 itself. So the new leader has it.',
+      text: 'The majority that stored x=1 in term 1 must overlap with the majority that elected S2. In this run, the server in both majorities is S2 itself, so the new leader has x=1. The paper uses this overlap to prove Leader Completeness: a committed entry is in the log of every leader of a later term (§5.4.3).',
       highlight: [{ kind: 'entry', server: 2, index: 1 }],
       claims: ['later-leaders-hold-it'],
     },
     {
       id: 'takes-y',
       at: 'takes-y',
-      text: 'S1 takes one more write, y=2. It still thinks that it leads, and sends y=2 to all others.',
+      text: 'S1 still considers itself the leader, so it accepts another write, y=2, and sends the entry to all the other servers.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
       question: {
-        text: 'Click every other server that would store y=2 for S1.',
+        text: 'Which of the other servers would accept y=2 from S1? Select all that apply.',
         prompt: {
           kind: 'server',
           right: [3],
           wrong: [
             {
               answer: 2,
-              misconception: 'Who helped with x=1 helps again.',
-              because: 'S2 confirmed x=1 before its own election. Now it is in term 2 and refuses term 1.',
+              misconception: 'A server that accepted x=1 from S1 will also accept y=2.',
+              because:
+                'S2 accepted x=1 before it started its own election. S2 is now in term 2, so it rejects RPCs from term 1.',
             },
             {
               answer: [2, 3],
-              misconception: 'Who helped with x=1 helps again.',
-              because: 'S2 confirmed x=1 before its own election. Now it is in term 2 and refuses term 1.',
+              misconception: 'A server that accepted x=1 from S1 will also accept y=2.',
+              because:
+                'S2 accepted x=1 before it started its own election. S2 is now in term 2, so it rejects RPCs from term 1.',
             },
             {
               answer: 4,
-              misconception: 'A follower stores what any leader sends.',
-              because: 'S4 has voted in term 2. It refuses all that comes from term 1 (AE-1).',
+              misconception: 'A follower accepts entries from any leader.',
+              because:
+                'S4 moved to term 2 when it voted for S2, so it rejects every RPC from term 1 as stale (§5.1, rule AE-1).',
             },
             {
               answer: 5,
-              misconception: 'A follower stores what any leader sends.',
-              because: 'S5 has voted in term 2. It refuses all that comes from term 1 (AE-1).',
+              misconception: 'A follower accepts entries from any leader.',
+              because:
+                'S5 moved to term 2 when it voted for S2, so it rejects every RPC from term 1 as stale (§5.1, rule AE-1).',
             },
           ],
           otherwise: {
-            misconception: 'What worked for x=1 works for y=2.',
-            because: 'S2, S4 and S5 are in term 2 and refuse term 1. Only S3 is left.',
+            misconception: 'S1 can replicate y=2 in the same way that it replicated x=1.',
+            because:
+              'S2, S4 and S5 are in term 2, so they reject RPCs from term 1. Only S3 still accepts entries from S1.',
           },
         },
-        hint: 'Look at the term of each server.',
+        hint: 'Look at each server’s current term.',
         until: 's4-refuses',
         observation: {
-          text: 'What did S3 and S4 do?',
+          text: 'How did S3 and S4 handle S1’s AppendEntries RPCs?',
           answers: [
-            { text: 'Both stored what S1 sent.' },
-            { text: 'S3 stored y=2, and S4 refused S1.', right: true },
-            { text: 'Both refused S1.' },
+            { text: 'S3 and S4 both accepted them.' },
+            { text: 'S3 stored y=2, and S4 rejected S1’s RPC.', right: true },
+            { text: 'S3 and S4 both rejected them.' },
           ],
         },
-        because: 'S3 was the only follower left in term 1. With S1 that makes two of five: S1 cannot commit y=2.',
+        because:
+          'S3 was the only follower still in term 1. S1 and S3 are just two of the five servers, so y=2 cannot be committed in term 1.',
       },
       claims: ['nothing-new-in-the-old-term', 'old-leaders-are-refused'],
     },
     {
       id: 's1-steps-down',
       at: 's1-steps-down',
-      text: 'S4’s refusal carries term 2. S1 adopts it and is a follower now (TM-1).',
+      text: 'S4’s rejection carries term 2, so S1 updates its currentTerm to 2 and steps down (§5.1, rule TM-1).',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 's3-log',
       at: 'takes-z',
-      text: 'S2 takes z=3 at index 2. Its log is 1 2, and S3’s log is 1 1. S2’s messages reach S3.',
+      text: 'S2 appends z=3 at index 2. Written as a list of terms, S2’s log is 1 2 and S3’s log is 1 1. S2’s AppendEntries RPCs are about to reach S3.',
       highlight: [
         { kind: 'log', server: 2 },
         { kind: 'log', server: 3 },
       ],
       question: {
-        text: 'Write S3’s log after that: the term of each entry.',
+        text: 'What will S3’s log be after S2’s AppendEntries RPCs arrive? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 3,
@@ -163,39 +172,41 @@ export const deposedLeader: Lesson = {
           wrong: [
             {
               answer: '1 1 2',
-              misconception: 'An entry that two servers have stored is kept.',
-              because: 'y=2 was never committed, and index 2 holds one entry. S2’s takes its place.',
+              misconception: 'An entry that two servers have stored is always kept.',
+              because:
+                'y=2 was never committed, and a log has only one entry at index 2, so S2’s entry z=3 replaces y=2.',
             },
             {
               answer: '2',
-              misconception: 'All entries of the old term go.',
-              because: 'x=1 is the same in both logs. It is committed and stays.',
+              misconception: 'A new leader discards all the entries from the old term.',
+              because: 'x=1 is committed and is the same in both logs, so S3 keeps it.',
             },
             {
               answer: '1 1',
-              misconception: 'A follower never removes what it has stored.',
-              because: 'y=2 conflicts with z=3 at index 2, so it is removed (AE-3).',
+              misconception: 'A follower never deletes an entry that it has stored.',
+              because: 'y=2 conflicts with z=3 at index 2, so S3 deletes y=2 (§5.3, rule AE-3).',
             },
           ],
           otherwise: {
-            misconception: 'The old leader’s entries and the new leader’s are mixed.',
-            because: 'S3 keeps x=1, removes y=2 and stores z=3. Its log then equals S2’s.',
+            misconception: 'The old leader’s entries are merged with the new leader’s entries.',
+            because: 'S3 keeps x=1, deletes y=2 and stores z=3, which makes its log identical to S2’s.',
           },
         },
-        hint: 'Which entry of S3’s log does S2’s log contradict?',
+        hint: 'Which entry in S3’s log conflicts with S2’s log?',
         until: 's3-follows',
         observation: {
-          text: 'Which entry did S3 remove?',
+          text: 'Which entry did S3 delete?',
           answers: [{ text: 'x=1.' }, { text: 'y=2.', right: true }, { text: 'None.' }],
         },
-        because: 'y=2 stood where z=3 belongs and was removed. x=1 is in S2’s log too, so nothing touches it.',
+        because:
+          'S3 deleted y=2 because it conflicted with z=3 at index 2. S3 kept x=1 because S2’s log has the same entry at index 1.',
       },
       claims: ['committed-stays', 'removes-only-by-replacing'],
     },
     {
       id: 'summary',
       at: 'all-agree',
-      text: 'An old leader can finish what its successor already holds. In its own term it cannot commit what it takes after the election.',
+      text: 'A deposed leader can still finish replicating an entry that the new leader already has, and that entry can be committed in the old term. An entry that the deposed leader accepts after the new election cannot be committed in the old term.',
       claims: ['a-deposed-leader-can-commit', 'nothing-new-in-the-old-term'],
     },
   ],

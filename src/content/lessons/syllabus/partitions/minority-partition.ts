@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const minorityPartition: Lesson = {
   id: 'minority-partition',
   part: 'partitions',
-  title: 'A leader is cut off',
-  goal: 'Say why two leaders may live at once, and why only one of them can commit new writes.',
-  misconception: 'two leaders at the same time are split brain, and a bug.',
+  title: 'A leader in a minority partition',
+  goal: 'Explain why a cluster can have two leaders at the same time, and why only one of them can get new writes committed.',
+  misconception: 'two leaders at the same time means split brain, which is a bug.',
   minutes: 7,
   sections: ['§5.2', '§5.3'],
   teacher:
-    'Stop when two servers say “leader” and ask whether that is split brain. It would be only within one term. ' +
-    'Watch for “S1 steps down when S3 wins”: nothing of term 2 can reach it. 7 minutes. Next: A deposed leader.',
+    'Pause when two servers are labeled as leaders, and ask whether this is split brain. It would be split brain ' +
+    'only if both leaders were in the same term. Watch for students who expect S1 to step down when S3 wins: no ' +
+    'message from term 2 can reach S1. Allow seven minutes. Next: A deposed leader.',
   runs: { cut: { scenario: 'minority-partition' } },
   steps: [
     {
@@ -18,63 +19,65 @@ export const minorityPartition: Lesson = {
       run: 'cut',
       at: 's1-leads',
       jump: true,
-      text: 'S1 leads term 1, and all five servers have voted for it.',
+      text: 'S1 is the leader of term 1, and all five servers voted for it.',
     },
     {
       id: 'cut',
       at: 's1-takes',
-      text: 'The network is cut: S1 and S2 on one side, S3, S4 and S5 on the other. S1 takes x=1.',
+      text: 'A network partition separates S1 and S2 from S3, S4 and S5. S1 is now in a minority partition, a group with fewer than half of the servers. A client sends x=1 to S1, which appends the write to its log.',
       highlight: [{ kind: 'entry', server: 1, index: 1 }],
     },
     {
       id: 'who-can-win',
-      text: 'Heartbeats do not cross the cut. Suppose that any follower can time out now.',
+      text: 'S1’s heartbeats cannot cross the partition. Suppose that any of the followers could time out next.',
       question: {
-        text: 'Click every server that could win an election now.',
+        text: 'Which servers could win an election now? Select all that apply.',
         prompt: {
           kind: 'server',
           right: [3, 4, 5],
           wrong: [
             {
               answer: 2,
-              misconception: 'Whoever is close to the old leader takes over.',
-              because: 'S2 can reach S1 alone. Two votes of five are no majority.',
+              misconception: 'The server closest to the old leader takes over.',
+              because: 'S2 can reach only S1, and two votes out of five are not a majority.',
             },
             {
               answer: 3,
-              misconception: 'The next number takes over.',
-              because: 'Numbers are only names. S4 or S5 could have timed out first, and won as well.',
+              misconception: 'The server with the next number takes over.',
+              because: 'Server numbers are only names. S4 or S5 could also have timed out first and won the election.',
             },
             {
               answer: 1,
-              misconception: 'Only the old leader can lead.',
-              because: 'S1 is no longer needed: S3, S4 and S5 are three of five.',
+              misconception: 'Only the old leader can win an election.',
+              because: 'S3, S4 and S5 form a majority, so they can elect a leader without S1.',
             },
           ],
           otherwise: {
-            misconception: 'A majority is counted among the servers that a candidate can reach.',
-            because: 'A majority is three of all five (EL-3). Only the side with S3, S4 and S5 has three.',
+            misconception: 'A candidate needs only a majority of the servers that it can reach.',
+            because:
+              'A candidate needs a majority of the whole cluster, which is three of the five servers (§5.2, rule EL-3). Only the side with S3, S4 and S5 has three servers.',
           },
         },
-        hint: 'How many votes can each side gather?',
+        hint: 'How many votes can a candidate collect on each side of the partition?',
         until: 's3-leads',
         observation: {
-          text: 'What does S1 do now?',
+          text: 'What is S1’s role now?',
           answers: [
-            { text: 'It stepped down.' },
-            { text: 'It still leads term 1.', right: true },
-            { text: 'It became a candidate.' },
+            { text: 'S1 has stepped down to follower.' },
+            { text: 'S1 is still the leader of term 1.', right: true },
+            { text: 'S1 has become a candidate.' },
           ],
         },
-        because: 'S3 won term 2 with three of five votes. Nothing of that reached S1.',
+        because:
+          'S3, S4 and S5 form a majority, so any of them could win. In this run, S3 won term 2 with three of the five votes, and none of its RequestVote RPCs reached S1.',
         proof: 's5-votes',
       },
-      speakerNotes: 'Ask for a show of hands: is S1 still a leader? Most say no.',
+      speakerNotes: 'Ask for a show of hands on whether S1 is still a leader. Expect most students to say no.',
       claims: ['majority-goes-on'],
     },
     {
       id: 'two-leaders',
-      text: 'Two leaders: S1 of term 1 and S3 of term 2. That is allowed. A term has at most one leader.',
+      text: 'The cluster now has two leaders: S1 in term 1 and S3 in term 2. Raft allows leaders of different terms to coexist, because Election Safety requires only that each term has at most one leader (§5.2). The real danger would be split brain, in which both sides of the partition commit conflicting writes.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 3 },
@@ -84,80 +87,87 @@ export const minorityPartition: Lesson = {
     {
       id: 'who-commits',
       at: 's3-takes',
-      text: 'A client writes x=2 to S3. Both leaders now hold one entry at index 1, and both send it on.',
+      text: 'A client sends x=2 to S3. Each leader now has its own entry at index 1 and tries to replicate that entry with AppendEntries.',
       highlight: [
         { kind: 'entry', server: 1, index: 1 },
         { kind: 'entry', server: 3, index: 1 },
       ],
       question: {
-        text: 'Click every leader that can commit its entry.',
+        text: 'Which leaders can get their entry committed? Select all that apply.',
         prompt: {
           kind: 'server',
           right: [3],
           wrong: [
             {
               answer: 1,
-              misconception: 'The write that came first wins.',
-              because: 'In term 1 S1 can gather two copies of five, however long it waits.',
+              misconception: 'The write that arrived first is the one that gets committed.',
+              because:
+                'During the partition, S1 can store x=1 on at most two of the five servers, no matter how long it keeps trying.',
             },
             {
               answer: [1, 3],
-              misconception: 'Each side commits for itself: split brain.',
-              because: 'A commit needs three of all five copies. S1’s side has two servers.',
+              misconception: 'Each side of a partition commits its own writes, which causes split brain.',
+              because:
+                'An entry must be stored on three of the five servers to be committed, and S1’s side has only two servers.',
             },
           ],
           otherwise: {
-            misconception: 'A follower can commit what it holds.',
-            because: 'Only a leader replicates entries and counts copies. Followers learn commitIndex from it.',
+            misconception: 'A follower can decide that an entry in its log is committed.',
+            because:
+              'Only a leader replicates entries and counts the replicas. Followers learn the commitIndex from the leader.',
           },
         },
-        hint: 'A commit needs a majority of all servers, just like an election.',
+        hint: 'Committing an entry requires a majority of the whole cluster, just as winning an election does.',
         until: 's3-commits',
         observation: {
-          text: 'How many servers hold x=2?',
+          text: 'How many servers have stored x=2?',
           answers: [{ text: 'Two: S3 and S4.' }, { text: 'Three: S3, S4 and S5.', right: true }, { text: 'All five.' }],
         },
-        because: 'S5 confirmed the third copy, so S3 advanced commitIndex to 1 (CM-1). S1’s x=1 has no majority.',
+        because:
+          'S5 acknowledged the third copy of x=2, so S3 advanced commitIndex to 1 (§5.3, rule CM-1). S1 cannot replicate x=1 on a majority.',
       },
       claims: ['nothing-new-in-the-old-term', 'commits-with-a-majority', 'followers-learn-of-commits'],
     },
     {
       id: 'healed',
       at: 'healed',
-      text: 'The network is whole again. S1 still leads term 1. S3’s next message reaches it.',
+      text: 'The partition heals. S1 is still the leader of term 1, and S3’s next AppendEntries is about to reach it.',
       question: {
-        text: 'Click the entry that this message removes.',
+        text: 'Select the entry that will be deleted when S3’s AppendEntries reaches S1.',
         prompt: {
           kind: 'entry',
           right: [{ server: 1, index: 1 }],
           otherwise: {
-            misconception: 'The older leader’s entry stays, because it came first.',
-            because: 'The leader of the later term decides. S1 follows S3 and gives up x=1, which was never committed.',
+            misconception: 'The old leader’s entry is kept because it was written first.',
+            because:
+              'The log of the leader with the higher term takes precedence. S1 becomes S3’s follower and deletes x=1, which was never committed.',
           },
         },
-        hint: 'Two entries conflict at index 1. Which of them is committed?',
+        hint: 'Two entries conflict at index 1. Which of the two is committed?',
         until: 's1-follows',
         observation: {
-          text: 'What did S1 do when the message arrived?',
+          text: 'What did S1 do when S3’s AppendEntries arrived?',
           answers: [
-            { text: 'It refused it, as leader of term 1.' },
-            { text: 'It stepped down, removed x=1 and stored x=2.', right: true },
-            { text: 'It stored x=2 after x=1.' },
+            { text: 'S1 rejected it and remained the leader of term 1.' },
+            { text: 'S1 stepped down, deleted x=1 and stored x=2.', right: true },
+            { text: 'S1 stepped down and stored x=2 after x=1.' },
           ],
         },
-        because: 'S1 saw term 2 and became a follower (TM-1). Its x=1 conflicted with x=2 and was removed (AE-3).',
+        because:
+          'S1 saw the higher term and became a follower (§5.1, rule TM-1). S1’s entry x=1 conflicted with x=2 at index 1, so S1 deleted x=1 (§5.3, rule AE-3).',
       },
-      speakerNotes: 'This is the first message of term 2 that S1 gets. Until now it could not know.',
+      speakerNotes:
+        'Point out that this AppendEntries is the first message from term 2 to reach S1. Until now, S1 had no way of knowing that it had been replaced.',
       claims: ['old-leaders-are-refused'],
     },
     {
       id: 'clients',
       at: 'done-told',
-      text: 'The client hears that x=2 is done, and that the outcome of x=1 is unknown to S1.',
+      text: 'S3 tells the client that x=2 succeeded, and S1 reports that the outcome of x=1 is unknown.',
     },
     {
       id: 'summary',
-      text: 'A term has at most one leader, and an index at most one committed entry. An old leader without a majority can commit nothing new.',
+      text: 'Each term has at most one leader, and each log index has at most one committed entry. A stale leader that cannot reach a majority cannot get any new entries committed.',
       claims: ['one-leader-per-term', 'committed-stays', 'commits-with-a-majority'],
     },
   ],

@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const leaderCrashes: Lesson = {
   id: 'leader-crashes',
   part: 'replication',
-  title: 'The leader crashes in the middle',
-  goal: 'Explain three endings of a write whose leader crashed, and what its client may be told.',
-  misconception: 'no answer means that the write did not happen.',
+  title: 'A leader crash during replication',
+  goal: 'Explain three possible outcomes of a write whose leader crashes, and what the client can conclude.',
+  misconception: 'if the client gets no response, the write did not happen.',
   minutes: 8,
   sections: ['§5.3', '§5.4', '§8'],
   teacher:
-    'One story, three endings; the client sees the same in all. Ask after each: what did the client hear? ' +
-    'The heartbeat in the third ending is the trap: it removes nothing. 8 minutes. Next: Six logs that differ.',
+    'The lesson shows the same crash with three different outcomes, which all look the same to the client. After ' +
+    'each outcome, ask what response the client received. In the third case, many students expect the heartbeat to ' +
+    'delete the entry, but a heartbeat deletes nothing. Allow eight minutes. Next: Six logs that differ.',
   runs: {
     vanishes: { scenario: 'leader-crash-before-append' },
     survives: { scenario: 'leader-crash-entry-survives' },
@@ -22,24 +23,25 @@ export const leaderCrashes: Lesson = {
       run: 'vanishes',
       at: 'appended',
       shows: 'logs',
-      text: 'First ending. S1 leads term 1 and has appended x=1. Its messages are on their way.',
+      text: 'This lesson shows three things that can happen to an uncommitted entry when its leader crashes. In the first case, S1 is the leader of term 1 and has appended x=1 to its log. S1’s AppendEntries RPCs are still in flight.',
       highlight: [{ kind: 'entry', server: 1, index: 1 }],
     },
     {
       id: 'on-one-disk',
       at: 'on-one-disk',
-      text: 'S1 crashes, and nothing that it sent arrives. x=1 is on S1’s disk alone.',
+      text: 'S1 crashes, and all of its messages are lost, so x=1 exists only on S1’s disk.',
+      claims: [],
     },
     {
       id: 'back-again',
       at: 's1-restarts',
-      text: 'S2 leads term 2, and y=2 is committed at index 1. S1 is back, with x=1 at index 1.',
+      text: 'S2 has become the leader of term 2, and its entry y=2 is committed at index 1. S1 has now restarted with x=1 at index 1 of its own log.',
       highlight: [
         { kind: 'log', server: 1 },
         { kind: 'log', server: 2 },
       ],
       question: {
-        text: 'What will S1’s log be when S2’s entry has arrived? Write the terms of its entries.',
+        text: 'What will S1’s log be after S2’s entry arrives? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 1,
@@ -47,31 +49,33 @@ export const leaderCrashes: Lesson = {
           wrong: [
             {
               answer: '1',
-              misconception: 'What was once written to a disk stays in the log.',
-              because: 'x=1 was never committed. It conflicts with S2’s entry, so S1 removed it.',
+              misconception: 'An entry that has been written to disk stays in the log forever.',
+              because: 'x=1 was never committed, and it conflicts with S2’s entry at index 1, so S1 deleted it.',
             },
             {
               answer: '1 2',
-              misconception: 'Logs are merged.',
-              because: 'Index 1 holds one entry. Nothing is merged: the leader’s log wins.',
+              misconception: 'Raft merges conflicting logs.',
+              because:
+                'A log has only one entry at index 1. When two entries conflict, the leader’s entry replaces the follower’s.',
             },
           ],
           otherwise: {
-            misconception: 'A server that was leader keeps its own log.',
-            because: 'S1 is a follower now, and a follower’s log becomes like the leader’s.',
+            misconception: 'A former leader gets to keep its own log.',
+            because: 'S1 is now a follower, and the leader makes each follower’s log match its own.',
           },
         },
-        hint: 'Two entries claim index 1.',
+        hint: 'S1 and S2 have different entries at index 1.',
         until: 'x-removed',
         observation: {
           text: 'What happened to x=1?',
           answers: [
-            { text: 'It moved to index 2.' },
-            { text: 'S1 removed it.', right: true },
-            { text: 'It was sent to the others.' },
+            { text: 'S1 moved it to index 2.' },
+            { text: 'S1 deleted it.', right: true },
+            { text: 'S1 sent it to the other servers.' },
           ],
         },
-        because: 'An entry of another term stood at index 1, so S1 removed x=1 and stored y=2 (AE-3).',
+        because:
+          'x=1 and y=2 conflict because they have the same index but different terms, so S1 deleted x=1 and stored y=2 (§5.3, rule AE-3).',
       },
       claims: ['a-write-can-die-with-its-leader'],
     },
@@ -79,31 +83,33 @@ export const leaderCrashes: Lesson = {
       id: 'second-ending',
       run: 'survives',
       at: 's1-crashes',
-      text: 'Second ending. This time S2 has stored x=1 before S1 crashes. The client has heard nothing, as before.',
+      text: 'In the second case, S2 stores x=1 before S1 crashes. As in the first case, the client has received no response.',
       highlight: [{ kind: 'entry', server: 2, index: 1 }],
     },
     {
       id: 'on-a-majority',
       at: 's2-leads',
-      text: 'S2 leads term 2. It brings x=1 to S3 and S4. Then S2 knows of three copies, its own among them.',
+      text: 'S2 becomes the leader of term 2 and is about to replicate x=1 to S3 and S4. S2 will then know of three copies of x=1, including its own.',
       question: {
-        text: 'Is x=1 committed then?',
-        hint: 'Of which term is x=1, and which term does S2 lead?',
+        text: 'Will x=1 be committed once S3 and S4 have stored it?',
+        hint: 'Compare the term of x=1 with S2’s current term.',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'Yes',
-              detail: 'It is on a majority of the servers.',
-              misconception: 'An entry on a majority is committed, whatever its term.',
-              because: 'x=1 is from term 1. A leader counts copies of entries of its own term alone.',
+              detail: 'The entry will be on a majority of the servers.',
+              misconception: 'An entry that is stored on a majority is committed, regardless of its term.',
+              because:
+                'x=1 is from term 1, and S2 is the leader of term 2. A leader counts replicas only for entries from its current term.',
             },
-            { text: 'No, not yet', detail: 'It is from an older term.', right: true },
+            { text: 'No, not yet', detail: 'The entry is from an earlier term.', right: true },
             {
               text: 'No, and it never will be',
-              detail: 'Its leader has crashed.',
-              misconception: 'Entries of an older term can never be committed.',
-              because: 'They are committed together with the next entry of the leader’s own term.',
+              detail: 'The leader that created the entry has crashed.',
+              misconception: 'Entries from an earlier term can never be committed.',
+              because:
+                'An entry from an earlier term is committed indirectly, when a later entry from the leader’s current term is committed.',
               proof: 'both-committed',
             },
           ],
@@ -111,80 +117,88 @@ export const leaderCrashes: Lesson = {
         until: 'on-majority',
         observation: {
           text: 'How far has S2 advanced commitIndex?',
-          answers: [{ text: 'Up to x=1.' }, { text: 'Not at all.', right: true }, { text: 'Up to index 2.' }],
+          answers: [
+            { text: 'To index 1, which contains x=1.' },
+            { text: 'Not at all: commitIndex is still 0.', right: true },
+            { text: 'To index 2, just past x=1.' },
+          ],
         },
-        because: 'S2 leads term 2 and may count copies of entries of term 2 alone (CM-1). The part Safety shows why.',
+        because:
+          'S2 is the leader of term 2, so it can advance commitIndex only by counting replicas of an entry from term 2 (§5.4.2, rule CM-1). The lessons on safety explain why Raft needs this rule.',
       },
-      speakerNotes: 'Do not explain the rule yet: Figure 8 does. Collect guesses.',
+      speakerNotes:
+        'Collect guesses about the reason for this rule, but leave the explanation for the lesson on Figure 8.',
       claims: ['commits-by-its-own-term', 'commits-older-entries-with-its-own'],
     },
     {
       id: 'both-committed',
       at: 'both-committed',
-      text: 'A write of term 2 reaches a majority. So it is committed, and x=1 with it. x=1 happened after all.',
+      text: 'S2 appends y=2 in term 2 and replicates it on a majority. The new entry is committed, and so is x=1, which comes before it in the log. The write x=1 has taken effect even though its client never got a response.',
       claims: ['commits-older-entries-with-its-own', 'a-write-can-outlive-its-leader'],
     },
     {
       id: 'third-ending',
       run: 'dies',
       at: 's3-leads',
-      text: 'Third ending. S2 has stored x=1 again, but S3 is elected for term 2. S3, S4 and S5 do not have x=1.',
+      text: 'In the third case, S2 again stores x=1 before S1 crashes, but S3 wins the election for term 2. S3 and its voters, S4 and S5, do not have x=1.',
       highlight: [{ kind: 'entry', server: 2, index: 1 }],
     },
     {
       id: 'heartbeat',
       text: 'S3 sends its first heartbeat to S2.',
       question: {
-        text: 'Which servers will have x=1 in their log when the heartbeat has arrived? S1, which is down, counts too.',
+        text: 'Which servers will have x=1 in their logs after the heartbeat arrives? Select all that apply, including any crashed servers.',
         prompt: {
           kind: 'server',
           right: [1, 2],
           wrong: [
             {
               answer: 1,
-              misconception: 'A new leader’s heartbeat clears what its log does not have.',
-              because: 'A heartbeat carries no entry, so nothing conflicts and nothing is removed.',
+              misconception: 'A new leader’s heartbeat deletes any entries that the leader does not have.',
+              because:
+                'A heartbeat carries no entries, so nothing in it can conflict with x=1, and S2 deletes nothing.',
             },
             {
               answer: 2,
-              misconception: 'A crash takes the log.',
-              because: 'The log is on S1’s disk. S1 has x=1 when it restarts.',
+              misconception: 'A crash erases a server’s log.',
+              because: 'S1’s log is stored on disk, so S1 will still have x=1 when it restarts.',
             },
             {
               answer: [1, 2, 3],
-              misconception: 'A new leader takes over what its followers have.',
-              because: 'Entries go from the leader to its followers, never the other way. S3 never gets x=1.',
+              misconception: 'A new leader collects missing entries from its followers.',
+              because: 'Entries flow only from the leader to the followers, so S3 never receives x=1.',
             },
           ],
           otherwise: {
-            misconception: 'A heartbeat changes logs.',
-            because: 'It carries no entry. S2 kept x=1, and S3, S4 and S5 never had it.',
+            misconception: 'A heartbeat adds or deletes log entries.',
+            because: 'A heartbeat carries no entries. S1 and S2 still have x=1, and S3, S4 and S5 never had it.',
           },
         },
-        hint: 'What does a heartbeat carry?',
+        hint: 'What does a heartbeat contain?',
         until: 'heartbeat',
         observation: {
-          text: 'What did S2 take from the heartbeat?',
+          text: 'What did S2 get from the heartbeat?',
           answers: [
-            { text: 'Term 2 and who leads it, but no entry.', right: true },
-            { text: 'An entry of S3’s.' },
-            { text: 'Nothing: it refused it.' },
+            { text: 'The new term and the leader’s identity.', right: true },
+            { text: 'An entry from the new leader’s log.' },
+            { text: 'Nothing, because S2 rejected it.' },
           ],
         },
-        because: 'S2 removes entries only when one of the leader’s conflicts with them (AE-3).',
+        because:
+          'A follower deletes entries only when an entry sent by the leader conflicts with one of its own (§5.3, rule AE-3).',
       },
       claims: ['only-leaders-change-logs', 'removes-only-by-replacing'],
     },
     {
       id: 'removed',
       at: 'x-removed',
-      text: 'S3 takes y=2 and sends it as entry 1 of term 2. Only now does S2 remove x=1.',
+      text: 'S3 appends y=2 at index 1 in term 2 and sends it to S2. This entry conflicts with x=1, so S2 finally deletes x=1.',
       claims: [],
     },
     {
       id: 'told',
       at: 'answered',
-      text: 'Removed, committed, removed: three endings. In each, the client of x=1 heard nothing. So it cannot know whether its write was done. The lesson “May I send it again?” shows what it can do.',
+      text: 'The write x=1 was deleted in the first and third cases and committed in the second. The client got no response in any of the three cases, so it cannot tell whether its write took effect (§8). The lesson “May I send it again?” shows how a client can retry safely.',
       claims: ['a-write-can-outlive-its-leader', 'a-write-can-die-with-its-leader'],
     },
   ],

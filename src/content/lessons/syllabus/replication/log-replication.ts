@@ -3,34 +3,36 @@ import type { Lesson } from '../../types.ts';
 export const logReplication: Lesson = {
   id: 'log-replication',
   part: 'replication',
-  title: 'From a write to its commit',
-  goal: 'Follow one write to the logs, to its commit and to the stores, and tell which server knows what.',
-  misconception: 'all replicas apply a command at once.',
+  title: 'Replicating and committing an entry',
+  goal: 'Follow one write as it is replicated, committed and applied, and explain what each server knows at each stage.',
+  misconception: 'all servers apply a command at the same time.',
   minutes: 6,
   sections: ['§5.3'],
   teacher:
-    'Count copies aloud: the leader’s own is the first. Stop at the client’s answer and ask who has applied x=1. ' +
-    'Watch for “stored means committed” and “committed means everybody knows”. 6 minutes. Next: Slow and crashed followers.',
+    'Count the copies of the entry aloud, starting with the leader’s own copy. Pause when the client receives its ' +
+    'response, and ask which servers have applied x=1. Watch for two mistakes: assuming that a stored entry is ' +
+    'committed, and assuming that every server knows when an entry is committed. Allow six minutes. Next: Slow and ' +
+    'crashed followers.',
   runs: { main: { scenario: 'log-replication' } },
   steps: [
     {
       id: 'leader',
       at: 's1-leads',
-      text: 'S1 leads term 1. All logs are empty. Here nothing happens by itself, so you can follow each message.',
+      text: 'This lesson follows one write through log replication, the process by which the leader copies its entries to the followers (§5.3). S1 is the leader of term 1, and all the logs are empty. Messages are delivered one at a time so that you can follow each of them.',
     },
     {
       id: 'appended',
       at: 'appended',
       shows: 'logs',
-      text: 'A client writes x=1. S1 appends it to its own log (LR-1) and sends it to the four followers.',
+      text: 'A client sends the write x=1. S1 appends the command to its own log as entry 1 (§5.3, rule LR-1), and then sends the entry to all four followers in AppendEntries RPCs.',
       highlight: [{ kind: 'entry', server: 1, index: 1 }],
     },
     {
       id: 'when-committed',
-      text: 'Four messages with entry 1 are on their way. S2’s copy comes first, then S3’s.',
+      text: 'Four AppendEntries RPCs with entry 1 are in flight. S2 will receive the entry first, followed by S3.',
       highlight: [{ kind: 'message', message: { type: 'AppendEntries', from: 1, to: 2 } }],
       question: {
-        text: 'How many servers must have entry 1 before it is committed?',
+        text: 'How many servers must store entry 1 for it to be committed?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -38,94 +40,95 @@ export const logReplication: Lesson = {
           wrong: [
             {
               answer: 1,
-              misconception: 'The leader decides alone.',
-              because: 'With one copy, a crash of S1 could lose x=1.',
+              misconception: 'An entry is committed as soon as the leader has stored it.',
+              because: 'If S1 had the only copy of x=1, the write could be lost when S1 crashed.',
               proof: 'two-copies',
             },
             {
               answer: 2,
-              misconception: 'One backup is enough.',
+              misconception: 'One copy in addition to the leader’s is enough.',
               because:
-                'With two copies, entry 1 was not committed. S3, S4 and S5 could still elect a leader without x=1.',
+                'With two copies, entry 1 was not committed, because S3, S4 and S5 could still have elected a leader that did not have x=1.',
               proof: 'two-copies',
             },
             {
               answer: 4,
-              misconception: 'The leader’s own copy does not count.',
-              because: 'It does count: S1’s copy and two others were enough.',
+              misconception: 'The leader’s own copy does not count toward the majority.',
+              because: 'The leader counts its own copy, so the copies on S1, S2 and S3 were enough.',
             },
             {
               answer: 5,
-              misconception: 'An entry is committed only when every server has it.',
-              because: 'S4 and S5 did not have it when it was committed.',
+              misconception: 'An entry is committed only when every server has stored it.',
+              because: 'Entry 1 was committed before S4 and S5 had received it.',
             },
           ],
           otherwise: {
-            misconception: 'The number has nothing to do with the size of the cluster.',
-            because: 'It is a majority of all servers: three of five.',
+            misconception: 'The number of copies needed does not depend on the size of the cluster.',
+            because: 'An entry must be stored on a majority of the cluster, which here is three of the five servers.',
           },
         },
-        hint: 'Any two majorities must share a server.',
+        hint: 'The servers that store the entry must overlap with any group that could elect a new leader.',
         until: 'committed',
         observation: {
-          text: 'After whose response did S1 advance commitIndex to 1?',
-          answers: [{ text: 'After S2’s.' }, { text: 'After S3’s.', right: true }, { text: 'After S5’s.' }],
+          text: 'Which follower’s reply caused S1 to advance commitIndex to 1?',
+          answers: [{ text: 'S2’s reply.' }, { text: 'S3’s reply.', right: true }, { text: 'S5’s reply.' }],
         },
         because:
-          'S1, S2 and S3 are a majority of five. Entry 1 is committed once S3 stores it. S1 learns that from S3’s response, and advances commitIndex (CM-1).',
+          'An entry is committed once the leader that created it has replicated it on a majority (§5.3), so entry 1 is committed when S3 stores it. S1 uses matchIndex to track the last entry that each follower has acknowledged. When S3’s reply arrives, S1 knows of three copies and advances commitIndex to 1 (rule CM-1).',
       },
       speakerNotes:
-        'Whoever says two forgets that S3, S4 and S5 are a majority without x=1. S1’s crash alone can lose it.',
+        'Students who answer “two” have overlooked that S3, S4 and S5 form a majority without x=1. With only two copies, a crash of S1 is enough to put x=1 at risk.',
       claims: ['commits-with-a-majority', 'a-minority-may-lack-it'],
     },
     {
       id: 'who-applied',
-      text: 'S1 has advanced commitIndex to 1, and its answer is on the way to the client.',
+      text: 'S1 has advanced commitIndex to 1 and has sent its response to the client. A server applies an entry by executing the entry’s command on its state machine, and it records the index of the last entry applied in lastApplied.',
       question: {
-        text: 'Which servers have applied x=1 when the client has its answer? Click them.',
+        text: 'Which servers will have applied x=1 when the client receives the response? Select all that apply.',
         prompt: {
           kind: 'server',
           right: [1],
           wrong: [
             {
               answer: [1, 2, 3],
-              misconception: 'Whoever has stored a committed entry applies it at once.',
-              because: 'S2 and S3 hold it, but nobody has told them that it is committed.',
+              misconception: 'Every server that has stored a committed entry applies it immediately.',
+              because: 'S2 and S3 have stored entry 1, but they do not know yet that it is committed.',
             },
             {
               answer: [1, 2, 3, 4, 5],
-              misconception: 'All replicas apply a command at once.',
-              because: 'S4 and S5 did not even hold the entry.',
+              misconception: 'All servers apply a command at the same time.',
+              because: 'When the client received its response, S4 and S5 had not even stored entry 1.',
             },
           ],
           otherwise: {
-            misconception: 'Storing an entry and applying it are the same.',
-            because: 'Only S1 knew of the commit, and only it had applied x=1.',
+            misconception: 'Storing an entry is the same as applying it.',
+            because: 'Only S1 knew that entry 1 was committed, so only S1 had applied x=1.',
           },
         },
-        hint: 'Who knows that entry 1 is committed?',
+        hint: 'Which servers know that entry 1 is committed?',
         until: 'answered',
         observation: {
-          text: 'In which logs does the bar “known” (to be committed) stand behind entry 1?',
+          text: 'In which logs has the commitIndex marker reached entry 1?',
           answers: [
-            { text: 'In S1’s alone.', right: true },
-            { text: 'In those of S1, S2 and S3.' },
-            { text: 'In none.' },
+            { text: 'Only in S1’s log.', right: true },
+            { text: 'In the logs of S1, S2 and S3.' },
+            { text: 'In none of the logs.' },
           ],
         },
-        because: 'The leader applies the command and then answers. Followers learn of the commit later.',
+        because:
+          'The leader applies the command and then responds to the client. The followers find out later that the entry is committed.',
       },
       claims: ['followers-learn-of-commits'],
     },
     {
       id: 'still-unknown',
       at: 'everywhere',
-      text: 'Now all five hold entry 1. Still only S1 knows that it is committed.',
+      text: 'All five servers have now stored entry 1, but S1 is still the only server that knows the entry is committed.',
       claims: [],
     },
     {
       id: 'what-tells-them',
-      text: 'S1 will send its next heartbeat. It carries no entry.',
+      text: 'S1 is about to send its next heartbeat, an AppendEntries RPC with no entries.',
       question: {
         text: 'What will the followers do when the heartbeat arrives?',
         prompt: {
@@ -133,16 +136,17 @@ export const logReplication: Lesson = {
           answers: [
             {
               text: 'Nothing',
-              detail: 'A heartbeat without entries changes nothing.',
-              misconception: 'A heartbeat only says that the leader is alive.',
-              because: 'It carries leaderCommit, and all four applied x=1 because of it.',
+              detail: 'A heartbeat has no entries, so it has no effect.',
+              misconception: 'A heartbeat only tells the followers that the leader is alive.',
+              because:
+                'A heartbeat also carries the leader’s commitIndex, which is why all four followers applied x=1.',
             },
-            { text: 'Apply x=1', detail: 'It tells them the leader’s commitIndex.', right: true },
+            { text: 'Apply x=1', detail: 'The heartbeat carries the leader’s commitIndex.', right: true },
             {
-              text: 'Ask S1',
-              detail: 'They need its permission to apply x=1.',
-              misconception: 'Followers ask for permission.',
-              because: 'No question was sent. They only answer.',
+              text: 'Send a request to S1',
+              detail: 'They need S1’s permission to apply x=1.',
+              misconception: 'Followers ask the leader for permission to apply an entry.',
+              because: 'The followers sent no requests to S1. A follower only replies to the RPCs that it receives.',
             },
           ],
         },
@@ -151,13 +155,14 @@ export const logReplication: Lesson = {
           text: 'How many followers applied x=1?',
           answers: [{ text: 'None.' }, { text: 'Two.' }, { text: 'All four.', right: true }],
         },
-        because: 'Every AppendEntries carries leaderCommit, a heartbeat too (AE-5). So the followers apply x=1.',
+        because:
+          'Every AppendEntries RPC, including a heartbeat, carries the leader’s commitIndex in a field called leaderCommit (§5.3, rule AE-5). The followers advance their own commitIndex to 1 and apply x=1.',
       },
       claims: [],
     },
     {
       id: 'summary',
-      text: 'Stored, committed, known to be committed, applied: four moments. A server applies an entry only when it has stored it and knows that it is committed.',
+      text: 'Storing an entry, committing it, learning that it is committed and applying it are four separate events. A server applies an entry only after it has stored the entry and learned that the entry is committed.',
       claims: ['committed-stays', 'followers-learn-of-commits'],
     },
   ],
