@@ -74,7 +74,7 @@ const operationsOf = ({ clients }: World): SimOperation[] => [...toArray(clients
 function answerText({ client, command, outcome, result, remark }: SimOperation): string {
   const value = remark === 'noValue' ? 'no value' : result || 'empty';
   const done = command['op'] === 'get' || command['op'] === 'increment' ? value : 'done';
-  return `C${client} ${clientCommandText(command)}: ${{ done, pending: 'waits', unknown: 'unknown', gaveUp: 'refused' }[outcome]}`;
+  return `C${client} ${clientCommandText(command)}: ${{ done, pending: 'pending', unknown: 'unknown', gaveUp: 'not executed' }[outcome]}`;
 }
 
 /** Who belongs to the cluster, and who has been started in one of them alone. */
@@ -87,7 +87,7 @@ function ofMembers(a: World, b: World): BranchDifference[] {
     .map(({ id, status }) => ({ server: id, a: more === a ? status : NOT_THERE, b: more === b ? status : NOT_THERE }));
   return [...changed, ...folded('status', each)];
 }
-const NOT_THERE = 'not there';
+const NOT_THERE = 'not added';
 
 function folded(
   what: BranchDifference['what'],

@@ -18,13 +18,14 @@ const MAX_BRANCH_ID = 1_000_000_000;
 
 /** `run` says everything but the commands. */
 export function parseBranches(raw: unknown, run: Run): ParsedBranches {
-  if (!isRecord(raw) || !Array.isArray(raw['list'])) return { kept: null, problems: ['The branches are not a list.'] };
+  if (!isRecord(raw) || !Array.isArray(raw['list']))
+    return { kept: null, problems: ['The saved branches must be a list.'] };
   const problems: string[] = [];
   const read: StoredBranch[] = [];
   for (const item of raw['list'] as readonly unknown[]) {
     const branch = readBranch(item, run);
     if (typeof branch === 'string') problems.push(branch);
-    else if (read.some(({ id }) => id === branch.id)) problems.push(`There are two branches ${branch.id}.`);
+    else if (read.some(({ id }) => id === branch.id)) problems.push(`Two saved branches have the number ${branch.id}.`);
     else read.push(branch);
   }
   const list = read.filter((branch) => {
@@ -34,28 +35,29 @@ export function parseBranches(raw: unknown, run: Run): ParsedBranches {
   });
   const shown = list.find(({ id }) => id === raw['shown'])?.id;
   if (shown === undefined)
-    return { kept: null, problems: [...problems, 'The branch that was shown is not among them.'] };
+    return { kept: null, problems: [...problems, 'The selected branch is missing from the saved branches.'] };
   const next = list.reduce((most, { id }) => Math.max(most, id), 0) + 1;
   return { kept: { list, shown, next: isInteger(raw['next'], next, MAX_BRANCH_ID) ? raw['next'] : next }, problems };
 }
 
 /** A branch, or the sentence that says why it is none. */
 function readBranch(raw: unknown, run: Run): StoredBranch | string {
-  if (!isRecord(raw) || !isInteger(raw['id'], 1, MAX_BRANCH_ID)) return 'A branch has no number.';
+  if (!isRecord(raw) || !isInteger(raw['id'], 1, MAX_BRANCH_ID)) return 'A saved branch has no valid number.';
   const { id, name, parent, acted, shared } = raw;
   const wrong = (what: string) => `Branch ${id}: ${what}`;
   if (typeof name !== 'string' || typeof acted !== 'boolean' || !isInteger(parent, NO_BRANCH, MAX_BRANCH_ID)) {
-    return wrong('its name, its origin or what made it cannot be read.');
+    return wrong('its name, parent or first action is invalid.');
   }
   const fork = parseMoment(raw['fork']);
   const end = parseMoment(raw['end']);
-  if (fork === null || end === null || isBefore(end, fork)) return wrong('it does not end after its fork.');
+  if (fork === null || end === null || isBefore(end, fork))
+    return wrong('its fork point and end point must be valid times, with the fork first.');
   const parsed = parseRun({ ...run, commands: raw['commands'] });
   if (!parsed.ok) return wrong(parsed.problem);
   const { commands } = parsed.run;
   const begins = parent === NO_BRANCH ? !acted && shared === 0 : !acted || commands.length > 0;
   if (!isInteger(shared, 0, MAX_BRANCH_ID) || !begins || commands.some(({ at }) => at < fork.now)) {
-    return wrong('its commands do not fit its fork.');
+    return wrong('its commands are inconsistent with its fork point.');
   }
   const given = [...name.trim()].slice(0, MAX_BRANCH_NAME_LENGTH).join('');
   return { id, name: given, parent, fork, acted, end, shared, commands };
@@ -65,13 +67,14 @@ function readBranch(raw: unknown, run: Run): StoredBranch | string {
 function lineageProblem(all: readonly StoredBranch[], branch: StoredBranch): string {
   const seen = new Set<BranchId>();
   for (let at: StoredBranch | undefined = branch; at !== undefined;) {
-    if (seen.has(at.id)) return `Branch ${branch.id} comes from itself.`;
+    if (seen.has(at.id)) return `Branch ${branch.id} has a cycle among its parent branches.`;
     seen.add(at.id);
     const { parent }: StoredBranch = at;
-    if (parent === NO_BRANCH) return at === rootOf(all) ? '' : `Branch ${branch.id} shares nothing with the first.`;
+    if (parent === NO_BRANCH)
+      return at === rootOf(all) ? '' : `Branch ${branch.id} does not descend from the original run.`;
     at = all.find(({ id }) => id === parent);
   }
-  return `Branch ${branch.id} comes from one that is not there.`;
+  return `Branch ${branch.id} descends from a branch that is missing.`;
 }
 
 /** All lines of a run have their start in common. */

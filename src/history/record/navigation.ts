@@ -56,7 +56,7 @@ export function issueCommand<Name extends CommandName>(
   name: Name,
   args: CommandInput<Name>,
 ): SimEvent {
-  if (!isAtEnd(history)) throw new Error('A command can only be issued at the end of what is known.');
+  if (!isAtEnd(history)) throw new Error('A command can only be issued at the end of the recorded history.');
   // Of what is known, at most time without events lies ahead, and that is no loss.
   history.end = history.world;
   const { world } = history;

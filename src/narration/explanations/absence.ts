@@ -1,7 +1,6 @@
-/** Why something has not happened, in words: what is missing, what stands in the way, and whom one waits for. */
+/** Explains why something has not happened: what is missing, what blocks it, and which servers it is waiting for. */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { Diagnosis, Candidacy, MembershipChangeWait } from '../../history/index.ts';
-import { configurationText } from '../../sim/analysis/configuration.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import { type RichText, plainText } from '../core/parts.ts';
 import { CHANGE_WAITS } from '../membership/changes.ts';
@@ -12,7 +11,7 @@ export interface AbsenceText {
   readonly headline: RichText;
   /** What is missing, and what stands in the way, in whole sentences. */
   readonly sentences: readonly RichText[];
-  /** Servers that are waited for, and one line to stand beside their names: "cut off from S1". No line comes twice. */
+  /** Servers that are waited for, and one line to stand beside their names: "unreachable from S1". No line comes twice. */
   readonly lines: readonly { readonly servers: readonly ServerId[]; readonly text: RichText }[];
 }
 
@@ -143,8 +142,8 @@ function otherMembers(absence: Of<'configurationDiffers'>, now: Micros, words: E
   return {
     headline: words.otherMembers(server, leader),
     sentences: [
-      words.goesBy(server, configurationText(own), since),
-      words.goesBy(leader, configurationText(members), leaderSince),
+      words.goesBy(server, own, since),
+      words.goesBy(leader, members, leaderSince),
       words.whyOthers[because](server, leader),
     ],
     lines:

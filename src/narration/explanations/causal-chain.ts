@@ -72,7 +72,7 @@ export function explanationTitle(explanation: Explanation, words: ExplanationMes
 export const whyQuestionText = (question: ExplanationQuery, words: ExplanationMessages = EXPLANATION_TEXT): RichText =>
   words.question(question);
 
-/** A message that an event sent and that still flies: "Vote granted, to S4: arrives in 10 ms". */
+/** A message that an event sent and that is still in flight: "The “Vote granted” message to S4 arrives in 10 ms". */
 export function inFlightText(
   { kind, to, deliverAt }: Explanation['inFlight'][number],
   now: Micros,

@@ -1,67 +1,79 @@
-/** The words for reasons: why something happened, and why something has not. Another language is another value. */
-import type { Index, ServerId, Term } from '../../raft/core/types.ts';
+/** The text of "Why?": why something happened, and why something has not happened. */
+import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
 import type { Candidacy, EntrySafety, MissingVote, ExplanationQuery, MissingCopyReason } from '../../history/index.ts';
 import type { ElectionDeadlock } from '../../sim/analysis/election-deadlock.ts';
-import { plural } from '../../sim/util/english.ts';
-import { configurationText } from '../../sim/analysis/configuration.ts';
+import { plural, pluralize, serverNames, serverSet } from '../../sim/util/english.ts';
 import type { MessageKind, Micros } from '../../sim/state/types.ts';
 import { CLIENT_EXPLANATION_TEXT, arrivalText } from '../clients/explanation-text.ts';
 import { formatSpan } from '../core/numbers.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 
-const { servers, whyNone } = STATE_TEXT;
-const disks = (copies: number): string => (copies === 1 ? 'disk' : 'disks');
+const { servers, votesNeeded, whyNone } = STATE_TEXT;
 
-/** Beside the names of servers of which something is missing; `leader`: who waits for it, 0 for nobody. */
+/** "the configuration {S1, S2, S3} with learner S4", "the joint configuration of {S1, S2, S3} and {S3, S4, S5}" */
+function configurationPhrase({ voters, outgoing, learners }: Configuration): string {
+  const sets =
+    outgoing.length === 0
+      ? `configuration ${serverSet(voters)}`
+      : `joint configuration of ${serverSet(outgoing)} and ${serverSet(voters)}`;
+  return `the ${sets}${learners.length === 0 ? '' : ` with ${plural(learners.length, 'learner', 'learners')} ${serverNames(learners)}`}`;
+}
+
+const earlierTerm = (term: Term, leader: ServerId, leaderTerm: Term): RichText =>
+  say`The entry is from term ${T(term)}, but ${S(leader)} is the leader of term ${T(leaderTerm)}.`;
+
+/** The label next to one or more servers that `leader` is waiting for. `leader` is 0 if there is none. */
 function missing(because: MissingCopyReason, leader: ServerId, left: Micros): RichText {
   switch (because) {
     case 'learner':
-      return say`learner: its copy does not count`;
+      return say`learner, so not counted toward a majority`;
     case 'down':
       return say`down`;
     case 'paused':
       return say`paused`;
     case 'cut':
-      return say`cut off from ${S(leader)}`;
+      return say`unreachable from ${S(leader)}`;
     case 'unheard':
-      return say`the answer cannot get back to ${S(leader)}`;
+      return say`replies can’t reach ${S(leader)}`;
     case 'onItsWay':
       return arrivalText('the message', left);
     case 'answerOnItsWay':
-      return arrivalText('the answer', left);
+      return arrivalText('the reply', left);
     case 'writing':
-      return left === Infinity ? say`the disk has not finished` : say`the disk finishes in ${formatSpan(left)}`;
+      return left === Infinity
+        ? say`the disk write hasn’t finished`
+        : say`the disk write finishes in ${formatSpan(left)}`;
     case 'lost':
       return leader === 0
-        ? say`the entry was sent, and lost`
-        : say`the last message was lost, so ${S(leader)} repeats it`;
+        ? say`the message with the entry was lost`
+        : say`the last message was lost, so ${S(leader)} will retry`;
     case 'mismatch':
-      return say`the log does not match yet, so ${S(leader)} steps back`;
+      return say`the consistency check failed, so ${S(leader)} is moving nextIndex back`;
     case 'lacksConfirmed':
-      return say`confirmed what the log does not hold, so ${S(leader)} does not step back`;
+      return say`acknowledged entries that are missing from the log, and ${S(leader)} won’t resend them`;
     case 'snapshotFirst':
-      return say`the snapshot comes first`;
+      return say`must install the snapshot first`;
     case 'newerTerm':
-      return say`in a newer term, so what ${S(leader)} says is refused`;
+      return say`in a higher term, so ${S(leader)}’s requests are rejected`;
     case 'notSent':
       return leader === 0 ? say`the entry was never sent` : say`the entry has not been sent yet`;
     case 'refused':
-      return say`the entry was sent, but not accepted`;
+      return say`the entry was sent but not accepted`;
     case 'gone':
-      return say`the entry was there, and is no more`;
+      return say`had the entry, but it is no longer in the log`;
     case 'nextRound':
       return left === Infinity
-        ? say`the next heartbeat of ${S(leader)} tells it`
-        : say`the next heartbeat tells it, in ${formatSpan(left)}`;
+        ? say`waiting for ${S(leader)}’s next heartbeat`
+        : say`waiting for the next heartbeat, due in ${formatSpan(left)}`;
     case 'laterRound':
-      return say`not asked yet: an earlier round is under way`;
+      return say`not contacted yet, because an earlier heartbeat round is still in progress`;
     case 'untold':
-      return say`stored the entry; nobody said that it is committed`;
+      return say`stored the entry but never received a leaderCommit that covers it`;
     case 'newsLost':
-      return say`stored the entry; the message that it is committed was lost`;
+      return say`stored the entry, but the message with the new leaderCommit was lost`;
     case 'forgotten':
-      return say`stored the entry; forgot that it is committed`;
+      return say`stored the entry but lost commitIndex in a crash`;
   }
 }
 
@@ -72,50 +84,49 @@ export const EXPLANATION_TEXT = {
       case 'event':
         return say`Why did this happen?`;
       case 'entry':
-        return say`Why is entry ${question.index} at ${S(question.server)} as it is?`;
+        return say`What happened to entry ${question.index} in ${S(question.server)}’s log?`;
       case 'unsent':
-        return say`Why can entry ${question.index} not be sent?`;
+        return say`Why can’t entry ${question.index} be sent?`;
       case 'role':
-        return say`Why is ${S(question.server)} what it is?`;
+        return say`Why is ${S(question.server)} in its current state?`;
       case 'message':
-        return say`Why is this message on its way?`;
+        return say`Why was this message sent?`;
       case 'operation':
-        return say`What became of the client's request?`;
+        return say`What happened to the client’s request?`;
       case 'client':
-        return say`What became of C${question.client}'s last request?`;
+        return say`What happened to C${question.client}’s last request?`;
       case 'leader':
         return say`Why is there no leader?`;
       case 'voter':
-        return say`Why does ${S(question.server)} not count?`;
+        return say`Why doesn’t ${S(question.server)} count toward a majority?`;
       case 'members':
-        return say`Why does ${S(question.server)} go by these members?`;
+        return say`Why does ${S(question.server)} use this configuration?`;
       case 'change':
-        return say`Why have the members not changed?`;
+        return say`Why hasn’t the membership change finished?`;
     }
   },
 
-  /** How far the log of a server goes that was left behind; 0 for an empty one. */
+  /** The last index of a server that has fallen behind; 0 for an empty log. */
   behind: (server: ServerId, last: Index): RichText =>
-    last === 0 ? say`${S(server)}'s log is empty.` : say`${S(server)}'s log ends with entry ${last}.`,
+    last === 0 ? say`${S(server)}’s log is empty.` : say`${S(server)}’s log ends at index ${last}.`,
 
-  /** What a fault had to do with a timer that ran out afterwards. */
+  /** How a fault led to a later timeout. */
   silence: {
-    deposed: (sender: ServerId): RichText => say`${S(sender)}'s heartbeats stop.`,
+    deposed: (sender: ServerId): RichText => say`${S(sender)} stops sending heartbeats.`,
     /** It may have been a candidate, which sends no heartbeats. */
-    stops: (sender: ServerId): RichText => say`${S(sender)} falls silent.`,
-    stopsAtCut: (sender: ServerId): RichText => say`${S(sender)}'s messages stop at the cut.`,
-    noneReaches: (listener: ServerId): RichText => say`No heartbeat reaches ${S(listener)} through the cut.`,
-    noAnswer: (leader: ServerId): RichText => say`No answer reaches ${S(leader)} through the cut.`,
-    inVain: (listener: ServerId): RichText => say`${S(listener)} waits for it in vain.`,
-    late: (sender: ServerId): RichText => say`${S(sender)}'s messages come later.`,
+    stops: (sender: ServerId): RichText => say`${S(sender)} stops sending messages.`,
+    stopsAtCut: (sender: ServerId): RichText => say`${S(sender)}’s messages can’t cross the cut link.`,
+    noneReaches: (listener: ServerId): RichText => say`Heartbeats can no longer reach ${S(listener)}.`,
+    noAnswer: (leader: ServerId): RichText => say`Replies from across the partition can no longer reach ${S(leader)}.`,
+    inVain: (listener: ServerId): RichText => say`${S(listener)} doesn’t receive that message before it times out.`,
+    late: (sender: ServerId): RichText => say`${S(sender)}’s messages now arrive later.`,
     /** MC-12. */
-    removed: (listener: ServerId): RichText => say`${S(listener)} is sent nothing more.`,
+    removed: (listener: ServerId): RichText => say`The leader stops sending heartbeats to ${S(listener)}.`,
   },
 
   onItsWay: (kind: MessageKind, to: ServerId, left: Micros): RichText => {
-    const name = STATE_TEXT.names.message[kind];
-    const what = to === 0 ? say`${name}` : say`${name}, to ${S(to)}`;
-    return left === Infinity ? say`${what}: held` : say`${what}: arrives in ${formatSpan(left)}`;
+    const message = say`The “${STATE_TEXT.names.message[kind]}” message${to === 0 ? '' : say` to ${S(to)}`}`;
+    return left === Infinity ? say`${message} is being held` : say`${message} arrives in ${formatSpan(left)}`;
   },
 
   notCommitted: (index: Index): RichText => say`Entry ${index} is not committed`,
@@ -126,174 +137,184 @@ export const EXPLANATION_TEXT = {
     undecided: (index: Index): RichText => say`Entry ${index} is from the starting logs`,
   },
   startingEntry: (safety: EntrySafety): readonly RichText[] => [
-    ...(safety === 'safe' ? [say`No future leader can overwrite it.`] : []),
-    ...(safety === 'unsafe' ? [say`A server without it can still be elected and overwrite it.`] : []),
+    ...(safety === 'safe' ? [say`No future leader can overwrite this entry.`] : []),
+    ...(safety === 'unsafe' ? [say`A server without this entry can still be elected and overwrite it.`] : []),
     say`The starting logs do not record which entries were committed.`,
   ],
-  /** `group`: JC-1, of whom so many must have it. */
+  /** `group`: the configuration whose majority is counted, during joint consensus (JC-1). */
   onDisks: (index: Index, copies: number, needed: number, group?: 'old' | 'new'): RichText =>
     copies < needed
-      ? say`Entry ${index} is on ${copies} of the ${needed} disks it needs${group ? ` of the ${group} members` : ''}.`
+      ? say`Entry ${index} must be stored on ${pluralize(needed, 'server', 'servers')}${group ? ` in C_${group}` : ''}, but ${copies === 0 ? 'none has' : `only ${copies} ${plural(copies, 'has', 'have')}`} stored it.`
       : group === undefined
-        ? say`Entry ${index} is on ${copies} ${disks(copies)}, which is a majority.`
-        : say`Entry ${index} is on enough disks of the old and of the new members.`,
-  everywhere: say`But every server has it, so it cannot be lost.`,
-  /** `other`: where another entry is committed; `stays`: this one may stay all the same. */
+        ? say`Entry ${index} is stored on ${pluralize(copies, 'server', 'servers')}, which is a majority.`
+        : say`Entry ${index} is stored on majorities of both C_old and C_new.`,
+  everywhere: say`However, every server has the entry, so it can’t be lost.`,
+  /** `other`: the index of a conflicting committed entry. `stays`: this entry may survive anyway. */
   ousted: (other: Index, stays: boolean): RichText =>
     stays
-      ? say`A server has already treated a different entry ${other} as committed.`
-      : say`Another entry ${other} is committed, so this one will be removed.`,
+      ? say`A server has already treated a different entry at index ${other} as committed.`
+      : say`A different entry is committed at index ${other}, so this entry will be deleted.`,
   blocked: {
     noLeader: (): readonly RichText[] => [say`There is no leader to advance commitIndex.`],
     leaderLacksIt: (_: Term, leader: ServerId, leaderTerm: Term): readonly RichText[] => [
-      say`${S(leader)} leads term ${T(leaderTerm)} without it, and may replace it.`,
+      say`${S(leader)}, the leader of term ${T(leaderTerm)}, doesn’t have this entry and may overwrite it.`,
     ],
-    /** `own`: the leader's entry of its own term that brings it along; 0 while there is none. */
+    /** `own`: the entry from the leader's own term that will commit it indirectly; 0 while there is none. */
     olderTerm: (term: Term, leader: ServerId, leaderTerm: Term, own: Index): readonly RichText[] => [
-      say`It is of term ${T(term)}, and ${S(leader)} leads term ${T(leaderTerm)}.`,
-      say`${S(leader)} may advance commitIndex only to an entry from its own term.`,
-      own === 0 ? say`It has none yet: a client's write brings one.` : say`That is entry ${own}.`,
+      earlierTerm(term, leader, leaderTerm),
+      say`A leader advances commitIndex only to an entry from its own term (§5.4.2).`,
+      own === 0
+        ? say`${S(leader)} won’t have an entry from term ${T(leaderTerm)} until a client sends a write.`
+        : say`${S(leader)} must therefore wait until a majority has acknowledged entry ${own}.`,
     ],
     ruleOff: (term: Term, leader: ServerId, leaderTerm: Term): readonly RichText[] => [
-      say`It is of term ${T(term)}, and ${S(leader)} leads term ${T(leaderTerm)}.`,
-      say`Counting replicas must not advance commitIndex to it, but that rule is off.`,
+      earlierTerm(term, leader, leaderTerm),
+      say`A leader must not commit an entry from an earlier term by counting replicas, but that rule is turned off.`,
     ],
-    unreached: (_: Term, leader: ServerId): readonly RichText[] => [say`${S(leader)} cannot reach a majority.`],
-    unheard: (_: Term, leader: ServerId): readonly RichText[] => [say`A majority cannot answer ${S(leader)}.`],
-    overtaken: (_: Term, leader: ServerId): readonly RichText[] => [
-      say`Too many servers are in a newer term and refuse what ${S(leader)} sends.`,
+    unreached: (_: Term, leader: ServerId): readonly RichText[] => [say`${S(leader)} can’t reach a majority.`],
+    unheard: (_: Term, leader: ServerId): readonly RichText[] => [
+      say`${S(leader)} can’t receive replies from a majority.`,
     ],
-    paused: (_: Term, leader: ServerId): readonly RichText[] => [say`${S(leader)} leads, but is paused.`],
+    overtaken: (_: Term, leader: ServerId): readonly RichText[] => [STATE_TEXT.leftBehind(leader)],
+    paused: (_: Term, leader: ServerId): readonly RichText[] => [say`The leader, ${S(leader)}, is paused.`],
   },
   missing,
 
   notKnown: (server: ServerId, index: Index): RichText =>
     say`${S(server)} does not know that entry ${index} is committed`,
-  isCommitted: (index: Index): RichText => say`Entry ${index} is committed: every later leader must hold it.`,
-  nobodyTells: say`Nobody leads, so nobody tells it.`,
+  isCommitted: (index: Index): RichText => say`Entry ${index} is committed, so every future leader will have it.`,
+  nobodyTells: say`Followers learn that an entry is committed from the leader, and there is no leader right now.`,
   lacksIt: (leader: ServerId, leaderTerm: Term): RichText =>
-    say`${S(leader)} leads term ${T(leaderTerm)} without it, so nobody tells it.`,
-  mustHear: (leader: ServerId): RichText => say`${S(leader)} has not heard yet that a majority holds it.`,
-  tells: (leader: ServerId, server: ServerId): RichText => say`${S(leader)} knows, and will tell ${S(server)}.`,
-  cannotTell: (leader: ServerId, server: ServerId): RichText => say`${S(leader)} knows, but cannot tell ${S(server)}.`,
+    say`${S(leader)}, the leader of term ${T(leaderTerm)}, doesn’t have the entry and can’t announce that it is committed.`,
+  mustHear: (leader: ServerId): RichText =>
+    say`${S(leader)} hasn’t yet received acknowledgments of the entry from a majority.`,
+  tells: (leader: ServerId, server: ServerId): RichText =>
+    say`${S(leader)} knows that the entry is committed and will inform ${S(server)} through leaderCommit.`,
+  cannotTell: (leader: ServerId, server: ServerId): RichText =>
+    say`${S(leader)} knows that the entry is committed but can’t inform ${S(server)}.`,
 
   cannotSend: (server: ServerId, index: Index): RichText => say`${S(server)} can no longer send entry ${index}`,
-  inSnapshot: (server: ServerId, index: Index): RichText => say`Entry ${index} lies in ${S(server)}'s snapshot`,
+  inSnapshot: (server: ServerId, index: Index): RichText =>
+    say`Entry ${index} has been compacted into ${S(server)}’s snapshot`,
   beginsAfter: (server: ServerId, last: Index): RichText =>
-    say`A snapshot stands for all up to ${last}, so ${S(server)}'s log begins with entry ${last + 1}.`,
-  sentInstead: (index: Index): RichText => say`Whoever lacks entry ${index} is sent the snapshot instead.`,
+    say`A snapshot has replaced the entries up to index ${last}, so ${S(server)}’s log starts at index ${last + 1}.`,
+  sentInstead: (index: Index): RichText => say`A follower that needs entry ${index} receives the snapshot instead.`,
 
-  takesNoCommands: (leader: ServerId): RichText => say`${S(leader)} takes no commands`,
+  takesNoCommands: (leader: ServerId): RichText => say`${S(leader)} is not accepting commands`,
   handsOver: (leader: ServerId, to: ServerId): RichText =>
-    say`${S(leader)} hands over to ${S(to)}, and takes no commands meanwhile.`,
-  mustBeLevel: (leader: ServerId, to: ServerId): RichText => say`${S(to)} must first have all that ${S(leader)} has.`,
-  mayLead: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} has sent ${S(to)} the call to lead.`,
+    say`${S(leader)} is transferring leadership to ${S(to)} and accepts no new commands during the transfer.`,
+  mustBeLevel: (leader: ServerId, to: ServerId): RichText => say`${S(to)} must first catch up with ${S(leader)}’s log.`,
+  mayLead: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} has sent TimeoutNow to ${S(to)}.`,
   leadsOnIn: (leader: ServerId, to: ServerId, left: Micros): RichText =>
-    say`If ${S(to)} does not take over within ${formatSpan(left)}, ${S(leader)} goes on as before.`,
+    say`If ${S(to)} does not take over within ${formatSpan(left)}, ${S(leader)} aborts the transfer and accepts commands again.`,
 
-  notChanged: say`The members have not changed yet`,
-  notOver: say`The change of the members is not over`,
+  notChanged: say`The configuration hasn’t changed yet`,
+  notOver: say`The membership change is still in progress`,
   noVoter: {
     learner: (server: ServerId): RichText => say`${S(server)} is a learner`,
-    newcomer: (server: ServerId): RichText => say`${S(server)} is no member yet`,
-    removed: (server: ServerId): RichText => say`${S(server)} is no member any more`,
+    newcomer: (server: ServerId): RichText => say`${S(server)} is not a member yet`,
+    removed: (server: ServerId): RichText => say`${S(server)} is no longer a member`,
   },
   countsNot: {
-    learner: say`It gets every entry, but its votes and copies do not count.`,
-    newcomer: say`Its votes and copies do not count.`,
-    removed: say`Its votes and copies do not count.`,
+    learner: say`A learner receives every entry, but it doesn’t count toward a majority in elections or commitment.`,
+    newcomer: say`A new server doesn’t count toward a majority until it is a voter in the configuration.`,
+    removed: say`A removed server doesn’t count toward a majority in elections or commitment.`,
   },
   /** MC-12. */
   disturbs: {
     deposes: (server: ServerId): readonly RichText[] => [
-      say`${S(server)} may not know that. No leader speaks to it, so it starts new terms.`,
-      say`Each of them ends the leadership of whoever hears of it.`,
-      say`Loyal voters with CheckQuorum keep it from that.`,
+      say`${S(server)} may not know that it was removed. It receives no heartbeats, so it keeps starting elections.`,
+      say`Each of ${S(server)}’s elections raises the term, which forces the leader to step down when it sees that term.`,
+      say`Leader stickiness with CheckQuorum prevents a removed server from disrupting the cluster (dissertation §4.2.3).`,
     ],
     ignored: (server: ServerId): readonly RichText[] => [
-      say`${S(server)} may not know that, and want to lead. Whoever hears a leader does not vote for it.`,
+      say`${S(server)} may not know that it was removed and may try to get elected, but servers that hear from a leader won’t vote for it.`,
     ],
   },
   otherMembers: (server: ServerId, leader: ServerId): RichText =>
-    say`${S(server)} goes by other members than ${S(leader)}`,
-  goesBy: (server: ServerId, members: string, since: Index): RichText =>
-    members === 'nobody'
-      ? say`${S(server)} knows of no members.`
-      : since === 0
-        ? say`${S(server)} goes by ${members}, as it began.`
-        : say`${S(server)} goes by ${members}, because of entry ${since}.`,
+    say`${S(server)} uses a different configuration from ${S(leader)}`,
+  goesBy: (server: ServerId, configuration: Configuration, since: Index): RichText =>
+    configuration.voters.length === 0
+      ? say`${S(server)} doesn’t have a configuration yet.`
+      : say`${S(server)} uses ${configurationPhrase(configuration)}, which ${since === 0 ? 'it started with' : `comes from entry ${since}`}.`,
   whyOthers: {
-    behind: (server: ServerId): RichText => say`${S(server)} does not have that entry yet.`,
+    behind: (server: ServerId): RichText => say`${S(server)} doesn’t have the leader’s configuration entry yet.`,
     diverged: (server: ServerId, leader: ServerId): RichText =>
-      say`${S(leader)}'s log does not hold the entry that ${S(server)} goes by.`,
+      say`The configuration entry that ${S(server)} uses is not in ${S(leader)}’s log.`,
     removed: (server: ServerId, leader: ServerId): RichText =>
-      say`${S(leader)} sends ${S(server)} nothing, since it is no member.`,
+      say`${S(leader)} doesn’t replicate to ${S(server)}, because ${S(server)} is not a member.`,
     notApplied: (server: ServerId): RichText =>
-      say`${S(server)} has the entry, but it counts only once ${S(server)} has applied it.`,
+      say`${S(server)} has the new configuration entry, but the entry takes effect only when ${S(server)} applies it.`,
   },
 
-  nobodyLeads: say`Nobody leads`,
+  nobodyLeads: STATE_TEXT.nobodyLeads,
   leadsInVain: STATE_TEXT.leadsInVain,
-  /** EL-7: a round of votes takes up to `round`, and election timers end after `shortest` to `longest`. */
+  /** EL-7: a round of votes takes up to `round`, and election timers expire after `shortest` to `longest`. */
   slowVotes: (round: Micros, shortest: Micros, longest: Micros): RichText =>
     round > longest
-      ? say`Collecting votes takes up to ${formatSpan(round)}, but timers end after ${formatSpan(longest)} at most.`
-      : say`Collecting votes takes up to ${formatSpan(round)}, but timers may end after ${formatSpan(shortest)}.`,
-  /** `led`: somebody leads an older term. */
-  nobodyWins: (led: boolean, why: RichText): RichText => say`Nobody can win${led ? ' a newer term' : ''}: ${why}.`,
+      ? say`Collecting votes takes up to ${formatSpan(round)}, but the election timeout is at most ${formatSpan(longest)}.`
+      : say`Collecting votes takes up to ${formatSpan(round)}, but the election timeout can be as short as ${formatSpan(shortest)}.`,
+  /** `led`: an earlier term still has a leader. */
+  nobodyWins: (led: boolean, why: RichText): RichText =>
+    say`No server can win ${led ? 'a new' : 'an'} election, because ${why}.`,
   deadlock: say`No server can be elected`,
   whyDeadlock: ({ candidate, configuration, blockers }: ElectionDeadlock): readonly RichText[] => {
     const [me, others, many] = [S(candidate), servers(blockers), blockers.length > 1];
     return [
-      say`${me} uses the last configuration it applied (${configurationText(configuration)}), and has no majority in it without ${others}.`,
+      say`${me} last applied ${configurationPhrase(configuration)}, in which it can’t get a majority without ${others}.`,
       many
-        ? say`${others} have more up-to-date logs, so they never vote for ${me}. They never start an election either, because they are not voters in the configurations they applied.`
-        : say`${others} has a more up-to-date log, so it never votes for ${me}. It never starts an election either, because it is not a voter in the configuration it applied.`,
-      say`No server can ever be elected. This deadlock is possible only when a configuration takes effect once it is applied. In the Raft paper, it takes effect as soon as it is appended.`,
+        ? say`${others} have more up-to-date logs than ${me}, so they never vote for ${me}. ${others} never start an election either, because they are not voters in the configurations that they applied.`
+        : say`${others} has a more up-to-date log than ${me}, so it never votes for ${me}. ${others} never starts an election either, because it is not a voter in the configuration that it applied.`,
+      say`No server can ever be elected. This deadlock is possible only when configurations take effect at apply time. In the Raft paper, a configuration takes effect as soon as it is appended.`,
     ];
   },
-  noneUp: say`no server is up`,
-  /** `up`: how many run; `most`: with how many of them one can talk at most, itself included. */
+  noneUp: say`none of the required voters is up`,
+  /** `up`: the number of running voters. `most`: the largest number of them that one server reaches, including itself. */
   fewUp: (up: number, needed: number, group?: 'old' | 'new'): RichText =>
     group === undefined
-      ? say`only ${up} ${up === 1 ? 'server is' : 'servers are'} up, and ${needed} must vote`
-      : say`only ${up} of the ${group} members ${up === 1 ? 'is' : 'are'} up, and ${needed} must vote`,
+      ? say`only ${up} ${up === 1 ? 'server is' : 'servers are'} up and ${needed} votes are needed`
+      : say`only ${up} of the voters in C_${group} ${up === 1 ? 'is' : 'are'} up and ${needed} votes are needed`,
   fewTogether: (most: number, needed: number, group?: 'old' | 'new'): RichText =>
     group !== undefined
-      ? say`too few of the old or of the new members can talk`
+      ? say`no server can reach majorities of both C_old and C_new`
       : most === 1
-        ? say`no server can talk with another, and ${needed} must vote`
-        : say`at most ${most} servers can talk, and ${needed} must vote`,
-  /** Who hears a leader that can commit nothing new. */
+        ? say`${needed} votes are needed and no two voters can reach each other`
+        : say`${needed} votes are needed and at most ${most} servers can reach each other`,
+  /** The servers that still hear from a leader that can't commit new entries. */
   loyal: (ids: readonly ServerId[], leader: ServerId): RichText =>
     ids.length === 1
-      ? say`${servers(ids)} hears ${S(leader)}, so it wants no other leader.`
-      : say`${servers(ids)} hear ${S(leader)}, so they want no other leader.`,
+      ? say`${servers(ids)} still hears from ${S(leader)}, so it won’t vote for another server.`
+      : say`${servers(ids)} still hear from ${S(leader)}, so they won’t vote for another server.`,
   unheardLeader: {
-    on: (leader: ServerId): RichText => say`${S(leader)} steps down when it checks who has answered.`,
+    on: (leader: ServerId): RichText =>
+      say`${S(leader)} will step down when its quorum check finds that it hasn’t heard from a majority.`,
     off: (leader: ServerId): RichText => say`${S(leader)} does not step down, because CheckQuorum is off.`,
-    newerTerm: (leader: ServerId): RichText => say`${S(leader)} steps down when it hears of the newer term.`,
+    newerTerm: (leader: ServerId): RichText => say`${S(leader)} will step down when it sees the higher term.`,
     ruleOff: (leader: ServerId): RichText =>
-      say`${S(leader)} checks who has answered, but the rule to step down is off.`,
+      say`${S(leader)} checks its quorum, but the rule that would make it step down is turned off.`,
   },
-  /** Candidates of one term with as many votes each. */
+  /** Candidates in the same term with the same number of votes. */
   candidates: (same: readonly Candidacy[]): RichText => {
-    const { server, term, votes, needed, group, isNonVoter, isPreVote } = same[0]!;
-    if (group !== undefined)
-      return say`${servers(same.map((one) => one.server))} ${same.length === 1 ? 'has' : 'each have'} ${votes} of ${needed} votes from the ${group} members.`;
-    if (isPreVote)
-      return same.length === 1
-        ? say`${S(server)} can count on ${votes} of the ${needed} votes it needs to start term ${T(term)}.`
-        : say`${servers(same.map((one) => one.server))} can each count on ${votes} of ${needed} votes for term ${T(term)}.`;
-    if (isNonVoter)
-      return say`${servers(same.map((one) => one.server))} ${same.length === 1 ? 'has' : 'each have'} ${votes} of ${needed} ${plural(needed, 'vote', 'votes')} in term ${T(term)}. Who is no voter does not count itself.`;
-    return same.length === 1
-      ? say`${S(server)} has ${votes} of the ${needed} votes it needs in term ${T(term)}.${whyNone(votes)}`
-      : say`${servers(same.map((one) => one.server))} each have ${votes} of ${needed} votes in term ${T(term)}.${whyNone(votes)}`;
+    const { term, votes, needed, group, isNonVoter, isPreVote } = same[0]!;
+    const many = same.length > 1;
+    const count = votesNeeded(
+      { agreed: votes, needed, ...(group && { group }) },
+      isPreVote ? 'pre-vote' : 'vote',
+      many,
+    );
+    const tally = say`${servers(same.map(({ server }) => server))} ${many ? 'each have' : 'has'} ${count}`;
+    if (isPreVote) return say`${tally} to start an election for term ${T(term)}.`;
+    const note = isNonVoter
+      ? ' A candidate that is not a voter doesn’t count its own vote.'
+      : group === undefined
+        ? whyNone(votes)
+        : '';
+    return say`${tally} to win term ${T(term)}.${note}`;
   },
-  nextTimer: (id: ServerId, left: Micros): RichText => say`${S(id)}'s timer is the next, in ${formatSpan(left)}.`,
-  chooseTimer: say`No timer ends by itself: choose one.`,
-  /** Beside the name of a server whose vote a candidate does not have; `many`: of several that are alike. */
+  nextTimer: (id: ServerId, left: Micros): RichText =>
+    say`${S(id)}’s election timer will expire next, in ${formatSpan(left)}.`,
+  chooseTimer: say`With the manual clock, a timer expires only when you fire it.`,
+  /** The label next to a server whose vote a candidate is missing. `many`: several servers share the label. */
   noVote: (
     { server, because, votedFor, leader }: MissingVote,
     { server: candidate, isPreVote }: Pick<Candidacy, 'server' | 'isPreVote'>,
@@ -302,36 +323,36 @@ export const EXPLANATION_TEXT = {
   ): RichText => {
     switch (because) {
       case 'sticky':
-        if (leader === server) return say`leads, and wants no other leader`;
+        if (leader === server) return say`is the leader, so it won’t vote for another server`;
         if (leader === 0)
-          return say`no vote ${left === Infinity ? 'yet' : `for ${formatSpan(left)}`}: a lease may still hold`;
+          return say`won’t vote ${left === Infinity ? 'yet' : `for another ${formatSpan(left)}`}, because a leader’s lease may still be valid`;
         return left === Infinity
-          ? say`${many ? 'take' : 'takes'} ${S(leader)} for the leader, and ${many ? 'want' : 'wants'} no other`
-          : say`heard ${S(leader)}, and may vote again in ${formatSpan(left)}`;
+          ? say`still ${many ? 'follow' : 'follows'} ${S(leader)} and won’t vote for another server`
+          : say`recently heard from ${S(leader)} and won’t vote for another ${formatSpan(left)}`;
       case 'unanswered':
-        return say`no answer to ${S(candidate)}`;
+        return say`didn’t reply to ${S(candidate)}`;
       case 'saidNo':
-        return say`said no when ${S(candidate)} asked`;
+        return say`rejected ${S(candidate)}’s request`;
       case 'votedFor':
         return votedFor === server ? say`${many ? 'each ' : ''}voted for itself` : say`voted for ${S(votedFor)}`;
       case 'log':
-        return say`a log more up-to-date than ${S(candidate)}'s`;
+        return say`${many ? 'have more up-to-date logs' : 'has a more up-to-date log'} than ${S(candidate)}`;
       case 'logRuleOff':
-        return say`no vote, though ${S(candidate)}'s log is up-to-date: that rule is off`;
+        return say`won’t vote for ${S(candidate)} despite its up-to-date log, because the log comparison rule is broken`;
       case 'votedUnheard':
-        return say`voted for ${S(candidate)}, but the answer cannot get back`;
+        return say`voted for ${S(candidate)}, but the reply can’t get through`;
       case 'voteLost':
-        return say`voted for ${S(candidate)}, but the answer was lost`;
+        return say`voted for ${S(candidate)}, but the reply was lost`;
       case 'lost':
-        return say`the request of ${S(candidate)} was lost`;
+        return say`${S(candidate)}’s request was lost`;
       case 'onItsWay':
-        return arrivalText(say`the request of ${S(candidate)}`, left);
+        return arrivalText(say`${S(candidate)}’s request`, left);
       case 'answerOnItsWay':
-        return arrivalText(isPreVote ? say`the yes to ${S(candidate)}` : say`the vote for ${S(candidate)}`, left);
+        return arrivalText(say`the ${isPreVote ? 'pre-vote' : 'vote'} for ${S(candidate)}`, left);
       case 'notAsked':
         return left === Infinity
-          ? say`${S(candidate)} asks when its disk has finished`
-          : say`${S(candidate)} asks when its disk has finished, in ${formatSpan(left)}`;
+          ? say`${S(candidate)} will send RequestVote when its disk write finishes`
+          : say`${S(candidate)} will send RequestVote when its disk write finishes, in ${formatSpan(left)}`;
       default:
         return missing(because, candidate, left);
     }

@@ -1,4 +1,4 @@
-/** Answers that no order explains, in a headline and its supporting line. */
+/** The headline and supporting line for a history that is not linearizable. */
 import type { MutantId } from '../../raft/mutants/index.ts';
 import type { LinearizabilityConflict, OperationBar } from '../../history/client-verdict.ts';
 import { clientCommandText } from '../../sim/state/state-machine.ts';
@@ -12,26 +12,28 @@ const LEASE_RULES: readonly MutantId[] = ['leasesWithoutLoyalty', 'votesAfterRes
 const seen = ({ key, value }: OperationBar): string => (value === null ? `no value for ${key}` : `${key}=${value}`);
 
 export function conflictHeadline({ wrong, missed, newer, cause }: LinearizabilityConflict): string {
-  if (cause === null) return `No order explains the answers about ${wrong.key}`;
-  if (cause.kind === 'twice') return `Executed twice: C${cause.write.client}’s ${requestText(cause.write)}`;
-  const stale = `Stale read: C${wrong.client} gets ${seen(wrong)}`;
-  if (newer !== null) return `${stale}, but ${wrong.key} is ${newer}`;
+  if (cause === null) return `The operations on ${wrong.key} are not linearizable`;
+  if (cause.kind === 'twice') return `C${cause.write.client}’s write ${requestText(cause.write)} was executed twice`;
+  const stale = `Stale read: C${wrong.client} got ${seen(wrong)}`;
+  if (newer !== null) return `${stale}, but ${wrong.key} was already ${newer}`;
   if (missed === null) return stale;
-  return `${stale} after ${missed.op === 'get' ? `C${missed.client} got ${seen(missed)}` : requestText(missed)}`;
+  return `${stale} after ${missed.op === 'get' ? `C${missed.client} had read ${seen(missed)}` : `the write ${requestText(missed)} had completed`}`;
 }
 
 /** In the past tense, since the run may have gone on. */
 export function conflictDetail({ cause }: LinearizabilityConflict): string {
-  if (cause === null) return 'A single store could not have given them.';
-  if (cause.kind === 'twice') return `It arrived twice, and became entries ${cause.entries.join(' and ')}.`;
+  if (cause === null) return 'A single copy of the data could not have returned these results.';
+  if (cause.kind === 'twice')
+    return `The request arrived twice and was appended as entries ${cause.entries.join(' and ')}.`;
   const { server, successor, missingIndex, reason } = cause;
   const isLease = reason?.kind === 'lease' || (reason?.kind === 'rule' && LEASE_RULES.includes(reason.rule));
-  const how = isLease ? 'trusted its lease' : 'answered from its own store';
-  const why = successor === 0 ? `had not applied entry ${missingIndex}` : `did not know that S${successor} was elected`;
-  return `S${server} ${how}. It ${why}.`;
+  const how = isLease ? 'relied on its lease' : 'read from its local state';
+  const why =
+    successor === 0 ? `had not applied entry ${missingIndex}` : `did not know that S${successor} had been elected`;
+  return `S${server} ${how} and ${why}.`;
 }
 
-export const NOT_LINEARIZABLE = 'The clients’ history is not linearizable.';
+export const NOT_LINEARIZABLE = 'The client history is not linearizable.';
 
 export const conflictAlert = (conflict: LinearizabilityConflict): string =>
   `${conflictHeadline(conflict)}. ${conflictDetail(conflict)} ${NOT_LINEARIZABLE}`;

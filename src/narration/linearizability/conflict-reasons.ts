@@ -1,14 +1,17 @@
-/** Why no order explains some answers, and what Raft did to bring them about. */
+/** Why some operations are not linearizable, and what the servers did to cause that. */
 import type { LinearizabilityConflict, AnomalyCause } from '../../history/client-verdict.ts';
+import { mutantName } from '../../sim/commands/settings.ts';
 import { commandSentence } from '../../sim/index.ts';
 import { requestText } from './conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
 import { brokenRuleText } from '../rules/broken-rules.ts';
 
 export const conflictTitle = ({ size }: LinearizabilityConflict): string =>
-  `No order explains ${['this answer', 'these two', 'these three'][size - 1] ?? `these ${size}`}`;
+  size === 1
+    ? 'This result is not linearizable'
+    : `These ${['two', 'three'][size - 2] ?? size} operations are not linearizable`;
 
-/** From what the clients saw alone. */
+/** Uses only what the clients observed. */
 export function whyNotLinearizable({
   size,
   operations,
@@ -18,26 +21,27 @@ export function whyNotLinearizable({
   missed,
 }: LinearizabilityConflict): string {
   if (withInitial)
-    return `The logs began with writes to ${wrong.key}. Each is done once a server has applied it, and no later answer may miss it.`;
-  if (size === 1) return `No order of the writes to ${wrong.key} leads to it, if each counts at most once.`;
+    return `The starting logs contain writes to ${wrong.key}. Each of those writes is complete once a server has applied it, so every later result must reflect it.`;
+  if (size === 1)
+    return `No ordering of the writes to ${wrong.key} produces this result if each write takes effect at most once.`;
   const core =
     missed === null
-      ? 'Each must take effect once, between its call and its answer. However they are placed, one answer is wrong.'
-      : `C${wrong.client} asked after ${missed.client === wrong.client ? 'it' : `C${missed.client}`} had that answer, so it must not see an older value.`;
-  const shown = operations.length < size ? ` The last ${operations.length} are shown.` : '';
-  return `${core}${shown}${minimal ? '' : ' Fewer of them may be enough.'}`;
+      ? 'Each operation must take effect once, at some point between its request and its response. No choice of those points explains all the results.'
+      : `C${wrong.client} sent its request after ${missed.client === wrong.client ? 'its own' : `C${missed.client}’s`} earlier operation had completed, so C${wrong.client} must not see an older value.`;
+  const shown = operations.length < size ? ` The last ${operations.length} operations are shown.` : '';
+  return `${core}${shown}${minimal ? '' : ' A smaller set of operations may show the same violation.'}`;
 }
 
 export const conflictCauseTitle = (cause: AnomalyCause): string =>
   cause.kind === 'twice'
     ? `S${cause.server} executes ${requestText(cause.write)} a second time`
-    : `S${cause.server} answers without entry ${cause.missingIndex}`;
+    : `S${cause.server} serves the read without having applied entry ${cause.missingIndex}`;
 
 export function conflictCauseText(cause: AnomalyCause): string {
   const facts =
     cause.kind === 'twice'
-      ? `Entries ${cause.entries.join(' and ')} are the same write of C${cause.write.client}.`
-      : `It has applied ${cause.applied === 0 ? 'nothing' : `up to entry ${cause.applied}`}.`;
+      ? `Entries ${cause.entries.join(' and ')} contain the same write from C${cause.write.client}.`
+      : `S${cause.server} has applied ${cause.applied === 0 ? 'no entries' : `entries only up to index ${cause.applied}`}.`;
   return `${facts} ${reasonText(cause)}`.trim();
 }
 
@@ -45,19 +49,19 @@ function reasonText({ reason }: AnomalyCause): string {
   if (reason === null) return '';
   switch (reason.kind) {
     case 'noSession':
-      return 'Without a session, servers cannot tell a repeated write from a new one.';
+      return 'Without client sessions, servers can’t tell a retried write from a new one.';
     case 'rule':
-      return `${brokenRuleText(reason.rule).rule} is off. ${brokenRuleText(reason.rule).label}.`;
+      return `The rule ${mutantName(reason.rule)} is turned off. ${brokenRuleText(reason.rule).label}.`;
     case 'way':
       return reason.way === 'any'
-        ? 'A read from any server’s store does not wait for that server to catch up.'
-        : 'A read from a leader’s store does not check that it still leads and is up to date.';
+        ? 'A local read at an arbitrary server doesn’t wait for that server to catch up.'
+        : 'A local read at a leader doesn’t check that the server is still the leader and is up to date.';
     case 'lease': {
       const { command } = reason;
       const broken = command
-        ? ` At ${formatClock(command.at)} s ${commandSentence(command.name, command.args).replace(/^You/, 'you')}`
+        ? ` The cause is your action at ${formatClock(command.at)} s: “${commandSentence(command.name, command.args)}”`
         : '';
-      return `Its lease assumes that clocks keep pace and voters wait out their timeout. That does not hold here.${broken}`;
+      return `A lease is safe only if clock drift is bounded and voters wait for their full timeout, and this run breaks that assumption.${broken}`;
     }
   }
 }

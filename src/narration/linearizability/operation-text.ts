@@ -1,4 +1,4 @@
-/** What a client asked and was told: on its bar, on a card, and aloud. */
+/** A client's request and its result, for its bar, its card and screen readers. */
 import type { OperationBar } from '../../history/client-verdict.ts';
 import { requestText } from './conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
@@ -18,35 +18,42 @@ function outcomeLabels(bar: OperationBar): readonly string[] {
   const asked = requestText(bar);
   switch (outcome) {
     case 'pending':
-      return [`${asked}, no answer yet`, asked];
+      return [`${asked}, no response yet`, asked];
     case 'gaveUp':
       return [`${asked}, not executed`, 'not executed'];
     case 'unknown': {
-      const told = `${asked}, ${bar.expired ? 'session expired' : 'no answer'}`;
+      const told = `${asked}, ${bar.expired ? 'session expired' : 'no response'}`;
       const short = [told, `${asked}?`];
-      return op === 'get' ? short : [`${told}: C${client} cannot know if it happened`, ...short];
+      return op === 'get' ? short : [`${told}: C${client} can’t tell whether the write took effect`, ...short];
     }
     case 'done':
       if (op === 'get')
         return value === null
           ? [`reads ${key}: no value`, 'no value']
           : [`reads ${key}=${value}`, `got ${key}=${value}`, `got ${value}`];
-      return op === 'increment' ? [`${asked} gives ${value}`, `${asked}: ${value}`] : [asked];
+      return op === 'increment' ? [`${asked} returns ${value}`, `${asked}: ${value}`] : [asked];
   }
 }
 
-const UNANSWERED = { pending: 'waits', unknown: 'gets no answer', gaveUp: 'gives up; it was not executed' } as const;
+const UNANSWERED = {
+  pending: 'is waiting for a response',
+  unknown: 'gets no response',
+  gaveUp: 'gives up without the request being executed',
+} as const;
 
-/** "C1 asks for x and gets 1". */
+/** "C1 reads x and gets 1". */
 export function barSentence({ client, op, key, value, outcome, expired }: OperationBar): string {
-  const shown = value === '' ? 'an empty text' : (value ?? 'nothing');
+  const shown = value === '' ? 'an empty string' : (value ?? 'no value');
   const [does, hears] = {
-    set: [`sets ${key} to ${shown}`, 'has its answer'],
-    get: [`asks for ${key}`, `gets ${shown}`],
-    increment: [`adds 1 to ${key}`, `gets ${shown}`],
-    delete: [`deletes ${key}`, `hears that it held ${shown}`],
+    set: [outcome === 'done' ? `sets ${key} to ${shown}` : `tries to set ${key} to ${shown}`, 'gets a confirmation'],
+    get: [`${outcome === 'done' ? 'reads' : 'tries to read'} ${key}`, `gets ${shown}`],
+    increment: [`${outcome === 'done' ? 'increments' : 'tries to increment'} ${key}`, `gets ${shown}`],
+    delete: [
+      `${outcome === 'done' ? 'deletes' : 'tries to delete'} ${key}`,
+      `learns that ${key} ${value === null ? 'had no value' : `was ${shown}`}`,
+    ],
   }[op];
-  if (expired) return `C${client} ${does} and hears that its session has expired`;
+  if (expired) return `C${client} ${does} and learns that its session has expired`;
   return `C${client} ${does} and ${outcome === 'done' ? hears : UNANSWERED[outcome]}`;
 }
 
@@ -56,13 +63,15 @@ export const conflictSign = (number: number, size: number): string => (size === 
 export const barTimes = ({ from, to }: OperationBar): string =>
   to === Infinity ? `since ${formatClock(from)} s` : `from ${formatClock(from)} to ${formatClock(to)} s`;
 
-/** `conflict`: the operations that no order explains, if there are any. */
+/** `conflict`: the operations that are not linearizable, if there are any. */
 export function barName(bar: OperationBar, conflict: readonly OperationBar[]): string {
   const told = `${barSentence(bar)}${timesSent(bar)}, ${barTimes(bar)}.`;
-  if (bar.stale) return `${told} That is stale.`;
+  if (bar.stale) return `${told} The result is stale.`;
   const others = conflict.filter(({ id }) => id !== bar.id);
   if (others.length === conflict.length) {
-    return bar.point === undefined ? told : `${told} It can have happened at ${formatClock(Math.round(bar.point))} s.`;
+    return bar.point === undefined
+      ? told
+      : `${told} A possible linearization point is at ${formatClock(Math.round(bar.point))} s.`;
   }
-  return `${told} ${others.length === 0 ? 'No order explains it' : `Conflicts with: ${others.map(barSentence).join('; ')}`}.`;
+  return `${told} ${others.length === 0 ? 'This result is not linearizable' : `Conflicts with: ${others.map(barSentence).join('; ')}`}.`;
 }

@@ -1,4 +1,4 @@
-/** The words for futures beside each other. Another language is another value. */
+/** The text for branches. */
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { CommandArgs } from '../../sim/commands/params.ts';
 import { commandDefinition, type CommandName, shortMessageName } from '../../sim/index.ts';
@@ -7,19 +7,22 @@ import { formatClock } from '../core/numbers.ts';
 
 /** At the beginning of the name: "S3’s vote". */
 function called(args: CommandArgs, message?: MessageSummary): string {
-  return message === undefined ? `m${String(args['message'])}` : shortMessageName(message).replace(/^the/, 'The');
+  return message === undefined ? `m${String(args['message'])}` : shortMessageName(message);
 }
 
 /** "2", "2 and 3", "2, 3 and 4". */
 const listOf = (ids: readonly number[]) => ids.join(', ').replace(/, (\d+)$/, ' and $1');
 
 export const BRANCH_TEXT = {
-  asItWas: 'As it was',
+  asItWas: 'Original run',
   act: (name: CommandName, args: CommandArgs, message?: MessageSummary): string =>
     commandDefinition(name).summary(args, called(args, message)),
-  leads: (server: ServerId, term: Term, at: Micros): string => `S${server} leads term ${term} at ${formatClock(at)} s`,
+  leads: (server: ServerId, term: Term, at: Micros): string =>
+    `S${server} is elected in term ${term} at ${formatClock(at)} s`,
   stays: (count: number): string =>
-    count === 1 ? 'This is the only branch, so it stays.' : 'The other branches grow from it, so it stays.',
+    count === 1
+      ? 'You can’t remove the only branch.'
+      : 'You can’t remove this branch, because the other branches fork from it.',
   removed: (ids: readonly number[]): string => `${ids.length === 1 ? 'Branch' : 'Branches'} ${listOf(ids)} removed.`,
   forks: (at: Micros): string => `forks at ${formatClock(at)} s`,
   ends: (at: Micros): string => `ends at ${formatClock(at)} s`,

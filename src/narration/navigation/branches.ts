@@ -5,7 +5,7 @@ import type { CommandName } from '../../sim/index.ts';
 import type { MessageSummary } from '../../sim/state/types.ts';
 import { type BranchMessages, BRANCH_TEXT } from './branch-text.ts';
 
-/** Its own name, or one made from the act that opened it: "S5 crashes"; "As it was" where nothing was done. */
+/** Its own name, or one made from the act that opened it: "S5 crashes"; "Original run" where nothing was done. */
 export function branchName({ name, firstCommand, message }: BranchInfo, words: BranchMessages = BRANCH_TEXT): string {
   return name || (firstCommand === null ? words.asItWas : actionName({ ...firstCommand, message }, words));
 }
@@ -33,7 +33,7 @@ export function branchRemovalBlocker(
 export const branchesRemovedText = (ids: readonly BranchId[], words: BranchMessages = BRANCH_TEXT): string =>
   words.removed(ids);
 
-/** What stands behind its name: "forks at 1.288 s, S4 leads term 4 at 1.307 s" or "forks at 1.290 s, ends at 1.318 s". */
+/** What stands behind its name: "forks at 1.288 s, S4 is elected in term 4 at 1.307 s" or "forks at 1.290 s, ends at 1.318 s". */
 export function branchSummary({ parent, fork, leader, end }: BranchInfo, words: BranchMessages = BRANCH_TEXT): string {
   const became = leader === null ? words.ends(end.now) : words.leads(leader.server, leader.term, leader.at);
   return parent === NO_BRANCH ? became : `${words.forks(fork.now)}, ${became}`;

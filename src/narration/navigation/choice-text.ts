@@ -1,28 +1,30 @@
-/** The words for what can happen next. Another language is another value. */
+/** The text for the events that can happen next. */
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import { commandDefinition, type CommandName } from '../../sim/index.ts';
 import type { MessageId } from '../../sim/state/types.ts';
+import { pluralize } from '../../sim/util/english.ts';
 import { lowercaseFirst, type RichText, S, say } from '../core/parts.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 import type { MessageView } from '../state/cluster-view.ts';
 
-const end = (id: ServerId, client?: number) => (id !== 0 ? S(id) : client === undefined ? 'client' : `C${client}`);
+const end = (id: ServerId, client?: number) => (id !== 0 ? S(id) : client === undefined ? 'a client' : `C${client}`);
 
 export const CHOICE_TEXT = {
   someMessage: (message: MessageId): RichText => say`Message m${message}`,
   message: ({ kind, from, to, count, client, asks }: MessageView): RichText => {
     const name = asks ? STATE_TEXT.names.asks[asks] : STATE_TEXT.names.message[kind];
-    return say`${kind === 'append' ? `${name} +${count}` : name}, ${end(from, client)} to ${end(to, client)}`;
+    return say`${kind === 'append' ? `${name} (${pluralize(count, 'entry', 'entries')})` : name} from ${end(from, client)} to ${end(to, client)}`;
   },
-  diskWrite: (server: ServerId): RichText => say`${S(server)} writes to disk`,
+  diskWrite: (server: ServerId): RichText => say`${S(server)}’s disk write`,
   timer: {
-    election: (server: ServerId): RichText => say`${S(server)}, election timer`,
-    heartbeat: (server: ServerId): RichText => say`${S(server)}, heartbeat`,
-    silence: (server: ServerId): RichText => say`${S(server)}, silence of its leader`,
+    election: (server: ServerId): RichText => say`${S(server)}’s election timer`,
+    heartbeat: (server: ServerId): RichText => say`${S(server)}’s heartbeat timer`,
+    silence: (server: ServerId): RichText => say`${S(server)}’s minimum election timeout`,
   },
   nothing: say`Then nothing changes.`,
-  speaks: (server: ServerId): RichText => say`Then ${S(server)} may send what waited for this write.`,
-  ownCopyCounts: (server: ServerId): RichText => say`Then ${S(server)} counts its own copy.`,
+  speaks: (server: ServerId): RichText =>
+    say`Then ${S(server)} can send any messages that were waiting for this write.`,
+  ownCopyCounts: (server: ServerId): RichText => say`Then ${S(server)} counts its own replica toward a majority.`,
   writes: (server: ServerId, first: Index, last: Index): RichText =>
     first === last
       ? say`Then ${S(server)} writes entry ${first} to disk.`

@@ -1,4 +1,4 @@
-/** What can happen next, in words: what it is, what would follow, and the verbs of its acts. */
+/** Describes an event that can happen next: its title, its result and the verbs of its actions. */
 import type { NextEventChoice } from '../../history/index.ts';
 import type { ChoiceSubject } from '../../sim/index.ts';
 import type { EventRow } from '../../history/describe/types.ts';
@@ -9,7 +9,7 @@ import { sentencesOf } from '../events/event-sentence.ts';
 import type { MessageView } from '../state/cluster-view.ts';
 
 export interface ChoiceText {
-  /** "Append +1, S2 to S4" */
+  /** "AppendEntries (1 entry) from S2 to S4" */
   readonly title: RichText;
   /** "Then S4 stores entry 2." */
   readonly then: RichText;
@@ -31,8 +31,8 @@ export function choiceText(
 }
 
 /**
- * The accessible name of one act: "Deliver: Append +1, S2 to S4. Then S4 stores entry 2.", "Fire S1, election timer.
- * Then ..." It begins with the words that are seen, which say "Fire S1" where many timers share a row (WCAG 2.5.3).
+ * The accessible name of one action: "Deliver: Heartbeat from S2 to S4. Then ...", "Fire S1’s election timer. Then ..."
+ * It starts with the visible label, which is "Fire S1" when many timers share a row (WCAG 2.5.3).
  */
 export function nameOfChoice({ what }: NextEventChoice, text: ChoiceText, verb: string): string {
   return `${verb}${what.kind === 'timer' ? '' : ':'} ${plainText(text.title)}. ${plainText(text.then)}`;

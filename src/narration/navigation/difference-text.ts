@@ -1,4 +1,4 @@
-/** The words for what differs between two futures. Another language is another value. */
+/** The text for the differences between two branches. */
 import type { RoleName, ServerId } from '../../raft/core/types.ts';
 import { CHECKS } from '../../sim/checks/index.ts';
 import type { BranchDifference } from '../../history/index.ts';
@@ -9,16 +9,13 @@ import { STATE_TEXT } from '../state/state-text.ts';
 
 const servers = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
 const count = (n: number, one: string, many: string): string => (n === 0 ? 'none' : `${n} ${n === 1 ? one : many}`);
-const someone = (id: string | number): RichText => (id === 0 ? say`nobody` : say`${S(Number(id))}`);
-const upTo = (index: string | number): RichText => (index === 0 ? say`nothing` : say`${index}`);
+const someone = (id: string | number): RichText => (id === 0 ? say`none` : say`${S(Number(id))}`);
 const text = (value: string | number): RichText => say`${value}`;
 
 interface Kind {
   /** Beside the servers that it is about, or alone. */
   readonly what: string;
-  /** The verb, where several servers do it. */
-  readonly several?: string;
-  /** In "Same in both: ...". */
+  /** In "Same in both branches: ...". */
   readonly same: string;
   readonly value: (value: string | number) => RichText;
 }
@@ -27,42 +24,44 @@ export const DIFFERENCE_TEXT = {
   kinds: {
     role: { what: 'role', same: 'roles', value: (role) => say`${STATE_TEXT.names.role[role as RoleName]}` },
     currentTerm: { what: 'term', same: 'terms', value: (term) => say`${{ term: Number(term) }}` },
-    votes: { what: 'votes', same: 'votes counted', value: (votes) => say`${count(Number(votes), 'vote', 'votes')}` },
-    votedFor: { what: 'voted for', same: 'votes cast', value: someone },
-    leaderId: { what: 'hears', several: 'hear', same: 'who hears whom', value: someone },
-    status: { what: 'status', same: 'who is up', value: text },
-    log: { what: 'log', same: 'all logs', value: (log) => say`${logText(String(log))}` },
-    commitIndex: { what: 'commitIndex', same: 'every commitIndex', value: text },
-    lastApplied: { what: 'applied to', same: 'what is applied', value: upTo },
+    votes: {
+      what: 'votes received',
+      same: 'votes received',
+      value: (votes) => say`${count(Number(votes), 'vote', 'votes')}`,
+    },
+    votedFor: { what: 'votedFor', same: 'votes cast', value: someone },
+    leaderId: { what: 'known leader', same: 'known leaders', value: someone },
+    status: { what: 'status', same: 'server statuses', value: text },
+    log: { what: 'log', same: 'logs', value: (log) => say`${logText(String(log))}` },
+    commitIndex: { what: 'commitIndex', same: 'commitIndex', value: text },
+    lastApplied: { what: 'lastApplied', same: 'lastApplied', value: text },
     snapshot: {
       what: 'snapshot',
       same: 'snapshots',
       value: (last) => say`${last === 0 ? 'none' : formatUpTo(Number(last))}`,
     },
-    answers: { what: 'Clients', same: 'answers', value: (told) => text(told || 'nothing else') },
-    members: { what: 'Members', same: 'members', value: text },
+    answers: { what: 'Clients', same: 'client results', value: (told) => text(told || 'no other results') },
+    members: { what: 'Configuration', same: 'configuration', value: text },
     messages: { what: 'In flight', same: 'messages in flight', value: (messages) => say`${messagesText(messages)}` },
-    cuts: { what: 'Cuts', same: 'cuts', value: (cuts) => (cuts === 0 ? say`none` : cutsText(String(cuts))) },
+    cuts: {
+      what: 'Network cuts',
+      same: 'network cuts',
+      value: (cuts) => (cuts === 0 ? say`none` : cutsText(String(cuts))),
+    },
     violations: {
-      what: 'Broken',
-      same: 'Raft’s safety',
+      what: 'Violations',
+      same: 'safety checks',
       value: (n) => say`${typeof n === 'number' ? count(n, 'property', 'properties') : propertiesText(n)}`,
     },
   } satisfies Readonly<Record<BranchDifference['what'], Kind>> as Readonly<Record<BranchDifference['what'], Kind>>,
-  same: (kinds: readonly string[]): string => `Same in both: ${plainText(listOf(kinds, 'and'))}.`,
-  none: (at: Micros): string => `No difference at ${formatClock(at)} s.`,
-  part: (at: Micros): string => `They part at ${formatClock(at)} s.`,
-  /** At a server on the stage: what it is in the other branch. */
+  same: (kinds: readonly string[]): string => `Same in both branches: ${plainText(listOf(kinds, 'and'))}.`,
+  none: (at: Micros): string => `The branches are identical at ${formatClock(at)} s.`,
+  part: (at: Micros): string => `The branches diverge at ${formatClock(at)} s.`,
+  /** The label at a server in the cluster view: its value in the other branch. */
   otherwise: (branch: number, what: BranchDifference['what'], value: RichText): string => {
     const said = plainText(value);
-    switch (what) {
-      case 'role':
-        return said === 'leader' ? `In ${branch}: leads` : `In ${branch}: ${said}`;
-      case 'status':
-        return `In ${branch}: ${said}`;
-      default:
-        return `In ${branch}: ${DIFFERENCE_TEXT.kinds[what].what} ${said}`;
-    }
+    const name = what === 'role' || what === 'status' ? '' : `${DIFFERENCE_TEXT.kinds[what].what} `;
+    return `Branch ${branch}: ${name}${said}`;
   },
 };
 
@@ -76,7 +75,7 @@ function logText(log: string): string {
   if (all.length === 0) return 'empty';
   const shown = all.slice(-SHOWN).join(' ');
   const terms = all.length > SHOWN ? `… ${shown}` : shown;
-  return `${count(all.length, 'entry', 'entries')} of ${all.length === 1 ? 'term' : 'terms'} ${terms}`;
+  return `${count(all.length, 'entry', 'entries')} (${all.length === 1 ? 'term' : 'terms'} ${terms})`;
 }
 
 /** A number of them, or what only this branch has: "voteGranted S3-S4 t4". */
@@ -89,7 +88,7 @@ function messagesText(messages: string | number): string {
         kind in STATE_TEXT.names.message
           ? STATE_TEXT.names.message[kind as keyof typeof STATE_TEXT.names.message]
           : kind;
-      return `${joint}${name}, ${from} to ${to}`;
+      return `${joint}${name} from ${from} to ${to}`;
     },
   );
 }
@@ -98,12 +97,12 @@ function messagesText(messages: string | number): string {
 const propertiesText = (ids: string): string =>
   ids
     .split(', ')
-    .map((id) => CHECKS.find((check) => check.id === id)?.label.toLowerCase() ?? id)
+    .map((id) => CHECKS.find((check) => check.id === id)?.label ?? id)
     .join(', ');
 
 /** Sides, "1 2 | 3 4 5", or single links as they are named. */
 function cutsText(cuts: string): RichText {
   if (!cuts.includes('|')) return say`${cuts}`;
   const sides = cuts.split(' | ').map((side) => servers(side.split(' ').map(Number)));
-  return sides.flatMap((side, i) => (i === 0 ? side : [', from ', ...side]));
+  return sides.flatMap((side, i) => (i === 0 ? side : [' | ', ...side]));
 }

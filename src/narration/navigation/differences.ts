@@ -4,7 +4,7 @@ import { type DifferenceMessages, DIFFERENCE_TEXT } from './difference-text.ts';
 import { type RichText, S, say } from '../core/parts.ts';
 
 export interface DifferenceText {
-  /** "S4 role", "S3, S5 hear", "In flight" */
+  /** "S4 role", "S3, S5 known leader", "In flight" */
   readonly what: RichText;
   readonly a: RichText;
   readonly b: RichText;
@@ -16,11 +16,14 @@ export function differenceText(
 ): DifferenceText {
   const kind = words.kinds[what];
   const names: RichText = servers.flatMap((id, i) => (i === 0 ? [S(id)] : [', ', S(id)]));
-  const verb = servers.length > 1 ? (kind.several ?? kind.what) : kind.what;
-  return { what: servers.length === 0 ? say`${kind.what}` : say`${names} ${verb}`, a: kind.value(a), b: kind.value(b) };
+  return {
+    what: servers.length === 0 ? say`${kind.what}` : say`${names} ${kind.what}`,
+    a: kind.value(a),
+    b: kind.value(b),
+  };
 }
 
-/** What a server is in the other branch, `value` being `a` or `b` of the difference: "In 1: hears S4". */
+/** What a server is in the other branch, `value` being `a` or `b` of the difference: "Branch 1: known leader S4". */
 export function otherBranchText(
   branch: number,
   what: BranchDifference['what'],
@@ -30,12 +33,12 @@ export function otherBranchText(
   return words.otherwise(branch, what, words.kinds[what].value(value));
 }
 
-/** "Same in both: terms, votes cast and all logs."; '' when nothing is. */
+/** "Same in both branches: terms, votes cast and logs."; '' when nothing is. */
 export function sameInBothText({ same }: BranchComparisonResult, words: DifferenceMessages = DIFFERENCE_TEXT): string {
   return same.length === 0 ? '' : words.same(same.map((what) => words.kinds[what].same));
 }
 
-/** "No difference at 1.285 s. They part at 1.288 s."; past the fork the second sentence says nothing new. */
+/** "The branches are identical at 1.285 s." Before the fork, a second sentence says when they diverge. */
 export function noDifferenceText(
   { at, divergesAt }: BranchComparisonResult,
   words: DifferenceMessages = DIFFERENCE_TEXT,

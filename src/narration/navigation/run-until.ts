@@ -13,16 +13,16 @@ export const OFFERED_CONDITIONS: readonly OfferedCondition[] = CONDITIONS;
 export const RUN_UNTIL_TEXT = {
   runUntil: (condition: string): string => `Run until ${condition}`,
   notWithin: (minutes: string, condition: string): string =>
-    `Not within ${minutes} min of simulated time: ${condition}.`,
+    `The condition “${condition}” was not met within ${minutes} min of simulated time.`,
 };
 export type RunUntilMessages = typeof RUN_UNTIL_TEXT;
 
-/** On the search that is under way: "Run until S3 applies index 4". */
+/** On the search that is under way: "Run until S3 applies entry 4". */
 export function runUntilText(condition: string, args: CommandArgs, words: RunUntilMessages = RUN_UNTIL_TEXT): string {
   return words.runUntil(sentenceOf(condition, args));
 }
 
-/** When it was given up: "Not within 60 min of simulated time: S3 applies index 4." */
+/** The notice for a search that reached its time limit. */
 export function conditionNotReachedText(
   condition: string,
   args: CommandArgs,

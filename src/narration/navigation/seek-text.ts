@@ -6,15 +6,15 @@ import { type RichText, plainText, say } from '../core/parts.ts';
 import { sentenceOf } from '../events/event-sentence.ts';
 
 export const SEEK_TEXT = {
-  back: (at: string): string => `Back to ${at} s.`,
-  forward: (at: string): string => `At ${at} s.`,
+  back: (at: string): string => `Moved back to ${at} s.`,
+  forward: (at: string): string => `Moved to ${at} s.`,
   last: (headline: RichText): RichText => say`${headline}.`,
-  newBranch: (at: string): string => `New branch from ${at} s. The old future stays.`,
-  bookmark: (at: string): string => `Mark at ${at} s`,
+  newBranch: (at: string): string => `Started a new branch at ${at} s. The previous branch is still available.`,
+  bookmark: (at: string): string => `Bookmark at ${at} s`,
 };
 export type SeekMessages = typeof SEEK_TEXT;
 
-/** After a seek or a step back: "Back to 1.283 s. S3 votes for S4." `last` is the newest event of the state shown. */
+/** After a seek or a step back: "Moved back to 1.283 s. S3 votes for S4." `last` is the newest event of the state shown. */
 export function seekAnnouncement(
   direction: 'back' | 'forward',
   now: Micros,

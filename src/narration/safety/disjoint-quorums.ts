@@ -1,27 +1,27 @@
-/** Why a safety property fell: the two quorums that should have met, as sentences and as rows to draw (Figure 10). */
+/** Why a safety property was violated: the two quorums that should have overlapped, as text and as rows (Figure 10). */
 import { allVotersIn } from '../../raft/core/configuration.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { QuorumDecision } from '../../sim/analysis/quorum-decisions.ts';
 import type { QuorumConflict, QuorumOverlap, OverlapFailure } from '../../history/explain/types.ts';
-import { serversText } from '../../sim/util/english.ts';
+import { pluralize, serverSet } from '../../sim/util/english.ts';
 import { type QuorumRow, quorumRows } from '../membership/quorums.ts';
 
 export interface DisjointQuorumsText {
-  /** "Two majorities that do not meet". */
+  /** "Two disjoint majorities". */
   readonly title: string;
-  /** "A majority of S1–3 elected S2." "A majority of S1–5 elected S4." "No server is in both." */
+  /** "A majority of {S1, S2, S3} elected S2.", then the other decision, then their overlap. */
   readonly sentences: readonly string[];
   readonly decisions: readonly DecisionText[];
-  /** All whom at least one of the decisions asked, in ascending order: the columns. */
+  /** The voters of either decision, in ascending order. They are the columns. */
   readonly servers: readonly ServerId[];
-  /** Nobody where the quorums do not meet; else each with what became of its word. */
+  /** The servers in both quorums, each with the reason why the overlap did not prevent the violation. */
   readonly both: readonly { readonly server: ServerId; readonly text: string }[];
 }
 export interface DecisionText {
   readonly decision: QuorumDecision;
   /** "for S2", "for S2's entry 3". */
   readonly name: string;
-  /** Two while old and new members must both agree. */
+  /** Two rows during joint consensus. */
   readonly rows: readonly QuorumRow[];
 }
 
@@ -29,7 +29,7 @@ export function disjointQuorumsText({ violation, decisions, overlap }: QuorumCon
   const texts = decisions.map((decision): DecisionText => ({
     decision,
     name:
-      decision.kind === 'election' ? `for S${decision.server}` : `for S${decision.server}'s entry ${violation.index}`,
+      decision.kind === 'election' ? `for S${decision.server}` : `for S${decision.server}’s entry ${violation.index}`,
     rows: quorumRows(decision.configuration, decision.agreed),
   }));
   const asked = decisions.flatMap(({ configuration }) => allVotersIn(configuration));
@@ -41,39 +41,39 @@ export function disjointQuorumsText({ violation, decisions, overlap }: QuorumCon
     ],
     decisions: texts,
     servers: [...new Set(asked)].sort((a, b) => a - b),
-    both: overlap.map(({ server, because }) => ({ server, text: IN_VAIN[because] })),
+    both: overlap.map(({ server, because }) => ({ server, text: OVERLAP_FAILURES[because] })),
   };
 }
 
 const isMajority = ({ rows }: DecisionText): boolean => rows.every(({ agreed, needed }) => agreed.length >= needed);
 
 function titleOf(texts: readonly DecisionText[], both: readonly QuorumOverlap[]): string {
-  if (!texts.every(isMajority)) return 'Decided without a majority';
-  return both.length === 0 ? 'Two majorities that do not meet' : 'Two majorities that meet in vain';
+  if (!texts.every(isMajority)) return 'A decision without a majority';
+  return both.length === 0 ? 'Two disjoint majorities' : 'Overlapping majorities made conflicting decisions';
 }
 
-/** "A majority of S1–3 elected S2."; "Only 1 of S2–4 stored S1's entry 3, and 2 must." */
+/** "A majority of {S1, S2, S3} elected S2."; "Only 1 server in {S2, S3, S4} stored S1’s entry 3, but a majority requires 2." */
 function decided({ decision, rows }: DecisionText, index: Index): string {
   const did =
-    decision.kind === 'election' ? `elected S${decision.server}` : `stored S${decision.server}'s entry ${index}`;
+    decision.kind === 'election' ? `elected S${decision.server}` : `stored S${decision.server}’s entry ${index}`;
   const short = rows.find(({ agreed, needed }) => agreed.length < needed);
   if (short !== undefined)
-    return `Only ${short.agreed.length} of ${serversText(short.members)} ${did}, and ${short.needed} must.`;
-  return `A majority of ${rows.map(({ members }) => serversText(members)).join(' and a majority of ')} ${did}.`;
+    return `${short.agreed.length === 0 ? 'No server' : `Only ${pluralize(short.agreed.length, 'server', 'servers')}`} in ${serverSet(short.members)} ${did.replace('elected', 'voted for')}, but a majority requires ${short.needed}.`;
+  return `A majority of ${rows.map(({ members }) => serverSet(members)).join(' and a majority of ')} ${did}.`;
 }
 
 function meeting(both: readonly QuorumOverlap[]): readonly string[] {
-  if (both.length === 0) return ['No server is in both.'];
-  return both.map(({ server, because }) => `S${server} is in both: ${IN_VAIN[because]}.`);
+  if (both.length === 0) return ['No server is in both quorums.'];
+  return both.map(({ server, because }) => `S${server} is in both quorums, but ${OVERLAP_FAILURES[because]}.`);
 }
 
-const IN_VAIN: Readonly<Record<OverlapFailure, string>> = {
+const OVERLAP_FAILURES: Readonly<Record<OverlapFailure, string>> = {
   votedTwice: 'it voted twice',
-  notVoted: 'its vote was counted, and never given',
-  neverHad: 'its copy was counted, and never there',
-  newerLog: 'it had the entry, and voted for a newer log without it',
-  olderLog: 'it had the entry, and voted for an older log without it',
-  lostEntry: 'it had the entry no more when it voted',
+  notVoted: 'it was counted for a vote that it never granted',
+  neverHad: 'it was counted for an entry that it never stored',
+  newerLog: 'it voted for a candidate that had a more up-to-date log and was missing the entry',
+  olderLog: 'it voted for a candidate that had a less up-to-date log and was missing the entry',
+  lostEntry: 'it no longer had the entry when it voted',
   votedBefore: 'it voted before it had the entry',
-  replacedEntry: 'it put one entry in the place of the other',
+  replacedEntry: 'it overwrote one entry with the other',
 };

@@ -1,4 +1,4 @@
-/** Why logs cannot stand beside each other, in one sentence that names servers and entry. */
+/** Why a set of logs is impossible, in one sentence that names the servers and the entry. */
 import {
   type ServerLog,
   type StartingLogProblem,
@@ -23,22 +23,22 @@ export {
 export function impossibleLogsText(why: StartingLogProblem): string {
   switch (why.kind) {
     case 'falls':
-      return `Terms never fall along a log, but entry ${why.index} of S${why.server}, of term ${why.term}, follows one of a later term.`;
+      return `Terms in a log never decrease, but S${why.server}’s entry ${why.index} has term ${why.term} and follows an entry with a higher term.`;
     case 'ahead':
-      return `S${why.server} has not reached term ${why.term}, so it cannot hold entry ${why.index} of that term.`;
+      return `S${why.server} has not reached term ${why.term}, so its entry ${why.index} can’t be from that term.`;
     case 'mismatch':
-      return `S${why.servers[0]} and S${why.servers[1]} share entry ${why.index} of term ${why.term}, so all before it must be equal, but entry ${why.differs} differs.`;
+      return `S${why.servers[0]} and S${why.servers[1]} both have entry ${why.index} from term ${why.term}, so all their earlier entries must match, but their logs differ at index ${why.differs}.`;
     case 'twoLeaders':
-      return `Term ${why.term} would need two leaders: it begins at entry ${why.begins[0]} of S${why.servers[0]} and at entry ${why.begins[1]} of S${why.servers[1]}.`;
+      return `Term ${why.term} would need two leaders, because its first entry is at index ${why.begins[0]} on S${why.servers[0]} but at index ${why.begins[1]} on S${why.servers[1]}.`;
     case 'unwon':
-      return `With these logs and terms no majority can have elected a leader in term ${why.term}, but S${why.server} holds entry ${why.index} of it.`;
+      return `S${why.server}’s entry ${why.index} is from term ${why.term}, but with these logs and terms, no majority could have elected a leader in that term.`;
   }
 }
 
 /** The warning that the page and the command line show for impossible starting logs; '' if no problem is found. */
 export function impossibleLogsWarning(holders: readonly ServerLog[]): string {
   const reasons = findLogProblems(holders).map(impossibleLogsText);
-  return reasons.length === 0 ? '' : `No run of Raft leads to these starting logs and terms. ${reasons.join(' ')}`;
+  return reasons.length === 0 ? '' : `Raft can’t produce these starting logs and terms. ${reasons.join(' ')}`;
 }
 
 /** The warning for a run's starting logs; '' if no problem is found, or if the run starts with a rule turned off. */

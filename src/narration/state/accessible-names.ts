@@ -1,4 +1,4 @@
-/** Accessible names: what a thing on the screen is, as one sentence (design 5.3). */
+/** The accessible names of servers and messages. */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import { STATE_TEXT, type StateMessages } from './state-text.ts';

@@ -71,14 +71,11 @@ function wants(view: ClusterView, scene: Scene, leader: ServerView, words: State
     : replication(view, scene, leader, words);
 }
 
-/** In front: which of several futures this is. Behind: how far it is known, where there is room for it. */
+/** Adds the branch that is shown and, when looking at the past, how far the run is recorded. */
 function withPlace({ branch, behind = 0, clock }: ClusterView, support: string, words: StateMessages): string {
   const placed = branch === undefined ? support : `${words.branch(branch.number, branch.of)} ${support}`;
-  const whole = `${placed} ${words.knownUpTo(clock + behind)}`;
-  return behind > 0 && whole.length <= LONGEST_SUPPORT ? whole : placed;
+  return behind > 0 ? `${placed} ${words.knownUpTo(clock + behind)}` : placed;
 }
-/** What stands in one line below the text. */
-const LONGEST_SUPPORT = 90;
 
 interface Scene {
   /** One vote in a term, counted in that term only (PS-1, PS-2, RV-2, TM-3): who has lost an election cannot win it. */
@@ -216,10 +213,14 @@ function election(view: ClusterView, scene: Scene, words: StateMessages): Headli
     asked.filter((id) => !refused.includes(id)),
   );
   if (scene.votesAreFinal && !hasQuorum(left))
-    return headline(term, words.cannotWin(first!.id, term), words.refusals(refused.length, asked.length, view.size));
+    return headline(
+      term,
+      words.cannotWin(first!.id, term),
+      words.refusals(first!.id, refused.length, asked.length, view.size),
+    );
   const answered = first!.votes.filter((vote) => vote !== 0).length > 1 || scene.answersOnTheWay(first!.id);
   const text = answered ? words.needs(first!.id, votes) : asks;
-  return headline(term, text, support ?? words.votesSoFar(votes, asked.includes(first!.id)));
+  return headline(term, text, support ?? words.votesSoFar(first!.id, votes, asked.includes(first!.id)));
 }
 
 /** Its own vote counts once it is on disk, and only then do its requests leave (PS-1). */
@@ -250,13 +251,14 @@ function isSplit(view: ClusterView, { all, highest, candidates, votesAreFinal }:
 function howFar(view: ClusterView, { all }: Scene, server: ServerView, words: StateMessages): RichText {
   const { there, back } = serverReachability(view, server.id);
   const reached = quorumStatusForServer(view, server.id, there);
-  if (!hasQuorum(reached)) return words.reaches(reached, view.size);
+  if (!hasQuorum(reached)) return words.reaches(server.id, reached, view.size);
   const { id, currentTerm, role, votes } = server;
   const mute = all.filter((other) => there.includes(other.id) && !back.includes(other.id));
   const voted = mute.every((other) => {
     return other.votedFor === id && other.currentTerm === currentTerm && votes[other.id] !== 1;
   });
   return words.unheard(
+    id,
     mute.map((other) => other.id),
     role === 'candidate' && voted,
   );
@@ -264,7 +266,7 @@ function howFar(view: ClusterView, { all }: Scene, server: ServerView, words: St
 
 function otherLeader(view: ClusterView, first: ServerView, leader: ServerView | undefined, words: StateMessages) {
   if (leader === undefined) return undefined;
-  if (leader.transferee === first.id) return words.wantedBy(leader.id);
+  if (leader.transferee === first.id) return words.wantedBy(leader.id, first.id);
   const apart = sideOf(view, leader.id) !== sideOf(view, first.id);
   const { id, currentTerm, reads, lease } = leader;
   if (reads !== undefined) return words.holdsReads(id, currentTerm, reads);
@@ -308,11 +310,13 @@ function waitingReads({ leaders, up }: Scene, words: StateMessages): RichText | 
 function whyInVain(view: ClusterView, scene: Scene, leader: ServerView, words: StateMessages): RichText {
   const held = rivalsBlockedBy(view, leader);
   if (held !== undefined) return words.inTheWay(held.loyal, leader.id, held.rivals);
-  const why = whyLeaderIsIsolated(view, leader) === 'overtaken' ? words.leftBehind : howFar(view, scene, leader, words);
+  const why =
+    whyLeaderIsIsolated(view, leader) === 'overtaken'
+      ? words.leftBehind(leader.id)
+      : howFar(view, scene, leader, words);
   const checks = view.network.options?.checkQuorum === true && !isRuleOff(view, 'leadsUnheard');
-  if (checks) return say`${why} ${words.stepsDownSoon}`;
-  const withReads = leader.reads && say`${why} ${words.readsWait(leader.id, leader.reads)}`;
-  return withReads && plainText(withReads).length <= LONGEST_SUPPORT ? withReads : why;
+  if (checks) return say`${why} ${words.stepsDownSoon(leader.id)}`;
+  return leader.reads ? say`${why} ${words.readsWait(leader.id, leader.reads)}` : why;
 }
 
 /** PV-1: nobody leads, and no term has begun yet. */
@@ -321,7 +325,7 @@ function asking(view: ClusterView, { preCandidates }: Scene, words: StateMessage
   if (first === undefined) return undefined;
   const ids = idsOf(preCandidates);
   const votes = quorumStatusForServer(view, first.id, votersFor(first));
-  const support = ids.length === 1 ? words.countsOn(votes, first.currentTerm + 1) : words.eachNeeds(votes);
+  const support = ids.length === 1 ? words.countsOn(first.id, votes, first.currentTerm + 1) : words.eachNeeds(votes);
   return headline(first.currentTerm, words.asksFirst(ids), support);
 }
 
@@ -340,7 +344,7 @@ function replication(view: ClusterView, scene: Scene, leader: ServerView, words:
       return words.needsOwnEntry(id, progress.inherited, size);
     case 'copies': {
       const { next, inherited } = progress;
-      return inherited === null ? words.copies(next, size) : words.waitsFor(inherited, size, next);
+      return inherited === null ? words.copies(next, size) : words.waitsFor(id, inherited, size, next);
     }
     case 'answers':
       return words.storedUnheard(progress.next, size, id);

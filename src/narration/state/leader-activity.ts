@@ -52,7 +52,7 @@ function rivalry(view: ClusterView, { id, currentTerm }: ServerView, words: Stat
   const rival = rivalsOf(view).find((one) => {
     return one.role === 'preCandidate' && one.currentTerm <= currentTerm && isHeldBack(view, one);
   });
-  return rival && { text: words.keepsLeading(id, rival.id), support: words.tooFewWould };
+  return rival && { text: words.keepsLeading(id, rival.id), support: words.tooFewWould(rival.id) };
 }
 
 /** Who wants to lead and can talk with a majority. */

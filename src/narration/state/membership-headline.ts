@@ -18,7 +18,10 @@ export const membershipActivityOf = (
 function removal(view: ClusterView, { id, commitIndex }: ServerView, words: StateMessages): LeaderActivity | undefined {
   const { configuration, index } = configurationKnownTo(view, id);
   if (isVoterIn(configuration, id) || index <= commitIndex) return undefined;
-  return { text: words.leadsRemoved(id, configuration.learners.includes(id)), support: words.untilCommitted(index) };
+  return {
+    text: words.leadsRemoved(id, configuration.learners.includes(id)),
+    support: words.untilCommitted(id, index),
+  };
 }
 
 /** JC-1: which of the two majorities the next entry lacks. */

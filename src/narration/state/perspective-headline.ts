@@ -1,4 +1,4 @@
-/** The headline through one server's eyes: what it can know, and nothing else. */
+/** The headline from one server's point of view, using only what that server can know. */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { LastHeard } from '../../history/index.ts';
 import { type Micros, NO_EVENT } from '../../sim/state/types.ts';
@@ -8,16 +8,16 @@ import type { Headline } from './headline.ts';
 import type { ServerView } from './cluster-view.ts';
 
 export const PERSPECTIVE_TEXT = {
-  by: (id: number, told: RichText): RichText => say`Seen by ${S(id)}: ${told}`,
-  leads: (id: number, term: number): RichText => say`${S(id)} leads term ${T(term)}`,
+  by: (id: number, told: RichText): RichText => say`${S(id)}’s view: ${told}`,
+  leads: (id: number, term: number): RichText => say`${S(id)} is the leader of term ${T(term)}`,
   itself: {
-    leader: (term: number): RichText => say`it leads term ${T(term)}`,
-    preCandidate: (term: number): RichText => say`it asks who would vote for it after term ${T(term)}`,
+    leader: (term: number): RichText => say`it is the leader of term ${T(term)}`,
+    preCandidate: (term: number): RichText => say`it is requesting pre-votes for term ${T(term + 1)}`,
     candidate: (term: number): RichText => say`it is a candidate in term ${T(term)}`,
   },
-  noLeader: (term: number): RichText => say`it knows no leader in term ${T(term)}`,
-  heardNothing: (id: number): RichText => say`${S(id)} has heard nothing`,
-  asleep: (id: number, status: 'down' | 'paused'): RichText => say`${S(id)} is ${status} and hears nothing`,
+  noLeader: (term: number): RichText => say`it doesn’t know of a leader in term ${T(term)}`,
+  heardNothing: (id: number): RichText => say`${S(id)} hasn’t received any messages`,
+  asleep: (id: number, status: 'down' | 'paused'): RichText => say`${S(id)} is ${status} and isn’t processing messages`,
 };
 export type PerspectiveMessages = typeof PERSPECTIVE_TEXT;
 

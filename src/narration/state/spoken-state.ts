@@ -1,8 +1,8 @@
 /** The state of the cluster, read aloud on request; loaded with the first one. */
-import { plural } from '../../sim/util/english.ts';
+import { formatList, plural } from '../../sim/util/english.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { QuorumStatus } from '../../sim/analysis/quorum-status.ts';
-import { checkOf } from '../../sim/checks/index.ts';
+import { checkName } from '../../sim/checks/index.ts';
 import { NOT_LINEARIZABLE } from '../linearizability/conflict-headline.ts';
 import { formatClock } from '../core/numbers.ts';
 import { type RichText, plainText, say } from '../core/parts.ts';
@@ -10,41 +10,44 @@ import { STATE_TEXT } from './state-text.ts';
 import { whyLeaderIsIsolated } from './cluster-status.ts';
 import { quorumStatusForServer, type ClusterView, type ServerView, serversOf, votersFor } from './cluster-view.ts';
 
-/** JC-1: whose votes or answers are meant. */
-const ofGroup = (group: QuorumStatus['group']): string => (group === undefined ? '' : ` of the ${group} members`);
+/** JC-1: the configuration whose votes or replies are counted. Screen readers can't pronounce C_old. */
+const ofGroup = (group: QuorumStatus['group']): string => (group === undefined ? '' : ` in the ${group} configuration`);
+
+const votesOf = ({ agreed, needed, group }: QuorumStatus, noun: 'vote' | 'pre-vote'): string =>
+  `${STATE_TEXT.votesNeeded({ agreed, needed }, noun)}${ofGroup(group)}`;
 
 export const SPOKEN_TEXT = {
   servers: STATE_TEXT.servers,
-  time: (seconds: string, playing: boolean): string => `Time ${seconds} seconds, ${playing ? 'playing' : 'paused'}.`,
-  branch: (number: number, name: string): string => `Branch ${number}, ${name}.`,
-  knownUpTo: (seconds: string): string => `The run is known up to ${seconds} seconds.`,
-  byHand: 'Nothing happens unless you choose it.',
-  highestTerm: (term: Term): string => `Term ${term} is the highest.`,
-  candidate: (id: ServerId, { agreed, needed, group }: QuorumStatus): string =>
-    `S${id} is a candidate with ${agreed} of ${needed} votes${ofGroup(group)}.`,
-  asksFirst: (id: ServerId, { agreed, needed, group }: QuorumStatus): string =>
-    `S${id} asks first: ${agreed} of ${needed}${ofGroup(group)} would vote for it.`,
+  time: (seconds: string, playing: boolean): string =>
+    `The simulation is ${playing ? 'playing' : 'paused'} at ${seconds} seconds.`,
+  branch: (number: number, name: string): string => `Branch ${number}: ${name}.`,
+  knownUpTo: (seconds: string): string => `The run is recorded up to ${seconds} seconds.`,
+  byHand: 'The clock is manual, so you choose each event.',
+  highestTerm: (term: Term): string => `The highest term is ${term}.`,
+  candidate: (id: ServerId, votes: QuorumStatus): string => `S${id} is a candidate and has ${votesOf(votes, 'vote')}.`,
+  asksFirst: (id: ServerId, votes: QuorumStatus): string =>
+    `S${id} is a pre-candidate and has ${votesOf(votes, 'pre-vote')}.`,
   heard: (id: ServerId, { agreed, of, needed, group }: QuorumStatus): string =>
-    `S${id} has heard from ${agreed} of ${of}${ofGroup(group)} lately, and needs ${needed}.`,
-  handsOver: (id: ServerId, to: ServerId): string => `S${id} hands over to S${to}.`,
+    `S${id} has recently heard from ${agreed} of ${of} ${plural(of, 'voter', 'voters')}${ofGroup(group)} and needs ${needed}.`,
+  handsOver: (id: ServerId, to: ServerId): string => `S${id} is transferring leadership to S${to}.`,
   sends: (id: ServerId, to: ServerId, part: number, of: number): string =>
-    `S${id} sends S${to} part ${part} of ${of} of a snapshot.`,
-  leader: (id: ServerId, term: Term, stale: boolean, but: '' | 'is paused' | 'can commit nothing new'): string =>
-    `S${id} ${stale ? 'still leads' : 'leads'} term ${term}${but && `, but ${but}`}.`,
-  noLeader: 'Nobody leads.',
+    `S${id} is sending snapshot chunk ${part} of ${of} to S${to}.`,
+  leader: (id: ServerId, term: Term, stale: boolean, but: '' | 'is paused' | 'can’t commit new entries'): string =>
+    `S${id} is ${stale ? 'still acting as' : 'the'} leader of term ${term}${but && ` but ${but}`}.`,
+  noLeader: 'There is no leader.',
   down: (ids: RichText, one: boolean): RichText => say`${ids} ${one ? 'is' : 'are'} down.`,
   paused: (ids: RichText, one: boolean): RichText => say`${ids} ${one ? 'is' : 'are'} paused.`,
   partition: (sides: readonly RichText[]): RichText =>
-    say`Partition: ${sides.flatMap((side, i) => (i === 0 ? side : [', from ', ...side]))}.`,
-  cuts: (count: number): string => `${count} ${plural(count, 'link direction is', 'link directions are')} cut.`,
+    say`The network is partitioned into ${sides.length} groups: ${sides.flatMap((side, i) => (i === 0 ? side : ['; ', ...side]))}.`,
+  cuts: (count: number): string => `${count} ${plural(count, 'one-way link is', 'one-way links are')} cut.`,
   inFlight: (count: number): string =>
-    count === 0 ? 'No messages in flight.' : `${count} ${plural(count, 'message', 'messages')} in flight.`,
+    count === 0 ? 'No messages are in flight.' : `${count} ${plural(count, 'message is', 'messages are')} in flight.`,
   safe: 'All safety properties hold.',
-  unsafe: (properties: string): string => `Broken: ${properties}.`,
+  unsafe: (properties: readonly string[]): string => `The run violates ${formatList(properties, 'and')}.`,
 };
 export type SpokenMessages = typeof SPOKEN_TEXT;
 
-/** The state of the cluster in a few sentences (design 5.4). */
+/** The state of the cluster in a few sentences. */
 export function speakState(view: ClusterView, words: SpokenMessages = SPOKEN_TEXT): string {
   const all = serversOf(view);
   const highest = Math.max(0, ...all.map(({ currentTerm }) => currentTerm));
@@ -69,7 +72,7 @@ export function speakState(view: ClusterView, words: SpokenMessages = SPOKEN_TEX
     ...leaders.flatMap((server) => {
       const { id, status, currentTerm, heard, transferee = 0, sending = [] } = server;
       const but =
-        status === 'paused' ? 'is paused' : whyLeaderIsIsolated(view, server) === '' ? '' : 'can commit nothing new';
+        status === 'paused' ? 'is paused' : whyLeaderIsIsolated(view, server) === '' ? '' : 'can’t commit new entries';
       return [
         words.leader(id, currentTerm, currentTerm < highest, but),
         ...(heard ? [words.heard(id, quorumStatusForServer(view, id, heard))] : []),
@@ -85,7 +88,7 @@ export function speakState(view: ClusterView, words: SpokenMessages = SPOKEN_TEX
     words.inFlight(inFlight),
     view.violations.length === 0
       ? words.safe
-      : words.unsafe([...new Set(view.violations.map(({ check }) => checkOf(check).label.toLowerCase()))].join(', ')),
+      : words.unsafe([...new Set(view.violations.map(({ check }) => checkName(check)))]),
     ...(view.verdict?.kind === 'notLinearizable' ? [NOT_LINEARIZABLE] : []),
   ].join(' ');
 }

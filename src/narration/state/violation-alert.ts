@@ -1,5 +1,5 @@
-/** A broken property is said at once, so this needs none of the words that load later. */
-import { checkOf, violationSentence } from '../../sim/index.ts';
+/** A violation is announced immediately, so this uses none of the text that loads later. */
+import { checkName, violationSentence } from '../../sim/checks/index.ts';
 import type { Violation } from '../../sim/state/types.ts';
 import { type RichText, plainText } from '../core/parts.ts';
 import { STATE_TEXT } from './state-text.ts';
@@ -9,6 +9,5 @@ export const violationHeadline = (violation: Violation): RichText => STATE_TEXT.
 
 /** A broken property, to interrupt with. */
 export function violationAlert(violation: Violation): string {
-  const { label } = checkOf(violation.check);
-  return `${plainText(violationHeadline(violation))}. ${violationSentence(violation)} ${STATE_TEXT.isBroken(label)}`;
+  return `${plainText(violationHeadline(violation))}. ${violationSentence(violation)} ${STATE_TEXT.isBroken(checkName(violation.check))}`;
 }

@@ -159,7 +159,7 @@ export const SERVER_COMMANDS = [
     sentence: ({ server }) => `You trigger S${server}’s quorum check.`,
     summary: ({ server }) => `S${server} checks its quorum`,
     consequence: 'The leader steps down unless it has heard from a majority since its last check.',
-    verb: 'Check',
+    verb: 'Fire',
     isOffered: ({ server }) => server?.status === 'up' && server.role === 'leader' && server.heard !== undefined,
   }),
   defineCommand({

@@ -47,11 +47,11 @@ export function createModelCheckerService(wall: () => number): RpcCall<ModelChec
       const { search } = accepted(startModelCheck(at(start).searched, question, bounds, { after }));
       opened = { search, start, question, took: 0 };
       const need = start.kind === 'rule' ? getRuleNecessity(start.rule) : null;
-      const begins = need?.kind === 'search' ? [`It begins with ${need.from}.`] : [];
+      const begins = need?.kind === 'search' ? [`The search starts with ${need.from}.`] : [];
       return [...begins, ...search.notes, ...search.assumptions];
     },
     continueCheck({ budgetMs }) {
-      if (opened === null) throw new Error('No search is open.');
+      if (opened === null) throw new Error('No search is in progress.');
       const began = wall();
       let progress = opened.search.advance(STATES_PER_CLOCK_CHECK);
       while (progress.result === null && wall() - began < budgetMs)

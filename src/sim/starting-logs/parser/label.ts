@@ -39,5 +39,5 @@ export function splitLabel(row: string): LabeledRow {
 /** For a label that says more than a server's number, such as "S1 (term 3)": the rest of it has no effect. Otherwise ''. */
 export function labelNote({ label, server }: LabeledRow): string {
   const isPlain = label === '' || (server !== null && !/\(\p{L}|term/iu.test(label));
-  return isPlain ? '' : `“${showValue(label)}” is read only as a label.`;
+  return isPlain ? '' : `“${showValue(label)}” is treated as a label and has no effect on the server’s state.`;
 }

@@ -39,12 +39,12 @@ export function parseLog(text: string, context: LogContext): ParsedLog {
   const log = cells.slice(0, Math.min(invalid < 0 ? Infinity : invalid, maxEntries)).map(Number);
   if (log.length === cells.length) return { log, problem: '', note };
   if (log.length === maxEntries) {
-    return { log, problem: `The log of ${name} has ${cells.length} entries. The limit is ${maxEntries}.`, note: '' };
+    return { log, problem: `${name}’s log has ${cells.length} entries, but the limit is ${maxEntries}.`, note: '' };
   }
-  const [entry, cell] = [`Entry ${firstIndex + invalid} of ${name}`, cells[invalid]!];
+  const [entry, cell] = [`${name}’s entry ${firstIndex + invalid}`, cells[invalid]!];
   const problem = PLACEHOLDER.test(cell)
-    ? `${entry} is missing. A log has no gaps.`
-    : `${entry}, “${showValue(cell)}”, is not a term. Terms are whole numbers from 1 to ${maxTerm}.`;
+    ? `${entry} is missing, but a log can’t have gaps.`
+    : `${entry}, “${showValue(cell)}”, is not a valid term. Terms are whole numbers from 1 to ${maxTerm}.`;
   return { log, problem, note: '' };
 }
 

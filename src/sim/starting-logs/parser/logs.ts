@@ -23,7 +23,11 @@ export function parseLogs(
     const name = `S${i + 1}`;
     const row = splitLabel(normalizeLogText(text));
     if (row.server !== null && row.server !== i + 1) {
-      return { log: [], problem: `The log of ${name} is labeled as server ${row.server}. Fix the label.`, note: '' };
+      return {
+        log: [],
+        problem: `${name}’s log is labeled as server ${row.server}. Change the label to “${name}” or remove it.`,
+        note: '',
+      };
     }
     const context = { name, maxTerm: MAX_TYPED_TERM, maxEntries, firstIndex, highestPlausibleTerm };
     const parsed = parseLog(row.text, context);

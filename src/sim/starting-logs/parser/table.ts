@@ -46,7 +46,7 @@ export function parseLogTable(text: string, options: LogTableOptions = {}): Pars
 
 function readTable(text: string, { firstServer = 1, hasIndexRow = false }: LogTableOptions): ParsedLogTable {
   if (text.length > MAX_CHARACTERS) {
-    throw new TableError(`The text has ${text.length} characters. The limit is ${MAX_CHARACTERS}.`);
+    throw new TableError(`The text has ${text.length} characters, but the limit is ${MAX_CHARACTERS}.`);
   }
   const lines = contentLines(normalizeLogText(text));
   const notes: string[] = [];
@@ -83,7 +83,9 @@ function withoutHeadings(lines: readonly TextLine[], notes: string[]): readonly 
   if (start <= 0) return lines;
   for (const { number, text } of lines.slice(0, start).filter(isHeading)) {
     if (text.split(/[\t,;|]/).filter((cell) => cell.trim() !== '').length > 2) {
-      throw new TableError(`Line ${number} names more than two columns. Keep only the labels and the logs.`);
+      throw new TableError(
+        `Line ${number} has more than two column headings. Keep only the columns with the server labels and the logs.`,
+      );
     }
     notes.push(`Line ${number}, “${showValue(text)}”, is read as a heading.`);
   }

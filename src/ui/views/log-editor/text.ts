@@ -1,4 +1,4 @@
-/** Every word of this page, its answers among them. */
+/** The text of the log editor and its analysis. */
 import type { Electability, EntrySafetyStatus, EntrySafetyRange } from '../../../narration/safety/impossible-logs.ts';
 import { pluralize, formatList, plural } from '../../../narration/index.ts';
 import type { DraftProblem } from './draft.ts';
@@ -10,29 +10,29 @@ export const serverNames = (ids: readonly number[], word: 'and' | 'or' = 'and'):
   );
 
 const entries = ({ first, last, term }: Pick<EntrySafetyRange, 'first' | 'last' | 'term'>): string => {
-  if (first === last) return `entry ${first} of term ${term}`;
+  if (first === last) return `entry ${first} from term ${term}`;
   return `entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
 };
 
 export const logEditorText = {
-  title: 'Set the logs',
-  sentence: 'Type the term of each entry. The answers follow as you type.',
-  beginWith: 'Begin with',
-  examples: { figure7: 'Figure 7', figure8: 'Figure 8 (c)' },
+  title: 'Log editor',
+  sentence: 'Type the term of each entry. The analysis updates as you type.',
+  beginWith: 'Start with',
+  examples: { figure7: 'Figure 7', figure8: 'Figure 8(c)' },
   emptyLogs: 'Empty logs',
   servers: 'Servers',
   server: 'Server',
-  terms: 'Terms of its entries',
+  terms: 'Entry terms',
   currentTerm: 'Current term',
   state: 'State',
   up: 'Up',
   down: 'Down',
-  logOf: (id: number) => `Log of S${id}: the terms of its entries`,
+  logOf: (id: number) => `Log of S${id} (entry terms)`,
   termOf: (id: number) => `Current term of S${id}`,
   stateOf: (id: number) => `State of S${id}`,
-  lower: (id: number) => `Lower the current term of S${id}`,
-  raise: (id: number) => `Raise the current term of S${id}`,
-  how: '“1 2 2” is three entries: one with term 1, then two with term 2. You can also paste a table, with or without row labels and an index row.',
+  lower: (id: number) => `Decrease the current term of S${id}`,
+  raise: (id: number) => `Increase the current term of S${id}`,
+  how: '“1 2 2” means three entries: one with term 1, then two with term 2. You can also paste a table, with or without row labels and an index row.',
   firstIndex: 'First index',
   firstIndexRange: (max: number) => `The first index must be a whole number from 1 to ${max}.`,
 
@@ -44,90 +44,99 @@ export const logEditorText = {
   readAsOneLog: (id: number) => `The text is read as the log of S${id}, but it could be one log for each server.`,
   splitIntoLogs: (count: number) => `Split into ${count} logs`,
 
-  comeAbout: 'Can these logs come about?',
+  comeAbout: 'Can Raft produce these logs?',
   start: 'Start from here',
-  /** In term 0 nobody has voted. */
+  /** No server has voted in term 0. */
   startNote: (voted: boolean) =>
-    `The run opens paused. All servers follow${voted ? ', and have voted in their terms' : ''}. Undo leads back.`,
+    `The run starts paused. Every server is a follower${voted ? ' and has already voted in its current term' : ''}. Use Undo to return to the previous run.`,
   changeFirst: (ids: readonly number[]) =>
-    `Fix the ${plural(ids.length, 'problem', 'problems')} shown at ${serverNames(ids)} first.`,
+    `Fix the ${plural(ids.length, 'problem', 'problems')} shown for ${serverNames(ids)} first.`,
 
   empty: (ids: readonly number[], firstIndex: number) => {
     const logs =
       firstIndex > 1 ? `no entries after index ${firstIndex - 1}` : plural(ids.length, 'an empty log', 'empty logs');
-    return `${serverNames(ids)} ${plural(ids.length, 'takes', 'take')} part with ${logs}.`;
+    return `${serverNames(ids)} ${plural(ids.length, 'is', 'are')} included in the cluster with ${logs}.`;
   },
-  onlyTyped: (servers: number) => `There are only ${servers}`,
-  noAnswer: 'No answer yet',
+  onlyTyped: (servers: number) => `Use only ${servers} servers`,
+  noAnswer: 'No analysis yet',
   unread: (ids: readonly number[]) => `The ${plural(ids.length, 'log', 'logs')} of ${serverNames(ids)} cannot be read.`,
-  impossible: 'No run of Raft leads to these logs and current terms.',
+  impossible: 'Raft can’t produce these logs and current terms.',
   rules: {
-    falls: ['Terms (§5.1)', 'A leader adds entries of its own term, which is later than all terms before it.'],
-    ahead: ['Terms (§5.1)', 'A server that takes an entry has reached the term of it.'],
+    falls: [
+      'Terms (§5.1)',
+      'A leader appends entries only with its current term, so the terms in a log never decrease.',
+    ],
+    ahead: ['Terms (§5.1)', 'A server’s current term is at least as high as the term of every entry in its log.'],
     mismatch: [
       'Log Matching (§5.3)',
-      'Two logs that share an entry, with the same index and term, are equal up to it.',
+      'Two logs that have an entry with the same index and term are identical up to and including that entry.',
     ],
-    twoLeaders: ['Election Safety (§5.2)', 'A term has one leader at most, and its entries follow each other.'],
+    twoLeaders: [
+      'Election Safety (§5.2)',
+      'Each term has at most one leader, so the entries from one term start at the same index in every log.',
+    ],
     unwon: [
       'Election restriction (§5.4.1)',
-      'A leader has the votes of a majority. Nobody votes for a log that is less up-to-date than its own.',
+      'A leader needs votes from a majority, and a server never votes for a candidate whose log is less up-to-date than its own.',
     ],
   } satisfies Record<Exclude<DraftProblem['kind'], 'text'>, readonly [string, string]>,
 
   winners: ({ winners }: Electability) => {
-    if (winners.length === 0) return 'Nobody can win an election now';
+    if (winners.length === 0) return 'No server can win an election now';
     return `${winners.length === 1 ? 'Only ' : ''}${serverNames(winners)} can win an election now`;
   },
-  /** In sight while one types. */
+  /** Stays visible while the user types. */
   inShort: (electable: Electability | undefined) => {
     if (electable === undefined) return logEditorText.noAnswer;
     const { winners } = electable;
-    if (winners.length === 0) return 'Nobody can win';
+    if (winners.length === 0) return 'No server can win';
     return `${winners.length === 1 ? 'Only ' : ''}${serverNames(winners, 'or')} can win`;
   },
   why: 'Why?',
   when: ({ winners, candidates, needed, term }: Electability) =>
     winners.length === 0
-      ? `${pluralize(candidates.length, 'server is', 'servers are')} up, and ${needed} votes are needed.`
-      : `In term ${term}, where every server has a new vote.`,
-  /** For the ear, which has no table. */
+      ? `${pluralize(candidates.length, 'server is', 'servers are')} up, and a candidate needs ${pluralize(needed, 'vote', 'votes')}.`
+      : `The election would be in term ${term}, in which no server has voted yet.`,
+  /** The table of votes as text, for screen readers. */
   votes: ({ winners, candidates }: Electability) =>
     candidates
       .filter(({ id }) => winners.includes(id))
-      .map(({ id, voters }) => `S${id} with the votes of ${serverNames(voters)}.`)
+      .map(({ id, voters }) => `S${id} can get votes from ${serverNames(voters)}.`)
       .join(' '),
-  asks: (id: number) => `S${id} asks`,
+  asks: (id: number) => `Candidate S${id}`,
   votesFor: 'Votes',
   yes: 'yes',
   no: 'no',
   isDown: 'down',
-  wins: (votes: number) => `${votes} votes: wins`,
-  fails: (votes: number, needed: number) => `${votes} of ${needed} needed`,
+  wins: (votes: number) => `Wins with ${pluralize(votes, 'vote', 'votes')}`,
+  fails: (votes: number, needed: number) => `Has ${votes}, needs ${needed}`,
 
   rule: 'RV-3',
-  openRule: 'What rule RV-3 says',
-  restriction: 'Nobody votes for a log older than its own.',
+  openRule: 'Show the election restriction (RV-3)',
+  restriction:
+    'Election restriction (§5.4.1): a server doesn’t vote for a candidate whose log is less up-to-date than its own.',
 
-  answers: 'Answers',
-  fates: 'What becomes of the entries',
-  fate: { safe: 'Safe', open: 'May be lost', removed: 'Will be removed' } satisfies Record<EntrySafetyStatus, string>,
+  answers: 'Analysis',
+  fates: 'Which entries are safe',
+  fate: { safe: 'Safe', open: 'May be lost', removed: 'Will be deleted' } satisfies Record<EntrySafetyStatus, string>,
   drawn:
-    'An entry is safe if no future leader can overwrite it. A colored base marks an entry that is on a majority, and a dashed border one that is not.',
+    'An entry is safe if no future leader can overwrite it. A colored base marks an entry that is stored on a majority, and a dashed border marks an entry that is not.',
   noEntries: 'There are no entries yet.',
   about: (stretch: EntrySafetyRange) => {
     const { fate, first, last, holders, majority, rivals } = stretch;
-    if (fate === 'safe') return `${entries(stretch)}. Every later leader has ${first === last ? 'it' : 'them'}.`;
-    const where = `${entries(stretch)}, on ${serverNames(holders)}.`;
-    if (fate === 'removed') return `${where} Another entry ${stretch.parts} is safe.`;
+    if (fate === 'safe')
+      return `${entries(stretch)}. Every future leader will have ${first === last ? 'this entry' : 'these entries'}.`;
+    const where = `${entries(stretch)}, stored on ${serverNames(holders)}.`;
+    if (fate === 'removed') return `${where} A different entry at index ${stretch.parts} is safe.`;
     if (!majority) return where;
-    const them = first === last ? 'it' : 'them';
-    const who = rivals.length === 1 ? `lacks ${them} and ends` : `lack ${them} and end`;
-    return `${where} That is a majority, but ${serverNames(rivals)} ${who} in a later term.`;
+    const them = first === last ? 'the entry' : 'the entries';
+    const who =
+      rivals.length === 1 ? `is missing ${them} and has a log that ends` : `are missing ${them} and have logs that end`;
+    return `${where} Those servers are a majority, but ${serverNames(rivals)} ${who} in a later term.`;
   },
 } as const;
 
-/** All that is safe lies in one log: one line says it. */
+/** The safe entries are a prefix of one log, so they share one line. */
 export function analysisLines(stretches: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
   const of = (fate: EntrySafetyStatus) => stretches.filter((stretch) => stretch.fate === fate);
   const [safe, last] = [of('safe')[0], of('safe').at(-1)];

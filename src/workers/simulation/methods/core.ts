@@ -31,7 +31,8 @@ import {
 
 /** The viewport of a run's first frame, before the page has sent its own. */
 const INITIAL_VIEWPORT: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 0, maxMessages: 100 };
-const INVALID_TIME = 'The time to open it at must be a whole number of microseconds, 0 or more, and so its events.';
+const INVALID_TIME =
+  'To open a run at a given point, the time in microseconds and the event count must be whole numbers, 0 or more.';
 
 export function createCoreMethods(context: MethodContext) {
   const { startDeadline, historyOptions } = context;

@@ -96,12 +96,12 @@ function runUntilCondition(
 
 function addWhatIfBranch(session: SimulationSession, id: unknown, exhausted: () => boolean): MoveResult {
   if (!isMutantId(id) && !isOptionId(id) && !isReadModeId(id)) {
-    return problem('badRequest', `There is no rule or option “${String(id)}” to switch.`);
+    return problem('badRequest', `“${String(id)}” is not a rule, an option or a read mode.`);
   }
   const replayed = replayWith(session.branches, id, exhausted);
   if (!replayed.ok) {
     return replayed.problem === 'isOn'
-      ? problem('badRequest', 'It is on throughout, so there is nothing to replay.')
+      ? problem('badRequest', 'That rule or option is already on for the whole run, so a replay would change nothing.')
       : problem('tooManyBranches', TOO_MANY_BRANCHES);
   }
   startNewEpoch(session);

@@ -19,8 +19,8 @@ const given = (fields: Readonly<Record<string, MessageField[1] | undefined>>): r
 const REMARKS = {
   '': undefined,
   noValue: 'the key has no value',
-  repeated: 'a stored answer: not executed again',
-  expired: 'session expired: not executed',
+  repeated: 'duplicate request, so the saved response is returned',
+  expired: 'not executed, because the session has expired',
 } as const;
 
 function ownFields(body: Envelope['body']): readonly MessageField[] {
@@ -74,7 +74,7 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
     case 'ClientRequest': {
       const { command, way = 'log', seen } = body;
       const label = command['op'] === 'get' ? readModeOf(way).label : undefined;
-      return given({ command: clientCommandText(command), way: label, seen, ...serialOf(command) });
+      return given({ command: clientCommandText(command), readMode: label, seen, ...serialOf(command) });
     }
     case 'ClientAnswer':
       return given({ ...body.answer, result: body.result || undefined, remark: REMARKS[body.remark ?? ''] });

@@ -14,7 +14,7 @@ import { type CommandArgs, commandRejection, parseCommand } from '../../../sim/i
 import type { BranchChange } from '../protocol.ts';
 import { type MoveResult, currentHistory, problem, type SimulationSession, startNewEpoch } from './session.ts';
 
-export const TOO_MANY_BRANCHES = 'There are as many branches as fit. Remove one, then try again.';
+export const TOO_MANY_BRANCHES = 'This run has the maximum number of branches. Remove a branch, then try again.';
 
 /** Acting where more is known already opens a branch. */
 export function runCommand(
@@ -53,7 +53,7 @@ export function changeBranch(session: SimulationSession, change: BranchChange): 
   const infos = branchInfos(branches);
   if (!infos.some(({ id }) => id === change.branch)) {
     const ids = infos.map(({ id }) => id).join(', ');
-    return problem('badRequest', `There is no branch ${change.branch}. There is ${ids}.`);
+    return problem('badRequest', `There is no branch ${change.branch}. Available branches: ${ids}.`);
   }
   const before = currentHistory(session);
   switch (change.op) {
@@ -71,5 +71,5 @@ export function changeBranch(session: SimulationSession, change: BranchChange): 
   return { news: 'key' };
 }
 
-const CANNOT_REMOVE_ONLY_BRANCH = 'This is the only branch, so it stays.';
-const CANNOT_REMOVE_ROOT_BRANCH = 'The other branches grow from it, so it stays.';
+const CANNOT_REMOVE_ONLY_BRANCH = 'You can’t remove the only branch.';
+const CANNOT_REMOVE_ROOT_BRANCH = 'You can’t remove this branch, because the other branches fork from it.';

@@ -39,7 +39,7 @@ export function setHold(session: SimulationSession, at: Moment | null, exhausted
 
 const isMoment = ({ events, now }: Moment): boolean =>
   [events, now].every((number) => Number.isSafeInteger(number) && number >= 0);
-const NO_MOMENT = 'What is held must be a moment: a number of events and a time in microseconds, 0 or more.';
+const NO_MOMENT = 'The hold position must have an event count and a time in microseconds, both 0 or more.';
 
 function simulateTo(history: History, { events, now }: Moment, exhausted: () => boolean): void {
   const at = { events, now: Math.min(now, latestReachableTime(history)) };

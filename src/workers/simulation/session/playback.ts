@@ -88,4 +88,4 @@ const isTime = (time: number) => Number.isSafeInteger(time) && time >= 0;
 const isKnown = (history: History, event: EventId) => isTime(event) && event < endMoment(history).events;
 const NO_TIME = 'A time must be a whole number of microseconds, 0 or more.';
 const noEvent = (history: History) =>
-  `There is no such event. The last one known is number ${endMoment(history).events - 1}.`;
+  `There is no such event. The last recorded event is number ${endMoment(history).events - 1}.`;

@@ -27,7 +27,7 @@ export function openSavedBranches(
   const all = kept === null ? null : restoreBranches(run, kept, startDeadline(budget), options);
   if (all === null) {
     const alone = createBranches(openHistoryAt(run, wanted, startDeadline(budget), options));
-    return { branches: alone, lost: limitMessages([...problems, 'Only the branch that was shown is there.']) };
+    return { branches: alone, lost: limitMessages([...problems, 'Only the selected branch was restored.']) };
   }
   seekToOpenPosition(shownHistory(all.branches), wanted, startDeadline(budget));
   return { branches: all.branches, lost: limitMessages([...problems, ...losses(all)]) };
@@ -36,15 +36,20 @@ export function openSavedBranches(
 /** Of the branch that is shown everybody sees how far it is known. */
 function losses({ branches, lost, shortened }: RestoredBranches): string[] {
   return [
-    ...lost.map((id) => `Branch ${id} could not be made again: where it begins was not reached.`),
+    ...lost.map((id) => `Branch ${id} could not be restored, because the replay did not reach its fork point.`),
     ...shortened
       .filter((id) => id !== branches.shown)
-      .map((id) => `Branch ${id} takes long to replay, so it ends earlier. It goes on from there when it is played.`),
+      .map(
+        (id) => `Branch ${id} took too long to replay and was only partly restored. Play the branch to continue it.`,
+      ),
   ];
 }
 
 function limitMessages(problems: readonly string[]): readonly string[] {
   const others = problems.length - MAX_MESSAGES;
   if (others <= 0) return problems;
-  return [...problems.slice(0, MAX_MESSAGES), `${others} more ${others === 1 ? 'thing is' : 'things are'} missing.`];
+  return [
+    ...problems.slice(0, MAX_MESSAGES),
+    `${others} more ${others === 1 ? 'problem is' : 'problems are'} not listed.`,
+  ];
 }
