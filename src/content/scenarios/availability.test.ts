@@ -1,4 +1,4 @@
-/** What is said of the options of “Staying available”: their scenarios again, with every combination of them and with other seeds. */
+/** Checks what the availability scenarios say about options, by replaying them with every combination and with other seeds. */
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants/index.ts';
 import { advanceTo, createWorld, executeCommand, type OptionId, type World } from '../../sim/index.ts';
@@ -8,7 +8,7 @@ import type { ScenarioFailure } from '../../formats/scenario/types.ts';
 import { SECOND } from '../../sim/util/time.ts';
 import { findLibraryScenario } from './index.ts';
 
-/** With each of these S1 is elected first, whatever is on. */
+/** With each of these seeds, S1 is elected first, whichever options are on. */
 const SEEDS = [24, 28, 40];
 
 interface File {
@@ -17,7 +17,7 @@ interface File {
 }
 const fileOf = (name: string): File => JSON.parse(findLibraryScenario(name)!.text) as File;
 
-/** The scenario up to its last fault, as it would go with these options alone. */
+/** The scenario up to its last fault, with only these options turned on. */
 function brokenWorld(name: string, on: readonly OptionId[], seed: number): World {
   const { cluster, steps } = fileOf(name);
   const fault = steps.findLastIndex((step) => step.do === 'cut' || step.do === 'cutOneWay');
@@ -47,13 +47,13 @@ function termsLed(world: World, seconds: number): ReadonlySet<number> {
 const committed = ({ nodes }: World): number => Math.max(...nodes.map(({ server }) => server.volatile.commitIndex));
 
 type Fate =
-  /** No leader gets a write through any more. */
+  /** No more writes are committed. */
   | 'stuck'
-  /** One leader follows the other, as long as the links are down. */
+  /** The leader keeps changing while the links are down. */
   | 'restless'
-  /** One leader serves its clients, and stays when the links are back. */
+  /** One leader serves its clients, and remains the leader when the links are healed. */
   | 'quiet'
-  /** The same, but the end of the fault costs an election. */
+  /** One leader serves its clients, but healing the links causes an election. */
   | 'one more election';
 
 function fateOf(name: string, on: readonly OptionId[], seed: number): Fate {
@@ -102,7 +102,7 @@ describe.each([
       preVote: 'stuck',
       stickiness: 'stuck',
       'preVote stickiness': 'stuck',
-      // S2 leads then, and everyone who is up hears it.
+      // S2 becomes the leader, and every running server receives its heartbeats.
       'checkQuorum stickiness': 'quiet',
       'checkQuorum preVote': 'quiet',
       'checkQuorum preVote stickiness': 'quiet',
@@ -115,7 +115,7 @@ describe.each([
   });
 });
 
-/** What a scenario finds wrong when these rules are off. */
+/** The expectations that fail when these rules are turned off. */
 function failuresWithout(name: string, unsafe: readonly MutantId[]): readonly ScenarioFailure[] {
   const file = fileOf(name);
   return runScenario(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).failures;
@@ -135,12 +135,12 @@ test.each(TELLING)('with the broken rule %s, %s fails', (rule, name) => {
   expect(failuresWithout(name, [rule])).not.toEqual([]);
 });
 
-test('the successor is ignored because of the broken rule alone', () => {
+test('the transfer target is ignored only with the broken rule', () => {
   expect(failuresWithout('transfer-ignored', ['ignoresSuccessor'])).toEqual([]);
   expect(failuresWithout('transfer-ignored', [])).not.toEqual([]);
 });
 
-test('every rule beyond Figure 2 that can be broken has its scenario', () => {
+test('every rule beyond Figure 2 that can be broken has a scenario', () => {
   const beyond = MUTANT_IDS.filter((id) => /^(SN|PV|CQ|LT)-/.test(MUTANT_RULES[id]));
   expect([...TELLING.map(([rule]) => rule), 'ignoresSuccessor'].sort()).toEqual([...beyond].sort());
 });

@@ -1,4 +1,4 @@
-/** What is said of rules in “Changing the members”: their scenarios again, with the rules on and off. */
+/** Checks what the membership scenarios say about rules, by replaying them with each rule on and off. */
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, MUTANT_RULES, type MutantId } from '../../raft/mutants/index.ts';
 import { toArray } from '../../sim/index.ts';
@@ -10,7 +10,7 @@ interface File {
   readonly cluster: object;
 }
 
-/** The properties that the same script breaks when these rules are off, and no others. */
+/** The properties that the scenario violates when exactly these rules are turned off. */
 function brokenBy(name: string, unsafe: readonly MutantId[]): readonly string[] {
   const file = JSON.parse(findLibraryScenario(name)!.text) as File;
   const { history } = runScenarioWithHistory(
@@ -44,12 +44,12 @@ test('an entry that is applied after a membership change is attributed to the se
   expect(violation?.servers).toEqual([1, 2]);
 });
 
-/** These endanger no property: the cluster stands still. */
+/** These broken rules violate no safety property; they make the cluster unavailable. */
 test.each<readonly [name: string, rule: MutantId]>([
   ['remove-leader-too-early', 'resignsEarly'],
   ['added-behind', 'addsBehind'],
   ['three-in-a-row', 'addsBehind'],
-])('%s goes as it says because of the broken rule %s alone', (name, rule) => {
+])('%s meets its expectations only with the broken rule %s', (name, rule) => {
   const file = JSON.parse(findLibraryScenario(name)!.text) as File;
   const failures = (unsafe: readonly MutantId[]) =>
     runScenarioWithHistory(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).result
@@ -58,7 +58,7 @@ test.each<readonly [name: string, rule: MutantId]>([
   expect(failures([])).not.toEqual([]);
 });
 
-test('every rule of changing the members that can be broken has its scenario', () => {
+test('every membership rule that can be broken has a scenario', () => {
   const rules = MUTANT_IDS.filter((id) => /^(MC|JC|LN)-/.test(MUTANT_RULES[id]));
   const told = new Set(
     ['figure-10', 'second-change-too-early', 'bug-of-2015', 'removed-leader-counts'].flatMap((name) =>

@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const backWithTerm17: Lesson = {
   id: 'back-with-term-17',
   part: 'availability',
-  title: 'Back with term 17',
-  goal: 'Say what a server does to the others when it comes back with a high term, and how PreVote spares them.',
-  misconception: 'a server that has missed everything can do no harm.',
+  title: 'PreVote: rejoining after a partition',
+  goal: 'Explain what happens when a partitioned server rejoins the cluster with a high term, and how PreVote changes the outcome.',
+  misconception: 'a server that has fallen behind during a partition is harmless when it rejoins.',
   minutes: 7,
   sections: ['§5.1', 'diss. §9.6'],
   teacher:
-    'Ask two questions before the network heals: can S5 win, and can it do harm? Most people give one answer for both. ' +
-    'Then let everyone write down S5’s term with PreVote on: it is 1, not 17. 7 minutes. Next: A leader that counts.',
+    'Before the partition heals, ask two separate questions: can S5 win an election, and can S5 disrupt the cluster? ' +
+    'Most students give the same answer to both. Then have everyone write down S5’s term with PreVote turned on. The answer is 1, not 17. Allow 7 minutes. ' +
+    'Next: CheckQuorum: an isolated leader.',
   runs: { off: { scenario: 'back-with-term-17' }, on: { scenario: 'back-with-prevote' } },
   steps: [
     {
@@ -18,73 +19,77 @@ export const backWithTerm17: Lesson = {
       run: 'off',
       at: 's5-misses',
       jump: true,
-      text: 'S1 leads term 1, and S5 is cut off. x=1 has been committed on the other four.',
+      text: 'S1 is the leader of term 1, and a network partition has isolated S5. The write x=1 is committed on the other four servers.',
       highlight: [{ kind: 'server', server: 5 }],
     },
     {
       id: 'first-try',
       at: 'first-try',
-      text: 'S5 hears no leader, so its election timer runs out. It starts term 2 and asks for votes. Nobody hears that.',
+      text: 'S5 receives no heartbeats, so its election timer expires. S5 increments currentTerm to 2, becomes a candidate and sends RequestVote, but the partition drops every request.',
       highlight: [{ kind: 'server', server: 5 }],
     },
     {
       id: 'term-17',
       at: 'term-17',
       jump: true,
-      text: 'It tries again after each timeout, and each try begins a term. Almost four seconds later S5 has tried 16 times and is in term 17. The others are still in term 1.',
+      text: 'S5 starts a new election after every timeout, and each election increments its term. About three and a half seconds later, S5 has started 16 elections and is in term 17. The other four servers are still in term 1.',
       highlight: [{ kind: 'server', server: 5 }],
     },
     {
       id: 'comes-back',
       at: 'healed',
-      text: 'The network is whole again. S1’s next heartbeat will reach S5.',
+      text: 'The partition has healed, so S1’s next heartbeat will reach S5.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 5 },
       ],
       question: {
-        text: 'What will come of that heartbeat?',
+        text: 'What will happen after S5 receives S1’s heartbeat?',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'S5 follows S1 again',
-              detail: 'S1 has a majority.',
-              misconception: 'A server that comes back falls in line.',
-              because: 'A server never goes back to an earlier term. S5 refuses what is of term 1 (AE-1).',
+              detail: 'S1 has the support of a majority.',
+              misconception: 'A server that rejoins the cluster adopts the current leader’s term.',
+              because:
+                'A server’s currentTerm never decreases. S5 rejects the heartbeat, because term 1 is stale (§5.1, AE-1).',
             },
-            { text: 'S1 steps down', detail: 'Though it works well.', right: true },
+            { text: 'S1 steps down', detail: 'S5’s term is higher than S1’s.', right: true },
             {
-              text: 'S5 leads',
-              detail: 'Its term is the highest.',
-              misconception: 'The highest term wins.',
-              because: 'A leader needs votes of a majority. S5 has asked 16 times, and nobody heard it.',
+              text: 'S5 becomes the leader',
+              detail: 'S5 has the highest term.',
+              misconception: 'The server with the highest term becomes the leader.',
+              because:
+                'A candidate needs votes from a majority, and S5 did not receive a vote from another server in any of its 16 elections.',
             },
             {
               text: 'Nothing changes',
-              detail: 'S5 is one of five.',
-              misconception: 'A majority protects a leader from all others.',
-              because: 'With a majority S1 can commit. But whoever names a later term ends its leadership (TM-1).',
+              detail: 'S5 is just one of five servers.',
+              misconception: 'A leader that has the support of a majority cannot be deposed.',
+              because:
+                'A majority lets S1 commit entries, but a higher term in a single reply still forces S1 to step down (§5.1, TM-1).',
             },
           ],
         },
-        hint: 'What does a server do with a message of an earlier term? And a leader with an answer of a later one?',
+        hint: 'What does a server do with a request from a lower term? What does a leader do with a reply from a higher term?',
         until: 's1-steps-down',
         observation: {
-          text: 'What did S5 answer?',
+          text: 'How did S5 reply to the heartbeat?',
           answers: [
-            { text: 'It accepted the heartbeat.' },
-            { text: 'It refused, and named term 17.', right: true },
-            { text: 'It did not answer.' },
+            { text: 'S5 accepted the heartbeat.' },
+            { text: 'S5 rejected it and sent back term 17.', right: true },
+            { text: 'S5 did not reply at all.' },
           ],
         },
-        because: 'S5 refused the heartbeat and named term 17. A leader that sees a later term steps down (TM-1).',
+        because:
+          'S5 rejected the heartbeat, and its reply carried term 17. A leader that sees a higher term adopts that term and steps down (§5.1, TM-1).',
       },
       claims: ['terms-only-grow'],
     },
     {
       id: 'who-can-win',
-      text: 'Nobody leads now. S1 to S4 hold x=1. S5’s log is empty.',
+      text: 'The cluster now has no leader. S1, S2, S3 and S4 have x=1 in their logs, and S5’s log is empty.',
       highlight: [{ kind: 'server', server: 5 }],
       question: {
         text: 'Click every server that could win the next election.',
@@ -94,35 +99,38 @@ export const backWithTerm17: Lesson = {
           wrong: [
             {
               answer: 5,
-              misconception: 'The highest term wins.',
-              because: 'All others refused S5: its log is behind theirs (RV-3).',
+              misconception: 'The server with the highest term wins the election.',
+              because:
+                'The other four servers denied S5 their votes, because S5’s log is less up-to-date than theirs (§5.4.1, RV-3).',
             },
             {
               answer: [2, 3, 4],
-              misconception: 'A leader that stepped down may not lead again.',
-              because: 'S1 is a follower like the others, and its log holds x=1. It could have won, too.',
+              misconception: 'A leader that has stepped down may not be elected again.',
+              because: 'S1 is now an ordinary follower, and its log contains x=1, so S1 could have won too.',
             },
             {
               answer: [1, 2, 3, 4, 5],
-              misconception: 'Whoever times out first wins.',
-              because: 'S5 did time out first. All others refused it, because its log is behind theirs (RV-3).',
+              misconception: 'The first server to time out wins the election.',
+              because:
+                'S5 did time out first, but the other four servers denied their votes, because S5’s log is less up-to-date than theirs (§5.4.1, RV-3).',
             },
           ],
           otherwise: {
-            misconception: 'Only some of those with x=1 can win.',
-            because: 'S1 to S4 hold the same log. Any of them could have had the votes of a majority.',
+            misconception: 'Only some of the servers that have x=1 can win the election.',
+            because: 'S1, S2, S3 and S4 have identical logs, so any of them could have received votes from a majority.',
           },
         },
-        hint: 'A voter refuses a log that is behind its own.',
+        hint: 'A server denies its vote to a candidate whose log is less up-to-date than its own.',
         until: 'next-leader',
         observation: {
-          text: 'How many of the others voted for S5?',
-          answers: [{ text: 'None.', right: true }, { text: 'Two.' }, { text: 'All four.' }],
+          text: 'How many of the other servers voted for S5?',
+          answers: [{ text: 'None of them.', right: true }, { text: 'Two of them.' }, { text: 'All four of them.' }],
         },
-        because: 'S5 asked first, in term 18, and was refused. Then S2 won term 19.',
+        because:
+          'S5 timed out first and started an election for term 18, but it lost because of the election restriction (§5.4.1). S2 then won term 19.',
       },
       speakerNotes:
-        'S5 cannot win, and still it has cost the others their leader. Let somebody say that in one sentence.',
+        'S5 cannot win an election, but it still deposed a healthy leader. Ask a student to explain why in one sentence.',
       claims: ['votes-for-no-log-behind'],
     },
     {
@@ -130,10 +138,10 @@ export const backWithTerm17: Lesson = {
       run: 'on',
       at: 's5-misses',
       jump: true,
-      text: 'PreVote is made against that. A server that misses its leader first asks who would vote for it. It starts a term after a majority has said yes. Here it is on, and S5 is cut off again.',
+      text: 'PreVote is designed to prevent this disruption (dissertation §9.6). When a server times out, it first sends PreVote requests to ask whether the other servers would vote for it. The server increments its term and starts a real election only if a majority grants a pre-vote. In this run, PreVote is turned on, and S5 is isolated again.',
       highlight: [{ kind: 'server', server: 5 }],
       question: {
-        text: 'In which term will S5 be after its third timeout?',
+        text: 'What will S5’s term be after its third election timeout?',
         prompt: {
           kind: 'number',
           right: 1,
@@ -141,31 +149,35 @@ export const backWithTerm17: Lesson = {
           wrong: [
             {
               answer: 4,
-              misconception: 'Each timeout costs a term.',
-              because: 'With PreVote each timeout costs a question. Nobody answered, so no term began.',
+              misconception: 'A server increments its term after every election timeout, even with PreVote.',
+              because:
+                'With PreVote, each timeout starts a round of PreVote requests instead of an election. S5 received no replies, so it did not increment its term.',
             },
             {
               answer: 2,
-              misconception: 'The question itself belongs to a new term.',
-              because: 'S5 asks about term 2 and does not start it. For that it needs a majority of yes (PV-1).',
+              misconception: 'A server increments its term when it sends PreVote requests.',
+              because:
+                'S5’s PreVote requests ask about term 2, but S5 does not enter term 2 until a majority grants a pre-vote (dissertation §9.6, PV-1).',
             },
           ],
           otherwise: {
-            misconception: 'S5 gets some votes and starts some terms.',
-            because: 'Nobody hears S5, so nobody says yes. Without a majority it starts no term.',
+            misconception: 'An isolated server still collects enough pre-votes to start some elections.',
+            because:
+              'No other server receives S5’s PreVote requests, so S5 cannot get a majority and does not increment its term.',
           },
         },
-        hint: 'How many of five would say yes, when nobody hears the question?',
+        hint: 'How many pre-votes can S5 collect if no other server receives its requests?',
         until: 'third-try',
         observation: {
-          text: 'What did S5 do all that time?',
+          text: 'What did S5 do while it was isolated?',
           answers: [
-            { text: 'It waited in silence.' },
-            { text: 'It asked again and again who would vote for it.', right: true },
-            { text: 'It followed S1.' },
+            { text: 'S5 waited without sending anything.' },
+            { text: 'S5 sent PreVote requests repeatedly.', right: true },
+            { text: 'S5 kept following S1.' },
           ],
         },
-        because: 'S5 had one yes, its own. Without a majority it stays in its term and asks again.',
+        because:
+          'S5 had only one pre-vote, its own. Without a majority, S5 stays in term 1 and tries again after the next timeout.',
       },
       claims: [],
     },
@@ -175,11 +187,11 @@ export const backWithTerm17: Lesson = {
       at: 'next-leader',
       jump: true,
       compare: 'preVote',
-      text: 'Both runs just after S5 has come back: the same cut, the same clocks. Without PreVote that has cost a leader, and all are in term 19. With it all are in term 1, and S1 still leads.',
+      text: 'Compare the two runs just after S5 rejoins, with the same partition and the same timing. Without PreVote, the cluster lost its leader, and the new leader is in term 19. With PreVote, every server is still in term 1, and S1 is still the leader.',
     },
     {
       id: 'summary',
-      text: 'A later term ends a leadership, whoever brings it. With PreVote, a partitioned server gets no majority of pre-votes, so its term does not grow. PreVote does not prevent every needless election: a delayed pre-vote can still let a server start one that it loses.',
+      text: 'In basic Raft, a higher term forces a leader to step down, even if that term comes from a server with an out-of-date log. With PreVote, a partitioned server does not get a majority of pre-votes, so its term does not grow. PreVote does not prevent every unnecessary election: a delayed pre-vote can still let a server start an election that it then loses.',
     },
   ],
   quiz: ['q17'],

@@ -3,14 +3,14 @@ import type { Lesson } from '../../types.ts';
 export const countingLeader: Lesson = {
   id: 'counting-leader',
   part: 'availability',
-  title: 'A leader that counts',
-  goal: 'Say how a leader can notice that it is cut off, and what its clients gain from that.',
-  misconception: 'a leader that is cut off takes writes until the network heals.',
+  title: 'CheckQuorum: an isolated leader',
+  goal: 'Explain how CheckQuorum lets a leader detect that it is isolated, and how that helps clients.',
+  misconception: 'an isolated leader has no choice but to keep accepting writes until the partition heals.',
   minutes: 5,
   sections: ['diss. §6.2'],
   teacher:
-    'Remind the class of Back from isolation: there S1 took three writes in vain. Ask who suffers from such a leader: clients, not data. ' +
-    '5 minutes. Next: A leader that hears nobody.',
+    'Remind the class of the scenario “Back from isolation”, in which S1 accepted three writes that it could not commit. ' +
+    'Ask what harm an isolated leader does: it keeps clients waiting, but it does not endanger committed data. Allow 5 minutes. Next: One-way partitions.',
   runs: { isolated: { scenario: 'isolated-leader-steps-down' } },
   steps: [
     {
@@ -18,93 +18,96 @@ export const countingLeader: Lesson = {
       run: 'isolated',
       at: 'taken',
       jump: true,
-      text: 'S1 leads term 1 and has just been cut off from all others. Clients still reach it. One has sent it x=1.',
+      text: 'S1 is the leader of term 1, and a partition has just isolated it from the other four servers. Clients can still reach S1, and S1 has appended one client’s write, x=1, to its log.',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'two-leaders',
       at: 's4-leads',
-      text: 'The others miss S1, and S4 wins term 2. S1 hears nothing of that. But CheckQuorum is on: now and then a leader counts who has answered it lately.',
+      text: 'The other servers stop receiving heartbeats, and S4 wins term 2 without S1’s knowledge. This run has CheckQuorum turned on (dissertation §6.2): once per election timeout, a leader checks whether a majority of the cluster has replied to its AppendEntries RPCs.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 4 },
       ],
       question: {
-        text: 'What will S1 do?',
+        text: 'What will S1 do while it is isolated?',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'Lead on',
-              detail: 'Until it hears of term 2.',
-              misconception: 'Nothing but a later term ends a leadership.',
-              because: 'So it is in Figure 2. With CheckQuorum, missing answers end it as well.',
+              text: 'Remain the leader',
+              detail: 'S1 has not heard about term 2.',
+              misconception: 'A leader steps down only when it sees a higher term.',
+              because:
+                'In basic Raft (Figure 2), a leader stays in place until it sees a higher term. With CheckQuorum, a leader also steps down when a majority stops replying.',
             },
-            { text: 'Step down', detail: 'Still in term 1.', right: true },
+            { text: 'Step down', detail: 'S1 becomes a follower in term 1.', right: true },
             {
               text: 'Start an election',
-              detail: 'To see who is there.',
-              misconception: 'A leader in doubt has itself elected again.',
-              because: 'A leader starts no election. S1 steps down first, and then it is a follower like others.',
+              detail: 'S1 tests which servers it can reach.',
+              misconception: 'A leader that stops receiving replies runs for reelection.',
+              because: 'A leader does not start elections. S1 first steps down and becomes an ordinary follower.',
             },
             {
-              text: 'Commit x=1 alone',
-              detail: 'It is the leader.',
-              misconception: 'A leader decides alone when nobody objects.',
-              because: 'x=1 has one copy of five. S1 needs three.',
+              text: 'Commit x=1 by itself',
+              detail: 'S1 is still the leader.',
+              misconception: 'A leader can commit an entry as long as no server objects.',
+              because:
+                'The write x=1 is stored on one of the five servers, and it needs three replicas to be committed.',
             },
           ],
         },
-        hint: 'How many of five has S1 heard since its last count, itself included?',
+        hint: 'Counting itself, how many of the five servers has S1 heard from since the partition began?',
         until: 'steps-down',
         observation: {
-          text: 'In which term was S1 when it stepped down?',
-          answers: [{ text: 'In term 1.', right: true }, { text: 'In term 2.' }],
+          text: 'Which term was S1 in when it stepped down?',
+          answers: [{ text: 'Term 1.', right: true }, { text: 'Term 2.' }],
         },
-        because: 'S1 counted one of five: itself. A leader that no majority answers steps down (CQ-1).',
+        because:
+          'No follower had replied since the previous check, so S1 counted only itself. With CheckQuorum, a leader that does not hear from a majority steps down (dissertation §6.2, CQ-1).',
       },
-      claims: ['commits-with-a-majority'],
+      claims: ['commits-with-a-majority', 'leads-until-a-later-term'],
     },
     {
       id: 'next-write',
-      text: 'S1 has told its client that the outcome of x=1 is unknown. Now another client writes y=2, and tries S1 first.',
+      text: 'When S1 stepped down, it told its client that the outcome of x=1 is unknown. Another client is about to write y=2 and will try S1 first.',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
-        text: 'Click the server that will commit y=2.',
+        text: 'Which server will accept the write y=2? Click that server.',
         prompt: {
           kind: 'server',
           right: [4],
           wrong: [
             {
               answer: 1,
-              misconception: 'Whoever is asked takes the write.',
-              because: 'S1 is a follower now and sends the client away (LR-1).',
+              misconception: 'Any server that receives a client’s write accepts it.',
+              because: 'S1 is now a follower, so it rejects the request (§8, LR-1).',
             },
           ],
           otherwise: {
-            misconception: 'A follower can take a write.',
-            because: 'A follower sends clients away. S4 leads, so the write ends up there.',
+            misconception: 'A follower can accept a client’s write.',
+            because: 'Followers reject client writes. S4 is the leader, so the client ends up sending y=2 to S4.',
           },
         },
-        hint: 'Who leads a majority?',
+        hint: 'Which server is the leader of the majority side of the partition?',
         until: 'done',
         observation: {
-          text: 'What did S1 do with y=2?',
+          text: 'What did S1 do with the write y=2?',
           answers: [
-            { text: 'It stored it.' },
-            { text: 'It sent the client away at once.', right: true },
-            { text: 'It did not answer.' },
+            { text: 'S1 appended the write to its log.' },
+            { text: 'S1 rejected the write immediately.', right: true },
+            { text: 'S1 did not respond to the client.' },
           ],
         },
         because:
-          'S1 sent the client away at once, and the client found S4. Without CheckQuorum it would have waited in vain.',
+          'S1 rejected the request immediately, so the client retried and found S4. Without CheckQuorum, S1 would have accepted the write and left the client waiting.',
       },
     },
     {
       id: 'summary',
       at: 'follows',
       jump: true,
-      text: 'CheckQuorum elects nobody. It ends a leadership that is good for nothing, so that clients look elsewhere.',
+      text: 'CheckQuorum does not elect a new leader any sooner. It makes a leader that has lost contact with a majority step down, so that clients can retry with another server.',
     },
   ],
   quiz: ['q18'],

@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const deafLeader: Lesson = {
   id: 'deaf-leader',
   part: 'availability',
-  title: 'A leader that hears nobody',
-  goal: 'Say why a deaf leader stops a whole cluster, and which options together cure that.',
-  misconception: 'followers replace a leader that no longer works.',
+  title: 'One-way partitions',
+  goal: 'Explain what happens when a leader can send messages but not receive them, and which protocol options restore availability.',
+  misconception: 'followers replace any leader that stops making progress.',
   minutes: 8,
   sections: ['§6', 'diss. §6.2', 'diss. §9.6'],
   teacher:
-    'Build a table on the board: nothing, CheckQuorum alone, with loyal voters, with PreVote. Let the class fill in who leads after two seconds, ' +
-    'and what happens when S1 hears again. 8 minutes. Next: Half of the links.',
+    'Build a table on the board with four rows: no options, CheckQuorum by itself, CheckQuorum with leader stickiness, and CheckQuorum with PreVote. ' +
+    'For each row, have the class fill in which server is the leader after two seconds and what happens when the partition heals. Allow 8 minutes. ' +
+    'Next: PreVote under partial connectivity.',
   runs: {
     plain: { scenario: 'deaf-leader' },
     alone: { scenario: 'deaf-leader-check-quorum' },
@@ -23,10 +24,10 @@ export const deafLeader: Lesson = {
       run: 'plain',
       at: 'stored',
       jump: true,
-      text: 'S1 leads term 1, and it has become deaf: all that it sends arrives, and nothing reaches it. A client has written x=1 to it, and the others have stored that.',
+      text: 'In a one-way partition, messages get through in one direction but not in the other. S1 is the leader of term 1, and its messages still reach the followers, but no message from a follower reaches S1. A client has sent the write x=1 to S1, and all four followers have stored it.',
       highlight: [{ kind: 'server', server: 1 }],
       question: {
-        text: 'How far does S1’s commitIndex come while it is deaf?',
+        text: 'What value will S1’s commitIndex reach during the one-way partition?',
         prompt: {
           kind: 'number',
           right: 0,
@@ -34,114 +35,124 @@ export const deafLeader: Lesson = {
           wrong: [
             {
               answer: 1,
-              misconception: 'A leader knows what its followers have stored.',
-              because: 'It knows what they answer, and no answer reaches S1. It counts one copy: its own.',
+              misconception: 'A leader knows which entries its followers have stored.',
+              because:
+                'A leader learns what its followers have stored from their AppendEntries replies. No reply reaches S1, so S1 counts just its own replica.',
             },
           ],
           otherwise: {
-            misconception: 'A commitIndex can be ahead of the log.',
-            because: 'S1’s log has one entry, and S1 knows of one copy of it.',
+            misconception: 'A server’s commitIndex can be higher than its last log index.',
+            because: 'S1’s log has just one entry, and S1 does not know that any follower has stored it.',
           },
         },
-        hint: 'Who tells S1 about the other copies?',
+        hint: 'How does S1 find out that a follower has stored an entry?',
         until: 'no-election',
         observation: {
-          text: 'Which server has started an election?',
-          answers: [{ text: 'S2.' }, { text: 'None.', right: true }, { text: 'All but S1.' }],
+          text: 'Which servers have started an election?',
+          answers: [{ text: 'Just S2.' }, { text: 'No server.', right: true }, { text: 'Every server except S1.' }],
         },
         because:
-          'x=1 is committed, but no response reaches S1, so its commitIndex stays 0. The others hear its heartbeats and look for no new leader.',
+          'The write x=1 is committed, but no AppendEntries reply reaches S1, so S1’s commitIndex stays at 0. The followers keep receiving S1’s heartbeats, so they do not start an election.',
       },
     },
     {
       id: 'no-way-out',
       at: 'still-deaf',
       jump: true,
-      text: 'Two seconds later it is still so. Nobody has a reason to act: the others hear a leader, and S1 hears of no later term.',
+      text: 'Three seconds into the partition, the cluster is still unavailable. The followers do not time out, because they keep receiving heartbeats, and S1 does not step down, because it has not seen a higher term.',
     },
     {
       id: 'check-quorum',
       run: 'alone',
       at: 's3-leads',
       jump: true,
-      text: 'The same with CheckQuorum on. S1 has counted who answers, and has stepped down. The others missed it, and S3 leads term 2. S1 is a follower now, and still deaf.',
+      text: 'This run has CheckQuorum turned on: a leader steps down if an election timeout passes without replies from a majority (dissertation §6.2). S1 has stepped down, and S3 has won term 2. S1 is now a follower, but it still receives no messages from the other servers.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 3 },
       ],
       question: {
-        text: 'Click the server that will end S3’s leadership.',
+        text: 'Which server will cause S3 to step down? Click that server.',
         prompt: {
           kind: 'server',
           right: [1],
           wrong: [
             {
               answer: 3,
-              misconception: 'S3 will miss answers, too.',
-              because: 'S2, S4 and S5 answer S3. Four of five are a majority.',
+              misconception: 'S3 will also stop receiving replies and step down by itself.',
+              because:
+                'S2, S4 and S5 reply to S3’s heartbeats, so S3 is in contact with four of the five servers, counting itself.',
             },
           ],
           otherwise: {
-            misconception: 'Any follower may grow impatient.',
-            because: 'S2, S4 and S5 hear S3’s heartbeats, so their timers start again. S1 hears none.',
+            misconception: 'Any follower might time out and start an election.',
+            because:
+              'S2, S4 and S5 receive S3’s heartbeats, which reset their election timers. S1 is the one server that receives no heartbeats.',
           },
         },
-        hint: 'Whose election timer can run out?',
+        hint: 'Which server’s election timer can expire?',
         until: 's3-deposed',
         observation: {
-          text: 'Has S1 won the election?',
-          answers: [{ text: 'Yes.' }, { text: 'No: no vote reaches it.', right: true }],
+          text: 'Did S1 win the election?',
+          answers: [
+            { text: 'Yes, a majority voted for S1.' },
+            { text: 'No, the votes did not reach S1.', right: true },
+          ],
         },
-        because: 'S1 heard no leader and started term 3. Its request reached S3, which stepped down (TM-1).',
+        because:
+          'S1 received no heartbeats, so it kept timing out and started an election for term 3. When S1’s RequestVote reached S3, S3 saw the higher term and stepped down (§5.1, TM-1).',
       },
     },
     {
       id: 'restless',
       at: 'more-leaders',
       jump: true,
-      text: 'It goes on like that. In two and a half seconds S1 has deposed five leaders, and S4 will be the sixth. CheckQuorum alone has cured one fault and brought another.',
+      text: 'The cycle keeps repeating. In two and a half seconds, S1 has deposed five leaders, and S4 will be the sixth. CheckQuorum by itself got rid of a leader that could not make progress, but it turned S1 into a disruptive server.',
     },
     {
       id: 'loyal-voters',
       run: 'loyal',
       at: 'ignored',
       jump: true,
-      text: 'A first cure: loyal voters. Whoever hears a leader does not answer other candidates. S1 has asked ten times, its term has grown, and S3 still leads.',
+      text: 'One fix is to combine CheckQuorum with leader stickiness: a server ignores RequestVote if it has heard from a leader within the minimum election timeout (§6). In this run, S1 has started ten elections and reached term 11, but S3 is still the leader of term 2.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 3 },
       ],
       question: {
-        text: 'Now S1 will hear again. What will that cost?',
+        text: 'The one-way partition is about to heal. How many more times will S1 depose a leader?',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'Nothing',
-              detail: 'S1 follows S3.',
-              misconception: 'Whoever is ignored does no harm.',
-              because: 'S1’s term has grown. It refuses S3’s heartbeat, and S3 has to step down.',
+              text: 'Not at all',
+              detail: 'S1 simply starts following S3.',
+              misconception: 'A server whose RequestVote RPCs are ignored can do no harm.',
+              because:
+                'S1’s term is higher than S3’s, so S1 rejects S3’s next heartbeat, and that reply forces S3 to step down.',
             },
-            { text: 'One election', detail: 'S1 is in a later term.', right: true },
+            { text: 'Once', detail: 'S1’s term is higher than S3’s.', right: true },
             {
-              text: 'One election after the other',
-              detail: 'As before.',
-              misconception: 'A server that has disturbed will go on.',
-              because: 'S1 disturbed because it heard no leader. From now on it hears one.',
+              text: 'Again and again',
+              detail: 'S1 keeps starting elections.',
+              misconception: 'A disruptive server stays disruptive after the partition heals.',
+              because:
+                'S1 kept starting elections because it received no messages. After the partition heals, S1 receives votes and heartbeats like any other server.',
             },
           ],
         },
-        hint: 'What does S1 answer to a heartbeat of term 2?',
+        hint: 'How does S1 reply to a heartbeat from term 2?',
         until: 'next-leader',
         observation: {
           text: 'Why did S3 step down?',
           answers: [
-            { text: 'S1 asked it for its vote.' },
-            { text: 'S1 refused its heartbeat and named a later term.', right: true },
-            { text: 'A majority no longer answered.' },
+            { text: 'S1 sent RequestVote to S3 with a higher term.' },
+            { text: 'S1 rejected S3’s heartbeat with a higher term.', right: true },
+            { text: 'A majority stopped replying to S3’s heartbeats.' },
           ],
         },
-        because: 'Loyal voters ignore requests for votes. An answer with a later term still ends a leadership (TM-1).',
+        because:
+          'Leader stickiness applies to RequestVote, not to AppendEntries replies. A reply that carries a higher term still forces the leader to step down (§5.1, TM-1).',
       },
     },
     {
@@ -149,13 +160,18 @@ export const deafLeader: Lesson = {
       run: 'both',
       at: 'quiet',
       jump: true,
-      text: 'A second cure: PreVote with CheckQuorum. S1 asks before it starts a term, and the others say no. It is still in term 1.',
+      text: 'A second fix is to combine CheckQuorum with PreVote (dissertation §9.6), which requires a server to collect pre-votes from a majority before it increments its term. S1 keeps sending PreVote requests but receives no pre-votes, so it is still in term 1.',
       highlight: [{ kind: 'server', server: 1 }],
     },
-    { id: 'peace', at: 'peace', jump: true, text: 'S1 hears again and follows S3. Nobody else has noticed.' },
+    {
+      id: 'peace',
+      at: 'peace',
+      jump: true,
+      text: 'When the partition heals, S1 accepts S3’s next heartbeat and becomes a follower in term 2. S3 remains the leader, and no election is needed.',
+    },
     {
       id: 'summary',
-      text: 'Without CheckQuorum the deaf leader stays. With it alone, it deposes those who follow. Loyal voters reduce that to one election at the end, and PreVote to none.',
+      text: 'Without CheckQuorum, a leader that receives no messages stays in place and leaves the cluster unavailable. With CheckQuorum by itself, S1 steps down but then deposes every later leader. Adding leader stickiness reduces the disruption to one election when the partition heals, and adding PreVote avoids that election too.',
     },
   ],
   quiz: ['q18', 'q26'],

@@ -3,16 +3,17 @@ import type { Lesson } from '../../types.ts';
 export const halfOfTheLinks: Lesson = {
   id: 'half-of-the-links',
   part: 'availability',
-  title: 'Half of the links',
-  goal: 'Say what PreVote cures where some links are down, and what it breaks without CheckQuorum.',
-  misconception: 'a network is either whole or cut in two.',
+  title: 'PreVote under partial connectivity',
+  goal: 'Explain how PreVote helps when some network links are down, and what can go wrong when PreVote is used without CheckQuorum.',
+  misconception: 'a network is either fully connected or split into separate groups.',
   minutes: 8,
   sections: ['diss. §9.6', 'diss. §6.2'],
   teacher:
-    'Draw the links that are left before you start: 1-2, 1-3, 2-3, 2-4, 3-5. Have the class follow term 2 from S4 to S3 with a finger. ' +
-    'In the second half ask what keeps three servers that reach each other from electing one: S2’s loyalty. ' +
-    'It has happened: on 2 November 2020 a half-broken switch left an etcd cluster at Cloudflare without a stable leader. ' +
-    '8 minutes. Next: Handing over.',
+    'Before you start, draw the five remaining links on the board: S1–S2, S1–S3, S2–S3, S2–S4 and S3–S5. ' +
+    'Have the class trace how term 2 travels from S4 to S3. In the second half, ask why three servers that can reach each other fail to elect a leader. ' +
+    'The reason is that S2 still hears from S4 and denies their pre-votes. ' +
+    'Mention that such failures happen in practice: on November 2, 2020, a partially failed switch left an etcd cluster at Cloudflare without a stable leader. ' +
+    'Allow 8 minutes. Next: Leadership transfer.',
   runs: { links: { scenario: 'few-links' }, alone: { scenario: 'prevote-alone' } },
   steps: [
     {
@@ -20,127 +21,138 @@ export const halfOfTheLinks: Lesson = {
       run: 'links',
       at: 'commits',
       jump: true,
-      text: 'Five of the ten links are down. S3 leads term 1 and still reaches a majority: x=1 has just been committed. S4 reaches S2 alone.',
+      text: 'With partial connectivity, some pairs of servers can communicate and other pairs cannot. In this cluster, five of the ten links are down. S3, the leader of term 1, can still reach a majority, so x=1 has just been committed. S4 can reach only S2.',
       highlight: [{ kind: 'server', server: 4 }],
+      claims: [],
     },
     {
       id: 'term-2',
       at: 's4-asks',
-      text: 'S4 hears no leader and starts term 2. It cannot reach S3.',
+      text: 'S4 receives no heartbeats, so it times out and starts an election for term 2. S4’s RequestVote cannot reach the leader, S3.',
       highlight: [
         { kind: 'server', server: 3 },
         { kind: 'server', server: 4 },
       ],
       question: {
-        text: 'Click the server that will tell S3 of term 2.',
+        text: 'Which server will send S3 its first message from term 2? Click that server.',
         prompt: {
           kind: 'server',
           right: [2],
           wrong: [
             {
               answer: 4,
-              misconception: 'A candidate reaches all others in the end.',
-              because: 'The link between S3 and S4 is down. S4 reaches S2 alone.',
+              misconception: 'A candidate’s RequestVote eventually reaches every server.',
+              because: 'The link between S3 and S4 is down, and S4 can reach only S2.',
             },
           ],
           otherwise: {
-            misconception: 'Every server hears of a new term at once.',
-            because: 'Terms travel with messages. S4 can tell S2, and S2 can tell S3.',
+            misconception: 'Every server learns about a new term at the same time.',
+            because:
+              'A term spreads through the messages that carry it. S4 passes term 2 to S2, and S2 passes it on to S3.',
           },
         },
-        hint: 'Which link does S4 have? Where does it lead on?',
+        hint: 'Which server can S4 reach, and does that server exchange messages with S3?',
         until: 's3-steps-down',
         observation: {
           text: 'Did S2 vote for S4?',
-          answers: [{ text: 'Yes.' }, { text: 'No, but it went on to term 2.', right: true }],
+          answers: [
+            { text: 'Yes, and S2 updated its term to 2.' },
+            { text: 'No, but S2 updated its term to 2.', right: true },
+          ],
         },
         because:
-          'S2 refused its vote, and went on to term 2. Then it refused S3’s heartbeat, so S3 stepped down (TM-1).',
+          'S2 denied its vote but adopted term 2 from S4’s RequestVote. S2 then rejected S3’s next heartbeat, and the higher term in that reply forced S3 to step down (§5.1, TM-1).',
       },
       claims: [],
     },
     {
       id: 'next-leader',
       at: 's2-leads',
-      text: 'S2 wins term 3. Its links lead to S1, S3 and S4.',
+      text: 'S2 wins the election for term 3. S2 has working links to S1, S3 and S4.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        text: 'Click the server that will end S2’s leadership.',
+        text: 'Which server will start the election that deposes S2? Click that server.',
         prompt: {
           kind: 'server',
           right: [5],
           wrong: [
             {
               answer: 4,
-              misconception: 'Whoever has disturbed will disturb again.',
-              because: 'S4 hears S2 now, so its timer starts again with each heartbeat.',
+              misconception: 'The server that disrupted the previous leader will disrupt the next leader too.',
+              because: 'S4 now receives S2’s heartbeats, and each heartbeat resets S4’s election timer.',
             },
           ],
           otherwise: {
-            misconception: 'Any follower may grow impatient.',
-            because: 'S1, S3 and S4 hear S2’s heartbeats. One server does not.',
+            misconception: 'Any follower might time out and start an election.',
+            because:
+              'S1, S3 and S4 receive S2’s heartbeats, so they do not time out. S5 is the one server that receives no heartbeats.',
           },
         },
-        hint: 'Who does not hear S2?',
+        hint: 'Which server does not receive S2’s heartbeats?',
         until: 's2-steps-down',
         observation: {
-          text: 'Which way did the later term get to S2?',
-          answers: [{ text: 'Straight from S5.' }, { text: 'Through S3.', right: true }, { text: 'Through S4.' }],
+          text: 'By which path does S5’s higher term reach S2?',
+          answers: [{ text: 'Directly from S5.' }, { text: 'Through S3.', right: true }, { text: 'Through S4.' }],
         },
-        because: 'S5 hears S3 alone, and S3 no longer leads. So S5 started a term, which got to S2 through S3.',
+        because:
+          'S5’s one working link is to S3, which is no longer the leader. S5 therefore times out and starts elections, and its higher term reaches S2 through S3.',
       },
     },
     {
       id: 'restless',
       at: 'more-leaders',
       jump: true,
-      text: 'Whoever leads, S4 or S5 does not hear it. So it goes on: three seconds after the start, all are in term 12 or term 13.',
+      text: 'No matter which server is the leader, either S4 or S5 misses its heartbeats, so the elections keep coming. Three seconds into the run, every server is in term 12 or term 13.',
     },
     {
       id: 'with-prevote',
       at: 'more-leaders',
       compare: 'preVote',
-      text: 'The same three seconds with PreVote. S4 asks S2 before it starts a term. S2 hears S3 and says no. No later term comes about, and S3 still leads term 1.',
+      text: 'Compare the same three seconds with PreVote (dissertation §9.6), which requires a server to collect pre-votes from a majority before it increments its term. S2 has recently heard from S3, so it denies S4’s PreVote requests. No server increments its term, and S3 is still the leader of term 1.',
     },
     {
       id: 'another-fault',
       run: 'alone',
       at: 's2-alone',
       jump: true,
-      text: 'Another fault, with PreVote on. S5 is down. S4 leads and reaches S2 alone, so it can commit nothing. S1, S2 and S3 reach each other. S1 misses its leader first and asks.',
+      text: 'Now consider a different failure, with PreVote turned on. S5 is down, and the leader, S4, can reach only S2, so no new entry can be committed. S1, S2 and S3 can all reach each other. S1 is about to time out and send PreVote requests.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 4 },
       ],
       question: {
-        text: 'Click every other server that will say yes to S1.',
+        text: 'Click every other server that will grant S1 a pre-vote.',
         prompt: {
           kind: 'server',
           right: [3],
           wrong: [
             {
               answer: [2, 3],
-              misconception: 'A majority that can talk elects a leader.',
-              because: 'S2 still hears S4, and who hears a leader wants no other (PV-2).',
+              misconception: 'If a majority of the servers can reach each other, they will elect a leader.',
+              because:
+                'S2 still receives heartbeats from S4, and a server that has recently heard from a leader denies pre-votes (dissertation §9.6, PV-2).',
             },
             {
               answer: 2,
-              misconception: 'Whoever knows the leader knows that it is useless.',
-              because: 'S2 hears S4’s heartbeats. It does not know that S4 has lost its majority.',
+              misconception: 'A follower can tell when its leader has lost contact with the majority.',
+              because:
+                'S2 still receives S4’s heartbeats, and nothing in a heartbeat says that S4 has lost its majority.',
             },
           ],
           otherwise: {
-            misconception: 'Whoever is up says yes.',
-            because: 'Who hears a leader says no (PV-2). S2 hears S4. S3 has missed S4 as S1 has, and hears S1.',
+            misconception: 'Every running server grants a pre-vote.',
+            because:
+              'A server that has recently heard from a leader denies pre-votes (dissertation §9.6, PV-2). S2 still hears from S4. S3 does not, so S3 grants the pre-vote.',
           },
         },
-        hint: 'Who still hears S4?',
+        hint: 'Which server still receives heartbeats from S4?',
         until: 's2-says-no',
         observation: {
-          text: 'In which term is S1 after the answers?',
-          answers: [{ text: 'Still in term 1.', right: true }, { text: 'In term 2.' }],
+          text: 'Which term is S1 in after the PreVote replies arrive?',
+          answers: [{ text: 'Term 1.', right: true }, { text: 'Term 2.' }],
         },
-        because: 'S3 says yes, and S2 says no. With its own that is two of five, so S1 starts no term.',
+        because:
+          'S3 grants the pre-vote, and S2 denies it. S1 has two of five pre-votes, including its own, so it does not start an election.',
       },
       claims: ['commits-with-a-majority'],
     },
@@ -148,18 +160,18 @@ export const halfOfTheLinks: Lesson = {
       id: 'stuck',
       at: 'no-progress',
       jump: true,
-      text: 'More than three seconds later S4 still leads and has committed nothing. While S2 hears from S4 and S5 is down, no server can get three pre-votes.',
+      text: 'More than three seconds later, S4 is still the leader, and no entry has been committed. As long as S2 keeps hearing from S4 and S5 is down, no server can collect three pre-votes.',
       highlight: [{ kind: 'server', server: 4 }],
     },
     {
       id: 'with-check-quorum',
       at: 'no-progress',
       compare: 'checkQuorum',
-      text: 'The same run with CheckQuorum as well. S4 has counted who answers, and has stepped down. S2 no longer heard it, and leads term 2 now.',
+      text: 'Compare the same run with CheckQuorum also turned on: a leader steps down if an election timeout passes without replies from a majority (dissertation §6.2). S4 stepped down and stopped sending heartbeats. S2 then timed out and won term 2.',
     },
     {
       id: 'summary',
-      text: 'PreVote protects a leader while a majority still hears from it; an isolated leader is replaced. With S5 down, one follower was enough to block every election. CheckQuorum fixes that: a leader without a majority steps down.',
+      text: 'PreVote protects a leader while a majority still hears from it, and an isolated leader is still replaced. But with S5 down, a single follower that heard from S4 was enough to block every election. CheckQuorum fixes that problem by making a leader step down when it loses contact with a majority.',
     },
   ],
   quiz: ['q26', 'q17'],

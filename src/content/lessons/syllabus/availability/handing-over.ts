@@ -3,14 +3,16 @@ import type { Lesson } from '../../types.ts';
 export const handingOver: Lesson = {
   id: 'handing-over',
   part: 'availability',
-  title: 'Handing over',
-  goal: 'Say how a leader hands over without a long gap, and what happens when its successor does not come.',
-  misconception: 'a new leader costs an election timeout, however it comes about.',
+  title: 'Leadership transfer',
+  goal: 'Explain how a leader transfers leadership with TimeoutNow, and what happens if the target server fails.',
+  misconception: 'every change of leader leaves the cluster without a leader for an election timeout.',
   minutes: 7,
   sections: ['diss. §3.10', 'diss. §4.2.3'],
   teacher:
-    'Real clusters do this at each restart for an update. Ask what the class would do with a leader that is to be switched off: most crash it. ' +
-    'Read both times without a leader off the timeline. 7 minutes. Next: What a server may forget.',
+    'Real clusters use leadership transfer whenever the leader has to be restarted for an upgrade. ' +
+    'Ask what the class would do with a leader that needs to be shut down. Most students will suggest simply stopping it. ' +
+    'Use the timeline to measure how long the cluster has no leader after the transfer and after the crash. Allow 7 minutes. ' +
+    'Next: What a server may forget.',
   runs: {
     main: { scenario: 'leadership-transfer' },
     crashed: { scenario: 'transfer-target-crashes' },
@@ -23,13 +25,13 @@ export const handingOver: Lesson = {
       at: 'asked',
       jump: true,
       shows: 'logs',
-      text: 'S1 leads, and is to be switched off for an update. So it is asked to hand over to S2. S2 was cut off for a moment and lacks two entries. A client is about to write z=3 to S1.',
+      text: 'Leadership transfer lets a leader pass its role to a chosen server, called the target (dissertation §3.10). S1 needs to be shut down for an upgrade, so it has been asked to transfer leadership to S2. S2 was briefly isolated and is missing two entries. A client is about to send the write z=3 to S1.',
       highlight: [
         { kind: 'log', server: 1 },
         { kind: 'log', server: 2 },
       ],
       question: {
-        text: 'Write S2’s log when it starts its election: the term of each entry.',
+        text: 'What will S2’s log be when S2 starts its election? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 2,
@@ -37,27 +39,30 @@ export const handingOver: Lesson = {
           wrong: [
             {
               answer: '1 1 1',
-              misconception: 'A leader that hands over goes on taking writes.',
-              because: 'From the moment it is asked, S1 takes no writes. It has sent z=3 away (LT-1).',
+              misconception: 'A leader keeps accepting writes during a leadership transfer.',
+              because:
+                'A leader stops accepting writes as soon as a transfer begins (dissertation §3.10, LT-1), so S1 rejected z=3.',
             },
             {
               answer: '1',
-              misconception: 'A successor needs the newest entry alone.',
-              because: 'A log has no gaps. S1 has sent both entries.',
+              misconception: 'The target needs only the leader’s newest entry.',
+              because: 'A log has no gaps, so S1 sent S2 both of the missing entries.',
             },
           ],
           otherwise: {
-            misconception: 'S2 starts at once, with the log that it has.',
-            because: 'Then all others would refuse it. S1 brings its log level first (LT-2).',
+            misconception: 'The target starts its election immediately, with whatever log it has.',
+            because:
+              'With an out-of-date log, S2 would be denied every vote. The leader therefore brings the target’s log up to date first (dissertation §3.10, LT-2).',
           },
         },
-        hint: 'With which log can S2 win? And does S1 still take writes?',
+        hint: 'Which entries does S2 need in order to win an election? Does S1 still accept writes?',
         until: 'told',
         observation: {
-          text: 'What did S1 do with z=3?',
-          answers: [{ text: 'It stored it.' }, { text: 'It sent the client away.', right: true }],
+          text: 'What did S1 do with the write z=3?',
+          answers: [{ text: 'S1 appended the write to its log.' }, { text: 'S1 rejected the write.', right: true }],
         },
-        because: 'S1 took no more writes and sent S2 what it lacked. Then it told S2 to start an election at once.',
+        because:
+          'S1 stopped accepting writes and sent S2 the missing entries with AppendEntries. S1 then sent TimeoutNow, an RPC that tells the target to start an election without waiting for its election timer.',
       },
       claims: [],
     },
@@ -65,46 +70,48 @@ export const handingOver: Lesson = {
       id: 'short-gap',
       at: 's2-leads',
       shows: 'timeline',
-      text: 'S1 led until S2’s request for votes arrived. Then S2 won term 2. Nobody led for about 10 milliseconds: until the votes were back.',
+      text: 'S1 remained the leader until S2’s RequestVote arrived with a higher term. S2 then won term 2. The cluster had no leader for about 10 ms, the time that it took for the votes to reach S2.',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {
       id: 'long-gap',
       at: 's2-crashes',
       jump: true,
-      text: 'For comparison: S2 crashes. Nobody has been told to take over.',
+      text: 'For comparison, the new leader, S2, now crashes. This time, no server receives TimeoutNow.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        text: 'How long will nobody lead this time?',
+        text: 'How long will the cluster be without a leader after the crash, compared with the transfer?',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'As long as before',
-              detail: 'An election is an election.',
-              misconception: 'The election itself takes the time.',
-              because: 'The election took about 15 ms. Before it the others waited for a timeout.',
+              text: 'About the same time',
+              detail: 'Both cases need one election.',
+              misconception: 'Most of the time without a leader is spent on the election itself.',
+              because:
+                'The election took about 15 ms. Before the election could start, a follower had to wait for its election timer to expire.',
             },
-            { text: 'About ten times as long', detail: 'They have to miss S2 first.', right: true },
+            { text: 'Over ten times as long', detail: 'A follower has to time out first.', right: true },
             {
-              text: 'Until S2 is back',
-              detail: 'It is the leader.',
-              misconception: 'A cluster waits for its leader.',
-              because: 'The other four are a majority. They elected S1.',
+              text: 'Until S2 restarts',
+              detail: 'S2 is still the elected leader.',
+              misconception: 'A cluster waits for its crashed leader to restart.',
+              because: 'The other four servers are a majority, and they elected S1.',
             },
           ],
         },
-        hint: 'What has to happen before anybody starts an election?',
+        hint: 'What has to happen before any follower starts an election?',
         until: 'next-leader',
         observation: {
           text: 'What took most of the time?',
           answers: [
-            { text: 'Asking for votes.' },
+            { text: 'Collecting votes with RequestVote.' },
             { text: 'Waiting for an election timeout.', right: true },
-            { text: 'Sending entries.' },
+            { text: 'Replicating log entries.' },
           ],
         },
-        because: 'Nobody led for about 125 ms. Most of it was waiting: an election timeout had to run out.',
+        because:
+          'The cluster had no leader for about 155 ms. Most of that time was spent waiting for a follower’s election timer to expire.',
       },
     },
     {
@@ -112,32 +119,32 @@ export const handingOver: Lesson = {
       run: 'crashed',
       at: 's2-crashes',
       jump: true,
-      text: 'Once more S1 is to hand over to S2. This time S2 crashes before S1’s word arrives. S1 takes no writes.',
+      text: 'In this run, S1 is again asked to transfer leadership to S2, so it stops accepting writes. This time, S2 crashes before TimeoutNow arrives.',
       question: {
-        text: 'Click the server that leads half a second later.',
+        text: 'Which server will be the leader half a second from now? Click that server.',
         prompt: {
           kind: 'server',
           right: [1],
           wrong: [
             {
               answer: 2,
-              misconception: 'The successor leads as soon as it is named.',
-              because: 'S2 has to win an election first, and it is down.',
+              misconception: 'The target becomes the leader as soon as it is chosen.',
+              because: 'The target has to win an election first, and S2 is down.',
             },
           ],
           otherwise: {
-            misconception: 'A leader that hands over has stepped down.',
-            because: 'S1 goes on with its heartbeats, so nobody else starts an election.',
+            misconception: 'A leader steps down as soon as it starts a leadership transfer.',
+            because: 'S1 keeps sending heartbeats during the transfer, so no other server starts an election.',
           },
         },
-        hint: 'When does a leader that hands over step down?',
+        hint: 'At what point in a leadership transfer does the old leader step down?',
         until: 'leads-on',
         observation: {
-          text: 'In which term is S1 now?',
-          answers: [{ text: 'In term 1.', right: true }, { text: 'In term 2.' }],
+          text: 'Which term is S1 in now?',
+          answers: [{ text: 'Term 1.', right: true }, { text: 'Term 2.' }],
         },
         because:
-          'S1 has led all the time. After an election timeout it gave the transfer up and took writes again (LT-4).',
+          'S1 remained the leader the whole time. After an election timeout, S1 aborted the transfer and started accepting writes again (dissertation §3.10, LT-4).',
       },
     },
     {
@@ -145,31 +152,31 @@ export const handingOver: Lesson = {
       run: 'ignored',
       at: 'ignored',
       jump: true,
-      text: 'Here loyal voters are on: whoever hears S1 ignores other candidates. One rule is off, so they ignore S2 as well, though S1 has chosen it.',
+      text: 'Leadership transfer can conflict with leader stickiness, which makes a server ignore RequestVote if it has recently heard from a leader (dissertation §4.2.3). Normally, the target’s RequestVote is exempt from that rule. In this run, the exemption is turned off, so the other servers ignore S2 even though S1 chose it.',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {
       id: 'cost',
       at: 'next-leader',
-      text: 'S2’s term 2 ended S1’s leadership, but nobody had voted for S2. The others had to miss S1 first, as after a crash. And then S1 won, not S2.',
+      text: 'S2 received no votes, but it rejected S1’s next heartbeat, and the higher term forced S1 to step down. The cluster then had to wait for an election timeout, just as it would after a crash. The transfer failed: S1 won the next election, not S2.',
     },
     {
       id: 'your-turn',
       run: 'main',
       at: 'end',
       jump: true,
-      text: 'Now it is your cluster, with all rules on. S1 leads term 3, and S2 is down.',
+      text: 'Now try it yourself, with all rules turned on. S1 is the leader of term 3, and S2 is down.',
       highlight: [{ kind: 'server', server: 1 }],
       task: {
-        instruction: 'Right-click S1 or press it long. Choose “Hand over”, and then the server that is to lead.',
+        instruction: 'Right-click or long-press S1. Choose “Transfer leadership”, and then choose the target server.',
         until: { condition: 'leaderElected', args: { server: 0 } },
-        hint: 'Or select S1 and press Shift+T. If the clock stands still, press Play.',
-        because: 'S1 told it to start at once, and the others let it through.',
+        hint: 'You can also select S1 and press Shift+T. If the simulation is paused, press Play.',
+        because: 'S1 sent TimeoutNow to the target, which started an election immediately and won it.',
       },
     },
     {
       id: 'summary',
-      text: 'So S2 has to say that its leader sent it, and loyal voters let it through (LT-3). Then a transfer costs a few messages in place of a timeout.',
+      text: 'To transfer leadership, the leader stops accepting writes, brings the target’s log up to date and sends TimeoutNow (dissertation §3.10). The target’s RequestVote carries a flag that exempts it from leader stickiness (dissertation §4.2.3, LT-3). A transfer therefore takes a few messages instead of an election timeout.',
     },
   ],
   quiz: ['q27'],

@@ -3,14 +3,14 @@ import type { Lesson } from '../../types.ts';
 export const aNewServer: Lesson = {
   id: 'a-new-server',
   part: 'membership',
-  title: 'A new server',
-  goal: 'Say from when on a new server counts, and what a learner is for.',
-  misconception: 'a cluster is safer as soon as it has one server more.',
+  title: 'Adding a server: catch-up and learners',
+  goal: 'Explain when a new server starts to count toward majorities, and what a learner is for.',
+  misconception: 'a cluster becomes more fault tolerant as soon as a server is added.',
   minutes: 8,
   sections: ['diss. §4.2.1'],
   teacher:
-    'Ask how long it takes to copy a log of some gigabytes. So long the cluster of the second run would stand still. ' +
-    'Learners also serve as copies far away. 8 minutes. Next: Replacing a server.',
+    'Ask how long it takes to copy a log of several gigabytes. In the second run, the cluster would be unavailable for that whole time. ' +
+    'Mention that learners are also useful as replicas in distant data centers. Allow 8 minutes. Next: Replacing a server.',
   runs: {
     first: { scenario: 'catch-up-first' },
     atOnce: { scenario: 'added-behind' },
@@ -25,43 +25,47 @@ export const aNewServer: Lesson = {
       at: 's3-down',
       jump: true,
       shows: 'logs',
-      text: 'S4 is new and has three of nine entries. Then S3 crashes. A client is about to write y=1 to S1.',
+      text: 'A new server starts with an empty log, so the leader uses AppendEntries to catch it up (dissertation §4.2.1). S1 has been asked to add S4 to the cluster {S1, S2, S3}, and S4 has received three of the nine entries so far. S3 has just crashed, and a client is about to send the write y=1 to S1.',
       highlight: [{ kind: 'log', server: 4 }],
       question: {
-        text: 'Which server has to store y=1, besides S1, so that it is committed? Click it.',
+        text: 'Besides S1, which server must store y=1 before it is committed? Click that server.',
         prompt: {
           kind: 'server',
           right: [2],
           wrong: [
             {
               answer: 4,
-              misconception: 'A new server counts as soon as it is there.',
-              because: 'S4 first catches up. Until then there are three members.',
+              misconception: 'A new server counts toward majorities as soon as it starts.',
+              because:
+                'S4 has to catch up before S1 adds it to the configuration. Until then, the configuration is {S1, S2, S3}.',
             },
             {
               answer: [2, 4],
-              misconception: 'Four servers need a majority of three at once.',
-              because: 'S4 first catches up. Until then there are three members, and two are enough.',
+              misconception: 'As soon as a fourth server starts, a majority is three servers.',
+              because:
+                'S4 is still catching up, so the configuration is still {S1, S2, S3}, and two servers are a majority.',
             },
           ],
           otherwise: {
-            misconception: 'A crashed server is no member any more.',
-            because: 'S3 is still one of three members, and it is down. S2 has to store y=1.',
+            misconception: 'A crashed server is no longer a member of the cluster.',
+            because:
+              'S3 is down, but it is still one of the three servers in the configuration. S1 therefore needs S2 to store y=1.',
           },
         },
-        hint: 'Is S4 a member yet?',
+        hint: 'Is S4 in the configuration yet?',
         until: 'y-committed',
         observation: {
-          text: 'How many entries did S4 have then?',
-          answers: [{ text: 'Three.', right: true }, { text: 'All of them.' }],
+          text: 'How many entries did S4 have when y=1 was committed?',
+          answers: [{ text: 'Three entries.', right: true }, { text: 'All of the entries.' }],
         },
-        because: 'S4 is no member before it has caught up (MC-7). S1 and S2 are two of three.',
+        because:
+          'The leader does not add a server to the configuration until that server has caught up (dissertation §4.2.1, MC-7). The configuration is still {S1, S2, S3}, and {S1, S2} is a majority of it.',
       },
     },
     {
       id: 'becomes-a-member',
       at: 'four',
-      text: 'Now S4 has the log. S1 made it a member by appending a configuration entry. That entry is committed, because S1, S2 and S4 have it: three of four.',
+      text: 'Once S4 had caught up, S1 appended a configuration entry for {S1, S2, S3, S4}, which made S4 a voter. That entry is now committed, because three of the four servers have it: S1, S2 and S4.',
       highlight: [{ kind: 'log', server: 4 }],
     },
     {
@@ -69,10 +73,10 @@ export const aNewServer: Lesson = {
       run: 'atOnce',
       at: 'waits',
       jump: true,
-      text: 'The same with the rule off: S4 counts at once, with an empty log. S3 is down. S1 and S2 have y=1 as entry 11: two of four.',
+      text: 'In this run, the catch-up rule is turned off, so S1 added S4 to the configuration while S4’s log was still empty. S3 has crashed, as in the previous run. S1 and S2 have stored y=1 as entry 11, but they are only two of the four voters.',
       highlight: [{ kind: 'log', server: 4 }],
       question: {
-        text: 'How many entries does S4 have to store before y=1 is committed?',
+        text: 'How many entries must S4 store before y=1 is committed?',
         prompt: {
           kind: 'number',
           right: 11,
@@ -80,38 +84,41 @@ export const aNewServer: Lesson = {
           wrong: [
             {
               answer: 1,
-              misconception: 'A server can store the newest entry first.',
-              because: 'A log has no gaps. S4 needs all that comes before y=1.',
+              misconception: 'A follower can store the newest entry first and fill in the earlier entries later.',
+              because:
+                'The AppendEntries consistency check does not allow gaps in a log (§5.3). S4 needs entries 1 to 10 before it can accept entry 11.',
             },
             {
               answer: 0,
-              misconception: 'S1 and S2 are enough.',
-              because: 'Two of four are no majority, and S3 is down.',
+              misconception: 'Replicas on S1 and S2 are enough for y=1 to be committed.',
+              because: 'Two of four servers are not a majority. S3 is down, so the third replica must be on S4.',
             },
           ],
           otherwise: {
-            misconception: 'A part of the log is enough.',
-            because: 'y=1 is entry 11, and a log has no gaps.',
+            misconception: 'S4 needs only part of the log to help commit y=1.',
+            because: 'The write y=1 is entry 11, and a log has no gaps, so S4 needs all 11 entries.',
           },
         },
-        hint: 'At which index is y=1?',
+        hint: 'What is the index of the entry for y=1?',
         until: 'y-committed',
         observation: {
-          text: 'Was anything committed while S4 was catching up?',
+          text: 'Was any entry committed while S4 was catching up?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
-        because: 'Three of four have to have it, and S3 is down. So the cluster waited until S4 had the whole log.',
+        because:
+          'A majority is now three of four servers, and S3 is down. No new entry could be committed until S4 had stored the whole log. The catch-up phase exists to avoid this loss of availability.',
       },
+      claims: [],
     },
     {
       id: 'learner',
       run: 'learner',
       at: 'two-copies',
       jump: true,
-      text: 'Here S1, S2 and S3 are voters. S4 is a learner, which receives every entry too. S1 and S4 have stored x=1.',
+      text: 'A server can also stay in the cluster as a learner, or non-voting member (dissertation §4.2.1). In this run, S1, S2 and S3 are voters, and S4 is a learner that receives every entry through AppendEntries. So far, S1 and S4 have stored x=1.',
       highlight: [{ kind: 'server', server: 4 }],
       question: {
-        text: 'How many servers will have x=1 at the moment it becomes committed?',
+        text: 'How many servers will have x=1 when it becomes committed?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -119,23 +126,24 @@ export const aNewServer: Lesson = {
           wrong: [
             {
               answer: 2,
-              misconception: 'Every copy counts.',
-              because: 'A learner’s copy does not count. S1 still needs a copy on S2 or S3.',
+              misconception: 'Every replica counts toward the majority.',
+              because: 'A learner does not count toward the majority, so S2 or S3 must also store x=1.',
             },
           ],
           otherwise: {
-            misconception: 'Every voter needs the entry, or the leader’s copy is enough.',
-            because: 'Two of the three voters need it. With the learner’s copy, that makes three servers.',
+            misconception: 'Either every voter needs the entry, or the leader can commit it by itself.',
+            because:
+              'Two of the three voters must store x=1. The learner has it too, which makes three servers in total.',
           },
         },
-        hint: 'Which of the servers with x=1 are voters?',
+        hint: 'Which of the servers that have x=1 are voters?',
         until: 'committed',
         observation: {
           text: 'How many voters have x=1 now?',
-          answers: [{ text: 'Two of three.', right: true }, { text: 'Three of four.' }],
+          answers: [{ text: 'Two of three voters.', right: true }, { text: 'Three of four voters.' }],
         },
         because:
-          'x=1 was committed once S2 stored it: two of three voters. The third copy, on the learner, did not count (LN-1).',
+          'The write x=1 was committed when S2 stored it, because S1 and S2 are two of the three voters. The replica on S4 did not count, because learners are not part of any majority (dissertation §4.2.1, LN-1).',
       },
     },
     {
@@ -143,7 +151,7 @@ export const aNewServer: Lesson = {
       run: 'promoted',
       at: 's2-leads',
       jump: true,
-      text: 'One surprise more. S3 was a learner and has been promoted, but has not heard of it. S1 crashed. S2 asked S3 for its vote, and S3 said yes: whoever asks knows who counts.',
+      text: 'A learner still replies to RequestVote, because it may have been promoted to voter without knowing it. In this run, S1 promoted S3 and crashed before S3 received the new configuration. S2 then won the election with S3’s vote. The candidate’s configuration decides whether a vote counts (dissertation §4.1).',
       highlight: [{ kind: 'server', server: 3 }],
     },
     {
@@ -151,18 +159,19 @@ export const aNewServer: Lesson = {
       run: 'yours',
       at: 'four',
       jump: true,
-      text: 'Now it is your cluster. S2 leads four members, and four survive no more crashes than three. Give it a fifth.',
+      text: 'Now try it yourself. S2 is the leader of a four-server cluster, which tolerates one crash, the same as a three-server cluster. Add a fifth server so that the cluster tolerates two crashes.',
       highlight: [{ kind: 'server', server: 2 }],
       task: {
-        instruction: 'Press Shift+I, or choose “Members” below the stage. Then choose “Add a server”.',
+        instruction: 'Press Shift+I, or choose “Membership” below the cluster view. Then choose “Add a server”.',
         until: { condition: 'commits', args: { server: 2, index: 4 } },
-        hint: 'If the clock stands still, press Play: the new server has to catch up.',
-        because: 'S5 received the log. Then S2 wrote the five members, and a majority of them stored that.',
+        hint: 'If the simulation is paused, press Play so that the new server can catch up.',
+        because:
+          'S5 caught up with the leader’s log first. Then S2 appended the five-server configuration, and a majority of those five servers stored it.',
       },
     },
     {
       id: 'summary',
-      text: 'First the log, then the vote. A learner stays at the first step for as long as one likes.',
+      text: 'A new server first catches up with the leader’s log, and then a configuration entry makes it a voter. A learner receives the log too, but it does not count toward majorities unless it is promoted to voter.',
     },
   ],
   quiz: ['q21'],

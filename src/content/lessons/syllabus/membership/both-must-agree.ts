@@ -4,13 +4,15 @@ export const bothMustAgree: Lesson = {
   id: 'both-must-agree',
   part: 'membership',
   title: 'Joint consensus',
-  goal: 'Say at each moment of a change who must agree, also when the leader crashes.',
-  misconception: 'while the members change, a majority of all servers decides.',
+  goal: 'Explain which majorities are needed in each phase of joint consensus, including after a leader crash.',
+  misconception: 'during a membership change, a majority of all the old and new servers combined is enough.',
   minutes: 8,
   sections: ['§6', 'diss. §4.3'],
   teacher:
-    'This is Figure 11, joint consensus. Write three lines on the board: the old ones, both, the new ones. Ask “Who must agree now?” at each step. ' +
-    'The crashes show that no line has a gap: somebody can go on from each. 8 minutes. Next: The bug of 2015.',
+    'This lesson follows Figure 11 in the paper. Write the three phases on the board: C_old, C_old,new and C_new. ' +
+    'At each step, ask the class which majorities are needed. ' +
+    'Use the two crashes to show that a new leader can take over in the middle of a membership change. Allow 8 minutes. ' +
+    'Next: The single-server change bug of 2015.',
   runs: {
     main: { scenario: 'other-members' },
     late: { scenario: 'figure-11-crash-after' },
@@ -23,13 +25,13 @@ export const bothMustAgree: Lesson = {
       at: 'both',
       jump: true,
       shows: 'logs',
-      text: 'S3, S4 and S5 are to take over from S1, S2 and S3. The new ones have caught up. Look at entry 2: S1 has written both groups. Whoever has that entry needs both to agree.',
+      text: 'A configuration is the set of servers in the cluster. S1 is changing the configuration from C_old = {S1, S2, S3} to C_new = {S3, S4, S5}, and the new servers have caught up. Raft makes this change through a transitional phase called joint consensus (§6). Entry 2 is the joint configuration, C_old,new: a server that has this entry needs separate majorities of C_old and C_new.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
     },
     {
       id: 'three-of-five',
       at: 'three-of-five',
-      text: 'S1, S2 and S3 have entry 2. That is three of the five servers.',
+      text: 'S1 has replicated C_old,new to S2 and S3 with AppendEntries. Three of the five servers now have entry 2.',
       highlight: [{ kind: 'entry', server: 3, index: 2 }],
       question: {
         text: 'How many more servers must store entry 2 before it is committed?',
@@ -40,33 +42,34 @@ export const bothMustAgree: Lesson = {
           wrong: [
             {
               answer: 0,
-              misconception: 'A majority of all servers decides.',
-              because: 'All three old servers have the entry, but just one of the three new servers does: S3.',
+              misconception: 'A majority of all five servers is enough to commit C_old,new.',
+              because: 'All three servers in C_old have entry 2, but S3 is the only server in C_new that has it.',
             },
           ],
           otherwise: {
-            misconception: 'Every new server has to store the entry.',
+            misconception: 'Every server in C_new has to store the entry.',
             because:
-              'A majority of each configuration is enough. S3 and either S4 or S5 are a majority of {S3, S4, S5}.',
+              'A majority of each configuration is enough. S3 and either S4 or S5 form a majority of {S3, S4, S5}.',
           },
         },
-        hint: 'Count the new members by themselves: S3, S4 and S5.',
+        hint: 'Count the servers in C_new separately: S3, S4 and S5.',
         until: 'agreed',
         observation: {
-          text: 'What did S1 do as soon as S4 had the entry?',
-          answers: [{ text: 'It stepped down.' }, { text: 'It wrote the new members alone.', right: true }],
+          text: 'What did S1 do as soon as S4 acknowledged entry 2?',
+          answers: [{ text: 'S1 stepped down.' }, { text: 'S1 appended C_new.', right: true }],
         },
         because:
-          'With S4 two of the three new members have it. Both groups agree, and S1 takes the second step (JC-2).',
+          'When S4 stored entry 2, majorities of both C_old and C_new had the entry, so it was committed. Once C_old,new is committed, the leader appends C_new (§6, JC-2).',
       },
+      claims: [],
     },
     {
       id: 'not-a-member',
       at: 'one-of-three',
-      text: 'Entry 3 names S3, S4 and S5 alone. S1 and S4 have it. S1 still leads.',
+      text: 'Entry 3 is C_new, the configuration {S3, S4, S5}. A server uses a configuration as soon as the entry is in its log, even before the entry is committed. S1 is still the leader, and so far S1 and S4 have entry 3.',
       highlight: [{ kind: 'entry', server: 1, index: 3 }],
       question: {
-        text: 'How many of the three members have entry 3?',
+        text: 'How many of the servers that have entry 3 count toward committing it?',
         prompt: {
           kind: 'number',
           right: 1,
@@ -74,59 +77,64 @@ export const bothMustAgree: Lesson = {
           wrong: [
             {
               answer: 2,
-              misconception: 'The leader’s own copy counts in any case.',
-              because: 'S1 is no member by entry 3. Its copy counts for nothing, though it leads.',
+              misconception: 'The leader always counts its own replica.',
+              because:
+                'S1 is still the leader, but it is not in C_new, so it does not count itself toward the majority.',
             },
           ],
           otherwise: {
-            misconception: 'All that have been sent an entry have it.',
-            because: 'S1 and S4 have stored it, and S1 is no member any more.',
+            misconception: 'A server counts toward the majority as soon as the leader sends it the entry.',
+            because: 'S1 and S4 have stored entry 3. S4 counts because it is in C_new, and S1 does not.',
           },
         },
-        hint: 'Is S1 a member by entry 3?',
+        hint: 'Is S1 in C_new?',
         until: 's1-leaves',
         observation: {
-          text: 'What did S1 do when S5 had the entry, too?',
-          answers: [{ text: 'It led on.' }, { text: 'It stepped down.', right: true }],
+          text: 'What did S1 do when S5 acknowledged entry 3?',
+          answers: [{ text: 'S1 remained the leader.' }, { text: 'S1 stepped down.', right: true }],
         },
         because:
-          'S4 alone. With S5 it was two of three: committed. The change was through, and S1 stepped down (MC-9).',
+          'At first, only S4 counted. When S5 also stored entry 3, two of the three servers in C_new had it, so C_new was committed. A leader that is not in C_new steps down at that point (§6, MC-9).',
       },
+      claims: [],
     },
     {
       id: 'leader-crashes',
       run: 'late',
       at: 'crashed',
       jump: true,
-      text: 'Now three servers become five at once, and both groups have agreed to that. S1 has written the new members alone, and crashes before anybody else has that. S2 asks S4 and S5 for their votes.',
+      text: 'What if the leader crashes during joint consensus? In this run, C_old is {S1, S2, S3}, C_new is {S1, S2, S3, S4, S5}, and C_old,new is committed. S1 appended C_new but crashed before replicating it. S2, whose log ends with C_old,new, is about to start an election.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        text: 'With its own vote S2 has three of five. Does it lead?',
+        text: 'S4 and S5 will vote for S2, giving it three of five votes. Will those votes make S2 the leader?',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'Yes',
-              detail: 'Three of five are a majority.',
-              misconception: 'Two majorities are for entries, not for elections.',
-              because: 'They are for both. Of the three old members S2 has its own vote alone.',
+              detail: 'Three of five votes are a majority.',
+              misconception: 'Joint consensus requires two majorities for committing entries, but not for elections.',
+              because:
+                'Under C_old,new, elections also require a majority of each configuration. S2 has only one vote from C_old: its own.',
             },
-            { text: 'No', detail: 'It needs one more old member.', right: true },
+            { text: 'No', detail: 'S2 needs another vote from C_old.', right: true },
           ],
         },
-        hint: 'Count the old members by themselves: S1, S2 and S3.',
+        hint: 'Count the votes from C_old separately: S1, S2 and S3.',
         until: 'not-yet',
         observation: {
-          text: 'What is S2 now?',
-          answers: [{ text: 'A candidate.', right: true }, { text: 'The leader.' }],
+          text: 'What is S2’s role now?',
+          answers: [{ text: 'Candidate.', right: true }, { text: 'Leader.' }],
         },
-        because: 'It has three of the five new members, and one of the three old ones. It needs S3’s vote, too.',
+        because:
+          'S2 has three of the five votes in C_new, but only one of the three votes in C_old. Because S1 is down, S2 also needs S3’s vote.',
       },
+      claims: [],
     },
     {
       id: 'finishes',
       at: 'finishes',
-      text: 'With S3’s vote S2 leads. It finds the change half done in its log and finishes it: entry 4 names the five new members alone.',
+      text: 'S2 tries again in term 3 and wins with votes from S3 and S4. The latest configuration in S2’s log is C_old,new, so S2 completes the membership change by appending C_new as entry 4.',
       highlight: [{ kind: 'entry', server: 2, index: 4 }],
     },
     {
@@ -134,10 +142,10 @@ export const bothMustAgree: Lesson = {
       run: 'early',
       at: 's1-back',
       jump: true,
-      text: 'Here S1 crashed earlier, when nobody else had heard of the change. S2 leads three members, as before. S1 is back and still has the change as its entry 2.',
+      text: 'In this run, S1 crashed earlier, before it had replicated C_old,new to any other server. S2 was elected under C_old and is the leader of term 2. S1 has now restarted, and it still has the uncommitted C_old,new as entry 2.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
       question: {
-        text: 'Write S1’s log when it has followed S2: the term of each entry.',
+        text: 'What will S1’s log be after S1 accepts AppendEntries from S2? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 1,
@@ -145,32 +153,36 @@ export const bothMustAgree: Lesson = {
           wrong: [
             {
               answer: '1 1',
-              misconception: 'A change of the members stays in the log.',
-              because: 'It is an entry like any other. S2’s entry 2 takes its place.',
+              misconception: 'A configuration entry cannot be overwritten.',
+              because:
+                'An uncommitted configuration entry can be overwritten like any other uncommitted entry. S2’s entry 2 replaces C_old,new.',
             },
             {
               answer: '1 1 2',
-              misconception: 'The logs are joined.',
-              because: 'At each index stands one entry, and it is the leader’s.',
+              misconception: 'The follower merges its own entries with the leader’s entries.',
+              because:
+                'A log has one entry at each index, and the leader’s entry replaces a conflicting entry in the follower’s log.',
             },
           ],
           otherwise: {
-            misconception: 'A change of the members is kept apart from other entries.',
-            because: 'It is an entry like any other, and S2’s log has another entry 2.',
+            misconception: 'Configuration entries are stored separately from the other log entries.',
+            because: 'C_old,new is an ordinary log entry at index 2, and S2 has a different entry at that index.',
           },
         },
-        hint: 'S2’s log is 1 2.',
+        hint: 'The terms of the entries in S2’s log are 1 and 2.',
         until: 'undone',
         observation: {
-          text: 'How many members does S1 go by now?',
+          text: 'How many servers are in S1’s configuration now?',
           answers: [{ text: 'Three.', right: true }, { text: 'Five.' }],
         },
-        because: 'S2’s entry takes the place of the change. With it go the new members: S1 goes by three again (MC-2).',
+        because:
+          'C_old,new conflicts with S2’s entry 2, so S1 deletes it. A server uses the latest configuration in its log (§6, MC-2), so S1 falls back to C_old.',
       },
+      claims: [],
     },
     {
       id: 'summary',
-      text: 'First the old configuration decides, then both, then the new one. After a crash, the next leader either overwrites the change or finishes it. Keep the old servers running until the new configuration is committed: an election may still need them.',
+      text: 'Joint consensus moves a cluster from C_old to C_old,new and then to C_new, so there is no point at which both C_old and C_new can make decisions on their own (§6). If the leader crashes partway through, the next leader either overwrites the change or completes it. Keep the old servers running until C_new is committed, because an election may still need their votes.',
     },
   ],
   quiz: ['q20'],

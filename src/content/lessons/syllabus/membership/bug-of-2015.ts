@@ -3,15 +3,18 @@ import type { Lesson } from '../../types.ts';
 export const bugOf2015: Lesson = {
   id: 'bug-of-2015',
   part: 'membership',
-  title: 'The bug of 2015',
-  goal: 'Say how removing one server at a time could lose a write, and which rule cures that.',
-  misconception: 'changing one server at a time is safe, because old and new majorities meet.',
+  title: 'The single-server change bug of 2015',
+  goal: 'Explain how single-server changes, as first published, could lose a committed write, and which rule fixes the bug.',
+  misconception: 'changing one server at a time is enough for safety, because the old and new majorities overlap.',
   minutes: 8,
   sections: ['diss. §4.1'],
   teacher:
-    'The rule was missing from the dissertation of 2014. Huanchen Zhang and Brandon Amos found that in a class project, and Diego Ongaro announced it in July 2015. ' +
-    'Joint consensus does not have this bug. Write S1–4 on the board, and the two changes below it like children of one parent. ' +
-    'Each child meets the parent, and the children miss each other. With an odd number of old members they would meet. 8 minutes. Next: A new server.',
+    'The rule that prevents this bug was missing from the 2014 dissertation. ' +
+    'Huanchen Zhang and Brandon Amos found the bug during a class project, and Diego Ongaro announced it in July 2015. ' +
+    'Joint consensus does not have this bug. Write {S1, S2, S3, S4} on the board, and draw the two new configurations below it as children of that parent. ' +
+    'Show that every majority of a child overlaps every majority of the parent, but that majorities of the two children can be disjoint. ' +
+    'If the parent had an odd number of servers, the majorities of the children would overlap. Allow 8 minutes. ' +
+    'Next: Adding a server: catch-up and learners.',
   runs: { main: { scenario: 'bug-of-2015' }, cured: { scenario: 'bug-of-2015-cured' } },
   steps: [
     {
@@ -20,48 +23,50 @@ export const bugOf2015: Lesson = {
       at: 's2-removed',
       jump: true,
       shows: 'logs',
-      text: 'Four members, and one change at a time. S1 leads and removes S2. That stands in S1’s log, and nobody else has heard of it: look at which members each server goes by.',
+      text: 'A single-server change adds or removes one server, so that every majority of the new configuration overlaps every majority of the old one (dissertation §4.1). This run follows the algorithm as it was published in 2014. S1, the leader of four servers, removes S2 by appending the configuration {S1, S3, S4}. No other server has received that entry.',
       highlight: [{ kind: 'entry', server: 1, index: 1 }],
     },
     {
       id: 'second-change',
       at: 'x-committed',
-      text: 'S2 has won term 2 with S3 and S4. It has removed S1. That change and then x=1 were committed on S2 and S4. The client was told that it is done.',
+      text: 'S2 then won term 2 with votes from S3 and S4, and removed S1 by appending the configuration {S2, S3, S4}. That entry and the write x=1 are committed, because S2 and S4 have both entries. The client has received a success response for x=1.',
       highlight: [
         { kind: 'log', server: 2 },
         { kind: 'log', server: 4 },
       ],
       question: {
-        text: 'S1 still goes by S1, S3 and S4. It will ask for votes. Whose vote makes it the leader? Click that server.',
+        text: 'S1 still uses the configuration {S1, S3, S4} and is about to start an election. Which other server will vote for S1? Click that server.',
         prompt: {
           kind: 'server',
           right: [3],
           wrong: [
             {
               answer: 4,
-              misconception: 'Any member will do.',
-              because: 'S4’s log ends in term 2, S1’s in term 1. S4 would refuse.',
+              misconception: 'Any server in the candidate’s configuration will vote for the candidate.',
+              because:
+                'S4’s last entry is from term 2 and S1’s is from term 1, so S4 would deny the vote under the election restriction (§5.4.1).',
             },
           ],
           otherwise: {
-            misconception: 'A server that has been removed can win no more.',
-            because: 'S3 has heard of neither change. It votes for S1, and two of three are enough.',
+            misconception: 'A server that has been removed can no longer win an election.',
+            because:
+              'S3 has received neither configuration entry, so it votes for S1. {S1, S3} is a majority of {S1, S3, S4}.',
           },
         },
-        hint: 'Who has no entry of term 2?',
+        hint: 'Which server has no entry from term 2?',
         until: 's1-leads-again',
         observation: {
-          text: 'Does the new leader have x=1?',
+          text: 'Does the new leader have x=1 in its log?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
         because:
-          'S3’s log is empty, so it votes for S1. With two of S1, S3 and S4 the old leader is back, without x=1.',
+          'S3’s log is empty, so S3 votes for S1, and {S1, S3} is a majority of {S1, S3, S4}. S1 becomes the leader without the committed write x=1, which violates Leader Completeness.',
       },
     },
     {
       id: 'siblings',
       shows: 'timeline',
-      text: 'S2 and S4 were a majority of S2, S3 and S4. S1 and S3 are one of S1, S3 and S4. No server is in both. Each change was small, and both came from the same four.',
+      text: 'The write x=1 was committed on {S2, S4}, a majority of {S2, S3, S4}. S1 was elected by {S1, S3}, a majority of {S1, S3, S4}. These two majorities are disjoint. Each new configuration differs from the original by one server, but the two new configurations differ from each other by two servers.',
       highlight: [
         { kind: 'server', server: 1 },
         { kind: 'server', server: 2 },
@@ -70,10 +75,10 @@ export const bugOf2015: Lesson = {
     {
       id: 'overwrites',
       shows: 'logs',
-      text: 'S1 leads term 3. A client writes x=3 to it, and S1 sends its log to S3 and S4.',
+      text: 'S1 is now the leader of term 3. A client is about to send it the write x=3, and S1 will replicate its log to S3 and S4 with AppendEntries.',
       highlight: [{ kind: 'log', server: 4 }],
       question: {
-        text: 'S4’s log is 2 2. Write what it will be then: the term of each entry.',
+        text: 'S4’s log has two entries, both from term 2. What will S4’s log be after S1 replicates x=3? Enter the term of each entry.',
         prompt: {
           kind: 'log',
           server: 4,
@@ -81,38 +86,42 @@ export const bugOf2015: Lesson = {
           wrong: [
             {
               answer: '2 2 3',
-              misconception: 'A committed entry protects itself.',
-              because: 'S4 follows its leader. Rules have to keep a leader without x=1 from winning.',
+              misconception: 'A follower keeps its committed entries and appends the leader’s entries after them.',
+              because:
+                'A follower replaces any entries that conflict with the leader’s. Committed entries are safe only if a server that is missing them cannot become the leader.',
             },
             {
               answer: '2 2',
-              misconception: 'A server refuses to give up what is committed.',
-              because: 'S4 follows its leader, and the leader’s log is another one.',
+              misconception: 'A follower rejects AppendEntries that would overwrite a committed entry.',
+              because: 'AppendEntries has no such check. S4’s entries conflict with the leader’s, so S4 deletes them.',
             },
           ],
           otherwise: {
-            misconception: 'Logs are merged.',
-            because: 'S4’s log becomes the leader’s: its change of term 1, then x=3.',
+            misconception: 'The follower merges its own entries with the leader’s entries.',
+            because:
+              'S4’s log becomes a copy of S1’s log: the configuration entry from term 1, followed by x=3 from term 3.',
           },
         },
-        hint: 'S1’s log is 1 3.',
+        hint: 'After S1 appends x=3, the terms of the entries in its log are 1 and 3.',
         until: 'lost',
         observation: {
-          text: 'What is left of x=1?',
-          answers: [{ text: 'S2 has it, and nobody follows S2.', right: true }, { text: 'S3 and S4 have it.' }],
+          text: 'Which servers still have x=1 in their logs?',
+          answers: [{ text: 'Only S2.', right: true }, { text: 'S3 and S4.' }],
         },
-        because: 'S1 overwrites both entries of S4. A client was told that x=1 is done, and it is lost.',
+        because:
+          'S1 overwrites both of S4’s entries. The write x=1 is lost, even though the client received a success response for it.',
       },
+      claims: ['later-leaders-hold-it'],
     },
     {
       id: 'cure',
       run: 'cured',
       at: 'asked',
       jump: true,
-      text: 'The same again with one more rule: a new leader first commits an entry of its own term (MC-5). S2 leads term 2 and is asked to remove S1.',
+      text: 'The fix, announced in 2015, adds one rule: a leader may not append a configuration entry until an entry from its own term is committed (MC-5). This run repeats the example with that rule turned on. S2 has won term 2 and appended a no-op entry, and it has just been asked to remove S1.',
       highlight: [{ kind: 'entry', server: 2, index: 2 }],
       question: {
-        text: 'On how many of the four servers must S2’s entry of term 2 be first?',
+        text: 'How many servers must store S2’s no-op entry before S2 may append the new configuration?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -120,41 +129,46 @@ export const bugOf2015: Lesson = {
           wrong: [
             {
               answer: 2,
-              misconception: 'S2 may count by the new members already.',
-              because: 'Its change is not in its log yet. There are four members, and two are no majority.',
+              misconception: 'S2 can already count majorities in the new configuration.',
+              because:
+                'The new configuration is not in S2’s log yet. S2 still uses {S1, S2, S3, S4}, and two of four servers are not a majority.',
             },
             {
               answer: 4,
-              misconception: 'All members have to hear of the new leader.',
-              because: 'A majority is enough.',
+              misconception: 'Every server has to store the new leader’s no-op entry.',
+              because: 'A majority of the configuration is enough to commit the no-op entry.',
             },
           ],
           otherwise: {
-            misconception: 'The entry has to be written, not stored by others.',
-            because: 'It has to be committed: on three of four servers.',
+            misconception: 'The leader only has to append the no-op entry to its own log.',
+            because: 'The no-op entry has to be committed, so three of the four servers must store it.',
           },
         },
-        hint: 'What is a majority of four?',
+        hint: 'How many servers form a majority of four?',
         until: 'own-term',
         observation: {
-          text: 'What did S2 write right after that?',
-          answers: [{ text: 'The new members.', right: true }, { text: 'Nothing.' }],
+          text: 'What did S2 append as soon as the no-op entry was committed?',
+          answers: [{ text: 'The new configuration.', right: true }, { text: 'Nothing.' }],
         },
-        because: 'On three of four. Then the entry is committed, and S2 may write the new members.',
+        because:
+          'The no-op entry is committed once three of the four servers have it. S2 may then append the configuration {S2, S3, S4}.',
       },
+      claims: [],
     },
     {
       id: 'refused',
       at: 'refused',
-      text: 'S1 asks S3 and S4, as before. Both have S2’s entry of term 2, so both refuse. S1’s own change goes nowhere.',
+      text: 'S1 starts an election, as it did in the first run. This time, S3 and S4 both have S2’s no-op entry from term 2, so both deny their votes under the election restriction (§5.4.1). S1 loses the election and cannot complete its own membership change.',
       highlight: [
         { kind: 'entry', server: 3, index: 2 },
         { kind: 'entry', server: 4, index: 2 },
       ],
+      claims: [],
     },
     {
       id: 'summary',
-      text: 'Two leaders changed the same old members, each in its own way. The rule makes the second one first reach a majority of those, and that shuts the first one out.',
+      text: 'The bug arose when two leaders made different single-server changes to the same configuration. With the fix, the second leader must first replicate an entry from its own term to a majority of that configuration. The servers in that majority then deny their votes to the first leader, so the first leader cannot win an election with its competing configuration.',
+      claims: [],
     },
   ],
   quiz: ['q19'],

@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const inTwoMinutes: Lesson = {
   id: 'members-in-two-minutes',
   part: 'membership',
-  title: 'New members in two minutes',
-  goal: 'See a cluster grow, change at once, lose its leader by order, and fall apart without a rule.',
-  misconception: 'a cluster has to stop before its members can change.',
+  title: 'Membership changes in two minutes',
+  goal: 'Watch a cluster add servers one at a time, use joint consensus and remove its own leader, and see what goes wrong when a membership rule is turned off.',
+  misconception: 'a cluster has to shut down before its membership can change.',
   minutes: 2,
   sections: ['§6', 'diss. §4'],
   teacher:
-    'For the end of a class, or as a taste of the next one. Go on with one key, and let the class answer the last question by a show of hands. ' +
-    'Each picture has a lesson of its own in this part. 2 minutes. Next: Two majorities that do not meet.',
+    'Use this overview at the end of a class, or as a preview of the next class. ' +
+    'Advance through the steps with the keyboard, and let the class answer the final question by a show of hands. ' +
+    'The other lessons on membership changes cover these examples in detail. Allow 2 minutes. Next: Figure 10: switching configurations directly.',
   runs: {
     slowly: { scenario: 'one-by-one' },
     atOnce: { scenario: 'figure-11' },
@@ -27,7 +28,7 @@ export const inTwoMinutes: Lesson = {
       at: 'five',
       jump: true,
       shows: 'logs',
-      text: 'Three servers have become five, one after the other. Look at entries 3 and 5: the members stand in the log. A client has written y=2 in between.',
+      text: 'A cluster’s configuration is the set of servers that belong to it, and Raft stores each new configuration as a log entry (§6). This cluster grew from three servers to five through two single-server changes (dissertation §4.1): entry 3 added S4, and entry 5 added S5. The cluster kept serving clients, and the write y=2 became entry 4.',
       highlight: [
         { kind: 'entry', server: 2, index: 3 },
         { kind: 'entry', server: 2, index: 5 },
@@ -39,13 +40,13 @@ export const inTwoMinutes: Lesson = {
       run: 'atOnce',
       at: 'three-of-five',
       jump: true,
-      text: 'Here two servers join at once. Three of five have entry 2, and it is not committed: two of the three old members must have it as well.',
+      text: 'To add two servers at the same time, Raft uses joint consensus (§6). Entry 2 is the joint configuration C_old,new, which needs separate majorities of the old configuration (three servers) and the new configuration (five servers). S1, S4 and S5 have entry 2, but it is not committed yet, because S2 or S3 must also store it.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
     },
     {
       id: 'new-decide',
       at: 'new',
-      text: 'Once the joint configuration was committed, S1 appended the new configuration. From that moment, three of five were enough for S1.',
+      text: 'Once C_old,new was committed, S1 appended the new configuration, C_new, as entry 3. From then on, S1 needed a majority of just the new configuration: any three of the five servers.',
       highlight: [{ kind: 'entry', server: 1, index: 3 }],
     },
     {
@@ -53,15 +54,16 @@ export const inTwoMinutes: Lesson = {
       run: 'crashBefore',
       at: 's1-back',
       jump: true,
-      text: 'The leader may crash on the way. Here S1 crashed before anybody else had heard of the change: S2 leads three members, as before.',
+      text: 'The leader can crash in the middle of a membership change. In this run, S1 crashed before it had replicated C_old,new to any other server. The new leader, S2, never received that entry, so it still uses the old configuration {S1, S2, S3}.',
       highlight: [{ kind: 'server', server: 2 }],
+      claims: [],
     },
     {
       id: 'crash-between',
       run: 'crashBetween',
       at: 'finishes',
       jump: true,
-      text: 'Here both groups had agreed. S2 leads, finds the change half done and finishes it.',
+      text: 'In this run, S1 crashed after C_old,new was committed. The new leader, S2, found C_old,new in its log and appended C_new to complete the membership change.',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {
@@ -69,7 +71,7 @@ export const inTwoMinutes: Lesson = {
       run: 'crashLate',
       at: 's4-leads',
       jump: true,
-      text: 'And here S4 had the last entry already. S4 is new, and it leads with three of five votes.',
+      text: 'In this run, S1 crashed even later, after it had replicated C_new to S4. A server uses the latest configuration in its log, so S4 won the next election with votes from three of the five servers in C_new.',
       highlight: [{ kind: 'server', server: 4 }],
     },
     {
@@ -77,7 +79,7 @@ export const inTwoMinutes: Lesson = {
       run: 'leader',
       at: 'steps-down',
       jump: true,
-      text: 'S1 has removed itself. It led until S2 and S3 had the entry that says so, and then stepped down.',
+      text: 'A leader can also remove itself from the cluster (dissertation §4.2.2). S1 appended the configuration {S2, S3}, remained the leader until that entry was committed, and then stepped down.',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
@@ -85,7 +87,7 @@ export const inTwoMinutes: Lesson = {
       run: 'broken',
       at: 's2-leads',
       jump: true,
-      text: 'Now one rule is off: S1 has added S4 and S5 in a single step. S2 has not heard of it and leads term 2 with S3’s vote. S4 asks S1 and S5.',
+      text: 'In this last run, joint consensus is turned off, and S1 has added S4 and S5 in a single step. S2 has not received the new configuration, and it has won term 2 with a vote from S3. S4 has the new configuration and is about to send RequestVote to S1 and S5, also for term 2.',
       highlight: [
         { kind: 'server', server: 2 },
         { kind: 'server', server: 4 },
@@ -99,22 +101,24 @@ export const inTwoMinutes: Lesson = {
           wrong: [
             {
               answer: 1,
-              misconception: 'A majority is a majority, whoever the members are.',
-              because: 'S2 had two of three, S4 three of five. No server is in both groups.',
+              misconception: 'Any two majorities overlap, even if they belong to different configurations.',
+              because:
+                'S2 won with {S2, S3}, a majority of the old three servers. S4 won with {S1, S4, S5}, a majority of the new five. No server is in both majorities.',
             },
           ],
           otherwise: {
-            misconception: 'Terms have many leaders, or none.',
-            because: 'S2 leads already, and S4 gets three of five votes.',
+            misconception: 'Term 2 will have either no leader or more than two leaders.',
+            because: 'S2 is already a leader in term 2, and S4 becomes a second leader with three of five votes.',
           },
         },
         hint: 'Have S1 and S5 voted in term 2?',
         until: 'two-leaders',
         observation: {
-          text: 'Which server voted for both?',
-          answers: [{ text: 'S1.' }, { text: 'S3.' }, { text: 'None.', right: true }],
+          text: 'Which server voted for both S2 and S4?',
+          answers: [{ text: 'S1.' }, { text: 'S3.' }, { text: 'No server.', right: true }],
         },
-        because: 'S2 and S3 are two of three. S1, S4 and S5 are three of five. These two majorities do not meet.',
+        because:
+          '{S2, S3} is a majority of the old configuration, and {S1, S4, S5} is a majority of the new configuration. These two majorities are disjoint, so each can elect its own leader (Figure 10 in the paper).',
       },
     },
   ],

@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const removingTheLeader: Lesson = {
   id: 'removing-the-leader',
   part: 'membership',
-  title: 'Removing the leader',
-  goal: 'Say until when a removed leader leads, and what a removed server does to the others.',
-  misconception: 'a server stops as soon as it is removed.',
+  title: 'Removed leaders and disruptive servers',
+  goal: 'Explain when a leader that removes itself steps down, and how a removed server can disrupt the cluster.',
+  misconception: 'a server stops participating as soon as it is removed.',
   minutes: 7,
   sections: ['§6', 'diss. §4.2.2', 'diss. §4.2.3'],
   teacher:
-    'Ask who could finish the change if S1 stopped at once. Then ask who tells a removed follower that it is removed: nobody. ' +
-    'In practice one switches it off. 7 minutes. This is the last lesson of the part.',
+    'Ask which server could complete the membership change if S1 stepped down immediately. ' +
+    'Then ask how a removed follower finds out that it has been removed. ' +
+    'The leader does not notify the follower, so in practice an operator shuts it down. Allow 7 minutes. This is the last lesson on membership changes.',
   runs: {
     main: { scenario: 'remove-leader' },
     tooEarly: { scenario: 'remove-leader-too-early' },
@@ -24,7 +25,7 @@ export const removingTheLeader: Lesson = {
       at: 'one-copy',
       jump: true,
       shows: 'logs',
-      text: 'S1 leads three servers and has been asked to remove itself. Look at entry 2: it names S2 and S3. S1 and S2 have stored it.',
+      text: 'S1 is the leader of a three-server cluster and has been asked to remove itself. S1 has appended entry 2, which contains the new configuration C_new = {S2, S3}. So far, S1 and S2 have stored entry 2.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
       question: {
         text: 'How many more servers must store entry 2 before it is committed?',
@@ -35,23 +36,24 @@ export const removingTheLeader: Lesson = {
           wrong: [
             {
               answer: 0,
-              misconception: 'Two copies on three servers are enough.',
+              misconception: 'Two replicas are enough, because the cluster has three servers.',
               because:
-                'S1 is not in the new configuration, so its copy does not count. A majority of {S2, S3} is both servers.',
+                'S1 is not in C_new, so its replica does not count. A majority of {S2, S3} requires both servers.',
             },
           ],
           otherwise: {
-            misconception: 'The copy on S2 does not count yet.',
-            because: 'S2 is in the new configuration, so its copy counts. S3’s copy is the one that is missing.',
+            misconception: 'The replica on S2 does not count yet.',
+            because: 'S2 is in C_new, so its replica counts. The replica that is still missing is S3’s.',
           },
         },
-        hint: 'Who are the members by entry 2?',
+        hint: 'Which servers are in C_new?',
         until: 'steps-down',
         observation: {
           text: 'When did S1 step down?',
-          answers: [{ text: 'When it wrote entry 2.' }, { text: 'When entry 2 was committed.', right: true }],
+          answers: [{ text: 'When it appended entry 2.' }, { text: 'When entry 2 was committed.', right: true }],
         },
-        because: 'S1 leads without counting itself. With S3 both members have the entry, and S1 steps down (MC-9).',
+        because:
+          'A leader that removes itself keeps replicating entries but does not count itself in majorities. Once S3 stores entry 2, C_new is committed, and S1 steps down (dissertation §4.2.2, MC-9).',
       },
     },
     {
@@ -59,36 +61,39 @@ export const removingTheLeader: Lesson = {
       run: 'tooEarly',
       at: 's2-refused',
       jump: true,
-      text: 'In this run S1 stepped down as soon as it had written that. Nobody else has the entry. S2 has asked S1 for its vote, and S1’s log is longer, so it refused.',
+      text: 'Why does the leader wait until C_new is committed? In this run, that rule is turned off, so S1 stepped down as soon as it appended C_new, and no other server received the entry. S2 then started an election, but S1 denied its vote because S1’s log is more up-to-date.',
       highlight: [{ kind: 'log', server: 1 }],
       question: {
-        text: 'Now S1 asks S2 and S3. What comes of it?',
+        text: 'S1 is about to time out and send RequestVote to S2 and S3. What will happen?',
         prompt: {
           kind: 'choice',
           answers: [
             {
-              text: 'They refuse it',
-              detail: 'It has been removed from the cluster.',
-              misconception: 'All know who has been removed.',
-              because: 'S2 and S3 have not heard of it, and S1’s log is not behind.',
+              text: 'S1 loses the election',
+              detail: 'S2 and S3 deny their votes to a removed server.',
+              misconception: 'Every server knows which servers have been removed.',
+              because:
+                'S2 and S3 have not received C_new, and S1’s log is more up-to-date than theirs, so both vote for S1.',
             },
-            { text: 'It wins and stops again', detail: 'Its log says that it is removed.', right: true },
+            { text: 'S1 wins and steps down again', detail: 'S1 is not in its own latest configuration.', right: true },
             {
-              text: 'It wins and leads',
-              detail: 'It finishes the change.',
-              misconception: 'A removed leader leads until others know of it.',
-              because: 'With the rules on it would. Here it stops at once, each time.',
+              text: 'S1 wins and remains the leader',
+              detail: 'S1 completes the membership change.',
+              misconception:
+                'Even with the rule turned off, a removed leader keeps its role until the other servers have C_new.',
+              because:
+                'S1 would complete the change if the rule were turned on. In this run, S1 steps down immediately after every election that it wins.',
             },
           ],
         },
-        hint: 'What does S1 do here when its own log does not name it?',
+        hint: 'In this run, what does S1 do when it is the leader but is not in its own configuration?',
         until: 'and-again',
         observation: {
-          text: 'Who leads after two more elections?',
-          answers: [{ text: 'S1.' }, { text: 'S2.' }, { text: 'Nobody.', right: true }],
+          text: 'Which server is the leader after two more elections?',
+          answers: [{ text: 'S1.' }, { text: 'S2.' }, { text: 'No server.', right: true }],
         },
         because:
-          'S1 wins term after term and stops each time, before anybody has heard of the change. So it has to lead on.',
+          'S1 wins one election after another, but it steps down each time before it has replicated C_new. To avoid this delay, a removed leader remains the leader until C_new is committed.',
       },
     },
     {
@@ -97,31 +102,33 @@ export const removingTheLeader: Lesson = {
       at: 'removed',
       jump: true,
       shows: 'timeline',
-      text: 'Another cluster, with four servers. The leader has just removed S1, which is a follower. From now on S1 is sent nothing more, and it goes on running.',
+      text: 'Removing a follower causes a different problem. In this four-server cluster, the leader, S2, has just removed S1. S1 is still running, but the leader no longer sends it AppendEntries.',
       question: {
-        text: 'Which server starts the next election? Click it.',
+        text: 'Which server will start the next election? Click that server.',
         prompt: {
           kind: 'server',
           right: [1],
           otherwise: {
             misconception: 'A server that has been removed stays quiet.',
-            because: 'The others hear their leader. S1 hears nobody, and nobody has told it why.',
+            because:
+              'S3 and S4 still receive heartbeats, so they do not time out. S1 receives no heartbeats and does not know that it has been removed.',
           },
         },
-        hint: 'Who hears no heartbeats any more?',
+        hint: 'Which server no longer receives heartbeats?',
         until: 'asks',
         observation: {
-          text: 'Does S1 know that it is removed?',
-          answers: [{ text: 'Yes.' }, { text: 'No: its log does not say so.', right: true }],
+          text: 'Does S1 know that it has been removed?',
+          answers: [{ text: 'Yes, the leader sent it C_new.' }, { text: 'No, C_new is not in its log.', right: true }],
         },
-        because: 'S1’s election timer runs out. By its own log it is a member, so it asks for votes.',
+        because:
+          'Without heartbeats, S1’s election timer expires. S1 is still a member according to its own log, so it increments its term and sends RequestVote.',
       },
     },
     {
       id: 'restless',
       at: 'restless',
       jump: true,
-      text: 'It deposes one leader after the other. Its log lacks a committed entry, so it does not win. It only brings unrest (MC-12).',
+      text: 'S1 has become a disruptive server (dissertation §4.2.3, MC-12). S1 cannot win an election, because its log is missing a committed entry. But the higher terms in its RequestVote RPCs force one leader after another to step down.',
       claims: [],
     },
     {
@@ -129,12 +136,12 @@ export const removingTheLeader: Lesson = {
       run: 'ignored',
       at: 'quiet',
       jump: true,
-      text: 'The same with CheckQuorum and loyal voters. Whoever hears the leader does not answer S1. It has asked for three seconds, and the leader is still in term 1.',
+      text: 'Raft’s solution is leader stickiness: a server ignores RequestVote if it has heard from a leader within the minimum election timeout (§6). This run has leader stickiness and CheckQuorum turned on. S1 has been starting elections for three seconds, and S2 is still the leader of term 1.',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'summary',
-      text: 'A removed leader leads until that is committed. A removed follower is told nothing: loyal voters keep it from deposing their leader until somebody switches it off.',
+      text: 'A leader that removes itself remains the leader until C_new is committed, and then steps down. A removed follower is not notified, so it keeps starting elections until an operator shuts it down. Leader stickiness prevents those elections from deposing a leader whose heartbeats are reaching its followers.',
     },
   ],
   quiz: ['q23', 'q33'],

@@ -4,14 +4,16 @@ export const replacingAServer: Lesson = {
   id: 'replacing-a-server',
   part: 'membership',
   title: 'Replacing a server',
-  goal: 'Explain when the order of a replacement matters, and why the new server gets a new name.',
-  misconception: 'a server with an empty disk can come back and copy what it lacks.',
+  goal: 'Explain when it matters whether you add or remove a server first, and why a replacement server needs a new ID.',
+  misconception: 'a server that has lost its disk can rejoin under its old ID and copy the missing entries.',
   minutes: 7,
   sections: ['§5.1', 'diss. §4.4'],
   teacher:
-    'People who run clusters do this more often than anything else of this part. Ask what the class would do with a server whose disk is dead: most put in a new disk and start it again. ' +
-    'If the old server is dead already, the cluster has none to spare until the change is done, so be quick. ' +
-    'The manual of etcd removes a dead member first: there a new one can count before it has the log, and may turn out not to answer. 7 minutes. Next: Removing the leader.',
+    'Replacing a server is the membership change that operators perform most often. Ask what the class would do with a server whose disk has failed. ' +
+    'Most students will suggest installing a new disk and restarting the server. ' +
+    'Point out that a three-server cluster with one failed server has no fault tolerance left until the replacement is complete. ' +
+    'The etcd manual recommends removing a failed member first, because a new etcd member can count toward the quorum before it has the log, and it may turn out to be unreachable. ' +
+    'Allow 7 minutes. Next: Removed leaders and disruptive servers.',
   runs: {
     main: { scenario: 'replace-server' },
     removeFirst: { scenario: 'remove-before-add' },
@@ -25,10 +27,10 @@ export const replacingAServer: Lesson = {
       at: 'asked',
       jump: true,
       shows: 'logs',
-      text: 'S3 is dead for good. The leader, S2, replaces it in two single-server changes. Here S2 adds S4 first, and then removes S3.',
+      text: 'S3 has failed permanently. Replacing it takes two single-server changes, each of which appends a new configuration to the log (dissertation §4.4). In this run, the leader, S2, first adds S4 and then removes S3.',
       highlight: [{ kind: 'server', server: 3 }],
       question: {
-        text: 'How many servers must store the entry that adds S4 before it is committed?',
+        text: 'How many servers must store the configuration entry that adds S4 before that entry is committed?',
         prompt: {
           kind: 'number',
           right: 3,
@@ -36,9 +38,10 @@ export const replacingAServer: Lesson = {
           wrong: [
             {
               answer: 2,
-              misconception: 'A dead server does not count, or the old configuration decides.',
+              misconception:
+                'Either a failed server does not count, or the old configuration decides when the entry is committed.',
               because:
-                'The new configuration takes effect when it is appended. It has four servers, including the dead S3.',
+                'The new configuration takes effect as soon as it is appended. That configuration has four servers, including the failed S3, so a majority is three.',
             },
             {
               answer: 4,
@@ -48,23 +51,23 @@ export const replacingAServer: Lesson = {
           ],
           otherwise: {
             misconception: 'The leader can change the configuration by itself.',
-            because: 'The entry needs a majority of {S1, S2, S3, S4}.',
+            because: 'The configuration entry must be stored on a majority of {S1, S2, S3, S4}.',
           },
         },
         hint: 'Which servers are in the configuration once S2 appends the entry?',
         until: 'added',
         observation: {
-          text: 'Is S3 still a member?',
+          text: 'Is S3 still in the configuration?',
           answers: [{ text: 'Yes.', right: true }, { text: 'No.' }],
         },
         because:
-          'S1, S2 and S4 are three of four. Removing S3 first would be valid too, because a dead server contributes nothing (MC-14).',
+          '{S1, S2, S4} is a majority of the new configuration {S1, S2, S3, S4}. Removing S3 first would also work, because a failed server does not help to form a majority (MC-14).',
       },
     },
     {
       id: 'replaced',
       at: 'goes-on',
-      text: 'S3 has been removed as well. Then S1 crashed, and S2 and S4 served the client. The cluster can spare a server again.',
+      text: 'The second change removed S3, so the configuration is now {S1, S2, S4}, and the cluster can tolerate a failure again. When S1 crashed, S2 and S4 still formed a majority and served the client’s next write.',
       highlight: [
         { kind: 'server', server: 2 },
         { kind: 'server', server: 4 },
@@ -75,46 +78,49 @@ export const replacingAServer: Lesson = {
       run: 'removeFirst',
       at: 's1-down',
       jump: true,
-      text: 'The other order, with an old server that still works. S3 was removed first, so S1 and S2 are the members. Before S4 was added, S1 crashed. S2 and S3 run.',
+      text: 'The order matters when the old server is still healthy. In this run, S1 removed S3 first, which left the configuration {S1, S2}. S1 then crashed before it could add S4. S2 and S3 are still running.',
       highlight: [
         { kind: 'server', server: 2 },
         { kind: 'server', server: 3 },
       ],
       question: {
-        text: 'Who will lead?',
+        text: 'Which server will become the leader?',
         prompt: {
           kind: 'choice',
           answers: [
             {
               text: 'S2, with S3’s vote',
-              detail: 'Two of three servers run.',
-              misconception: 'Whoever runs can vote.',
-              because: 'S3 is no member any more. Its vote would not count.',
+              detail: 'Two of the three servers are running.',
+              misconception: 'Any running server can help to elect a leader.',
+              because: 'S3 is no longer in S2’s configuration, so S3’s vote would not count.',
             },
-            { text: 'Nobody', detail: 'S2 needs S1.', right: true },
+            { text: 'No server', detail: 'S2 needs a vote from S1.', right: true },
             {
-              text: 'S2 alone',
-              detail: 'It is the last member that runs.',
-              misconception: 'Servers that are down do not count.',
-              because: 'They do. There are two members, and a majority of two is both.',
+              text: 'S2, with its own vote',
+              detail: 'S2 is the last member that is running.',
+              misconception: 'Servers that are down do not count toward the size of a majority.',
+              because:
+                'A majority is based on the whole configuration, including servers that are down. A majority of {S1, S2} requires both servers.',
             },
           ],
         },
-        hint: 'How many votes are a majority of two?',
+        hint: 'How many votes does a candidate need in a two-server configuration?',
         until: 'stuck',
         observation: {
-          text: 'What is S2 now?',
-          answers: [{ text: 'A candidate.', right: true }, { text: 'The leader.' }],
+          text: 'What is S2’s role now?',
+          answers: [{ text: 'Candidate.', right: true }, { text: 'Leader.' }],
         },
-        because: 'S2 has one of two votes. And without a leader, nobody can add S4.',
+        because:
+          'S2 has one of the two votes that it needs. Without a leader, the cluster cannot add S4 either, so it is unavailable until S1 restarts.',
       },
+      claims: [],
     },
     {
       id: 'right-order',
       run: 'addFirst',
       at: 's2-leads',
       jump: true,
-      text: 'The same crash when S4 was added first. There are four members, and three of them run. S2 leads with the votes of S3 and S4.',
+      text: 'In this run, S4 was added first, and S1 crashed at the same point. Three of the four servers in the configuration are still running, so S2 wins the election with votes from S3 and S4.',
       highlight: [{ kind: 'server', server: 2 }],
     },
     {
@@ -122,37 +128,39 @@ export const replacingAServer: Lesson = {
       run: 'oldName',
       at: 'empty',
       jump: true,
-      text: 'And here S3 got a new disk and came back as S3. Before that, x=1 was committed on S1 and S3. S2 lacks x=1 and asks for votes.',
+      text: 'Why not give the old server a new disk instead? In this run, x=1 was committed on S1 and S3. Then S3 lost its disk and restarted under the same ID, with an empty log. S2, which does not have x=1, is about to start an election.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        text: 'Which server votes for S2, besides S2 itself? Click it.',
+        text: 'Which other server will vote for S2? Click that server.',
         prompt: {
           kind: 'server',
           right: [3],
           wrong: [
             {
               answer: 1,
-              misconception: 'The old leader gives way to the next one.',
-              because: 'S1 has x=1 and refuses a log that lacks it.',
+              misconception: 'The current leader votes for any candidate with a higher term.',
+              because: 'S1 has x=1 and S2 does not, so S1 would deny its vote under the election restriction (§5.4.1).',
             },
           ],
           otherwise: {
-            misconception: 'A server that had an entry keeps others from losing it.',
-            because: 'S3 has forgotten x=1. To it, S2’s empty log is as good as its own.',
+            misconception: 'A server that once stored an entry will not vote for a candidate that is missing it.',
+            because:
+              'S3 lost x=1 along with its disk. S2’s empty log is as up-to-date as S3’s empty log, so S3 grants its vote.',
           },
         },
-        hint: 'Who no longer knows of x=1?',
+        hint: 'Which server no longer has x=1?',
         until: 's2-leads',
         observation: {
-          text: 'Does the new leader have x=1?',
+          text: 'Does the new leader have x=1 in its log?',
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
-        because: 'S3 had promised to keep x=1, and has forgotten that. So S2 leads without a committed entry (PS-6).',
+        because:
+          'S3 acknowledged x=1 and then lost it, so S2 is elected without a committed entry, which violates Leader Completeness. A server that loses its persistent state must not rejoin under its old ID (dissertation §3.8, PS-6).',
       },
     },
     {
       id: 'summary',
-      text: 'If the old server still runs, add the new one first. If it is dead, either order works. Give the new server a new name, because it lacks the old server’s votes and entries.',
+      text: 'If the old server is still running, add the new server before you remove the old one. If the old server has failed, either order works. Give the replacement a new ID, because it does not have the old server’s currentTerm, votedFor or log.',
     },
   ],
   quiz: ['q32'],

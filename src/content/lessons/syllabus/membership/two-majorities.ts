@@ -3,14 +3,15 @@ import type { Lesson } from '../../types.ts';
 export const twoMajorities: Lesson = {
   id: 'two-majorities',
   part: 'membership',
-  title: 'Two majorities that do not meet',
-  goal: 'Say why three servers must not become five in a single step.',
-  misconception: 'a majority of the members is safe, whoever the members are.',
+  title: 'Figure 10: switching configurations directly',
+  goal: 'Explain why it is unsafe to switch directly from a three-server configuration to a five-server configuration.',
+  misconception: 'any two majorities overlap, even if they belong to different configurations.',
   minutes: 6,
   sections: ['§6', 'diss. §4.1'],
   teacher:
-    'This is Figure 10. Draw S1 to S5 in a row, and circle the voters of S2 and those of S4. Ask which server could have said no to the second one. ' +
-    'The question behind it: who knows of the new members, and from when on? 6 minutes. Next: Joint consensus.',
+    'This lesson follows Figure 10 in the paper. Draw S1 to S5 in a row, and circle the servers that voted for S2 and the servers that voted for S4. ' +
+    'Ask which server was in a position to deny the second candidate its vote. ' +
+    'Then ask which servers have the new configuration, and when each of them received it. Allow 6 minutes. Next: Joint consensus.',
   runs: { main: { scenario: 'figure-10' } },
   steps: [
     {
@@ -18,19 +19,19 @@ export const twoMajorities: Lesson = {
       at: 'three',
       jump: true,
       shows: 'logs',
-      text: 'S1 leads three members, and x=1 is committed. Two more are to join. Raft has two safe algorithms for that: single-server changes and joint consensus. Here S1 uses neither, and adds both servers in a single step.',
+      text: 'A cluster’s configuration is the set of servers that belong to it (§6). S1 is the leader of the configuration {S1, S2, S3}, x=1 is committed, and we want to add S4 and S5. Raft has two safe ways to change the configuration: single-server changes and joint consensus. In this run, S1 uses neither and adds both servers in a single step.',
       highlight: [{ kind: 'server', server: 1 }],
     },
     {
       id: 'who-knows',
       at: 's4-knows',
-      text: 'S4 and S5 have caught up. Entry 2 names the five members, and S1 and S4 have it. Beside each log stands which members that server goes by.',
+      text: 'S4 and S5 have caught up with the leader’s log, and S1 has appended entry 2. Entry 2 is a configuration entry: it replaces the old configuration, C_old, with the five-server configuration C_new. So far, only S1 and S4 have entry 2. The configuration that each server uses is shown next to its log.',
       highlight: [
         { kind: 'entry', server: 1, index: 2 },
         { kind: 'entry', server: 4, index: 2 },
       ],
       question: {
-        text: 'S2 now wants to lead. How many votes does it need, its own included?',
+        text: 'S2 is about to time out and become a candidate. How many votes does S2 need, including its own?',
         prompt: {
           kind: 'number',
           right: 2,
@@ -38,71 +39,76 @@ export const twoMajorities: Lesson = {
           wrong: [
             {
               answer: 3,
-              misconception: 'All servers know the new members at the same time.',
-              because: 'Three is a majority of five. S2’s log names no new members, so it goes by three.',
+              misconception: 'All servers switch to the new configuration at the same time.',
+              because:
+                'Three votes would be a majority of C_new. But S2 has not received entry 2, so it still uses C_old, which has three servers.',
             },
           ],
           otherwise: {
-            misconception: 'A candidate needs all votes.',
-            because: 'A majority is enough, and S2 goes by three members.',
+            misconception: 'A candidate needs either every server’s vote or just its own.',
+            because: 'A candidate needs a majority of its configuration, and S2’s configuration has three servers.',
           },
         },
-        hint: 'Which members does S2 go by?',
+        hint: 'Which configuration does S2 use?',
         until: 's2-leads',
         observation: {
-          text: 'Who voted for S2, besides itself?',
-          answers: [{ text: 'S3.', right: true }, { text: 'S3 and S1.' }, { text: 'Nobody.' }],
+          text: 'Which other servers voted for S2?',
+          answers: [{ text: 'Only S3.', right: true }, { text: 'S1 and S3.' }, { text: 'No other server.' }],
         },
         because:
-          'A server goes by the latest members in its own log (MC-2). For S2 these are three, so two votes are enough.',
+          'A server uses the latest configuration in its own log (§6, MC-2). S2 still uses {S1, S2, S3}, so two votes are a majority.',
       },
+      claims: [],
     },
     {
       id: 's4-asks',
-      text: 'S2 leads term 2. S4 knows nothing of that and asks for votes in term 2, too. By its log there are five members.',
+      text: 'S2 is now the leader of term 2. S4 has not heard from S2, so S4 is about to start its own election for term 2. S4 uses C_new, so it needs votes from three of the five servers.',
       highlight: [{ kind: 'server', server: 4 }],
       question: {
-        text: 'Which servers have a free vote in term 2 and can make S4 the leader? Click them.',
+        text: 'Which other servers can still vote for S4 in term 2? Click each of them.',
         prompt: {
           kind: 'server',
           right: [1, 5],
           wrong: [
             {
               answer: 3,
-              misconception: 'A server can vote for each candidate that asks.',
-              because: 'S3 has voted for S2 in term 2. It has one vote a term.',
+              misconception: 'A server can vote for every candidate that sends it RequestVote.',
+              because: 'A server votes for at most one candidate per term, and S3 has already voted for S2 in term 2.',
             },
           ],
           otherwise: {
-            misconception: 'Where one server leads, no other can win the same term.',
-            because: 'S1 and S5 have not voted in term 2. With S4 they are three of five.',
+            misconception: 'Once a term has a leader, no server will vote for another candidate in that term.',
+            because:
+              'S1 and S5 have not voted in term 2, so both can vote for S4. With its own vote, S4 then has three of five votes.',
           },
         },
-        hint: 'Who has not voted for S2?',
+        hint: 'Which servers have not voted for S2?',
         until: 'two-leaders',
         observation: {
           text: 'How many leaders does term 2 have now?',
           answers: [{ text: 'One.' }, { text: 'Two.', right: true }],
         },
-        because: 'S1 and S5 vote for S4. With its own vote these are three of five, so S4 leads term 2 as well.',
+        because:
+          'S1 and S5 vote for S4, which gives S4 three of five votes, including its own. Term 2 now has two leaders, which violates Election Safety.',
       },
+      claims: ['one-vote-per-term'],
     },
     {
       id: 'nobody-in-both',
       shows: 'timeline',
-      text: 'S2 and S3 are a majority of three. S1, S4 and S5 are a majority of five. No server is in both, so nobody was there to say no.',
+      text: '{S2, S3} is a majority of C_old, and {S1, S4, S5} is a majority of C_new. Election Safety relies on two majorities having a server in common, because that server will not vote twice in one term (§5.2). These two majorities are disjoint, so nothing stopped the second election from succeeding.',
       highlight: [
         { kind: 'server', server: 2 },
         { kind: 'server', server: 4 },
       ],
       speakerNotes:
-        'Ask for any other pair of such groups. Then ask for one when a single server is added: there is none.',
+        'Ask the class to find another majority of C_old and majority of C_new that are disjoint. Then ask for such a pair when a single server is added. No such pair exists.',
     },
     {
       id: 'two-histories',
       shows: 'logs',
       at: 's4-commits',
-      text: 'Both continue. S2 has applied x=2 after S3 stored it, and S4 has applied x=4 after S1 and S5 stored it. Both clients were told that it is done.',
+      text: 'Both leaders now accept writes. S2 applied x=2 after S3 stored it, and S4 applied x=4 after S1 and S5 stored it. Both clients received a success response, but the two state machines have diverged.',
       highlight: [
         { kind: 'log', server: 2 },
         { kind: 'log', server: 4 },
@@ -113,11 +119,11 @@ export const twoMajorities: Lesson = {
       at: 'two-leaders',
       jump: true,
       compare: 'rule',
-      text: 'Side by side: the same run with joint consensus (§6). S1 has appended a joint configuration, which needs a majority of both the old and the new servers. S4 gets the same votes, and does not lead.',
+      text: 'Compare the same run with joint consensus (§6), shown side by side. With joint consensus, S1 appends the joint configuration C_old,new, which requires both a majority of C_old and a majority of C_new. S4 receives the same votes but does not win, because it lacks a majority of C_old.',
     },
     {
       id: 'summary',
-      text: 'Servers hear of new members one after the other. So for a while two configurations are in use, and their majorities must overlap. Single-server changes ensure that by adding or removing one voter at a time. Joint consensus ensures it by requiring both majorities.',
+      text: 'Servers receive a new configuration at different times, so two configurations are in use for a while, and their majorities must overlap. Single-server changes guarantee the overlap by adding or removing one voter at a time (dissertation §4.1). Joint consensus guarantees the overlap by requiring a majority of each configuration (§6).',
     },
   ],
   quiz: ['q31'],
