@@ -9,7 +9,7 @@ export const countingLeader: Lesson = {
   minutes: 5,
   sections: ['diss. §6.2'],
   teacher:
-    'Remind the class of the scenario “Back from isolation”, in which S1 accepted three writes that it could not commit. ' +
+    'Remind the class of the scenario “An isolated leader rejoins”, in which S1 accepted three writes that it could not commit. ' +
     'Ask what harm an isolated leader does: it keeps clients waiting, but it does not endanger committed data. Allow 5 minutes. Next: One-way partitions.',
   runs: { isolated: { scenario: 'isolated-leader-steps-down' } },
   steps: [
@@ -107,7 +107,7 @@ export const countingLeader: Lesson = {
       id: 'summary',
       at: 'follows',
       jump: true,
-      text: 'CheckQuorum does not elect a new leader any sooner. It makes a leader that has lost contact with a majority step down, so that clients can retry with another server.',
+      text: 'CheckQuorum does not elect a new leader any sooner. Instead, CheckQuorum makes a leader that has lost contact with a majority step down, so that clients can retry with another server.',
     },
   ],
   quiz: ['q18'],

@@ -142,7 +142,7 @@ export const halfOfTheLinks: Lesson = {
           otherwise: {
             misconception: 'Every running server grants a pre-vote.',
             because:
-              'A server that has recently heard from a leader denies pre-votes (dissertation §9.6, PV-2). S2 still hears from S4. S3 does not, so S3 grants the pre-vote.',
+              'A server that has recently heard from a leader denies pre-votes (dissertation §9.6, PV-2). S2 still hears from S4, but S3 does not, so S3 grants the pre-vote.',
           },
         },
         hint: 'Which server still receives heartbeats from S4?',

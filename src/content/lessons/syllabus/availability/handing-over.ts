@@ -10,9 +10,9 @@ export const handingOver: Lesson = {
   sections: ['diss. §3.10', 'diss. §4.2.3'],
   teacher:
     'Real clusters use leadership transfer whenever the leader has to be restarted for an upgrade. ' +
-    'Ask what the class would do with a leader that needs to be shut down. Most students will suggest simply stopping it. ' +
+    'Ask what the class would do with a leader that needs to be shut down. Most students will suggest simply stopping the leader. ' +
     'Use the timeline to measure how long the cluster has no leader after the transfer and after the crash. Allow 7 minutes. ' +
-    'Next: What a server may forget.',
+    'Next: Taking a snapshot.',
   runs: {
     main: { scenario: 'leadership-transfer' },
     crashed: { scenario: 'transfer-target-crashes' },
@@ -86,7 +86,7 @@ export const handingOver: Lesson = {
           answers: [
             {
               text: 'About the same time',
-              detail: 'Both cases need one election.',
+              detail: 'Either way, it takes one election.',
               misconception: 'Most of the time without a leader is spent on the election itself.',
               because:
                 'The election took about 15 ms. Before the election could start, a follower had to wait for its election timer to expire.',
@@ -94,7 +94,7 @@ export const handingOver: Lesson = {
             { text: 'Over ten times as long', detail: 'A follower has to time out first.', right: true },
             {
               text: 'Until S2 restarts',
-              detail: 'S2 is still the elected leader.',
+              detail: 'The cluster waits for its leader.',
               misconception: 'A cluster waits for its crashed leader to restart.',
               because: 'The other four servers are a majority, and they elected S1.',
             },

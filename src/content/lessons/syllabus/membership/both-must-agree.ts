@@ -84,7 +84,8 @@ export const bothMustAgree: Lesson = {
           ],
           otherwise: {
             misconception: 'A server counts toward the majority as soon as the leader sends it the entry.',
-            because: 'S1 and S4 have stored entry 3. S4 counts because it is in C_new, and S1 does not.',
+            because:
+              'S1 and S4 have stored entry 3. S4 counts toward the majority because it is in C_new, but S1 does not count.',
           },
         },
         hint: 'Is S1 in C_new?',
@@ -94,7 +95,7 @@ export const bothMustAgree: Lesson = {
           answers: [{ text: 'S1 remained the leader.' }, { text: 'S1 stepped down.', right: true }],
         },
         because:
-          'At first, only S4 counted. When S5 also stored entry 3, two of the three servers in C_new had it, so C_new was committed. A leader that is not in C_new steps down at that point (§6, MC-9).',
+          'At first, only S4’s replica counted toward the majority. When S5 also stored entry 3, two of the three servers in C_new had it, so C_new was committed. A leader that is not in C_new steps down once C_new is committed (§6, MC-9).',
       },
       claims: [],
     },

@@ -93,7 +93,8 @@ export const bugOf2015: Lesson = {
             {
               answer: '2 2',
               misconception: 'A follower rejects AppendEntries that would overwrite a committed entry.',
-              because: 'AppendEntries has no such check. S4’s entries conflict with the leader’s, so S4 deletes them.',
+              because:
+                'A follower does not check whether a conflicting entry is committed. S4’s entries conflict with the leader’s, so S4 deletes them.',
             },
           ],
           otherwise: {
@@ -118,7 +119,7 @@ export const bugOf2015: Lesson = {
       run: 'cured',
       at: 'asked',
       jump: true,
-      text: 'The fix, announced in 2015, adds one rule: a leader may not append a configuration entry until an entry from its own term is committed (MC-5). This run repeats the example with that rule turned on. S2 has won term 2 and appended a no-op entry, and it has just been asked to remove S1.',
+      text: 'The fix, announced in 2015, adds one rule: a leader must not append a configuration entry until an entry from its own term is committed (MC-5). This run repeats the example with that rule turned on. S2 has won term 2 and appended a no-op entry, and it has just been asked to remove S1.',
       highlight: [{ kind: 'entry', server: 2, index: 2 }],
       question: {
         text: 'How many servers must store S2’s no-op entry before S2 may append the new configuration?',
