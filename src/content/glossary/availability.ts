@@ -1,13 +1,13 @@
 import type { GlossarySection } from './types.ts';
 
 export const availability: GlossarySection = {
-  title: 'Staying available',
+  title: 'Availability',
   entries: [
     {
-      name: 'Pre-vote',
-      aliases: ['prevote', 'pre-candidate', 'disruptive server', 'rejoin'],
+      name: 'PreVote',
+      aliases: ['pre-candidate', 'disruptive server', 'rejoin', 'pre-vote'],
       definition:
-        'A server first asks who would vote for it, and starts a new term after a majority has said yes. So a partitioned server does not increase its term, and rejoins without deposing the leader.',
+        'PreVote is an extension in which a server starts an election only after a majority has indicated that it would vote for that server. A partitioned server therefore does not increase its term, and it can rejoin without forcing the leader to step down.',
       section: 'diss. §9.6',
       links: [
         'lesson/back-with-term-17',
@@ -26,7 +26,7 @@ export const availability: GlossarySection = {
       name: 'CheckQuorum',
       aliases: ['check quorum', 'leader lease timeout', 'deaf leader', 'asymmetric partition', 'one-way partition'],
       definition:
-        'A leader counts who has answered it lately, and steps down without a majority. Figure 2 does not ask that of it.',
+        'CheckQuorum is an extension in which a leader steps down if it has not heard from a majority of the cluster within an election timeout. It is not part of basic Raft as specified in Figure 2.',
       section: 'diss. §6.2',
       links: [
         'lesson/counting-leader',
@@ -39,10 +39,10 @@ export const availability: GlossarySection = {
       ],
     },
     {
-      name: 'Loyal voters',
-      aliases: ['leader stickiness', 'stickiness', 'sticky leader'],
+      name: 'Leader stickiness',
+      aliases: ['stickiness', 'sticky leader'],
       definition:
-        'A server that has heard a leader lately does not answer other candidates, unless that leader has sent them.',
+        'Leader stickiness is an extension in which a server ignores RequestVote if it has heard from a leader within the minimum election timeout. Elections started by a leadership transfer are exempt.',
       section: '§6, diss. §4.2.3',
       links: [
         'lesson/deaf-leader/loyal-voters',
@@ -56,7 +56,7 @@ export const availability: GlossarySection = {
       name: 'Leadership transfer',
       aliases: ['leader transfer', 'TimeoutNow', 'hand over', 'handover', 'rolling update'],
       definition:
-        'A leader can hand over to a server of its choice: it brings that log up to date and tells the server to start an election.',
+        'Leadership transfer lets a leader pass its role to a chosen server. The leader brings the target’s log up to date and then sends TimeoutNow, which makes the target start an election immediately.',
       section: 'diss. §3.10',
       links: [
         'lesson/handing-over',

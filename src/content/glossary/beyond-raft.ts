@@ -1,13 +1,13 @@
 import type { GlossarySection } from './types.ts';
 
 export const beyondRaft: GlossarySection = {
-  title: 'Not to be seen here yet',
+  title: 'Other algorithms',
   entries: [
     {
       name: 'Paxos',
       aliases: ['Multi-Paxos', 'Lamport'],
       definition:
-        'Paxos is the best-known other algorithm for consensus. Raft was designed to be easier to understand. Only Raft runs here.',
+        'Paxos is a consensus algorithm by Leslie Lamport. Raft was designed as an alternative that is easier to understand. Raftarium does not simulate Paxos.',
       section: '§3, diss. §11.1',
       links: [],
     },
@@ -15,7 +15,7 @@ export const beyondRaft: GlossarySection = {
       name: 'Zab',
       aliases: ['ZooKeeper', 'atomic broadcast'],
       definition:
-        'Zab is the algorithm of ZooKeeper. Like Raft it elects a leader, which then manages the log. Only Raft runs here.',
+        'Zab is the atomic broadcast protocol used by ZooKeeper. Like Raft, it elects a leader that manages the replicated log. Raftarium does not simulate Zab.',
       section: '§10, diss. §11.1',
       links: [],
     },
@@ -23,7 +23,7 @@ export const beyondRaft: GlossarySection = {
       name: 'Viewstamped Replication',
       aliases: ['VR', 'viewstamp'],
       definition:
-        'Viewstamped Replication is about as old as Paxos. Like Raft it elects a leader, which then manages the log. Only Raft runs here.',
+        'Viewstamped Replication is a leader-based replication protocol that was developed at about the same time as Paxos and closely resembles Raft. Raftarium does not simulate Viewstamped Replication.',
       section: '§10, diss. §11.1',
       links: [],
     },

@@ -1,13 +1,13 @@
 import type { GlossarySection } from './types.ts';
 
 export const clients: GlossarySection = {
-  title: 'Clients',
+  title: 'Client interaction',
   entries: [
     {
       name: 'Unknown outcome',
-      aliases: ['client', 'no answer', 'redirect', 'lost write'],
+      aliases: ['client', 'no answer', 'redirect', 'lost write', 'no response'],
       definition:
-        'A client that gets no answer cannot know whether its write was done: it may still be committed, or be gone.',
+        'A write has an unknown outcome when the client receives no response. The write may have been committed, may be committed later, or may be lost.',
       section: '§8, diss. §6.3',
       links: [
         'lesson/leader-crashes',
@@ -20,10 +20,10 @@ export const clients: GlossarySection = {
       ],
     },
     {
-      name: 'Duplicate',
-      aliases: ['duplicated command', 'retry', 'at least once', 'idempotent'],
+      name: 'Duplicate command',
+      aliases: ['duplicated command', 'retry', 'at least once', 'idempotent', 'duplicate'],
       definition:
-        'A message that comes twice does no harm in Raft. A command that a client sends twice may be carried out twice, unless servers recognise it.',
+        'A duplicate command occurs when a client retries a request that the cluster has already received. Duplicate Raft RPCs are harmless, but a duplicate command can be executed twice unless the state machine detects it.',
       section: '§5.5, §8, diss. §6.3',
       links: [
         'lesson/send-it-again',
@@ -37,10 +37,18 @@ export const clients: GlossarySection = {
       ],
     },
     {
-      name: 'Exactly once',
-      aliases: ['session', 'client session', 'serial number', 'sequence number', 'deduplication', 'at most once'],
+      name: 'Exactly-once semantics',
+      aliases: [
+        'session',
+        'client session',
+        'serial number',
+        'sequence number',
+        'deduplication',
+        'at most once',
+        'exactly once',
+      ],
       definition:
-        'In a session a client numbers its commands. The state machine keeps their answers, and does not execute a repeated one again.',
+        'Exactly-once semantics means that a command takes effect once, even if the client retries it. The client gives each command a sequence number within its session, and the state machine returns the saved response for a duplicate instead of executing it again.',
       section: '§8, diss. §6.3',
       links: [
         'lesson/send-it-again',
@@ -55,9 +63,9 @@ export const clients: GlossarySection = {
     },
     {
       name: 'Session expiry',
-      aliases: ['expired session', 'session timeout'],
+      aliases: ['expired session', 'session timeout', 'session expiration'],
       definition:
-        'Servers drop old sessions, all at the same entry. A command of such a session is refused, since it may be a repeat.',
+        'Session expiry is the removal of old client sessions, which every server must do at the same point in the log. A command from an expired session is rejected, because it could be a duplicate.',
       section: 'diss. §6.3',
       links: [
         'lesson/send-it-again/expired',
@@ -79,7 +87,7 @@ export const clients: GlossarySection = {
         'client history',
       ],
       definition:
-        'Each operation seems to take effect once, at one moment between its call and its answer, on a single copy of the data.',
+        'Linearizability is the guarantee that each operation appears to take effect instantaneously, exactly once, at some point between its request and its response.',
       section: '§8, diss. §6.3',
       links: ['lesson/stale-read', 'scenario/stale-read', 'scenario/retry-twice', 'question/q34', 'act/read'],
     },
@@ -87,7 +95,7 @@ export const clients: GlossarySection = {
       name: 'Stale read',
       aliases: ['read', 'read-only', 'old value', 'local read'],
       definition:
-        'A read is stale if it misses a write that was done before it began. That can happen at a follower, and at a leader that does not know of its successor.',
+        'A stale read is a read that misses a write that completed before the read started. A lagging follower can return stale data, and so can a leader that does not know that it has been replaced.',
       section: '§8, diss. §6.4',
       links: [
         'lesson/stale-read',
@@ -100,10 +108,10 @@ export const clients: GlossarySection = {
       ],
     },
     {
-      name: 'Read index',
-      aliases: ['ReadIndex', 'quorum read', 'linearizable read'],
+      name: 'ReadIndex',
+      aliases: ['quorum read', 'linearizable read', 'read index'],
       definition:
-        'A leader that has committed in its term notes its commitIndex, and asks a majority whether it still leads. It answers the read once it has applied up to that index.',
+        'ReadIndex is a way to serve linearizable reads without appending to the log. Once an entry from its term is committed, the leader records its commitIndex, confirms its leadership with a majority, and responds after it has applied the log up to the recorded index.',
       section: '§8, diss. §6.4',
       links: [
         'lesson/ask-a-majority',
@@ -121,7 +129,8 @@ export const clients: GlossarySection = {
     {
       name: 'Follower read',
       aliases: ['read replica', 'replica read'],
-      definition: 'A follower asks its leader for a readIndex, applies up to there, and answers from its own store.',
+      definition:
+        'A follower read is a linearizable read that a follower serves. The follower gets a readIndex from the leader, applies its log up to that index, and then responds from its own state machine.',
       section: 'diss. §6.4',
       links: ['lesson/reading-at-followers/follower', 'scenario/follower-read', 'question/q37', 'rule/RI-5'],
     },
@@ -129,7 +138,7 @@ export const clients: GlossarySection = {
       name: 'Monotonic reads',
       aliases: ['read your writes', 'sequential consistency', 'back in time'],
       definition:
-        'A client names the highest index it has seen, and gets no answer from an older state. It may still miss what other clients have written.',
+        'Monotonic reads guarantee that a client never sees older state than it has already seen. The client sends the highest log index that it has seen with each request, but it can still miss recent writes by other clients.',
       section: 'diss. §6.4.1',
       links: [
         'lesson/reading-at-followers',
@@ -141,10 +150,10 @@ export const clients: GlossarySection = {
       ],
     },
     {
-      name: 'Lease',
-      aliases: ['leader lease', 'lease read'],
+      name: 'Leader lease',
+      aliases: ['lease read', 'lease'],
       definition:
-        'For the time of its lease a leader answers reads without asking anybody. That relies on loyal voters, and on clocks that run at nearly the same speed.',
+        'A leader lease is a period during which the leader serves reads without contacting the other servers. Leases are safe only with leader stickiness and with clocks that run at nearly the same rate.',
       section: '§8, diss. §6.4.1',
       links: [
         'lesson/leases',
@@ -162,7 +171,7 @@ export const clients: GlossarySection = {
       name: 'Clock drift',
       aliases: ['clock skew', 'slow clock', 'suspended machine'],
       definition:
-        'Clocks run at different speeds, or stop. That endangers no committed entry, but it can make a lease read stale.',
+        'Clock drift is a difference in the rates at which the servers’ clocks run. A drifting or stopped clock cannot endanger committed entries, but it can cause a lease read to return stale data.',
       section: 'diss. §6.4.1',
       links: [
         'lesson/leases/slow',

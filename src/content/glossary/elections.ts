@@ -1,13 +1,13 @@
 import type { GlossarySection } from './types.ts';
 
 export const elections: GlossarySection = {
-  title: 'Elections',
+  title: 'Leader election',
   entries: [
     {
       name: 'Leader election',
       aliases: ['election', 'RequestVote', 'campaign', 'vote', 'voting', 'votedFor'],
       definition:
-        'A follower that hears from no leader in time starts a new term and asks for votes. A majority of votes makes it the leader.',
+        'Leader election is the process by which the servers choose a leader. A follower whose election timer expires becomes a candidate in a new term and sends RequestVote RPCs, and it becomes leader if a majority votes for it.',
       section: '§5.2, diss. §3.4',
       links: [
         'lesson/normal-election',
@@ -23,7 +23,7 @@ export const elections: GlossarySection = {
       name: 'Majority',
       aliases: ['quorum', 'more than half', 'overlap', 'quorum intersection'],
       definition:
-        'A majority, or quorum, is more than half of all servers, those that are down included. Any two majorities share a server.',
+        'A majority, or quorum, is more than half of the voting servers in the cluster, including any that are down. Any two majorities of the same configuration have at least one server in common.',
       section: '§2, diss. §2.1',
       links: [
         'lesson/a-majority',
@@ -40,7 +40,7 @@ export const elections: GlossarySection = {
       name: 'Split vote',
       aliases: ['tie', 'tied vote', 'no winner'],
       definition:
-        'When no candidate gets a majority, the term has no leader. After a timeout a candidate tries again in a new term.',
+        'A split vote is an election in which the votes are divided so that no candidate gets a majority. The term ends without a leader, and a new election starts when an election timer expires.',
       section: '§5.2, diss. §3.4',
       links: ['lesson/split-vote', 'scenario/split-vote', 'question/q02', 'rule/EL-4', 'rule/EL-2'],
     },
@@ -55,7 +55,7 @@ export const elections: GlossarySection = {
         'timing requirement',
       ],
       definition:
-        'Each server draws its election timeout at random from a range, so that two seldom ask for votes at once.',
+        'The election timeout is how long a follower waits to hear from a leader before it starts an election. Each timeout is chosen at random from a range, so that servers rarely become candidates at the same time.',
       section: '§5.2, §5.6, diss. §3.9',
       links: [
         'lesson/random-timeouts',
@@ -72,7 +72,7 @@ export const elections: GlossarySection = {
       name: 'Heartbeat',
       aliases: ['keep-alive', 'keepalive', 'empty AppendEntries'],
       definition:
-        'A heartbeat is an AppendEntries that a leader sends at regular intervals. It keeps its followers from starting an election.',
+        'A heartbeat is an AppendEntries RPC that contains no log entries. The leader sends heartbeats at regular intervals to keep its followers from starting an election.',
       section: '§5.2, diss. §3.4',
       links: [
         'lesson/losing-a-leader/heartbeats',
@@ -85,14 +85,16 @@ export const elections: GlossarySection = {
     {
       name: 'Term',
       aliases: ['currentTerm', 'epoch', 'logical clock'],
-      definition: 'Terms are numbered one after the other. Each begins with an election and has at most one leader.',
+      definition:
+        'A term is a numbered period that begins with an election and has at most one leader. Terms act as a logical clock that lets servers detect stale leaders and outdated messages.',
       section: '§5.1, diss. §3.3',
       links: ['lesson/one-leader-per-term', 'scenario/normal-election', 'rule/TM-4', 'rule/TM-1'],
     },
     {
       name: 'Higher term',
       aliases: ['newer term', 'later term', 'lower term', 'stale term', 'step down'],
-      definition: 'A higher term makes whoever sees it a follower of that term. Requests of a lower term are refused.',
+      definition:
+        'A server that sees a term higher than its currentTerm adopts that term and becomes a follower. A server rejects any request that has a lower term than its own.',
       section: '§5.1, diss. §3.3',
       links: [
         'lesson/deposed-leader/s1-steps-down',
@@ -103,9 +105,10 @@ export const elections: GlossarySection = {
       ],
     },
     {
-      name: 'Roles',
-      aliases: ['follower', 'candidate', 'leader', 'server states'],
-      definition: 'A server is a follower, a candidate or a leader. It starts as a follower.',
+      name: 'Server states',
+      aliases: ['follower', 'candidate', 'leader', 'roles'],
+      definition:
+        'In basic Raft, each server is in one of three states, or roles: follower, candidate or leader. Every server starts as a follower.',
       section: '§5.1, diss. §3.3',
       links: ['lesson/normal-election', 'scenario/normal-election', 'rule/RO-1', 'rule/RO-3'],
     },

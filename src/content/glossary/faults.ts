@@ -1,13 +1,13 @@
 import type { GlossarySection } from './types.ts';
 
 export const faults: GlossarySection = {
-  title: 'Faults',
+  title: 'Failures',
   entries: [
     {
-      name: 'Partition',
-      aliases: ['network partition', 'network split', 'netsplit', 'isolated', 'isolation', 'minority'],
+      name: 'Network partition',
+      aliases: ['network split', 'netsplit', 'isolated', 'isolation', 'minority', 'partition'],
       definition:
-        'While the network is cut, only a side with a majority of all servers can win a new election and commit new writes.',
+        'A network partition is a failure that splits the servers into groups that cannot communicate with each other. Only a group that contains a majority of the cluster can elect a leader and commit new entries.',
       section: '§2, diss. §2.1',
       links: [
         'lesson/minority-partition',
@@ -20,10 +20,10 @@ export const faults: GlossarySection = {
       ],
     },
     {
-      name: 'Old leader',
-      aliases: ['stale leader', 'deposed leader', 'two leaders', 'split brain', 'former leader'],
+      name: 'Stale leader',
+      aliases: ['deposed leader', 'two leaders', 'split brain', 'former leader', 'old leader'],
       definition:
-        'Two leaders can live at once, in different terms. What the old one takes after the new one’s election it cannot commit in its term.',
+        'A stale leader is a leader that has not yet learned that a newer leader has been elected. An entry that it creates after that election cannot be committed in its own term.',
       section: '§5.1, diss. §6.2',
       links: [
         'lesson/losing-a-leader',
@@ -37,17 +37,18 @@ export const faults: GlossarySection = {
       ],
     },
     {
-      name: 'Number of servers',
-      aliases: ['odd number', 'even number', 'cluster size', 'how many servers', 'fault tolerance'],
+      name: 'Cluster size',
+      aliases: ['odd number', 'even number', 'how many servers', 'fault tolerance', 'number of servers'],
       definition:
-        'Most clusters have an odd number of servers, because one more would not survive more failures: four survive one, as three do.',
+        'A cluster of 2f + 1 servers tolerates f failures. Most clusters have an odd number of servers, because one extra server adds no fault tolerance: three servers and four servers both tolerate one failure.',
       section: '§5.1, diss. §3.3',
       links: ['lesson/sizes', 'lesson/a-majority', 'scenario/four-servers', 'scenario/three-servers', 'question/q22'],
     },
     {
       name: 'Crash',
       aliases: ['fail-stop', 'failstop', 'crash failure', 'crash fault', 'crash recovery', 'restart'],
-      definition: 'Raft assumes that a server fails by stopping. It may come back later with what its disk holds.',
+      definition:
+        'A crash is a failure in which a server stops running and loses its volatile state. Raft assumes that servers fail only by stopping, and that they may later restart from the state on stable storage.',
       section: '§2, diss. §2.1',
       links: [
         'lesson/heals-itself',
@@ -61,10 +62,10 @@ export const faults: GlossarySection = {
       ],
     },
     {
-      name: 'Lost messages',
-      aliases: ['message loss', 'packet loss', 'lossy', 'reordering', 'out of order', 'delay', 'unreliable network'],
+      name: 'Message loss',
+      aliases: ['packet loss', 'lossy', 'reordering', 'out of order', 'delay', 'unreliable network', 'lost messages'],
       definition:
-        'Messages may come late, twice, in another order or not at all. That can cost time, but no committed entry.',
+        'Raft assumes that the network can lose, delay, duplicate or reorder messages. These faults can slow the cluster down, but they cannot cause a committed entry to be lost.',
       section: '§2, diss. §2.1',
       links: ['lesson/heals-itself/lost-messages', 'question/q25', 'rule/LR-3', 'act/drop', 'act/delay', 'act/loss'],
     },
@@ -72,15 +73,15 @@ export const faults: GlossarySection = {
       name: 'Byzantine fault',
       aliases: ['Byzantine', 'Byzantine failure', 'Byzantine generals', 'malicious', 'lying'],
       definition:
-        'A Byzantine server may lie or do anything else. Raft is not made for that, and it cannot be seen here.',
+        'A Byzantine fault is a failure in which a server behaves arbitrarily, for example by sending false messages. Raft does not tolerate Byzantine faults, and Raftarium does not simulate them.',
       section: '§2, diss. §11.1',
       links: [],
     },
     {
-      name: 'CAP',
-      aliases: ['CAP theorem', 'consistency or availability'],
+      name: 'CAP theorem',
+      aliases: ['consistency or availability', 'CAP'],
       definition:
-        'While the network is cut, Raft chooses consistency: a side without a majority commits no new writes.',
+        'The CAP theorem states that a distributed system cannot be both consistent and fully available during a network partition. Raft chooses consistency, so a group of servers without a majority cannot complete new writes.',
       section: '§2, diss. §2.1',
       links: [
         'lesson/minority-partition',

@@ -1,4 +1,4 @@
-/** The words of the textbook, concept by concept. */
+/** The glossary, topic by topic. */
 import { availability } from './availability.ts';
 import { beyondRaft } from './beyond-raft.ts';
 import { clients } from './clients.ts';

@@ -1,13 +1,20 @@
 import type { GlossarySection } from './types.ts';
 
 export const membership: GlossarySection = {
-  title: 'Changing the members',
+  title: 'Membership changes',
   entries: [
     {
       name: 'Membership change',
-      aliases: ['configuration change', 'reconfiguration', 'cluster membership', 'add a server', 'remove a server'],
+      aliases: [
+        'configuration change',
+        'reconfiguration',
+        'cluster membership',
+        'add a server',
+        'remove a server',
+        'configuration',
+      ],
       definition:
-        'Who belongs to the cluster stands in the log. Each server goes by the latest members in its own log, committed or not.',
+        'A membership change modifies the configuration, which is the set of servers in the cluster. Configurations are stored as log entries, and each server uses the latest configuration in its log, whether or not that entry is committed.',
       section: '§6, diss. §4',
       links: [
         'lesson/members-in-two-minutes',
@@ -23,9 +30,9 @@ export const membership: GlossarySection = {
     },
     {
       name: 'Joint consensus',
-      aliases: ['joint configuration', 'Figure 11', 'C-old,new'],
+      aliases: ['joint configuration', 'Figure 11', 'C-old,new', 'C_old,new', 'C_old', 'C_new'],
       definition:
-        'Between two groups of members, every decision needs a majority of the old one and a majority of the new one.',
+        'Joint consensus is the transitional phase of a membership change, in which the cluster uses the configuration C_old,new. During this phase, elections and commits require separate majorities of both C_old and C_new.',
       section: '§6, diss. §4.3',
       links: [
         'lesson/both-must-agree',
@@ -38,17 +45,18 @@ export const membership: GlossarySection = {
       ],
     },
     {
-      name: 'The bug of 2015',
-      aliases: ['single-server change bug', 'raft-dev 2015', 'single-server changes'],
+      name: 'Single-server change bug',
+      aliases: ['raft-dev 2015', 'single-server changes', 'bug of 2015'],
       definition:
-        'Two leaders could change the same old members in two ways, and a committed write could be lost. Since then a leader first commits an entry of its own term.',
+        'The single-server change bug, found in 2015, allowed two leaders to start competing changes from the same configuration and lose a committed entry. The fix is that a leader must wait until an entry from its own term is committed before it starts a change.',
       section: 'diss. §4.1',
       links: ['lesson/bug-of-2015', 'scenario/bug-of-2015', 'scenario/bug-of-2015-cured', 'question/q19', 'rule/MC-5'],
     },
     {
       name: 'Learner',
       aliases: ['non-voting member', 'nonvoter', 'observer', 'promote', 'demote'],
-      definition: 'A learner is sent all entries and counts for nothing. It can be promoted when it has the log.',
+      definition:
+        'A learner, or non-voting member, receives log entries but does not count toward any majority. A new server can join as a learner and be promoted to voter once it has caught up.',
       section: 'diss. §4.2.1',
       links: [
         'lesson/a-new-server',
@@ -66,7 +74,7 @@ export const membership: GlossarySection = {
       name: 'Replacing a server',
       aliases: ['replace a node', 'dead server', 'new disk', 'disaster recovery'],
       definition:
-        'Add the new server before removing one that still runs; a dead server can be removed first. Use a new name: an empty disk under an old name can lose a committed entry.',
+        'To replace a running server, add the new server before you remove the old one. A server that has failed permanently can be removed first. Always give the new server a new ID, because reusing an ID with an empty disk can lose committed entries.',
       section: 'diss. §4.4',
       links: [
         'lesson/replacing-a-server',
@@ -81,7 +89,7 @@ export const membership: GlossarySection = {
       name: 'Removed server',
       aliases: ['remove the leader', 'decommission'],
       definition:
-        'A removed leader leads until that is committed. A removed follower is told nothing, and asks for votes unless it is switched off.',
+        'A removed server is a server that is no longer in the configuration. A leader that removes itself steps down once the change is committed. A removed follower may never learn of its removal, so it can keep starting elections until it is shut down.',
       section: 'diss. §4.2',
       links: [
         'lesson/removing-the-leader',

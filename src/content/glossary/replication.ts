@@ -1,12 +1,13 @@
 import type { GlossarySection } from './types.ts';
 
 export const replication: GlossarySection = {
-  title: 'Replication',
+  title: 'Log replication',
   entries: [
     {
       name: 'Consensus',
       aliases: ['agreement', 'agree'],
-      definition: 'Servers agree on the same commands in the same order, and go on while a minority of them is down.',
+      definition:
+        'Consensus is the problem of getting several servers to agree on the same values despite failures. In Raft, the servers agree on a sequence of commands, and they can keep working while a minority of them are down.',
       section: '§2, diss. §2.1',
       links: ['lesson/several-copies', 'lesson/an-ordered-log', 'scenario/log-replication', 'rule/AP-1'],
     },
@@ -14,7 +15,7 @@ export const replication: GlossarySection = {
       name: 'Log replication',
       aliases: ['log', 'log entry', 'replication', 'replicate', 'replicated log', 'AppendEntries'],
       definition:
-        'The leader appends each command to its log and sends it to its followers, again and again if need be.',
+        'Log replication is the process by which the leader copies its log to the followers. The leader appends each client command as a new entry and sends it in AppendEntries RPCs, retrying until every follower has stored it.',
       section: '§5.3, diss. §3.5',
       links: [
         'lesson/log-replication',
@@ -30,7 +31,7 @@ export const replication: GlossarySection = {
       name: 'Committed',
       aliases: ['commit', 'commitment', 'commitIndex', 'commit index', 'uncommitted'],
       definition:
-        'An entry is committed once its leader has replicated it on a majority in the entry’s own term. Everything before it is committed with it.',
+        'An entry is committed once the leader that created it has replicated it on a majority of the servers, which also commits all earlier entries in that leader’s log. A server’s commitIndex is the highest index that the server knows to be committed.',
       section: '§5.3, §5.4.2, diss. §3.6.2',
       links: [
         'lesson/log-replication',
@@ -47,7 +48,7 @@ export const replication: GlossarySection = {
       name: 'Applied',
       aliases: ['apply', 'applying', 'lastApplied', 'execute', 'executed'],
       definition:
-        'A server applies an entry when it knows that the entry is committed, one after the other in the order of the log.',
+        'An entry is applied when a server passes its command to the state machine. Each server applies entries in log order once it knows that they are committed, and tracks its progress in lastApplied.',
       section: '§5.3, diss. §3.5',
       links: [
         'lesson/log-replication/who-applied',
@@ -61,15 +62,14 @@ export const replication: GlossarySection = {
       name: 'State machine',
       aliases: ['replicated state machine', 'RSM', 'key-value store', 'deterministic'],
       definition:
-        'Every server applies the same commands in the same order, so all come to the same state. Here the state is a small key-value store.',
+        'A state machine is the deterministic service that Raft replicates. Every server applies the same commands in the same order, so all servers reach the same state. In Raftarium, the state machine is a small key-value store.',
       section: '§2, diss. §2.1',
       links: ['lesson/an-ordered-log', 'scenario/log-replication', 'rule/AP-2', 'rule/AP-1'],
     },
     {
-      name: 'Conflict',
+      name: 'Conflicting entries',
       aliases: [
         'Figure 7',
-        'conflicting entry',
         'inconsistent logs',
         'consistency check',
         'log repair',
@@ -77,9 +77,12 @@ export const replication: GlossarySection = {
         'overwrite',
         'overwritten',
         'truncate',
+        'conflict',
+        'prevLogIndex',
+        'prevLogTerm',
       ],
       definition:
-        'Two entries conflict when they have the same index and different terms. The follower gives way: it removes its own, and all after it.',
+        'Two log entries conflict if they have the same index but different terms. The AppendEntries consistency check finds where a follower’s log diverges from the leader’s, and the follower then deletes its conflicting entry and all entries after it.',
       section: '§5.3, diss. §3.5',
       links: [
         'lesson/figure-7',
@@ -93,10 +96,10 @@ export const replication: GlossarySection = {
       ],
     },
     {
-      name: 'nextIndex',
-      aliases: ['next index', 'matchIndex', 'match index'],
+      name: 'nextIndex and matchIndex',
+      aliases: ['next index', 'matchIndex', 'match index', 'nextIndex'],
       definition:
-        'For each follower a leader keeps nextIndex, the entry to send next, and matchIndex, the last one it knows to be stored there.',
+        'The leader tracks two indexes for each follower: nextIndex is the next entry to send to that follower, and matchIndex is the highest entry known to be replicated on it.',
       section: '§5.3, diss. §3.5',
       links: ['lesson/log-repair', 'scenario/figure-7-skipping', 'question/q11', 'rule/LR-4', 'rule/LR-5'],
     },
@@ -104,7 +107,7 @@ export const replication: GlossarySection = {
       name: 'No-op entry',
       aliases: ['noop', 'empty entry', 'blank entry'],
       definition:
-        'A new leader appends an entry that does nothing. Once that is committed, so is everything before it.',
+        'A no-op entry is a log entry with no command, which a new leader appends at the start of its term. Once the no-op is committed, all earlier entries in the leader’s log are committed too.',
       section: '§8, diss. §6.4',
       links: [
         'lesson/commit-index/which-entry',
@@ -116,7 +119,8 @@ export const replication: GlossarySection = {
     {
       name: 'Slow follower',
       aliases: ['lagging follower', 'straggler', 'catch up', 'catching up'],
-      definition: 'A write waits for a majority and no longer. Whoever is slow or down gets it later.',
+      definition:
+        'A slow follower is a server whose log lags behind the leader’s. It does not delay writes as long as a majority keeps up, and the leader retries AppendEntries until the follower catches up.',
       section: '§5.3, diss. §3.5',
       links: ['lesson/slow-follower', 'lesson/catching-up', 'scenario/slow-follower', 'rule/LR-3'],
     },

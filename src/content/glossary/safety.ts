@@ -7,7 +7,7 @@ export const safety: GlossarySection = {
       name: 'Safety',
       aliases: ['safety property', 'safety argument', 'state machine safety', 'correctness', 'invariant', 'Figure 3'],
       definition:
-        'Safety means that nothing wrong ever happens: no two servers apply different entries at the same index. The panel Safety checks it on every event.',
+        'A safety property states that something bad never happens. Raft’s main safety property, State Machine Safety, states that no two servers apply different entries at the same index. The Safety tab checks Raft’s safety properties after every event.',
       section: '§5.4, diss. §3.6',
       links: [
         'lesson/the-whole-log',
@@ -23,7 +23,7 @@ export const safety: GlossarySection = {
       name: 'Liveness',
       aliases: ['progress', 'availability', 'available'],
       definition:
-        'Liveness means that something good happens in the end: somebody leads, and writes are committed. For that Raft needs a majority that is up and connected, and messages far faster than its timeouts.',
+        'A liveness property states that something good eventually happens, such as a leader being elected or a write being committed. For liveness, Raft needs a majority of servers that are running and connected, and message delays that are much shorter than the election timeout.',
       section: '§5.6, diss. §3.9',
       links: [
         'lesson/random-timeouts',
@@ -35,10 +35,18 @@ export const safety: GlossarySection = {
       ],
     },
     {
-      name: 'Up-to-date',
-      aliases: ['uptodate', 'election restriction', 'log comparison', 'last log term'],
+      name: 'Election restriction',
+      aliases: [
+        'uptodate',
+        'log comparison',
+        'last log term',
+        'up-to-date',
+        'up-to-date log',
+        'lastLogTerm',
+        'lastLogIndex',
+      ],
       definition:
-        'Of two logs, the one whose last entry has the later term is more up-to-date. With the same last term it is the longer one.',
+        'The election restriction says that a server votes only for a candidate whose log is at least as up-to-date as its own. The log whose last entry has the later term is more up-to-date, and if the last terms are equal, the longer log is more up-to-date.',
       section: '§5.4.1, diss. §3.6.1',
       links: [
         'lesson/the-whole-log',
@@ -52,29 +60,40 @@ export const safety: GlossarySection = {
     {
       name: 'Election Safety',
       aliases: ['one leader per term', 'two leaders in one term'],
-      definition: 'A term has at most one leader, because each server has one vote in it and a majority is needed.',
+      definition:
+        'Election Safety is the property that at most one leader can be elected in a given term. It holds because each server votes at most once per term and a candidate needs a majority to win.',
       section: '§5.2, diss. §3.4',
       links: ['lesson/one-leader-per-term', 'scenario/forgotten-vote', 'question/q02', 'rule/RV-2', 'rule/EL-3'],
     },
     {
       name: 'Log Matching',
       aliases: ['log matching property'],
-      definition: 'Logs that hold an entry of the same index and term are identical up to that entry.',
+      definition:
+        'Log Matching is the property that if two logs contain an entry with the same index and term, the logs are identical up through that entry.',
       section: '§5.3, diss. §3.5',
       links: ['lesson/figure-7', 'scenario/figure-7', 'question/q08', 'rule/AE-2'],
     },
     {
       name: 'Leader Completeness',
       aliases: ['leader completeness property'],
-      definition: 'An entry that was committed in some term is in the log of the leader of every later term.',
+      definition:
+        'Leader Completeness is the property that an entry committed in one term is present in the log of the leader of every later term.',
       section: '§5.4, diss. §3.6',
       links: ['lesson/the-whole-log', 'lesson/deposed-leader/why-safe', 'question/q24', 'rule/RV-3'],
     },
     {
-      name: 'Entries of earlier terms',
-      aliases: ['Figure 8', 'previous term', 'earlier term', 'older term', 'current-term rule', 'own term'],
+      name: 'Entries from previous terms',
+      aliases: [
+        'Figure 8',
+        'previous term',
+        'earlier term',
+        'older term',
+        'current-term rule',
+        'own term',
+        'commit rule',
+      ],
       definition:
-        'Copies on a majority do not commit an entry of an earlier term. It is committed together with a later entry of the leader’s own term.',
+        'An entry from a previous term is not committed just because the current leader has replicated it on a majority. It is committed indirectly, when a later entry from the leader’s current term is committed.',
       section: '§5.4.2, diss. §3.6.2',
       links: [
         'lesson/figure-8',
@@ -88,8 +107,18 @@ export const safety: GlossarySection = {
     },
     {
       name: 'Persistent state',
-      aliases: ['stable storage', 'on disk', 'fsync', 'durability', 'durable', 'volatile state', 'recovery'],
-      definition: 'currentTerm, votedFor and the log are on disk before a server answers. A crash takes all the rest.',
+      aliases: [
+        'stable storage',
+        'on disk',
+        'fsync',
+        'durability',
+        'durable',
+        'volatile state',
+        'recovery',
+        'persistence',
+      ],
+      definition:
+        'Persistent state is the state that a server must write to stable storage before it replies to an RPC: currentTerm, votedFor and the log. Volatile state, such as commitIndex, is lost in a crash.',
       section: '§5.1, diss. §3.8',
       links: [
         'lesson/lost-promises',

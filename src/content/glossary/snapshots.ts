@@ -1,13 +1,13 @@
 import type { GlossarySection } from './types.ts';
 
 export const snapshots: GlossarySection = {
-  title: 'Snapshots',
+  title: 'Snapshots and log compaction',
   entries: [
     {
       name: 'Snapshot',
-      aliases: ['log compaction', 'compaction', 'lastIncludedIndex', 'log size'],
+      aliases: ['log compaction', 'compaction', 'lastIncludedIndex', 'log size', 'lastIncludedTerm'],
       definition:
-        'A snapshot stores the state machine on disk, with lastIncludedIndex and lastIncludedTerm. The server can then discard the entries that it covers.',
+        'A snapshot is a saved copy of the state machine, along with the index and term of the last entry that it covers. Once the snapshot is on stable storage, the server can discard the covered entries, which is called log compaction.',
       section: '§7, diss. §5',
       links: [
         'lesson/what-may-go',
@@ -23,7 +23,7 @@ export const snapshots: GlossarySection = {
       name: 'InstallSnapshot',
       aliases: ['install snapshot', 'snapshot transfer', 'chunk'],
       definition:
-        'Who lacks entries that its leader has dropped is sent the leader’s snapshot in parts. Then entries follow as usual.',
+        'InstallSnapshot is the RPC that a leader uses to send its snapshot, in chunks, to a follower that needs entries the leader has already compacted. Replication then continues with AppendEntries.',
       section: '§7, diss. §5.1',
       links: [
         'lesson/entry-3-is-gone',

@@ -1,21 +1,21 @@
-/** Words of the textbook, whether or not our texts use them: what each means in Raft, and what here shows it. */
+/** A glossary term: what it means in Raft, and which lessons, scenarios and rules show it. */
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { CommandName, OptionId, SettingId } from '../../sim/index.ts';
 
 export interface GlossaryEntry {
-  /** As our texts call it. */
+  /** The standard term. */
   readonly name: string;
-  /** What else it is called, and what leads to it. */
+  /** Synonyms and related words that lead to this entry in the search. */
   readonly aliases: readonly string[];
-  /** What is true of it, in one or two sentences; of what cannot be seen here, that too. */
+  /** A textbook definition. If the simulator doesn't cover the term, the definition says so. */
   readonly definition: string;
-  /** As rules have it: the extended paper, and the dissertation ("diss."). */
+  /** Sections of the extended paper and of the dissertation ("diss."), in the same form as for rules. */
   readonly section: string;
-  /** What to open first, the most telling of each kind first. */
+  /** The top search results for the term, with the most relevant of each kind first. */
   readonly links: readonly GlossaryLink[];
 }
 
-/** A lesson or one of its steps, a scenario or a question by its id; a rule; a command, a dial or an option. */
+/** A lesson or one of its steps, a scenario or a question by its id; a rule; a command, a setting or an option. */
 export type GlossaryLink =
   | `lesson/${string}`
   | `scenario/${string}`
@@ -24,7 +24,7 @@ export type GlossaryLink =
   | `act/${CommandName | SettingId}`
   | `act/option/${OptionId}`;
 
-/** Topics of one concept. */
+/** The terms of one topic. */
 export interface GlossarySection {
   readonly title: string;
   readonly entries: readonly GlossaryEntry[];

@@ -1,39 +1,55 @@
-/** The parts of the syllabus, in teaching order. */
+/** The topics of the syllabus, in teaching order. */
 import type { SyllabusPart } from './types.ts';
 
 export const SYLLABUS_PARTS: readonly SyllabusPart[] = [
   {
     id: 'first-steps',
-    title: 'First steps',
-    goal: 'From one copy to a cluster that keeps what it has promised and heals itself.',
+    title: 'Introduction to Raft',
+    goal: 'Learn how a cluster of servers uses a replicated log to keep data safe and recover from failures.',
   },
-  { id: 'elections', title: 'Elections', goal: 'How one leader comes about, and why it may take a second try.' },
-  { id: 'replication', title: 'Replication', goal: 'How entries reach the others, and when they are committed.' },
-  { id: 'safety', title: 'Safety', goal: 'Which rules keep a committed entry, and what happens without one of them.' },
-  { id: 'partitions', title: 'Partitions', goal: 'What each side of a broken network can do and cannot do.' },
+  {
+    id: 'elections',
+    title: 'Leader election',
+    goal: 'Learn how servers elect a leader, and why an election sometimes has to be repeated.',
+  },
+  {
+    id: 'replication',
+    title: 'Log replication',
+    goal: 'Learn how the leader replicates log entries to its followers, and when an entry is committed.',
+  },
+  {
+    id: 'safety',
+    title: 'Safety',
+    goal: 'Learn which rules protect committed entries, and what goes wrong when one of those rules is turned off.',
+  },
+  {
+    id: 'partitions',
+    title: 'Network partitions',
+    goal: 'Learn what the servers on each side of a network partition can and cannot do.',
+  },
   {
     id: 'loss',
-    title: 'Loss and sizes',
-    goal: 'What a crash may take, what it must not, and how many servers to have.',
+    title: 'Persistence and cluster size',
+    goal: 'Learn which state must survive a crash, and how many failures a cluster of a given size can tolerate.',
   },
   {
     id: 'availability',
-    title: 'Staying available',
-    goal: 'How real systems keep a good leader, end a useless one, and hand over without a gap.',
+    title: 'Availability',
+    goal: 'Learn how PreVote, CheckQuorum, leader stickiness and leadership transfer reduce downtime.',
   },
   {
     id: 'snapshots',
-    title: 'Logs that do not grow for ever',
-    goal: 'What a server may drop, and how another one catches up without it.',
+    title: 'Snapshots and log compaction',
+    goal: 'Learn how a server compacts its log with a snapshot, and how InstallSnapshot brings a lagging follower up to date.',
   },
   {
     id: 'membership',
-    title: 'Changing the members',
-    goal: 'How a cluster grows, shrinks and replaces a server while it runs, and which rule was missing for a year.',
+    title: 'Membership changes',
+    goal: 'Learn how to add, remove and replace servers safely while the cluster is running.',
   },
   {
     id: 'clients',
-    title: 'What clients can rely on',
-    goal: 'When a read is up to date, when a retry is safe, and where clocks begin to matter.',
+    title: 'Client interaction',
+    goal: 'Learn how Raft provides linearizable reads and safe retries, and why lease reads depend on clocks.',
   },
 ];

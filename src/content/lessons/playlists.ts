@@ -1,18 +1,18 @@
-/** Lessons in an order for an occasion. What a class takes beyond the lessons' own minutes is for hands and talk. */
+/** The lesson plans. A plan's time beyond the length of its lessons is for polls and discussion. */
 import type { Lesson, Playlist } from './types.ts';
 
 const CLASSES: readonly Playlist[] = [
   {
     id: 'one-class',
-    title: 'A class of 50 minutes',
-    goal: 'From an election to the rule that keeps what is committed.',
+    title: 'Core Raft in one class',
+    goal: 'This plan covers leader election, log replication, network partitions and the commit rule in one 50-minute class.',
     minutes: 50,
     lessons: ['normal-election', 'split-vote', 'log-replication', 'minority-partition', 'figure-8-rule'],
   },
   {
     id: 'two-classes',
-    title: 'Two classes of 50 minutes',
-    goal: 'First how a cluster works and replaces its leader; then why nothing that is committed is lost.',
+    title: 'Core Raft in two classes',
+    goal: 'The first class covers elections, replication and leader failures. The second class explains why committed entries are never lost.',
     minutes: 100,
     lessons: [
       ...['normal-election', 'split-vote', 'log-replication', 'leader-crashes', 'minority-partition'],
@@ -21,15 +21,15 @@ const CLASSES: readonly Playlist[] = [
   },
   {
     id: 'second-class',
-    title: 'A second class of 50 minutes',
-    goal: 'What real systems add to Figure 2: elections that nobody disturbs, and logs that do not grow for ever.',
+    title: 'Class 2: Availability and snapshots',
+    goal: 'This class covers features that production systems add to basic Raft: PreVote, CheckQuorum and log compaction.',
     minutes: 50,
     lessons: ['back-with-term-17', 'deaf-leader', 'half-of-the-links', 'what-may-go', 'entry-3-is-gone'],
   },
   {
     id: 'third-class',
-    title: 'A third class of 50 minutes',
-    goal: 'How the members change while the cluster runs: the two majorities, the bug of 2015, and a dead server replaced.',
+    title: 'Class 3: Membership changes',
+    goal: 'This class covers joint consensus, the single-server change bug found in 2015, and how to add, replace and remove servers.',
     minutes: 50,
     lessons: [
       ...['two-majorities', 'both-must-agree', 'bug-of-2015'],
@@ -38,15 +38,15 @@ const CLASSES: readonly Playlist[] = [
   },
   {
     id: 'fourth-class',
-    title: 'A fourth class of 50 minutes',
-    goal: 'What clients can rely on: the stale read and its cures, a retry that counts twice, and leases.',
+    title: 'Class 4: Client interaction',
+    goal: 'This class covers stale reads, ReadIndex, duplicate commands, client sessions and leader leases.',
     minutes: 50,
     lessons: ['stale-read', 'ask-a-majority', 'new-leader-waits', 'send-it-again', 'leases'],
   },
   {
     id: 'two-minutes',
-    title: 'New members in two minutes',
-    goal: 'Three servers become five in two ways, a leader leaves, and a term has two leaders.',
+    title: 'Membership changes in two minutes',
+    goal: 'This short demo shows two ways to grow a cluster from three servers to five, the removal of a leader, and an unsafe change that produces two leaders.',
     minutes: 2,
     lessons: ['members-in-two-minutes'],
   },
@@ -56,8 +56,8 @@ export const createPlaylists = (lessons: readonly Lesson[]): readonly Playlist[]
   ...CLASSES,
   {
     id: 'self-study',
-    title: 'On your own',
-    goal: 'The whole syllabus, from the first copy to what clients can rely on.',
+    title: 'Self-study course',
+    goal: 'This plan includes every lesson in order, from the introduction to client interaction.',
     minutes: lessons.reduce((sum, { minutes }) => sum + minutes, 0),
     lessons: lessons.map(({ id }) => id),
   },

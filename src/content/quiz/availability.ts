@@ -1,4 +1,4 @@
-/** What is asked of staying available apart from its lessons. */
+/** Quiz items about availability. */
 import type { QuizItem } from './types.ts';
 
 export const availability: readonly QuizItem[] = [
@@ -7,47 +7,51 @@ export const availability: readonly QuizItem[] = [
     proof: { run: { scenario: 'back-with-term-17' }, at: 's5-refused' },
     variants: [
       {
-        text: 'S5 was cut off for ten election timeouts and lacks a committed entry. PreVote is off. What can come of its return?',
+        text: 'S5 has been partitioned from its cluster for ten election timeouts and is missing a committed entry. PreVote is off. What happens when the partition heals?',
         answers: [
           {
-            text: 'Nothing: its log is behind',
-            misconception: 'A server that has no chance does no harm.',
-            because: 'Its term is ahead. A leader that hears of a later term steps down.',
+            text: 'Nothing changes, because S5’s log is outdated',
+            misconception: 'A server that has no chance of winning an election is harmless.',
+            because:
+              'S5 increased its term with every timeout, and a leader steps down as soon as it sees a higher term.',
           },
           {
-            text: 'It ends the leadership, and another server wins',
+            text: 'The leader steps down, but S5 is not elected',
             right: true,
-            because: 'Its high term makes the leader step down. Its old log keeps it from winning.',
+            because:
+              'S5’s higher term forces the leader to step down, but the election restriction keeps S5 from winning with an outdated log (dissertation §9.6).',
           },
           {
-            text: 'It wins, for its term is the highest',
-            misconception: 'The highest term wins.',
-            because: 'A majority has the committed entry and refuses a log without it.',
+            text: 'S5 is elected, because its term is the highest',
+            misconception: 'The server with the highest term wins the election.',
+            because:
+              'A majority of the servers have the committed entry, and they deny their votes to a candidate that is missing it.',
           },
           {
-            text: 'It goes back to the term of the others',
-            misconception: 'Whoever comes back takes over the term of the majority.',
-            because: 'Terms grow. The others take over its term.',
+            text: 'S5 goes back to the other servers’ term',
+            misconception: 'A server that rejoins the cluster adopts the majority’s term.',
+            because: 'A server’s term does not decrease, so the other servers adopt S5’s higher term instead.',
           },
         ],
       },
       {
-        text: 'S1 leads term 4, and a write is committed on every server but S3. S3 comes back in term 30, without PreVote. Who can be the next leader?',
+        text: 'S1 is the leader of term 4, and a committed entry is stored on every server except S3. S3 rejoins the cluster in term 30 after a partition. PreVote is off. Which server is the leader once the cluster settles?',
         answers: [
           {
-            text: 'S1, which stays leader of term 4',
-            misconception: 'A leader with a majority keeps its term.',
-            because: 'S3 refuses its heartbeat and names term 30. S1 steps down.',
+            text: 'S1, still in term 4',
+            misconception: 'A leader keeps its term as long as a majority follows it.',
+            because: 'S3 rejects S1’s heartbeat and replies with term 30, so S1 steps down.',
           },
           {
-            text: 'S3, in term 31',
-            misconception: 'The highest term wins.',
-            because: 'S3 lacks the write. The others refuse its log.',
+            text: 'S3, in term 31 or later',
+            misconception: 'The server with the highest term wins the election.',
+            because: 'S3 is missing a committed entry, so the other servers deny it their votes.',
           },
           {
-            text: 'Any server but S3, in a later term',
+            text: 'Any server but S3, in a new term',
             right: true,
-            because: 'S3’s term ends S1’s leadership. One of those with the write wins a later term.',
+            because:
+              'S3’s higher term forces S1 to step down. One of the servers that have the committed entry then wins a later term.',
           },
         ],
       },
@@ -58,39 +62,47 @@ export const availability: readonly QuizItem[] = [
     proof: { run: { scenario: 'deaf-leader' }, at: 'still-deaf' },
     variants: [
       {
-        text: 'What a leader sends arrives, but it hears nobody. All servers do what Figure 2 says, and no more. What happens?',
+        text: 'A leader’s outgoing messages are delivered, but it receives no messages from the other servers. All servers run basic Raft as specified in Figure 2. What happens?',
         answers: [
           {
-            text: 'The others elect a new leader',
-            misconception: 'Followers notice that their leader’s commitIndex is stuck.',
-            because: 'They hear its heartbeats. Their election timers start again each time.',
+            text: 'The followers time out and elect a new leader',
+            misconception: 'Followers notice when the leader’s commitIndex stops advancing.',
+            because: 'The followers keep receiving heartbeats, and each heartbeat resets their election timers.',
           },
           {
-            text: 'It steps down after an election timeout',
-            misconception: 'A leader checks that it is heard.',
-            because: 'That is CheckQuorum, which Figure 2 does not have.',
+            text: 'The leader steps down after an election timeout',
+            misconception: 'In basic Raft, a leader checks that its followers are still replying.',
+            because:
+              'That check is an extension called CheckQuorum, which is not part of Figure 2 (dissertation §6.2).',
           },
           {
-            text: 'It stays leader, and writes get no response',
+            text: 'The leader stays, and writes get no response',
             right: true,
-            because: 'The followers hear a leader, and the leader hears of no later term. Nobody has a reason to act.',
+            because:
+              'Heartbeats keep the followers from starting an election. The leader receives no acknowledgments, so it does not advance commitIndex or respond to writes.',
           },
         ],
       },
       {
-        text: 'S4 leads. Its network card still sends, but receives nothing from other servers. CheckQuorum is off. Which server starts an election?',
+        text: 'S4 is the leader. Its network card can still send messages, but it receives nothing from the other servers. CheckQuorum is off. Which server starts an election?',
         answers: [
           {
-            text: 'S4 itself',
-            misconception: 'A leader that hears nobody has itself elected again.',
-            because: 'A leader has no election timer in Figure 2.',
+            text: 'The leader, S4',
+            misconception: 'A leader that receives no replies starts a new election.',
+            because: 'In basic Raft (Figure 2), a leader has no election timer.',
           },
           {
-            text: 'The follower whose timer runs out first',
-            misconception: 'Followers time out when their answers are lost.',
-            because: 'They time out when they hear nothing. S4’s heartbeats arrive.',
+            text: 'One of the followers',
+            misconception: 'A follower times out when its replies are lost.',
+            because:
+              'A follower times out when it stops hearing from the leader, and S4’s heartbeats are still arriving.',
           },
-          { text: 'None', right: true, because: 'S4’s heartbeats keep all others quiet, and S4 waits for answers.' },
+          {
+            text: 'None of the servers',
+            right: true,
+            because:
+              'S4’s heartbeats keep resetting the followers’ election timers, and S4 itself waits for replies indefinitely.',
+          },
         ],
       },
     ],
@@ -100,43 +112,47 @@ export const availability: readonly QuizItem[] = [
     proof: { run: { scenario: 'prevote-alone' }, at: 'no-progress' },
     variants: [
       {
-        text: 'Five servers, PreVote without CheckQuorum. S5 is down. The leader S4 reaches S2 alone. S1, S2 and S3 reach each other. What happens?',
+        text: 'A five-server cluster uses PreVote but not CheckQuorum, and S5 is down. The leader, S4, is connected to S2 and no other server. S1, S2 and S3 are all connected to each other. What happens?',
         answers: [
           {
-            text: 'S1, S2 and S3 elect one of them',
-            misconception: 'A majority that can talk elects a leader.',
-            because: 'S2 hears S4 and says no to S1 and S3. Two of five are no majority.',
+            text: 'S1, S2 and S3 elect a new leader',
+            misconception: 'A connected majority is guaranteed to elect a leader.',
+            because:
+              'S2 still hears from S4, so it denies its pre-vote to S1 and S3. Those two servers are not a majority of five.',
           },
           {
-            text: 'S4 stays leader and commits nothing',
+            text: 'S4 stays leader but makes no progress',
             right: true,
-            because: 'S2 is loyal to a leader that commits nothing. With CheckQuorum S4 would step down.',
+            because:
+              'S4 is not connected to a majority, but its heartbeats keep S2 from granting pre-votes to the other servers. With CheckQuorum, S4 would step down.',
           },
           {
-            text: 'S4 steps down',
-            misconception: 'PreVote makes a leader check its followers.',
-            because: 'That is CheckQuorum. PreVote is about those who would like to lead.',
+            text: 'S4 steps down after an election timeout',
+            misconception: 'PreVote makes a leader check that it can still reach a majority.',
+            because:
+              'That check is CheckQuorum. PreVote applies to servers that are about to start an election, not to the leader.',
           },
         ],
       },
       {
-        text: 'Five servers, PreVote without CheckQuorum. S3 is down. The leader S1 reaches S5 alone. S2, S4 and S5 reach each other. What keeps S2 from leading?',
+        text: 'A five-server cluster uses PreVote but not CheckQuorum, and S3 is down. The leader, S1, is connected to S5 and no other server. S2, S4 and S5 are all connected to each other. What prevents S2 from becoming leader?',
         answers: [
           {
-            text: 'S4 says no',
-            misconception: 'Who hears no leader waits for the old one.',
-            because: 'S4 hears no leader either, so it says yes.',
+            text: 'S4 denies its pre-vote',
+            misconception: 'A server that has lost contact with the leader waits for that leader to return.',
+            because: 'S4 has not heard from a leader recently, so it has no reason to protect S1 from an election.',
           },
           {
-            text: 'S5 says no',
+            text: 'S5 denies its pre-vote',
             right: true,
             because:
-              'S5 hears S1 and wants no other leader. CheckQuorum would make S1 step down, and then S5 would say yes.',
+              'S5 still receives heartbeats from S1, so it denies its pre-vote to S2. With CheckQuorum, S1 would step down, and the other servers could then elect a leader.',
           },
           {
-            text: 'Nothing: it leads',
-            misconception: 'Three servers that reach each other elect a leader.',
-            because: 'S5 still hears S1. S2 has two yes of five, its own among them.',
+            text: 'Nothing prevents it',
+            misconception: 'Three connected servers out of five are guaranteed to elect a leader.',
+            because:
+              'S5 still hears from S1 and denies its pre-vote, which leaves S2 short of the three pre-votes that it needs.',
           },
         ],
       },
@@ -147,42 +163,44 @@ export const availability: readonly QuizItem[] = [
     proof: { run: { scenario: 'leadership-transfer' }, at: 's2-leads' },
     variants: [
       {
-        text: 'A leader hands over to S3. Why is the time without a leader so much shorter than after a crash?',
+        text: 'A leader transfers leadership to S3. Why is the cluster without a leader for a much shorter time than after a leader crash?',
         answers: [
           {
-            text: 'S3 becomes leader without any votes',
-            misconception: 'A leader can name its successor.',
-            because: 'It can ask S3 to start. S3 still needs the votes of a majority.',
+            text: 'S3 becomes leader without collecting votes',
+            misconception: 'A leader can appoint the next leader.',
+            because: 'TimeoutNow makes S3 start an election, but S3 still needs votes from a majority.',
           },
           {
-            text: 'Nobody waits for an election timeout',
+            text: 'S3 does not wait for an election timeout',
             right: true,
-            because: 'S3 is told to start at once. After a crash the others first have to miss the leader.',
+            because:
+              'TimeoutNow makes S3 start an election immediately. After a crash, no election starts until a follower’s election timer expires (dissertation §3.10).',
           },
           {
-            text: 'The term stays the same',
-            misconception: 'A transfer goes on with the old term.',
-            because: 'S3 starts a new term like any candidate.',
+            text: 'S3 takes over without starting a new term',
+            misconception: 'The target of a leadership transfer continues the old leader’s term.',
+            because: 'S3 increments its term and starts an election, like any other candidate.',
           },
         ],
       },
       {
-        text: 'After a crash a cluster had no leader for 200 ms, after a transfer for 10 ms. What has the transfer saved?',
+        text: 'A cluster was without a leader for 200 ms after a leader crash, but for just 10 ms during a leadership transfer. Which step does the transfer skip?',
         answers: [
           {
-            text: 'The votes',
-            misconception: 'A successor is not elected.',
-            because: 'It is elected as ever, by a majority.',
+            text: 'Collecting votes from a majority',
+            misconception: 'The target of a leadership transfer does not need to be elected.',
+            because: 'The target must win a normal election with votes from a majority.',
           },
           {
-            text: 'Bringing the log up to date',
-            misconception: 'A successor may lead with an old log.',
-            because: 'The old leader brings its log up to date first, while it still leads.',
+            text: 'Bringing the target’s log up to date',
+            misconception: 'The target of a leadership transfer can take over with an outdated log.',
+            because: 'The old leader brings the target’s log up to date before it sends TimeoutNow.',
           },
           {
             text: 'Waiting for an election timeout',
             right: true,
-            because: 'An election takes some messages. What takes long after a crash is the timeout before it.',
+            because:
+              'The election itself takes about one round trip. Most of the downtime after a crash is spent waiting for an election timer to expire.',
           },
         ],
       },

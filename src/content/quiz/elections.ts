@@ -1,4 +1,4 @@
-/** What is asked of elections apart from their lessons. */
+/** Quiz items about leader election. */
 import equalTimeouts from '../lessons/syllabus/elections/equal-timeouts.json?raw';
 import fourVotes from '../lessons/syllabus/elections/four-votes.json?raw';
 import type { QuizItem } from './types.ts';
@@ -11,39 +11,50 @@ export const elections: readonly QuizItem[] = [
     claims: ['majority-goes-on'],
     variants: [
       {
-        text: 'Five servers. A candidate has asked all others. How many answers with a vote make it the leader?',
+        text: 'In a five-server cluster, a candidate has sent RequestVote to the other four servers. How many of them must grant their vote for the candidate to become leader?',
         answers: [
           {
             text: 'One',
-            misconception: 'Any vote besides its own is enough.',
-            because: 'With its own that makes two of five: no majority.',
+            misconception: 'A candidate needs just one vote besides its own.',
+            because: 'The candidate would have two of five votes, which is not a majority.',
           },
-          { text: 'Two', right: true, because: 'Its own vote and two more are three of five, a majority (EL-3).' },
+          {
+            text: 'Two',
+            right: true,
+            because:
+              'The candidate votes for itself, so two more votes give it three of five, which is a majority (§5.2, rule EL-3).',
+          },
           {
             text: 'Three',
-            misconception: 'A candidate’s own vote does not count.',
-            because: 'It votes for itself first. With two more it has three of five.',
+            misconception: 'A candidate’s vote for itself does not count.',
+            because: 'A candidate votes for itself first, so two more votes give it three of five.',
           },
           {
             text: 'Four',
-            misconception: 'All servers must agree.',
-            because: 'A majority is enough. Servers that are down could otherwise block every election.',
+            misconception: 'A candidate needs a vote from every server.',
+            because: 'A majority is enough. Otherwise, a single crashed server would block every election.',
           },
         ],
       },
       {
-        text: 'Seven servers, two of them are down. A candidate has three answers with a vote. Does it lead?',
+        text: 'In a seven-server cluster, two servers are down. A candidate has received votes from three other servers. Has the candidate won the election?',
         answers: [
-          { text: 'Yes: four of seven', right: true, because: 'Four of seven are a majority, whoever is up (EL-3).' },
           {
-            text: 'No: three of seven',
-            misconception: 'A candidate’s own vote does not count.',
-            because: 'It votes for itself when it starts its term, so it has four.',
+            text: 'Yes, because it has four of seven votes',
+            right: true,
+            because:
+              'Including its own vote, the candidate has four of seven votes. That is a majority of the full cluster, no matter how many servers are up (§5.2, rule EL-3).',
           },
           {
-            text: 'No: it waits for the fourth server that is up',
-            misconception: 'Everyone who is up must answer.',
-            because: 'A candidate leads as soon as the votes of a majority have reached it. Late votes change nothing.',
+            text: 'No, because it has three of seven votes',
+            misconception: 'A candidate’s vote for itself does not count.',
+            because: 'A candidate votes for itself when it starts the election, so this candidate has four votes.',
+          },
+          {
+            text: 'No, because one running server has not replied',
+            misconception: 'A candidate must wait for a reply from every running server.',
+            because:
+              'A candidate becomes leader as soon as it has received votes from a majority. Votes that arrive later make no difference.',
           },
         ],
       },
@@ -61,47 +72,51 @@ export const elections: readonly QuizItem[] = [
     ],
     variants: [
       {
-        text: 'Four servers. Two candidates of term 1 have two votes each. Who leads term 1?',
+        text: 'In a four-server cluster, two candidates in term 1 have two votes each. Which server becomes the leader of term 1?',
         answers: [
           {
-            text: 'The one that asked first',
-            misconception: 'The first candidate wins a tie.',
-            because: 'Only a majority wins. Two of four are none.',
+            text: 'The candidate that sent RequestVote first',
+            misconception: 'The candidate that started first wins a tie.',
+            because: 'A candidate needs a majority to win, and two of four votes is not a majority.',
           },
           {
-            text: 'The one that wins when they vote again',
-            misconception: 'Servers vote again in the same term.',
-            because: 'Each server has one vote in a term. To vote again it needs a new term.',
+            text: 'The candidate that wins a second round of voting',
+            misconception: 'After a tie, the servers vote again in the same term.',
+            because: 'Each server votes at most once per term, so another round of voting requires a new term.',
           },
           {
-            text: 'Nobody, now or later',
+            text: 'Neither candidate, now or later',
             right: true,
-            because: 'All four votes of term 1 are given. A term may stay without a leader for ever.',
+            because:
+              'All four servers have already voted in term 1, so neither candidate can reach a majority. After a split vote, the term ends without a leader (§5.2).',
           },
           {
-            text: 'Both, until one gives up',
-            misconception: 'Half of the votes are enough.',
-            because: 'Then one term could have two leaders. That must never happen.',
+            text: 'Both candidates, until one steps down',
+            misconception: 'Half of the votes are enough to win an election.',
+            because:
+              'If half of the votes were enough, one term could have two leaders, which would violate Election Safety.',
           },
         ],
       },
       {
-        text: 'Five servers with equal logs, S5 is down. In term 6 S1 and S2 have two votes each. S5 restarts in term 5. S1’s request of term 6 reaches it first, and the answer arrives in time. Who leads term 6?',
+        text: 'Five servers have identical logs, and S5 is down. In term 6, candidates S1 and S2 have two votes each. S5 restarts in term 5 and receives S1’s RequestVote first, and its reply arrives before any server times out. Which server becomes the leader of term 6?',
         answers: [
           {
-            text: 'Nobody: a tie ends the term',
-            misconception: 'A tie ends a term at once.',
-            because: 'A tie ends nothing. S5’s vote of term 6 is still free, and S1 still asks for it.',
+            text: 'No server, because the vote is tied',
+            misconception: 'A tie immediately ends the term.',
+            because:
+              'The election continues after a tie. S5 has not voted in term 6 yet, and S1 is still requesting its vote.',
           },
           {
-            text: 'S1, with S5’s vote',
+            text: 'S1, because S5 votes for it',
             right: true,
-            because: 'A third vote of five makes a majority (EL-3), and S5’s vote of term 6 was still free.',
+            because:
+              'S5 has not voted in term 6, so it grants its vote to S1. That gives S1 three of five votes, which is a majority (§5.2, rule EL-3).',
           },
           {
-            text: 'S5 itself',
-            misconception: 'A candidate can win although the others have voted for somebody else.',
-            because: 'The other four have voted in term 6. S5 could have its own vote alone.',
+            text: 'S5, because it votes for itself',
+            misconception: 'A candidate can win a term in which the other servers have already voted.',
+            because: 'The other four servers have already voted in term 6, so S5 could get only its own vote.',
           },
         ],
       },
@@ -113,48 +128,53 @@ export const elections: readonly QuizItem[] = [
     claims: ['one-vote-per-term', 'one-leader-per-term'],
     variants: [
       {
-        text: 'The Raft paper recommends election timeouts of 150 to 300 ms, but it measured others too. Which of these had the shortest median time without a leader?',
+        text: 'The Raft paper recommends election timeouts of 150–300 ms, but Figure 16 also measures other ranges. Which of these ranges had the shortest median downtime after a leader crash?',
         answers: [
           {
-            text: '150-150 ms',
-            misconception: 'Without chance nobody waits longer than needed.',
-            because: 'Equal timeouts tie again and again: in Figure 16 that took more than 10 seconds.',
+            text: '150–150 ms',
+            misconception: 'Elections are fastest when timeouts are not randomized.',
+            because:
+              'Identical timeouts cause repeated split votes. In Figure 16, these elections consistently took more than 10 seconds.',
           },
           {
-            text: '150-175 ms',
+            text: '150–175 ms',
             right: true,
             because:
-              'A little chance ends most ties, and short timeouts end soon. The paper still recommends 150 to 300 ms: there are few ties, and hardly any leader is replaced without need.',
+              'A little randomness prevents most split votes, and a narrow range keeps the timeouts short. The paper still recommends 150–300 ms as a conservative choice that makes split votes and unnecessary leader changes unlikely (§9.3).',
           },
           {
-            text: '150-300 ms',
-            misconception: 'The recommended range is the fastest one.',
-            because: 'In Figure 16 its median is about 171 ms. With 150-175 ms it is about 141 ms.',
+            text: '150–300 ms',
+            misconception: 'The recommended timeout range is also the fastest.',
+            because:
+              'In Figure 16, the median downtime is about 171 ms for the 150–300 ms range and about 141 ms for the 150–175 ms range.',
           },
         ],
       },
       {
-        text: 'A team sets all election timeouts to exactly 200 ms. The leader crashes just after its heartbeat has reached all others at the same instant. What happens?',
+        text: 'Every server has an election timeout of exactly 200 ms. A heartbeat reaches all followers at the same instant, and then the leader crashes. What happens next?',
         answers: [
           {
-            text: 'A leader after about 200 ms',
-            misconception: 'Chance only costs time.',
-            because: 'All servers time out together and vote for themselves. Nobody has a majority.',
+            text: 'A new leader is elected after about 200 ms',
+            misconception: 'Randomized timeouts only slow elections down.',
+            because:
+              'All followers time out at the same time and vote for themselves, so no candidate gets a majority.',
           },
           {
-            text: 'One tie, and then a leader',
-            misconception: 'After a tie somebody is faster, even with equal timeouts.',
-            because: 'The next timeouts are equal again, so the next term begins in the same way.',
+            text: 'A new leader is elected after one split vote',
+            misconception: 'After a split vote, one candidate gets ahead even if all timeouts are equal.',
+            because: 'The candidates all time out at the same time again, so the next term also has a split vote.',
           },
           {
-            text: 'Ties, term after term',
+            text: 'Split votes repeat in term after term',
             right: true,
-            because: 'Equal timers, reset together, end together. Chance is what makes one server first (EL-2).',
+            because:
+              'Timers that have the same length and are reset together also expire together. Raft randomizes election timeouts so that one server usually times out first (§5.2, rule EL-2).',
           },
           {
-            text: 'Two leaders in one term',
-            misconception: 'Bad timing endangers safety.',
-            because: 'Each server has one vote per term, whatever the clocks do. Only progress suffers.',
+            text: 'Two leaders are elected in the same term',
+            misconception: 'Bad timing can violate safety.',
+            because:
+              'Each server votes at most once per term, regardless of timing. Bad timing affects only availability.',
           },
         ],
       },
@@ -166,52 +186,58 @@ export const elections: readonly QuizItem[] = [
     claims: ['one-leader-per-term', 'one-vote-per-term', 'votes-for-no-log-behind', 'committed-stays'],
     variants: [
       {
-        text: 'A cluster moves from one room to five continents. Its election timeouts are 150 to 300 ms, and now a message takes 200 ms. What must change?',
+        text: 'A cluster with election timeouts of 150–300 ms moves from one data center to five continents. Each message now takes 200 ms to arrive. What must change, and why?',
         answers: [
           {
-            text: 'Election timeouts, so that a leader stays',
+            text: 'The election timeouts, to keep a stable leader',
             right: true,
-            because: 'Timeouts must be much longer than a round trip (EL-7). That is for progress, never for safety.',
+            because:
+              'Election timeouts must be much longer than a network round trip (§5.6, rule EL-7). Raft needs this timing to make progress, but never for safety.',
           },
           {
-            text: 'Election timeouts, so that data is safe',
-            misconception: 'Safety rests on timing.',
-            because: 'With short timeouts there is no leader and no commit, but nothing false is committed.',
+            text: 'The election timeouts, to keep the data safe',
+            misconception: 'Raft’s safety depends on timing.',
+            because:
+              'Timeouts that are too short prevent the cluster from electing a leader and making progress, but they never put committed entries at risk.',
           },
           {
-            text: 'The size of a majority',
-            misconception: 'Slow servers count less.',
-            because: 'A majority counts servers, not their distance.',
+            text: 'The quorum size, to allow for slow servers',
+            misconception: 'Slow servers count for less in a majority.',
+            because: 'Every voter counts equally toward a majority, no matter how far away it is.',
           },
           {
-            text: 'Nothing',
-            misconception: 'Raft adapts its timeouts to the network.',
-            because: 'A timeout shorter than a round trip ends before a vote can arrive. The run shows it.',
+            text: 'Nothing, because Raft adapts to the latency',
+            misconception: 'Raft adjusts its timeouts to the network automatically.',
+            because:
+              'Election timeouts are fixed by the operator. If they are shorter than a round trip, a candidate times out before any vote reaches it.',
           },
         ],
       },
       {
-        text: 'Election timeouts are far too short for the network. What is the worst that can happen?',
+        text: 'A cluster’s election timeouts are far too short for its network latency. What is the worst that can happen?',
         answers: [
           {
-            text: 'Two leaders in one term',
-            misconception: 'Too many elections can give one term two leaders.',
-            because: 'Each server votes once per term, however many terms there are (RV-2).',
+            text: 'Two leaders are elected in the same term',
+            misconception: 'Frequent elections can produce two leaders in one term.',
+            because:
+              'Each server votes at most once per term, no matter how many elections there are (§5.2, rule RV-2).',
           },
           {
-            text: 'A committed entry is lost',
-            misconception: 'Haste lets a server with an old log win.',
-            because: 'Votes are refused to a log that is behind (RV-3), whatever the timing.',
+            text: 'A committed entry is overwritten',
+            misconception: 'In a rushed election, a server with an outdated log can win.',
+            because:
+              'The election restriction does not depend on timing: a server always denies its vote to a candidate whose log is less up-to-date than its own (§5.4.1, rule RV-3).',
           },
           {
-            text: 'No leader lasts, so nothing is committed',
+            text: 'The cluster stops making progress',
             right: true,
-            because: 'Timing decides whether there is progress. Safety holds with any timing.',
+            because:
+              'Without a stable leader, no new entries are committed. Timing affects availability, but Raft’s safety properties hold under any timing (§5.6).',
           },
           {
             text: 'Two servers apply different entries at one index',
-            misconception: 'Without a lasting leader each server applies what its own log holds.',
-            because: 'A server applies only what is committed, and that is the same on all servers.',
+            misconception: 'Without a stable leader, each server applies whatever is in its own log.',
+            because: 'A server applies only committed entries, and those are the same on every server.',
           },
         ],
       },

@@ -1,4 +1,4 @@
-/** What is asked of leases apart from their lessons. */
+/** Quiz items about leader leases. */
 import type { QuizItem } from './types.ts';
 
 export const leases: readonly QuizItem[] = [
@@ -7,38 +7,42 @@ export const leases: readonly QuizItem[] = [
     proof: { run: { scenario: 'lease-without-loyalty' }, at: 'stale' },
     variants: [
       {
-        text: 'All clocks are perfect. The leader reads by lease, and followers vote as Figure 2 says. Can a read be stale?',
+        text: 'A leader serves reads under a lease. All clocks are perfect, but the followers vote exactly as specified in Figure 2, with no extensions. Can a read return stale data?',
         answers: [
           {
-            text: 'No',
-            misconception: 'With perfect clocks a lease is safe.',
-            because: 'Clocks measure how long a promise lasts. These voters have made none.',
+            text: 'No, because the clocks are perfect',
+            misconception: 'Perfect clocks are enough to make a lease safe.',
+            because:
+              'A lease also depends on the followers not voting for another candidate while it lasts, and Figure 2 has no such rule.',
           },
           {
-            text: 'Yes',
+            text: 'Yes, because a new leader can be elected',
             right: true,
             because:
-              'A follower may answer a heartbeat and vote for another server a moment later. A lease needs loyal voters (LL-2).',
+              'A follower can acknowledge a heartbeat and vote for another candidate a moment later, while the lease is still valid. Leases therefore require leader stickiness (dissertation §6.4.1, rule LL-2).',
           },
         ],
       },
       {
-        text: 'A lease rests on S2’s answer to a heartbeat. What must S2 do until the lease is over?',
+        text: 'A leader’s lease depends on S2’s reply to a heartbeat. What must S2 do until the lease expires?',
         answers: [
           {
-            text: 'Start no election; it may vote',
-            misconception: 'An election needs the timers of a majority to run out.',
-            because: 'One timer is enough. A server that missed the heartbeat can win with S2’s vote.',
+            text: 'Not start an election, although it may vote',
+            misconception: 'A new leader is not elected until a majority of the servers have timed out.',
+            because:
+              'One timeout is enough. A server that missed the heartbeat can start an election and win it with S2’s vote.',
           },
           {
-            text: 'Start no election, and grant no vote',
+            text: 'Neither start an election nor grant a vote',
             right: true,
-            because: 'A successor needs a vote from the majority that the lease rests on (LL-2).',
+            because:
+              'A new leader would need a vote from the majority that acknowledged the heartbeat, so the lease is safe as long as none of those servers votes (dissertation §6.4.1, rule LL-2).',
           },
           {
-            text: 'Stay up',
-            misconception: 'A crash of a voter ends the lease.',
-            because: 'A server that is down votes for nobody. It must wait after its restart.',
+            text: 'Keep running without crashing',
+            misconception: 'A lease becomes unsafe as soon as one of the followers crashes.',
+            because:
+              'A crashed server does not vote, so the crash itself is harmless. After a restart, the server must wait for the minimum election timeout before it votes.',
           },
         ],
       },
@@ -49,43 +53,47 @@ export const leases: readonly QuizItem[] = [
     proof: { run: { scenario: 'lease-slow-clock' }, at: 'stale' },
     variants: [
       {
-        text: 'Which fault of the leader’s clock can make a lease read stale?',
+        text: 'Which problem with the leader’s clock can cause a lease read to return stale data?',
         answers: [
           {
-            text: 'It is an hour ahead, at the right speed',
-            misconception: 'Leases need clocks that show the same time.',
-            because: 'Each server measures a duration on its own clock.',
-          },
-          {
-            text: 'It runs much too fast',
-            misconception: 'Any wrong speed of the leader’s clock is dangerous.',
+            text: 'The clock is set an hour ahead',
+            misconception: 'Leases require all clocks to show the same time.',
             because:
-              'The lease then ends early, which costs time and does no harm. A fast clock is dangerous at a voter: its loyalty ends early.',
+              'Each server measures elapsed time on its own clock, so a constant offset between clocks does not matter.',
           },
           {
-            text: 'It runs much too slowly',
+            text: 'The clock runs much too fast',
+            misconception: 'Any drift in the leader’s clock is dangerous.',
+            because:
+              'A fast clock on the leader makes the lease expire early, which is safe. A fast clock on a follower is dangerous, because that follower may vote too soon.',
+          },
+          {
+            text: 'The clock runs much too slowly',
             right: true,
-            because: 'On a slow clock the lease outlasts the voters’ loyalty.',
+            because:
+              'With a slow clock, the leader still trusts its lease after the followers have become free to elect a new leader (dissertation §6.4.1).',
           },
         ],
       },
       {
-        text: 'Your servers may be suspended for seconds, and their clocks stop meanwhile. Which reads stay linearizable?',
+        text: 'Your servers run on virtual machines that can be suspended for several seconds, and their clocks stop while they are suspended. Which reads remain linearizable?',
         answers: [
           {
-            text: 'Those by ReadIndex',
+            text: 'ReadIndex reads, but not lease reads',
             right: true,
-            because: 'ReadIndex asks a majority after each read has come. It relies on no clock.',
+            because:
+              'With ReadIndex, the leader contacts a majority after each read arrives, so correctness does not depend on clocks.',
           },
           {
-            text: 'Those by ReadIndex and those by lease',
-            misconception: 'A leader notices that it has been suspended.',
-            because: 'By its clock no time has passed, so it trusts a lease that is over.',
+            text: 'Both ReadIndex reads and lease reads',
+            misconception: 'A leader notices when it has been suspended.',
+            because:
+              'The leader’s clock shows that no time has passed, so the leader trusts a lease that has actually expired.',
           },
           {
-            text: 'Neither',
-            misconception: 'Every read without an entry relies on clocks.',
-            because: 'ReadIndex relies on the order of messages, not on time.',
+            text: 'Neither ReadIndex reads nor lease reads',
+            misconception: 'Every read that bypasses the log depends on clocks.',
+            because: 'ReadIndex depends on the order of messages, not on time.',
           },
         ],
       },

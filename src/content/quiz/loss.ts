@@ -1,4 +1,4 @@
-/** What is asked of restarts and sizes apart from their lessons. */
+/** Quiz items about persistence and cluster size. */
 import type { QuizItem } from './types.ts';
 
 export const loss: readonly QuizItem[] = [
@@ -9,78 +9,84 @@ export const loss: readonly QuizItem[] = [
     claims: ['two-leaders-at-once'],
     variants: [
       {
-        text: 'S3 restarts and has lost its vote and nothing else. May it go on?',
+        text: 'S3 restarts after a disk fault that erased votedFor but left currentTerm and the log intact. Is it safe for S3 to rejoin the cluster?',
         answers: [
           {
-            text: 'No: one term may get two leaders',
-            right: true,
-            because: 'S3 can vote twice in one term. Each vote can be the one that makes a majority.',
-          },
-          {
-            text: 'Yes: its term and its log are intact',
-            misconception: 'Term and log are enough to refuse a second vote.',
-            because: 'Neither tells S3 that it has voted in this term. Only votedFor did.',
-          },
-          {
-            text: 'Yes: the leader will tell it',
-            misconception: 'A heartbeat brings the vote back.',
-            because: 'It names the leader, but votedFor stays empty. S3 can still vote for another candidate.',
-          },
-          {
-            text: 'Only if it holds no entries',
-            misconception: 'A vote matters only once there is data.',
-            because: 'Two leaders of one term may both write afterwards, at the same index.',
-          },
-        ],
-      },
-      {
-        text: 'A server writes votedFor to disk only after its vote has been sent. It crashes in between. What can go wrong because of this order?',
-        answers: [
-          {
-            text: 'Nothing: the vote has arrived',
-            misconception: 'Only the candidate has to remember a vote.',
-            because: 'The server must remember it too. After the restart it does not.',
-          },
-          {
-            text: 'The election must be repeated',
-            misconception: 'A crash takes a vote back.',
-            because: 'If the vote arrives, it counts. Nobody takes it back.',
-          },
-          {
-            text: 'It votes for somebody else in the same term',
-            right: true,
-            because: 'A vote must be on disk before the answer is sent (RV-4). Otherwise the server can vote twice.',
-          },
-          {
-            text: 'A committed entry is applied twice',
-            misconception: 'Votes decide what is applied.',
-            because: 'A vote is about who leads. The harm is a second leader of the same term.',
-          },
-        ],
-      },
-      {
-        text: 'Three servers. S1 and S2 stored x=1 as their first entry, S3 never got it, and S1 told the client “done”. S2’s disk loses x=1. S1 stays up. Can x=1 be lost?',
-        answers: [
-          {
-            text: 'No: it is committed',
-            misconception: 'A commit protects an entry whatever disks do.',
-            because: 'The commit rested on S2’s copy. Without it S2 and S3 outvote S1.',
-          },
-          {
-            text: 'No: S1 leads and sends it again',
-            misconception: 'The leader repairs a lost entry in time.',
-            because: 'Nothing makes S2 wait for S1. S3 can ask it for a vote first, and they are two of three.',
-          },
-          {
-            text: 'Yes: S3 can win with S2’s vote',
+            text: 'No, because one term could get two leaders',
             right: true,
             because:
-              'An acknowledged entry is a promise. With two empty logs a majority can elect a leader without x=1.',
+              'S3 could vote twice in the same term, and each vote could complete a majority for a different candidate.',
           },
           {
-            text: 'Yes, but the client is told',
-            misconception: 'A client hears when its write is undone.',
-            because: 'It was told “done”, and nothing takes that back.',
+            text: 'Yes, because its term and log are intact',
+            misconception: 'A server’s term and log are enough to prevent it from voting twice.',
+            because: 'Only votedFor records that S3 has already voted in its current term.',
+          },
+          {
+            text: 'Yes, because the leader will restore its vote',
+            misconception: 'A heartbeat from the leader restores a lost vote.',
+            because:
+              'A heartbeat identifies the leader but does not set votedFor, so S3 can still vote for another candidate.',
+          },
+          {
+            text: 'Yes, as long as its log is still empty',
+            misconception: 'Votes matter only after the cluster has stored some data.',
+            because:
+              'Two leaders in the same term can later append different entries at the same index, even if their logs start out empty.',
+          },
+        ],
+      },
+      {
+        text: 'A faulty server sends its vote first and writes votedFor to disk afterward. The server crashes between the two steps and then restarts. What can go wrong as a result?',
+        answers: [
+          {
+            text: 'Nothing, because the vote was already sent',
+            misconception: 'Only the candidate needs to remember a vote.',
+            because: 'The voter must also remember its vote, and after the restart this server has no record of it.',
+          },
+          {
+            text: 'The crash can cancel the vote that it sent',
+            misconception: 'A crash withdraws the votes that a server has granted.',
+            because: 'A vote counts once it reaches the candidate, even if the voter has crashed in the meantime.',
+          },
+          {
+            text: 'The server can vote again in the same term',
+            right: true,
+            because:
+              'A server must persist votedFor before it replies to RequestVote (Figure 2, rule RV-4). Otherwise, it can vote for two candidates in one term.',
+          },
+          {
+            text: 'The server can apply a committed entry twice',
+            misconception: 'votedFor affects which entries a server applies.',
+            because: 'votedFor affects only elections. The danger of losing it is a second leader in the same term.',
+          },
+        ],
+      },
+      {
+        text: 'In a three-server cluster, leader S1 and follower S2 store x=1 as their first entry, and S1 reports success to the client. S3 never receives the entry. S2’s disk then loses the entry, while S1 keeps running. Can x=1 be lost?',
+        answers: [
+          {
+            text: 'No, because the entry is committed',
+            misconception: 'A committed entry survives any disk failure.',
+            because:
+              'The commit depended on S2’s replica. Without that replica, S2 and S3 form a majority that does not have the entry.',
+          },
+          {
+            text: 'No, because S1 will send the entry again',
+            misconception: 'The leader always restores a lost entry in time.',
+            because:
+              'Nothing forces S2 to wait for S1. S3 can request S2’s vote first and win with two of three votes.',
+          },
+          {
+            text: 'Yes, because S3 can win with S2’s vote',
+            right: true,
+            because:
+              'Raft assumes that an acknowledged entry stays on stable storage. Here, S2 and S3 both have empty logs, so they can elect a leader that does not have x=1.',
+          },
+          {
+            text: 'Yes, but the client will be notified',
+            misconception: 'A client is notified if its write is undone.',
+            because: 'The client has already received a success response, and Raft has no way to retract it.',
           },
         ],
       },
@@ -97,49 +103,53 @@ export const loss: readonly QuizItem[] = [
     ],
     variants: [
       {
-        text: 'All servers restart at once, and commitIndex is lost everywhere. Is that safe?',
+        text: 'All servers crash and restart at the same time, so commitIndex is reset to 0 on every server. Their state machines are kept in memory. Is the loss of commitIndex safe?',
         answers: [
           {
-            text: 'Yes: a new leader finds it again',
+            text: 'Yes, because the next leader recomputes it',
             right: true,
             because:
-              'The logs are on disk. Once an entry of the new leader’s term is on a majority, commitIndex advances past every earlier entry (CM-2).',
+              'The logs are on stable storage. Once an entry from the new leader’s term is replicated on a majority, commitIndex advances past every earlier entry (§5.4.2, rule CM-2).',
           },
           {
-            text: 'No: committed entries may be overwritten',
-            misconception: 'commitIndex protects entries.',
-            because: 'A majority of disks protects them: nobody without them can win an election.',
+            text: 'No, because committed entries can be overwritten',
+            misconception: 'commitIndex is what protects committed entries.',
+            because:
+              'Committed entries are protected by the logs on a majority of disks. A candidate that is missing a committed entry cannot win an election.',
           },
           {
-            text: 'No: each write takes effect twice',
-            misconception: 'After a restart, entries are applied to a store that holds them already.',
-            because: 'The store is volatile here too. It is built again from index 1.',
+            text: 'No, because every write takes effect twice',
+            misconception: 'After a restart, entries are applied to a state machine that already includes them.',
+            because:
+              'An in-memory state machine is also lost in the crash, so each server rebuilds it by applying the log from index 1.',
           },
           {
-            text: 'Yes: each server counts the copies itself',
-            misconception: 'Followers find out what is committed by themselves.',
-            because: 'Only a leader counts. Followers learn commitIndex from its messages.',
+            text: 'Yes, because each follower counts the replicas',
+            misconception: 'Followers work out for themselves which entries are committed.',
+            because:
+              'Only the leader counts replicas. Followers learn the commit index from the leaderCommit field of AppendEntries.',
           },
         ],
       },
       {
-        text: 'To be safe, a team writes commitIndex to disk on every commit. What do they gain?',
+        text: 'A team changes its Raft implementation to write commitIndex to disk every time it advances. How does this change affect safety?',
         answers: [
           {
-            text: 'Committed entries can no longer be lost',
-            misconception: 'commitIndex must be durable for safety.',
-            because: 'Entries are kept by logs on a majority of disks. commitIndex adds nothing to that.',
+            text: 'It keeps committed entries from being lost',
+            misconception: 'Raft is safe only if commitIndex is persisted.',
+            because:
+              'Committed entries are already protected by the logs on a majority of disks, so persisting commitIndex adds no protection.',
           },
           {
-            text: 'No safety: it is found again anyway',
+            text: 'It makes no difference to safety',
             right: true,
             because:
-              'Only currentTerm, votedFor and the log must be durable. commitIndex is knowledge that comes back.',
+              'Only currentTerm, votedFor and the log must be persisted (Figure 2). A server can safely relearn commitIndex after a restart.',
           },
           {
-            text: 'Elections need fewer votes',
-            misconception: 'Voters compare commitIndex.',
-            because: 'Voters compare the last entry of the logs (RV-3), not what is committed.',
+            text: 'It keeps outdated candidates from winning',
+            misconception: 'Voters compare commitIndex values.',
+            because: 'Voters compare the term and index of the last log entries, not commitIndex (§5.4.1, rule RV-3).',
           },
         ],
       },
@@ -151,47 +161,52 @@ export const loss: readonly QuizItem[] = [
     claims: ['half-decides-nothing'],
     variants: [
       {
-        text: 'Does a cluster of four servers survive more failures than one of three?',
+        text: 'Can a four-server cluster tolerate more server failures than a three-server cluster?',
         answers: [
           {
-            text: 'Yes: it survives two failures',
-            misconception: 'Half of the servers are enough.',
-            because: 'A majority of four is three, so with two down nothing goes on.',
+            text: 'Yes, because two of four servers can keep working',
+            misconception: 'Half of the servers are enough to make progress.',
+            because:
+              'A majority of four servers is three, so the cluster cannot make progress while two servers are down.',
           },
           {
-            text: 'No: both survive one failure',
+            text: 'No, because both clusters tolerate one failure',
             right: true,
-            because: 'Of three a majority is two, of four it is three. Each leaves room for one failure.',
+            because:
+              'A majority is two servers out of three, or three servers out of four. In both cases, exactly one server can fail.',
           },
           {
-            text: 'Yes: there is one more copy',
-            misconception: 'One more copy lets one more server fail.',
-            because: 'The majority grows as well: three of four instead of two of three.',
+            text: 'Yes, because each entry has one more replica',
+            misconception: 'Each additional replica lets the cluster tolerate one more failure.',
+            because: 'Adding a fourth server also raises the majority from two servers to three.',
           },
           {
-            text: 'No: even sizes cannot elect',
-            misconception: 'An even cluster always ties.',
-            because: 'It elects with three of four. Ties are only somewhat more frequent.',
+            text: 'No, because four servers cannot elect a leader',
+            misconception: 'Elections in a cluster with an even number of servers always end in a tie.',
+            because:
+              'A four-server cluster can elect a leader with three votes. Split votes are just somewhat more likely.',
           },
         ],
       },
       {
-        text: 'You run five servers and may buy one more. How many failures do six survive?',
+        text: 'You run a five-server cluster and are thinking of buying a sixth server. How many server failures can a six-server cluster tolerate?',
         answers: [
           {
             text: 'Three',
-            misconception: 'Each server added is a failure survived.',
-            because: 'A majority of six is four. With three down, three are left.',
+            misconception: 'Each additional server lets the cluster tolerate one more failure.',
+            because: 'A majority of six servers is four, and only three servers remain after three failures.',
           },
           {
-            text: 'Two, like five',
+            text: 'Two',
             right: true,
-            because: 'Majorities of five and six are three and four. Both leave room for two failures.',
+            because:
+              'A six-server cluster needs four servers for a majority, so it tolerates two failures, the same as a five-server cluster.',
           },
           {
             text: 'One',
-            misconception: 'An even cluster survives fewer failures than the next smaller one.',
-            because: 'Six need four. With two down four are left, and that is enough.',
+            misconception:
+              'A cluster with an even number of servers tolerates fewer failures than a cluster with one server fewer.',
+            because: 'After two failures, four of the six servers remain, and four is a majority.',
           },
         ],
       },

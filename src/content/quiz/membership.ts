@@ -1,4 +1,4 @@
-/** What is asked of changing the members apart from its lessons. */
+/** Quiz items about membership changes. */
 import type { QuizItem } from './types.ts';
 import threeToNine from './three-to-nine.json?raw';
 
@@ -8,43 +8,46 @@ export const membership: readonly QuizItem[] = [
     proof: { run: { scenario: 'figure-10' }, at: 'two-leaders' },
     variants: [
       {
-        text: 'A leader turns three members into five in a single step. Why is that dangerous?',
+        text: 'A leader switches its cluster directly from three servers to five with a single configuration entry. Why is this unsafe?',
         answers: [
           {
-            text: 'Five servers are slower than three',
-            misconception: 'The danger is a matter of speed.',
-            because: 'The danger is a second leader in the same term, however fast they are.',
+            text: 'Five servers replicate more slowly than three',
+            misconception: 'The main risk of a membership change is lower performance.',
+            because: 'The risk is that two leaders are elected in the same term, and that can happen at any speed.',
           },
           {
-            text: 'Old and new majorities can be disjoint',
+            text: 'The old and new majorities can be disjoint',
             right: true,
             because:
-              'Some go by three members and some by five. Two of the three and three of the five may be different servers.',
+              'Servers switch to the new configuration at different times. Two of the three old servers can elect one leader while the other three servers elect another (§6, Figure 10).',
           },
           {
-            text: 'The new servers have an empty log',
-            misconception: 'Once the new ones have the log, nothing can happen.',
-            because: 'It happens with full logs, too: not all have heard of the new members.',
+            text: 'The two new servers start with empty logs',
+            misconception: 'A direct switch is safe once the new servers have caught up.',
+            because:
+              'Two leaders can be elected even after the new servers catch up, because some old servers may not have the new configuration yet.',
           },
         ],
       },
       {
-        text: 'S2 and S3 go by the members S1, S2, S3. S1, S4 and S5 go by all five. How many leaders can one term have?',
+        text: 'S2 and S3 use the configuration {S1, S2, S3}, while S1, S4 and S5 use the configuration {S1, S2, S3, S4, S5}. What is the maximum number of leaders that can be elected in one term?',
         answers: [
           {
-            text: 'One: a server has one vote a term',
-            misconception: 'One vote each is enough to have one leader.',
-            because: 'It is, if all majorities share a server. These two do not.',
+            text: 'One, because each server votes once per term',
+            misconception: 'One vote per server is enough to guarantee a single leader per term.',
+            because:
+              'That guarantee also requires any two majorities to overlap, and {S2, S3} does not overlap {S1, S4, S5}.',
           },
           {
-            text: 'Two: each group can elect one',
+            text: 'Two, because each group can elect a leader',
             right: true,
-            because: 'S2 and S3 are two of three, S1, S4 and S5 are three of five. Each group elects a leader.',
+            because:
+              '{S2, S3} is a majority of the three-server configuration, and {S1, S4, S5} is a majority of the five-server configuration.',
           },
           {
-            text: 'None: they do not agree on the members',
-            misconception: 'A candidate checks that all know the same members.',
-            because: 'Each goes by its own log, and asks those that it finds there.',
+            text: 'Zero, because the configurations differ',
+            misconception: 'A candidate checks that all servers use the same configuration.',
+            because: 'Each candidate requests and counts votes according to the latest configuration in its own log.',
           },
         ],
       },
@@ -55,42 +58,44 @@ export const membership: readonly QuizItem[] = [
     proof: { run: { text: threeToNine }, at: 'both' },
     variants: [
       {
-        text: 'Three members become nine, by way of a time in which both groups must agree. What does an entry need in that time?',
+        text: 'A cluster uses joint consensus to grow from three servers to nine by adding six new servers. While C_old,new is in effect, which servers must store an entry for it to be committed?',
         answers: [
           {
-            text: 'Five of the nine servers',
-            misconception: 'A majority of all servers decides.',
-            because: 'There may be one old member alone among the five. The old ones need a majority, too.',
+            text: 'Any five of the nine servers in C_new',
+            misconception: 'During joint consensus, a majority of all servers is enough.',
+            because:
+              'Five of the nine servers might not include a majority of C_old, and joint consensus requires a majority of each configuration.',
           },
           {
-            text: 'Two of the old three and five of the new nine',
+            text: 'Two servers in C_old and five in C_new',
             right: true,
-            because: 'Each group needs a majority of its own. A server that is in both counts in both.',
+            because:
+              'Joint consensus requires separate majorities of C_old and C_new. A server that belongs to both configurations counts toward both majorities (§6).',
           },
           {
-            text: 'All three old ones and five of the nine',
-            misconception: 'All old members have to agree to a change.',
-            because: 'A majority of the old ones is enough: two of three.',
+            text: 'All three servers in C_old and five in C_new',
+            misconception: 'Every server in the old configuration must agree during a membership change.',
+            because: 'A majority of C_old is enough, which means two of its three servers.',
           },
         ],
       },
       {
-        text: 'S1 to S3 become S1 to S9, and both groups must agree now. S1, S4, S5, S6 and S7 have an entry. Is it committed?',
+        text: 'A cluster is in joint consensus. C_old is {S1, S2, S3}, and C_new consists of S1 through S9. The leader’s newest entry is stored on S1, S4, S5, S6 and S7. Is the entry committed?',
         answers: [
           {
-            text: 'Yes: five of nine have it',
-            misconception: 'The larger group decides.',
-            because: 'Of S1, S2 and S3 one has it. Two are needed.',
+            text: 'Yes, because five of the nine servers have it',
+            misconception: 'During joint consensus, the larger configuration decides.',
+            because: 'The entry also needs a majority of C_old, but S1 is the one server in C_old that has it.',
           },
           {
-            text: 'No: S2 or S3 must have it, too',
+            text: 'No, because S2 or S3 must also have it',
             right: true,
-            because: 'The new members have their majority, and the old ones lack theirs.',
+            because: 'The entry is stored on a majority of C_new, but not yet on a majority of C_old (§6).',
           },
           {
-            text: 'No: seven of nine are needed',
-            misconception: 'Both majorities are added up.',
-            because: 'They are counted side by side. S1 counts in both.',
+            text: 'No, because seven of the nine must have it',
+            misconception: 'The sizes of the two majorities are added together.',
+            because: 'The two majorities are counted separately, and S1 counts toward both of them.',
           },
         ],
       },
@@ -102,64 +107,67 @@ export const membership: readonly QuizItem[] = [
     hard: true,
     variants: [
       {
-        text: 'Members change one server at a time, so old and new majorities overlap. What could still go wrong under the rules of 2014?',
+        text: 'With single-server changes, any majority of the old configuration overlaps any majority of the new one. What could still go wrong in the algorithm as it was published in 2014?',
         answers: [
           {
-            text: 'Nothing',
-            misconception: 'If each step is safe, so are two steps by two leaders.',
-            because: 'Two leaders may change the same old members in two ways. Those majorities need not meet.',
+            text: 'Nothing, because the overlap guarantees safety',
+            misconception: 'If each change is safe by itself, competing changes by two leaders are safe too.',
+            because:
+              'Two leaders can start different changes from the same configuration, and the two resulting configurations can have disjoint majorities.',
           },
           {
-            text: 'Two leaders each change the same old members',
+            text: 'Two leaders could start competing changes',
             right: true,
             because:
-              'Old and new majorities meet. The majorities of two different changes of the same old members may not.',
+              'Each new configuration overlaps the configuration that it came from. But when two leaders start from the same configuration, their two new configurations can have disjoint majorities.',
           },
           {
-            text: 'The removed server votes for others',
-            misconception: 'A vote of a removed server does harm.',
-            because: 'Who asks counts the votes of its own members. Others make no difference.',
+            text: 'A removed server could vote for a candidate',
+            misconception: 'A vote from a removed server can violate safety.',
+            because: 'A candidate ignores votes from servers that are not in its configuration.',
           },
         ],
       },
       {
-        text: 'Four members S1 to S4. S1’s log says S1, S3, S4, and S2’s log says S2, S3, S4. Which majorities share no server?',
+        text: 'A cluster started with servers S1 through S4. Now S1 uses the configuration {S1, S3, S4}, and S2 uses {S2, S3, S4}. Which of these are disjoint majorities of the two configurations?',
         answers: [
           {
-            text: 'S1, S3 and S2, S4',
+            text: '{S1, S3} and {S2, S4}',
             right: true,
-            because: 'Two are a majority in both groups. S1 with S3 and S2 with S4 have nobody in common.',
+            because:
+              '{S1, S3} is a majority of S1’s configuration, {S2, S4} is a majority of S2’s configuration, and the two sets have no server in common.',
           },
           {
-            text: 'S1, S3 and S2, S3',
-            misconception: 'Two groups are apart if their leaders are.',
-            because: 'S3 is in both.',
+            text: '{S1, S3} and {S2, S3}',
+            misconception: 'Two majorities are disjoint if they have different leaders.',
+            because: 'S3 belongs to both {S1, S3} and {S2, S3}, so these majorities overlap.',
           },
           {
-            text: 'None: each pair shares one',
-            misconception: 'Majorities meet, whatever the members are.',
-            because: 'Two of S1, S3, S4 and two of S2, S3, S4 can be four different servers.',
+            text: 'There are no disjoint majorities',
+            misconception: 'Any two majorities overlap, even majorities of different configurations.',
+            because: 'Two servers from {S1, S3, S4} and two servers from {S2, S3, S4} can be four different servers.',
           },
         ],
       },
       {
-        text: 'What does a new leader have to do before it changes the members?',
+        text: 'What must a newly elected leader wait for before it starts a single-server membership change?',
         answers: [
           {
-            text: 'Ask the old leader',
-            misconception: 'The old leader has to hand its plans over.',
-            because: 'It may be down. A majority is enough.',
+            text: 'The previous leader must approve the change',
+            misconception: 'The previous leader must tell the new leader about unfinished changes.',
+            because: 'The previous leader may be down, so the new leader has to rely on a majority instead.',
           },
           {
-            text: 'Commit an entry of its own term',
+            text: 'An entry from its own term must be committed',
             right: true,
             because:
-              'Then a majority has an entry that is newer than any change of an earlier leader, and refuses that leader.',
+              'Once an entry from the new leader’s term is committed, a server with a competing configuration from an earlier term can no longer win an election.',
           },
           {
-            text: 'Wait for an election timeout',
-            misconception: 'Time makes sure that old changes are gone.',
-            because: 'An old change may come back after any time. A committed entry shuts it out.',
+            text: 'One full election timeout must elapse',
+            misconception: 'An unfinished change from an earlier term expires after a while.',
+            because:
+              'An uncommitted configuration entry can resurface after any amount of time. It takes a committed entry from the new term to rule that out.',
           },
         ],
       },
@@ -170,43 +178,46 @@ export const membership: readonly QuizItem[] = [
     proof: { run: { scenario: 'learner-votes' }, at: 's2-leads' },
     variants: [
       {
-        text: 'A learner is asked for its vote. What does it do?',
+        text: 'A learner (a non-voting member) receives a RequestVote RPC. What does the learner do?',
         answers: [
           {
-            text: 'It refuses: it has no vote',
-            misconception: 'A server decides itself whether its vote counts.',
+            text: 'It denies the vote, because it is not a voter',
+            misconception: 'Each server decides for itself whether its vote counts.',
             because:
-              'It may have been promoted and not know. Then its refusal could leave the cluster without a leader.',
+              'The learner may have been promoted without knowing it yet. If it denied the vote, the cluster might be unable to elect a leader.',
           },
           {
-            text: 'It answers like any other server',
+            text: 'It applies the same voting rules as any server',
             right: true,
-            because: 'Whoever asks counts the votes, and knows by its own log who is a voter.',
+            because:
+              'Servers process RequestVote without checking their own configuration. The candidate uses its configuration to decide which votes count (dissertation §4.1).',
           },
           {
-            text: 'It asks its leader first',
-            misconception: 'A vote needs the leader’s consent.',
-            because: 'There may be no leader. That is why somebody asks.',
+            text: 'It asks the leader for permission to vote',
+            misconception: 'A learner needs the leader’s permission to vote.',
+            because: 'An election usually means that the leader has failed, so there may be no leader to ask.',
           },
         ],
       },
       {
-        text: 'The entry that makes S3 a voter is committed on S1 and S2. S3 has not heard of it. S1 crashes. Can S2 lead?',
+        text: 'S1 and S2 are voters, and S3 is a learner. A configuration entry that promotes S3 to voter is committed on S1 and S2, but S3 has not received it. If S1 crashes, can S2 be elected?',
         answers: [
           {
-            text: 'No: S3 still is a learner',
-            misconception: 'Each server’s own view decides about its vote.',
-            because: 'S2’s log says that S3 is a voter, and S3 answers whoever asks.',
+            text: 'No, because S3 still considers itself a learner',
+            misconception: 'A server’s own configuration determines whether its vote counts.',
+            because:
+              'S3 replies to RequestVote like any other server, and S2 counts the vote because S3 is a voter in S2’s configuration.',
           },
           {
-            text: 'Yes, with S3’s vote',
+            text: 'Yes, with its own vote and S3’s vote',
             right: true,
-            because: 'S2 and S3 are two of three voters. S3 says yes without knowing that it counts.',
+            because:
+              'S2 and S3 are two of the three voters in S2’s configuration. S3 grants its vote even though it does not know about its promotion.',
           },
           {
-            text: 'Yes, alone',
-            misconception: 'Servers that are down or do not know do not count.',
-            because: 'There are three voters, so two votes are needed.',
+            text: 'Yes, with no vote other than its own',
+            misconception: 'Crashed or outdated servers are left out when the majority is calculated.',
+            because: 'S2’s configuration has three voters, so S2 needs two votes.',
           },
         ],
       },
@@ -217,42 +228,46 @@ export const membership: readonly QuizItem[] = [
     proof: { run: { scenario: 'remove-before-add' }, at: 'stuck' },
     variants: [
       {
-        text: 'Three servers work. One of them is old and is to be replaced by a new one. What comes first?',
+        text: 'All three servers in a cluster are running, and you want to replace one of them with a new server. Which order lets the cluster tolerate a crash at every step?',
         answers: [
           {
-            text: 'Remove the old one',
-            misconception: 'The place has to be free first.',
-            because: 'Then two members are left, and one crash stops the cluster.',
+            text: 'Remove the old server first',
+            misconception: 'The old server must be removed to make room for the new one.',
+            because:
+              'Removing a server first leaves a two-server cluster, which stops making progress if either server crashes.',
           },
           {
-            text: 'Add the new one',
+            text: 'Add the new server first',
             right: true,
-            because: 'With four members three must agree, and one may crash. With two members none may.',
+            because:
+              'A four-server cluster needs three servers for a majority, so it tolerates one crash. A two-server cluster tolerates none (dissertation §4.4).',
           },
           {
-            text: 'It makes no difference',
-            misconception: 'What counts is the end.',
-            because: 'In between, two members survive no crash, and four survive one.',
+            text: 'Either order works',
+            misconception: 'The order does not matter, because the final configuration is the same.',
+            because:
+              'The intermediate configuration matters too: four servers tolerate one crash, but two servers tolerate none.',
           },
         ],
       },
       {
-        text: 'S1, S2 and S3 were the members, and S3 has been removed. Before a new server is added, S1 crashes. Who leads?',
+        text: 'S3 has been removed from the configuration {S1, S2, S3} but is still running. Before a replacement is added, the leader, S1, crashes. Which server becomes the next leader?',
         answers: [
           {
-            text: 'S2, with S3’s vote',
-            misconception: 'Whoever runs can vote.',
-            because: 'S3 is no member, so its vote does not count.',
+            text: 'S2, with a vote from S3',
+            misconception: 'A vote from any running server counts.',
+            because: 'S3 is no longer in the configuration, so its vote does not count.',
           },
           {
-            text: 'S2 alone',
-            misconception: 'One of two is enough.',
-            because: 'A majority of two is both.',
+            text: 'S2, with just its own vote',
+            misconception: 'One vote is enough in a two-server cluster.',
+            because: 'A majority of two servers is two, so S2 also needs S1’s vote.',
           },
           {
-            text: 'Nobody, until S1 is back',
+            text: 'No server, until S1 restarts',
             right: true,
-            because: 'S2 needs two of two votes. With the new server added first, three of four would run.',
+            because:
+              'The configuration is {S1, S2}, so a candidate needs both votes. If the replacement had been added first, three of four servers would still be running.',
           },
         ],
       },
@@ -263,43 +278,46 @@ export const membership: readonly QuizItem[] = [
     proof: { run: { scenario: 'remove-leader' }, at: 'steps-down' },
     variants: [
       {
-        text: 'A leader has removed itself from the members. When does it stop leading?',
+        text: 'A leader appends a configuration entry that removes the leader itself from the cluster. When does it step down?',
         answers: [
           {
-            text: 'At once',
-            misconception: 'A server that is no member may not lead.',
-            because: 'Perhaps nobody else knows of the change yet. Then nobody else could finish it.',
+            text: 'As soon as it appends the entry',
+            misconception: 'A server must belong to the configuration to act as leader.',
+            because: 'No other server has the entry yet, so the leader must stay to replicate it.',
           },
           {
-            text: 'When the change is committed',
+            text: 'As soon as the entry is committed',
             right: true,
             because:
-              'Until then it leads without counting itself. Then it steps down, and the members elect one of them.',
+              'The leader keeps replicating the entry, without counting itself toward the majority. Once the entry is committed, the leader steps down and the remaining servers elect a new leader (§6).',
           },
           {
-            text: 'When another server has been elected',
-            misconception: 'A leader waits for its successor.',
-            because: 'The others hear it and elect nobody. It steps down by itself.',
+            text: 'As soon as a new leader is elected',
+            misconception: 'A removed leader waits until another server has replaced it.',
+            because:
+              'The leader’s heartbeats keep the other servers from starting an election, so the leader has to step down first.',
           },
         ],
       },
       {
-        text: 'S1 leads S1, S2 and S3, and removes itself. Which servers must have that entry to commit it?',
+        text: 'S1 is the leader of {S1, S2, S3} and removes itself with a single-server change. Which servers’ replicas are needed to commit the new configuration entry?',
         answers: [
           {
-            text: 'S1 and one more',
-            misconception: 'The leader’s own copy counts in any case.',
-            because: 'By that entry S1 is no member. Its copy counts for nothing.',
+            text: 'S1 and either follower',
+            misconception: 'The leader’s own replica counts toward every majority.',
+            because: 'S1 is not in the new configuration, so its replica does not count.',
           },
           {
-            text: 'S2 and S3',
+            text: 'Both S2 and S3',
             right: true,
-            because: 'The new members commit it. There are two, and a majority of two is both.',
+            because:
+              'The entry is committed by a majority of the new configuration, {S2, S3}, and a majority of two servers is two.',
           },
           {
-            text: 'All three',
-            misconception: 'The removed server has to agree.',
-            because: 'It has the entry, since it wrote it. That does not count.',
+            text: 'All three servers',
+            misconception: 'A server must agree to its own removal.',
+            because:
+              'S1 has the entry because S1 created it, but that replica does not count toward a majority of {S2, S3}.',
           },
         ],
       },
@@ -310,43 +328,48 @@ export const membership: readonly QuizItem[] = [
     proof: { run: { scenario: 'removed-server' }, at: 'asks' },
     variants: [
       {
-        text: 'A follower has been removed and goes on running. What does it do?',
+        text: 'A leader removes a follower from the cluster and stops sending it AppendEntries. The follower has not received the new configuration and is still running. What does the follower do?',
         answers: [
           {
-            text: 'It switches itself off',
-            misconception: 'A removed server is told of it.',
-            because: 'It is sent nothing more, so it does not know.',
+            text: 'It shuts itself down',
+            misconception: 'A removed server is notified of its removal.',
+            because:
+              'The leader has stopped sending to the removed server, so that server does not know that it was removed.',
           },
           {
-            text: 'It tries to lead',
+            text: 'It starts elections',
             right: true,
             because:
-              'It hears no leader, so its election timer runs out. Its new terms depose the others’ leader, unless they are loyal or PreVote keeps it from starting any.',
+              'The removed server stops receiving heartbeats, so it times out and starts elections. Its higher terms force the leader to step down, unless leader stickiness or PreVote prevents that (§6).',
           },
           {
-            text: 'It follows the leader as before',
-            misconception: 'A removed server still gets all entries.',
-            because: 'The leader sends entries to members, and it is none.',
+            text: 'It keeps following the leader',
+            misconception: 'A removed server continues to receive log entries.',
+            because:
+              'The leader replicates entries to the servers in its configuration, which no longer includes the removed server.',
           },
         ],
       },
       {
-        text: 'S4 has been removed, and asks for votes every few hundred milliseconds. What protects the others’ leader best?',
+        text: 'S4 has been removed from the cluster but keeps sending RequestVote every few hundred milliseconds. What is the best way to keep S4 from disrupting the leader?',
         answers: [
           {
-            text: 'A list of removed servers on each server',
-            misconception: 'The voters have to know who is a member.',
-            because: 'Some may not have heard of it yet. What they do know is whether they hear a leader.',
+            text: 'Ignore RequestVote from servers outside the configuration',
+            misconception: 'Voters should check whether a candidate is in their configuration.',
+            because:
+              'A voter’s configuration may be out of date, so a membership check could block a legitimate candidate.',
           },
           {
-            text: 'Ignoring candidates while a leader is heard',
+            text: 'Ignore RequestVote while the leader is sending heartbeats',
             right: true,
-            because: 'Loyal voters ignore it, and with it its term. So the leader stays.',
+            because:
+              'With leader stickiness, a server that has recently heard from the leader ignores RequestVote and does not update its term, so the leader stays in place (§6).',
           },
           {
-            text: 'Longer election timeouts',
-            misconception: 'It asks because its timeout is too short.',
-            because: 'It hears nobody. After any timeout it will ask.',
+            text: 'Increase the election timeout on every server',
+            misconception: 'A removed server starts elections because its timeout is too short.',
+            because:
+              'S4 receives no heartbeats at all, so it eventually starts an election no matter how long its timeout is.',
           },
         ],
       },

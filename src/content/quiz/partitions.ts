@@ -1,4 +1,4 @@
-/** What is asked of partitions apart from their lessons. */
+/** Quiz items about network partitions. */
 import type { QuizItem } from './types.ts';
 import voteForTheLoser from './vote-for-the-loser.json?raw';
 
@@ -16,73 +16,80 @@ export const partitions: readonly QuizItem[] = [
     ],
     variants: [
       {
-        text: 'S2 was elected for term 2. Can S1, leader of term 1, still commit an entry?',
+        text: 'S2 has just been elected leader of term 2. S1, the leader of term 1, has not heard about the election. Can an entry still become committed in term 1?',
         answers: [
           {
-            text: 'No, never',
-            misconception: 'An election ends the power of an old leader at once.',
-            because: 'Servers that are still in term 1 confirm its entries, and earlier confirmations count.',
+            text: 'No, the election rules that out',
+            misconception: 'An old leader loses all authority the moment a new leader is elected.',
+            because:
+              'Servers that are still in term 1 keep accepting S1’s entries, and acknowledgments from before the election still count.',
           },
           {
-            text: 'Yes, one that S2 holds too',
+            text: 'Yes, an entry that S2 also has',
             right: true,
-            because: 'An entry from before the election can reach a majority late. S2 then always holds it.',
+            because:
+              'An entry that S1 started replicating before the election can still reach a majority afterward. Any such entry is already in S2’s log, so Leader Completeness holds (§5.4).',
           },
           {
-            text: 'Yes, one that it takes only now',
-            misconception: 'An old leader can commit new writes until it hears of the new one.',
-            because: 'Those who voted in term 2 refuse it. Too few are left for a majority.',
+            text: 'Yes, an entry that S1 creates now',
+            misconception: 'An old leader can get new writes committed until it hears about the new leader.',
+            because:
+              'The majority that voted in term 2 rejects S1’s AppendEntries, so a new entry from S1 cannot reach a majority in term 1.',
           },
           {
-            text: 'Yes, but S2 may overwrite it',
-            misconception: 'A new leader may lack what an old leader commits.',
-            because: 'The majority with the entry shares a server with S2’s voters or S2. So S2 has it.',
+            text: 'Yes, but S2 may overwrite the entry',
+            misconception: 'A new leader can be missing an entry that is committed in an earlier term.',
+            because:
+              'The majority that stores the entry overlaps the majority that elected S2, so the election restriction guarantees that S2 has the entry.',
           },
         ],
       },
       {
-        text: 'Seven servers. S7 wins term 5 with S4, S5 and S6. S1 leads term 4, S2 and S3 follow it. S1 takes a new write. Can it be committed in term 4?',
+        text: 'In a seven-server cluster, S7 wins term 5 with votes from S4, S5 and S6. S1 is still the leader of term 4, with S2 and S3 as its followers. S1 now receives a new write. Can the write be committed in term 4?',
         answers: [
           {
-            text: 'Yes, with S2 and S3',
-            misconception: 'A majority of those who still follow is enough.',
-            because: 'S1, S2 and S3 are three of seven. A majority is four.',
+            text: 'Yes, if S2 and S3 store it',
+            misconception: 'A leader needs only a majority of the servers that still follow it.',
+            because: 'S1, S2 and S3 are three of seven servers, and a majority requires four.',
           },
           {
-            text: 'Yes, if S4 confirms it as well',
-            misconception: 'A follower stores what any leader sends.',
-            because: 'S4 voted in term 5 and refuses everything of term 4 (AE-1).',
+            text: 'Yes, if S1 also sends it to S4',
+            misconception: 'A follower accepts entries from any leader.',
+            because: 'S4 is already in term 5, so it rejects every AppendEntries from term 4 (§5.1, rule AE-1).',
           },
           {
-            text: 'No, it lacks a majority',
+            text: 'No, it cannot reach a majority',
             right: true,
-            because: 'Four of seven are in term 5 and refuse term 4. The other three are no majority.',
+            because:
+              'Four of the seven servers are in term 5 and reject AppendEntries from term 4. The remaining three servers are not a majority.',
           },
         ],
       },
       {
-        text: 'S1 leads term 3 of five servers. S2 confirmed entry 8, which is of term 3, and then won term 4 with S4 and S5. Now S3, still in term 3, confirms it too. What is true?',
+        text: 'S1 is the leader of term 3 in a five-server cluster and has created entry 8. S2 acknowledges entry 8 and then wins term 4 with votes from S4 and S5. Next, entry 8 reaches S3, which is still in term 3. What happens?',
         answers: [
           {
             text: 'Entry 8 is committed, and S2 keeps it',
             right: true,
             because:
-              'S1, S2 and S3 confirmed entry 8 in term 3, a majority. S2 is one of them, so the new leader has it.',
+              'S1, S2 and S3 all stored entry 8 during term 3, and they form a majority. S2 is part of that majority, so the new leader has the committed entry.',
           },
           {
-            text: 'Entry 8 is not committed: S2’s copy no longer counts',
-            misconception: 'A copy stops counting when its server moves to a new term.',
-            because: 'S2 confirmed it in term 3. That confirmation stands: three of five have done so.',
+            text: 'Entry 8 is not committed, because S2 left term 3',
+            misconception: 'A replica stops counting when its server moves to a new term.',
+            because: 'S2 acknowledged entry 8 during term 3, and that acknowledgment still counts toward the majority.',
           },
           {
-            text: 'Entry 8 is committed, and S2 removes it',
-            misconception: 'A new leader clears what the old term left behind.',
-            because: 'A leader never removes its own entries (LR-7), and entry 8 is in S2’s log.',
+            text: 'Entry 8 is committed, but S2 deletes it',
+            misconception: 'A new leader deletes the entries left over from the previous term.',
+            because:
+              'Entry 8 is in S2’s log, and a leader never deletes entries from its own log (Leader Append-Only, §5.3, rule LR-7).',
           },
           {
-            text: 'S3 must refuse it: term 4 has a leader',
-            misconception: 'Every server knows a new term at once.',
-            because: 'No message of term 4 has reached S3. For S3, term 3 goes on.',
+            text: 'Entry 8 is rejected, because term 4 has a leader',
+            misconception: 'Every server learns about a new term immediately.',
+            because:
+              'S3 has not received any message from term 4, so it still accepts AppendEntries from the leader of term 3.',
           },
         ],
       },
@@ -94,52 +101,57 @@ export const partitions: readonly QuizItem[] = [
     claims: ['two-leaders-at-once', 'one-leader-per-term', 'nothing-new-in-the-old-term'],
     variants: [
       {
-        text: 'Two servers say “leader” at the same moment. Is that a bug?',
+        text: 'Two servers in the same cluster are both in the leader state at the same time. Does that indicate a bug?',
         answers: [
           {
-            text: 'Yes, always',
-            misconception: 'There is never more than one leader at a time.',
-            because: 'A leader that is cut off cannot know of the next one, so it still says “leader”.',
+            text: 'Yes, whatever their terms are',
+            misconception: 'A cluster never has more than one leader at a time.',
+            because:
+              'A partitioned leader cannot know that a new leader has been elected, so it remains the leader of its old term.',
           },
           {
             text: 'Only if their terms are equal',
             right: true,
-            because: 'Election Safety: at most one leader per term. Leaders of different terms may live at once.',
+            because:
+              'Election Safety allows at most one leader per term (§5.2). Leaders of different terms can exist at the same time.',
           },
           {
-            text: 'Only if their terms differ',
-            misconception: 'Two leaders of one term share the work.',
-            because: 'One term has at most one leader. Different terms are what keeps two leaders apart.',
+            text: 'Only if their terms are different',
+            misconception: 'Two leaders can share the work within one term.',
+            because:
+              'Each term has at most one leader. Servers use term numbers to tell a stale leader from the current one.',
           },
           {
-            text: 'No, never',
-            misconception: 'Any number of leaders does no harm.',
-            because: 'Two leaders of one term could commit two entries at one index.',
+            text: 'No, whatever their terms are',
+            misconception: 'Having several leaders is always harmless.',
+            because: 'With two leaders in the same term, two different entries could be committed at the same index.',
           },
         ],
       },
       {
-        text: 'In a run of five servers S4 leads term 6 and S1 leads term 9. No server has seen a later term. Which of them can commit a new write?',
+        text: 'In a five-server cluster, S4 is the leader of term 6 and S1 is the leader of term 9. No server has seen a later term. Which leader could get a new write committed in its own term?',
         answers: [
           {
-            text: 'Both, each on its side',
-            misconception: 'Each leader commits for its own side.',
-            because: 'S1 was elected by three servers that are in term 9. S4 has at most two left.',
+            text: 'Both S1 and S4',
+            misconception: 'In a partition, each leader can get writes committed on its own side.',
+            because:
+              'The three servers that elected S1 are in term 9, so at most two servers can accept an entry from term 6.',
           },
           {
-            text: 'S4: it has led for longer',
-            misconception: 'The leader that was first decides.',
-            because: 'A majority is in term 9 and refuses everything of term 6.',
+            text: 'Only S4',
+            misconception: 'The leader that was elected first takes precedence.',
+            because: 'A majority of the servers are in term 9, and they reject every AppendEntries from term 6.',
           },
           {
-            text: 'S1 alone',
+            text: 'Only S1',
             right: true,
-            because: 'A majority has voted in term 9, so S4 cannot gather a majority for anything new.',
+            because:
+              'A majority of the servers have voted in term 9, so S4 can no longer replicate a new entry on a majority.',
           },
           {
-            text: 'Neither, until they agree',
-            misconception: 'Leaders negotiate.',
-            because: 'They do not. When they meet, the leader of the later term stays.',
+            text: 'Neither S1 nor S4',
+            misconception: 'Two leaders must negotiate before either one can continue.',
+            because: 'Leaders never negotiate. When a leader sees a higher term, it steps down.',
           },
         ],
       },
@@ -151,42 +163,46 @@ export const partitions: readonly QuizItem[] = [
     claims: ['a-voter-of-the-loser-knows-more'],
     variants: [
       {
-        text: 'S1 voted for S2 in this term and knows that x=1 is committed. Must S2’s log hold x=1?',
+        text: 'S1 voted for S2 in the current term, and S1 now knows that x=1 is committed. Must S2’s log contain x=1?',
         answers: [
           {
-            text: 'Yes: S1 would have refused its vote',
-            misconception: 'A candidate holds all that its voters ever store.',
-            because: 'S1 compared logs when it voted. x=1 may have come later, from the server that won.',
+            text: 'Yes, or S1 would have denied its vote',
+            misconception: 'A candidate has every entry that its voters will ever store.',
+            because:
+              'S1 compared the logs only when it voted. S1 may have received x=1 later, from the candidate that won the election.',
           },
           {
-            text: 'Yes: it is committed',
-            misconception: 'What is committed is on every server.',
-            because: 'It is on a majority. S2 need not be in it.',
+            text: 'Yes, because x=1 is committed',
+            misconception: 'A committed entry is stored on every server.',
+            because:
+              'A committed entry is guaranteed to be stored only on a majority, and S2 may not be part of that majority.',
           },
           {
-            text: 'No: S2 may have lost the election',
+            text: 'No, S2 may have lost the election',
             right: true,
-            because: 'Another candidate may have won the term. S1 then followed it and stored what S2 lacks.',
+            because:
+              'Another candidate may have won the term. S1 then follows that leader and can store entries that S2 does not have.',
           },
         ],
       },
       {
-        text: 'Three servers voted for S5 in term 7, and S5 leads it. In term 7 S2 voted for S4. Whose entries does S2 store?',
+        text: 'In a five-server cluster, S2 voted for S4 in term 7, but S5 won the election. Whose entries does S2 accept in term 7?',
         answers: [
           {
-            text: 'Those of S4: it voted for S4',
-            misconception: 'A server follows the candidate that it voted for, whoever wins.',
-            because: 'A vote decides who may lead. Afterwards S2 follows whoever leads the term.',
+            text: 'S4’s entries',
+            misconception: 'A server follows the candidate that it voted for, even if that candidate loses.',
+            because: 'A vote matters only during the election. Afterward, S2 follows the server that won the term.',
           },
           {
-            text: 'Those of S5',
+            text: 'S5’s entries',
             right: true,
-            because: 'A follower accepts AppendEntries of its current term. votedFor plays no part in that.',
+            because:
+              'A follower accepts AppendEntries from the leader of its current term, regardless of the value of votedFor.',
           },
           {
-            text: 'None in this term',
-            misconception: 'Whoever voted for the loser takes no part in the term.',
-            because: 'S2 accepts entries from the leader of its term, whomever it voted for.',
+            text: 'No server’s entries',
+            misconception: 'A server that voted for a losing candidate sits out the rest of the term.',
+            because: 'S2 accepts entries from the leader of its current term, no matter which candidate it voted for.',
           },
         ],
       },

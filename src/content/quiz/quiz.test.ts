@@ -1,4 +1,4 @@
-/** What holds for every quiz item. */
+/** Checks that apply to every quiz item. */
 import { expect, test } from 'vitest';
 import { correctOptions } from '../../formats/multiple-choice.ts';
 import { playLessonRun } from '../lessons/testing/lesson-runs.ts';
@@ -6,13 +6,13 @@ import { LESSONS } from '../lessons/index.ts';
 import { QUIZ } from './index.ts';
 import { PROOF_CAPTIONS } from './proof-captions.ts';
 
-test('each has an id of its own, and a lesson that it belongs to', () => {
+test('every item has a unique id and belongs to a lesson', () => {
   expect(QUIZ.length).toBeGreaterThan(10);
   expect(new Set(QUIZ.map(({ id }) => id)).size).toBe(QUIZ.length);
   const asked = new Set(LESSONS.flatMap(({ quiz }) => quiz));
   for (const { id } of QUIZ) {
     expect(id).toMatch(/^q\d\d$/);
-    expect(asked, 'nobody would ever be asked').toContain(id);
+    expect(asked, 'no lesson lists this item').toContain(id);
   }
 });
 
@@ -20,22 +20,19 @@ test('every item has a caption for its proof run', () => {
   expect(Object.keys(PROOF_CAPTIONS).sort()).toEqual(QUIZ.map(({ id }) => id).sort());
 });
 
-test.each(QUIZ.map((item) => [item.id, item] as const))(
-  '%s is asked in several guises, and a run proves it',
-  (id, item) => {
-    expect(item.variants.length).toBeGreaterThanOrEqual(item.hard ? 3 : 2);
-    expect(new Set(item.variants.map(({ text }) => text)).size).toBe(item.variants.length);
-    for (const { text, answers } of item.variants) {
-      expect(answers.length, text).toBeGreaterThanOrEqual(2);
-      expect(answers.length, text).toBeLessThanOrEqual(4);
-      expect(correctOptions({ answers }), `${id}: ${text}`).toHaveLength(1);
-      for (const { right, misconception, because } of answers) {
-        expect(because, text).toBeTruthy();
-        if (!right) expect(misconception, text).toBeTruthy();
-      }
+test.each(QUIZ.map((item) => [item.id, item] as const))('%s has several variants and a proof run', (id, item) => {
+  expect(item.variants.length).toBeGreaterThanOrEqual(item.hard ? 3 : 2);
+  expect(new Set(item.variants.map(({ text }) => text)).size).toBe(item.variants.length);
+  for (const { text, answers } of item.variants) {
+    expect(answers.length, text).toBeGreaterThanOrEqual(2);
+    expect(answers.length, text).toBeLessThanOrEqual(4);
+    expect(correctOptions({ answers }), `${id}: ${text}`).toHaveLength(1);
+    for (const { right, misconception, because } of answers) {
+      expect(because, text).toBeTruthy();
+      if (!right) expect(misconception, text).toBeTruthy();
     }
-    const { problems, worldAt } = playLessonRun(item.proof.run);
-    expect(problems).toEqual([]);
-    expect(worldAt(item.proof.at).events).toBeGreaterThan(0);
-  },
-);
+  }
+  const { problems, worldAt } = playLessonRun(item.proof.run);
+  expect(problems).toEqual([]);
+  expect(worldAt(item.proof.at).events).toBeGreaterThan(0);
+});

@@ -1,4 +1,4 @@
-/** What is asked of reads apart from their lessons. */
+/** Quiz items about reads. */
 import type { QuizItem } from './types.ts';
 
 export const reads: readonly QuizItem[] = [
@@ -7,37 +7,39 @@ export const reads: readonly QuizItem[] = [
     proof: { run: { scenario: 'stale-read' }, at: 'reads-1' },
     variants: [
       {
-        text: 'x is 3. C1 sends x=4 at 10 ms, and hears “done” at 50 ms. C2 reads from 20 to 30 ms, and gets 3. Is that linearizable?',
+        text: 'The value of x is 3. Client C1 sends the write x=4 at 10 ms and receives the response at 50 ms. Client C2 sends a read at 20 ms and receives the value 3 at 30 ms. Is this history linearizable?',
         answers: [
           {
-            text: 'Yes: the two operations overlap',
+            text: 'Yes, because the two operations overlap',
             right: true,
-            because: 'The two overlap, so the read may take effect before the write.',
+            because: 'The read and the write are concurrent, so the read is allowed to take effect before the write.',
           },
           {
-            text: 'No: the write began first',
-            misconception: 'A write takes effect when it is sent.',
-            because: 'It may take effect as late as 50 ms, after the read.',
+            text: 'No, because the write started first',
+            misconception: 'A write takes effect as soon as the client sends it.',
+            because:
+              'The write can take effect at any point up to its response at 50 ms, so it can be ordered after the read.',
           },
         ],
       },
       {
-        text: 'x is 3, and then x=4 is written. There are no other writes. Which reads are sure to return 4 in a linearizable store?',
+        text: 'In a linearizable store, x is 3 until a client writes x=4. There are no other writes. Which reads are guaranteed to return 4?',
         answers: [
           {
-            text: 'All that begin after the write was sent',
-            misconception: 'A write takes effect when it is sent.',
-            because: 'Until the write is answered, it may not have taken effect.',
+            text: 'Reads that start after the write starts',
+            misconception: 'A write takes effect as soon as the client sends it.',
+            because: 'A write may not take effect until just before the client receives the response.',
           },
           {
-            text: 'All that end after the write was answered',
-            misconception: 'A read takes effect when its answer arrives.',
-            because: 'It may have taken effect much earlier, with a slow answer.',
+            text: 'Reads that finish after the write finishes',
+            misconception: 'A read takes effect at the moment its response arrives.',
+            because: 'A read can take effect before the write does, even if the read’s response arrives much later.',
           },
           {
-            text: 'All that begin after the write was answered',
+            text: 'Reads that start after the write finishes',
             right: true,
-            because: 'A write takes effect between its call and its answer. A read that begins later comes after it.',
+            because:
+              'A write takes effect at some point between its request and its response, so any read that starts after the response must see the new value.',
           },
         ],
       },
@@ -49,34 +51,42 @@ export const reads: readonly QuizItem[] = [
     proof: { run: { scenario: 'stale-read' }, at: 'stale' },
     variants: [
       {
-        text: 'A leader answers reads from its store, without asking anybody. Can it return a value that a finished write has replaced?',
+        text: 'A leader serves reads from its own state machine without contacting any other server. Can it return a value that a completed write has already replaced?',
         answers: [
           {
-            text: 'No: all writes go through it',
-            misconception: 'There is one leader at a time.',
-            because: 'There is one in each term. A leader of an older term may still be running.',
+            text: 'No, because every write goes through the leader',
+            misconception: 'A cluster has only one leader at a time.',
+            because: 'Each term has at most one leader, but the leader of an older term may still be running.',
           },
           {
-            text: 'Yes, if it has a successor and does not know',
+            text: 'Yes, because a newer leader may have been elected',
             right: true,
-            because: 'A successor can commit writes before the old leader hears of the new term.',
+            because:
+              'A new leader can complete writes before the old leader learns about the new term, so the old leader can return stale data (§8).',
           },
           {
-            text: 'No: a leader has every committed entry',
-            misconception: 'Leader completeness covers later terms too.',
-            because: 'It covers what was committed in earlier terms.',
+            text: 'No, because a leader has every committed entry',
+            misconception: 'Leader Completeness also covers entries that are committed in later terms.',
+            because:
+              'Leader Completeness guarantees only that a leader has the entries that were committed in earlier terms.',
           },
         ],
       },
       {
-        text: 'All five safety properties have held in a run. Does it follow that no client has read a stale value?',
+        text: 'All five of Raft’s safety properties held throughout a run. Does it follow that no client read a stale value?',
         answers: [
           {
-            text: 'Yes',
-            misconception: 'Safe logs make safe reads.',
-            because: 'The properties allow a server to be behind, even one that believes it leads.',
+            text: 'Yes, the properties rule out stale reads',
+            misconception: 'If the logs are safe, then reads are safe too.',
+            because:
+              'The five safety properties allow a server to lag behind, even a server that still considers itself the leader.',
           },
-          { text: 'No', right: true, because: 'A read that bypasses the log needs rules of its own.' },
+          {
+            text: 'No, the properties do not cover reads',
+            right: true,
+            because:
+              'The five safety properties are about leaders, logs and applied entries. A read that bypasses the log needs extra precautions to be linearizable (§8).',
+          },
         ],
       },
     ],
@@ -86,37 +96,40 @@ export const reads: readonly QuizItem[] = [
     proof: { run: { scenario: 'read-index' }, at: 'waits' },
     variants: [
       {
-        text: 'Five servers read by ReadIndex. The leader is cut off with one follower, and a read comes. What does it do?',
+        text: 'A five-server cluster uses ReadIndex. A partition separates the leader and one follower from the other three servers, and then the leader receives a read. What does the leader do?',
         answers: [
           {
-            text: 'It answers once the follower confirms it',
-            misconception: 'One witness is enough.',
-            because: 'The other three may have elected a leader and changed the value.',
+            text: 'It responds as soon as the follower replies',
+            misconception: 'A reply from one follower is enough to confirm leadership.',
+            because: 'The other three servers may have elected a new leader and changed the value.',
           },
           {
-            text: 'It sends heartbeats, and the read waits',
+            text: 'It sends heartbeats and keeps the read waiting',
             right: true,
-            because: 'It needs three of five to confirm it (RI-3). It gives no answer rather than risk an old value.',
+            because:
+              'The leader must confirm its leadership with three of the five servers, counting itself (§8, rule RI-3). Until then, it holds the read rather than risk returning a stale value.',
           },
           {
-            text: 'It appends the read to its log',
-            misconception: 'A safe read needs an entry.',
-            because: 'ReadIndex uses heartbeats in place of an entry.',
+            text: 'It appends the read to its log as a new entry',
+            misconception: 'Every linearizable read needs a log entry.',
+            because: 'ReadIndex confirms leadership with a round of heartbeats instead of a log entry.',
           },
         ],
       },
       {
-        text: 'A majority has answered a leader’s heartbeats. A moment later a read comes. May ReadIndex count those answers?',
+        text: 'A majority of the servers have just replied to the leader’s heartbeats. A moment later, the leader receives a read. Can ReadIndex use those replies to confirm leadership for this read?',
         answers: [
           {
-            text: 'Yes: they are fresh',
-            misconception: 'An answer that has just arrived tells how things are now.',
-            because: 'It may have been long on its way, and its sender may have voted since.',
+            text: 'Yes, because the replies are recent',
+            misconception: 'A reply that has just arrived reflects the sender’s current state.',
+            because:
+              'The reply may have been delayed in the network, and its sender may have voted for a new leader since sending it.',
           },
           {
-            text: 'No: it needs a new round',
+            text: 'No, it needs a new round of heartbeats',
             right: true,
-            because: 'The heartbeats must be sent after the read has come (RI-3). To trust earlier ones takes a lease.',
+            because:
+              'ReadIndex requires heartbeats that are sent after the read arrives (dissertation §6.4, rule RI-3). Relying on earlier heartbeats requires a lease.',
           },
         ],
       },
@@ -128,40 +141,48 @@ export const reads: readonly QuizItem[] = [
     proof: { run: { scenario: 'new-leader-reads-early' }, at: 'stale' },
     variants: [
       {
-        text: 'A new leader holds every committed entry. Why may it not serve a read at once, even if a majority confirms it?',
+        text: 'A newly elected leader has every committed entry in its log. Why can it not serve a read immediately, even if a majority confirms its leadership?',
         answers: [
           {
             text: 'It must first fetch entries from its followers',
-            misconception: 'A new leader collects what it lacks.',
-            because: 'It lacks no committed entry, and entries flow from the leader.',
+            misconception: 'A new leader collects missing entries from its followers.',
+            because:
+              'A new leader already has every committed entry, and entries flow only from the leader to the followers.',
           },
           {
-            text: 'It does not know which entries are committed',
+            text: 'It may not know which entries are committed',
             right: true,
             because:
-              'Its commitIndex may be behind its predecessor’s until it commits an entry of its own term (RI-1).',
+              'A new leader’s commitIndex can lag behind the previous leader’s until an entry from the new term is committed (§8, rule RI-1).',
           },
           {
-            text: 'All followers must catch up first',
-            misconception: 'A read needs every server.',
-            because: 'A majority is enough, as for a write.',
+            text: 'It must first bring every follower up to date',
+            misconception: 'A read requires every server to be up to date.',
+            because: 'A majority is enough for a read, just as it is for a write.',
           },
         ],
       },
       {
-        text: 'A new leader has 9 entries of older terms, and commitIndex 7. It appends its no-op, and a read comes. Nobody writes. What will the readIndex be?',
+        text: 'A new leader has nine entries from earlier terms, and its commitIndex is 7. It appends a no-op entry and then receives a read, which it serves with ReadIndex. No client is writing. Which readIndex does the leader use?',
         answers: [
           {
             text: '7',
-            misconception: 'The readIndex is noted as soon as the read comes.',
-            because: 'The old leader may have answered entries 8 and 9. So 7 may be too low.',
+            misconception: 'A leader records the readIndex as soon as a read arrives, even at the start of its term.',
+            because:
+              'The previous leader may already have responded to the writes in entries 8 and 9, so a readIndex of 7 could return stale data.',
           },
           {
             text: '9',
-            misconception: 'A leader first advances commitIndex over the entries that it inherited.',
-            because: 'Its commitIndex moves from 7 straight to 10, the entry of its own term.',
+            misconception: 'A new leader first advances commitIndex to the last entry that it inherited.',
+            because:
+              'The leader’s commitIndex jumps from 7 directly to 10, which is the first entry from its own term.',
           },
-          { text: '10', right: true, because: 'It is noted once the no-op, entry 10, is committed (RI-1, RI-2).' },
+          {
+            text: '10',
+            right: true,
+            because:
+              'The leader waits until its no-op, entry 10, is committed, and then uses its commitIndex as the readIndex (dissertation §6.4, rules RI-1 and RI-2).',
+          },
         ],
       },
     ],
@@ -171,37 +192,40 @@ export const reads: readonly QuizItem[] = [
     proof: { run: { scenario: 'monotonic-reads' }, at: 'fresh' },
     variants: [
       {
-        text: 'Any server answers reads, but not from a state older than the client has seen. C1 reads the new value and phones C2. Can C2 then read the old one?',
+        text: 'A cluster provides monotonic reads: any server can serve a read, as long as its state is at least as new as what that client has already seen. Client C1 reads a new value and tells client C2 about it over the phone. Can C2 still read the old value?',
         answers: [
           {
-            text: 'Yes',
+            text: 'Yes, from a server that is lagging',
             right: true,
-            because: 'Monotonic reads protect each client from its own past. The phone call carries no index.',
+            because:
+              'Monotonic reads keep each client from seeing older state than it has already seen itself. C2 has not seen the new state, and the cluster knows nothing about the phone call.',
           },
           {
-            text: 'No',
+            text: 'No, not after C1 has read the new value',
             misconception: 'Monotonic reads are linearizable.',
-            because: 'C2 has not seen the new index, so a server that is behind may answer it.',
+            because: 'C2 has not seen the newer log index, so a lagging server is allowed to serve C2’s read.',
           },
         ],
       },
       {
-        text: 'How far must a follower have applied before it gives a linearizable answer?',
+        text: 'How far must a follower apply its log before it can serve a linearizable read?',
         answers: [
           {
-            text: 'Up to its own commitIndex',
-            misconception: 'A follower knows what is committed.',
-            because: 'It hears of commits later than the leader does.',
+            text: 'Up to its own current commitIndex',
+            misconception: 'A follower’s commitIndex covers every committed entry.',
+            because:
+              'A follower learns that an entry is committed later than the leader does, so its commitIndex can be out of date.',
           },
           {
             text: 'Up to the highest index that the client has seen',
             misconception: 'Monotonic reads are linearizable.',
-            because: 'Another client may have finished a write since.',
+            because: 'Another client may have completed a write that this client has not seen.',
           },
           {
-            text: 'Up to a readIndex that it asks the leader for',
+            text: 'Up to a readIndex that it gets from the leader',
             right: true,
-            because: 'The leader’s readIndex covers every write that was done before the read began (RI-5).',
+            because:
+              'The leader’s readIndex covers every write that completed before the read started (dissertation §6.4, rule RI-5).',
           },
         ],
       },

@@ -1,4 +1,4 @@
-/** What is asked of replication apart from its lessons. */
+/** Quiz items about log replication. */
 import type { QuizItem } from './types.ts';
 
 export const replication: readonly QuizItem[] = [
@@ -14,62 +14,68 @@ export const replication: readonly QuizItem[] = [
     ],
     variants: [
       {
-        text: 'S1 leads term 1 of five servers. S2 and S3 have confirmed its entry of term 1. Is the entry committed?',
+        text: 'S1 is the leader of term 1 in a five-server cluster. S2 and S3 have stored and acknowledged an entry that S1 created in term 1. Is the entry committed?',
         answers: [
           {
-            text: 'Yes, three of five have it',
+            text: 'Yes, because three of five servers have it',
             right: true,
-            because: 'A majority has stored an entry of the leader’s own term. That commits it (CM-1).',
+            because:
+              'An entry is committed once the leader that created it has replicated it on a majority of the servers (§5.3, rule CM-1).',
           },
           {
-            text: 'Only when all five have it',
-            misconception: 'An entry is committed only when every server has it.',
-            because: 'A majority is enough. The other two may be down.',
+            text: 'No, not until all five servers have it',
+            misconception: 'An entry is committed only when every server has stored it.',
+            because: 'A majority is enough, so an entry can be committed even while two of the five servers are down.',
           },
           {
-            text: 'Only when the followers know it',
-            misconception: 'A commit counts only once the followers know of it.',
-            because: 'They hear of a commit that has happened already, with the next message.',
+            text: 'No, not until the followers update commitIndex',
+            misconception: 'An entry is not committed until the followers know that it is.',
+            because: 'Followers learn from a later AppendEntries that the entry is already committed.',
           },
         ],
       },
       {
-        text: 'S3 leads term 6 of five servers. S1 and S5 have confirmed an entry of term 4 to it. Is that entry committed by this?',
+        text: 'S3 is the leader of term 6 in a five-server cluster. S3 replicates an uncommitted entry from term 4 to S1 and S5, and both acknowledge it. Does that make the entry committed?',
         answers: [
           {
-            text: 'Yes, three of five have it',
-            misconception: 'An entry on a majority is committed, whatever its term.',
-            because: 'A server whose log ends in term 5 could still win and overwrite it.',
+            text: 'Yes, because three of five servers have it',
+            misconception: 'Any entry that is stored on a majority is committed, regardless of its term.',
+            because:
+              'A server whose last entry is from term 5 could still win an election and overwrite the entry from term 4.',
           },
           {
-            text: 'No, it is not of term 6',
+            text: 'No, because the entry is not from term 6',
             right: true,
-            because: 'A leader counts copies of its own term alone. Older entries are committed with them (CM-1).',
+            because:
+              'A leader counts replicas only for entries from its current term. An older entry is committed indirectly, when a later entry from the current term is committed (§5.4.2, rule CM-1).',
           },
           {
-            text: 'No, and it never will be',
-            misconception: 'Entries of older terms are never committed.',
-            because: 'The first entry of term 6 on a majority commits all that lie before it.',
+            text: 'No, and the entry can never be committed',
+            misconception: 'Entries from earlier terms can never be committed.',
+            because:
+              'As soon as an entry from term 6 is replicated on a majority, every entry before it in the log is committed too.',
           },
         ],
       },
       {
-        text: 'Seven servers. The leader of term 2 has its entry of term 2 confirmed by two followers. Is it committed?',
+        text: 'In a seven-server cluster, the leader of term 2 creates an entry. So far, exactly two followers have stored and acknowledged it. Is the entry committed?',
         answers: [
           {
-            text: 'Yes, it is on three servers',
-            misconception: 'Three copies are always enough.',
-            because: 'Three of seven are no majority. Four others could elect a leader without it.',
+            text: 'Yes, three replicas are enough',
+            misconception: 'Three replicas are enough in a cluster of any size.',
+            because:
+              'Three of seven servers is not a majority. The other four servers could elect a leader that does not have the entry.',
           },
           {
-            text: 'No, one more copy is needed',
+            text: 'No, one more replica is needed',
             right: true,
-            because: 'A majority of seven is four, and the leader’s own copy is one of them.',
+            because:
+              'A majority of seven servers is four. The leader and the two followers make three, so one more follower must store the entry.',
           },
           {
-            text: 'No, two more copies are needed',
-            misconception: 'The leader’s own copy does not count.',
-            because: 'It does. With one more it is on four of seven.',
+            text: 'No, two more replicas are needed',
+            misconception: 'The leader’s own copy of an entry does not count toward the majority.',
+            because: 'The leader’s copy counts, so one more follower brings the total to four of seven.',
           },
         ],
       },
@@ -81,42 +87,44 @@ export const replication: readonly QuizItem[] = [
     claims: ['a-write-can-outlive-its-leader', 'a-write-can-die-with-its-leader'],
     variants: [
       {
-        text: 'A client got no answer to x=1, because the leader crashed. Did x=1 happen?',
+        text: 'A client sends the write x=1 to the leader. The leader crashes, and the client receives no response. Will the write take effect?',
         answers: [
           {
-            text: 'No',
-            misconception: 'No answer means that the write did not happen.',
-            because: 'In this run a follower had x=1, became leader and committed it.',
+            text: 'No, the write is lost',
+            misconception: 'If a client receives no response, its write did not happen.',
+            because: 'A follower that has stored x=1 can become the next leader, and the entry can then be committed.',
           },
           {
-            text: 'Yes',
-            misconception: 'What a leader has taken is safe.',
-            because: 'If nobody else has stored it, a later leader may overwrite it.',
+            text: 'Yes, the write is safe',
+            misconception: 'A write is safe as soon as the leader has received it.',
+            because: 'If no other server has stored the entry, a later leader can overwrite it.',
           },
           {
-            text: 'Unknown',
+            text: 'The client cannot tell',
             right: true,
-            because: 'It may be committed, or a later leader may overwrite it. The client cannot tell which.',
+            because:
+              'The entry may end up committed, or a later leader may overwrite it. Without a response, the client cannot tell which happened.',
           },
         ],
       },
       {
-        text: 'The command “add 10” puts 10 on a bill. It has no serial number. The client gets no answer and sends it again. What is the worst that may happen?',
+        text: 'A client sends the command “add 10 to the bill” without a sequence number. The client receives no response, so it sends the command again. What is the worst that can happen?',
         answers: [
           {
-            text: '10 is added once',
-            misconception: 'Raft notices that a command comes again.',
-            because: 'For the log these are two commands. Nothing in them says that they are one.',
+            text: 'The bill goes up by 10',
+            misconception: 'Raft detects duplicate client commands automatically.',
+            because: 'The two requests become separate log entries, and nothing marks the second entry as a duplicate.',
           },
           {
-            text: '10 is added twice',
+            text: 'The bill goes up by 20',
             right: true,
-            because: 'The first attempt may have been committed. Then the second one adds 10 once more.',
+            because:
+              'The first attempt may have been committed even though no response arrived. In that case, the retry adds 10 a second time (§8).',
           },
           {
-            text: 'Nothing: the second is refused',
-            misconception: 'A leader refuses a write while an earlier one is open.',
-            because: 'A leader takes every write, whatever has come before it.',
+            text: 'The retry is rejected',
+            misconception: 'A leader rejects a write while an earlier write is still pending.',
+            because: 'A leader appends each write to its log, whether or not earlier writes are still pending.',
           },
         ],
       },

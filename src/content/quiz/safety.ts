@@ -1,4 +1,4 @@
-/** What is asked of safety apart from its lessons. */
+/** Quiz items about safety. */
 import fourCopies from '../lessons/syllabus/safety/four-copies.json?raw';
 import type { QuizItem } from './types.ts';
 
@@ -10,63 +10,70 @@ export const safety: readonly QuizItem[] = [
     claims: ['four-of-five-can-be-lost', 'its-own-entry-protects-older-ones', 'a-voter-may-hold-more'],
     variants: [
       {
-        text: 'An entry of an older term is on four of five servers, and it is not committed. Can it still be lost?',
+        text: 'An uncommitted entry from an earlier term is stored on four of five servers. Can the entry still be lost?',
         answers: [
           {
-            text: 'Yes, the fifth server may be elected',
+            text: 'Yes, if the fifth server is elected',
             right: true,
             because:
-              'What counts is who can be elected, not how many copies there are. A log of a later term wins against all four.',
+              'If the fifth server’s last entry has a later term than the last entries of the other four, that server can win an election and overwrite the entry (§5.4.2).',
           },
           {
-            text: 'No, four of five is a majority',
-            misconception: 'A majority of copies makes any entry safe.',
-            because: 'The fifth server may have a log of a later term. The others vote for it and are overwritten.',
+            text: 'No, because it is stored on a majority',
+            misconception: 'Any entry that is stored on a majority is safe.',
+            because:
+              'The fifth server’s log may end in a later term. The other four servers would then vote for that server, and it would overwrite their entry.',
           },
           {
-            text: 'Only if three servers lose their disks',
-            misconception: 'An entry that is stored can only be lost with a disk.',
-            because: 'It is overwritten by a leader’s log, on disks that all work.',
-          },
-        ],
-      },
-      {
-        text: 'S1 leads term 9. The logs of S1 to S4 end with the same entry of term 7. S5 lacks it: its log is shorter and ends in term 8. S1 crashes. Who can win?',
-        answers: [
-          {
-            text: 'S2, S3 or S4 alone',
-            misconception: 'An entry on a majority keeps everyone else from winning.',
-            because: 'Voters compare last entries. S5’s is of term 8 and theirs are of term 7, so they vote for it.',
-          },
-          {
-            text: 'S5 too, despite its shorter log',
-            right: true,
-            because: 'S5’s last term is 8, theirs is 7. They vote for it, and it overwrites the entry of term 7.',
-          },
-          {
-            text: 'Not S5, its log is shorter',
-            misconception: 'The longer log is the more up-to-date one.',
-            because: 'The last term counts before the length.',
+            text: 'Yes, but only if several disks fail',
+            misconception: 'A stored entry can be lost only through a disk failure.',
+            because: 'A new leader can overwrite an uncommitted entry even when every disk works.',
           },
         ],
       },
       {
-        text: 'What makes an entry of term 3 safe under a leader of term 5?',
+        text: 'S1 is the leader of term 9 in a five-server cluster. The logs of S1 through S4 end with the same entry from term 7. S5’s log is shorter, does not contain that entry, and ends in term 8. If S1 crashes, can S5 win the next election?',
         answers: [
           {
-            text: 'Copies on four of five servers',
-            misconception: 'Four copies of five make any entry safe.',
-            because: 'The fifth server’s log may end in term 4. Then it can be elected and overwrite them.',
+            text: 'No, because it is missing an entry that a majority has',
+            misconception: 'A server cannot win if it is missing an entry that is stored on a majority.',
+            because:
+              'Voters compare only the last entries of the logs. S5’s last entry is from term 8 and the voters’ last entries are from term 7, so they can vote for S5.',
           },
           {
-            text: 'A term 5 entry after it, on a majority',
+            text: 'Yes, because its last entry has a later term',
             right: true,
-            because: 'Whoever wins a later term has a log at least as up to date, and so holds both entries.',
+            because:
+              'S5’s last term is 8 and the other servers’ last term is 7, so S5’s log is more up-to-date (§5.4.1). If S5 wins, it overwrites the entry from term 7.',
           },
           {
-            text: 'That the client was answered',
-            misconception: 'An answer to the client protects an entry.',
-            because: 'The answer may only be given once the entry is safe. It does not make it so.',
+            text: 'No, because its log is shorter than the others',
+            misconception: 'The longer log is always the more up-to-date one.',
+            because:
+              'Voters compare the terms of the last entries first. Log length matters only when those terms are equal.',
+          },
+        ],
+      },
+      {
+        text: 'In a five-server cluster, the leader of term 5 has an uncommitted entry from term 3 in its log. Which of these guarantees that the entry will never be overwritten?',
+        answers: [
+          {
+            text: 'Replicating the entry on four of the five servers',
+            misconception: 'Any entry is safe once four of five servers have stored it.',
+            because:
+              'The fifth server’s log may end in term 4. That server could then be elected and overwrite all four replicas.',
+          },
+          {
+            text: 'Replicating an entry from term 5 on a majority',
+            right: true,
+            because:
+              'Once an entry from term 5 is stored on a majority, the election restriction ensures that every later leader has that entry and all entries before it (§5.4.2).',
+          },
+          {
+            text: 'Responding to the client that sent the command',
+            misconception: 'Responding to the client protects an entry.',
+            because:
+              'A response does not make an entry safe. The leader must wait until the entry is committed before it responds.',
           },
         ],
       },
@@ -83,48 +90,51 @@ export const safety: readonly QuizItem[] = [
     ],
     variants: [
       {
-        text: 'A candidate’s log ends with term 6 at index 10. Which voter refuses it?',
+        text: 'A candidate’s last log entry is at index 10 and has term 6. Which of these voters denies its vote because of the election restriction?',
         answers: [
           {
-            text: 'One whose log ends with term 3 at index 11',
-            misconception: 'The longer log is the more up-to-date one.',
-            because: 'Term 6 is later than term 3. The length counts only between equal terms.',
+            text: 'A voter whose last entry is at index 11, term 3',
+            misconception: 'The longer log is always the more up-to-date one.',
+            because:
+              'The candidate’s log is more up-to-date, because term 6 is later than term 3. Log length matters only when the last terms are equal.',
           },
           {
-            text: 'One whose log ends with term 6 at index 11',
+            text: 'A voter whose last entry is at index 11, term 6',
             right: true,
             because:
-              'With equal last terms the longer log is more up to date. That voter is ahead, so it refuses (RV-3).',
+              'When the last terms are equal, the longer log is more up-to-date. This voter’s log is longer than the candidate’s, so the voter denies its vote (§5.4.1, rule RV-3).',
           },
           {
-            text: 'One whose log ends with term 4 at index 7',
-            misconception: 'A voter refuses whoever’s log differs from its own.',
-            because: 'It refuses only a log that is less up to date than its own.',
+            text: 'A voter whose last entry is at index 7, term 4',
+            misconception: 'A voter rejects any candidate whose log differs from its own.',
+            because:
+              'The election restriction rules out only candidates whose logs are less up-to-date than the voter’s log.',
           },
         ],
       },
       {
-        text: 'S1’s log has the terms 1 1 2, S2’s 1 1 1 1 1, S3’s 1 1. Who of them can win the next election?',
+        text: 'In a three-server cluster, the terms of the log entries are 1 1 2 on S1, 1 1 1 1 1 on S2, and 1 1 on S3. Which servers could win the next election?',
         answers: [
           {
             text: 'Only S1',
-            misconception: 'Only the most up-to-date log can win.',
-            because: 'Two of three are enough. S2 has its own vote and S3’s, though S1 refuses it.',
+            misconception: 'Only the server with the most up-to-date log can win an election.',
+            because:
+              'Two of three votes are enough. S1 denies its vote to S2, but S2 can win with its own vote and S3’s.',
           },
           {
             text: 'Only S2',
-            misconception: 'The longer log is the more up-to-date one.',
-            because: 'S1’s log ends in a later term than both others, so they vote for S1.',
+            misconception: 'The longer log is always the more up-to-date one.',
+            because: 'S1’s log ends in a later term than the other two logs, so both S2 and S3 can vote for S1.',
           },
           {
-            text: 'S1 and S2',
+            text: 'S1 or S2',
             right: true,
-            because: 'S1 can have every vote. S2 can have S3’s, which makes two of three.',
+            because: 'S1 can get all three votes. S2 can get its own vote and S3’s, which is a majority of three.',
           },
           {
-            text: 'Each of the three',
-            misconception: 'Whoever asks first can win.',
-            because: 'S3’s log is behind both others, so they refuse it.',
+            text: 'S1, S2 or S3',
+            misconception: 'Any server can win if it requests votes first.',
+            because: 'S3’s log is less up-to-date than the other two logs, so S1 and S2 both deny their votes to S3.',
           },
         ],
       },
@@ -142,43 +152,46 @@ export const safety: readonly QuizItem[] = [
     ],
     variants: [
       {
-        text: 'Can a follower hold more entries than the newest leader?',
+        text: 'Can a follower’s log contain more entries than the log of the most recent leader?',
         answers: [
           {
-            text: 'No',
-            misconception: 'A follower can only lag behind.',
-            because: 'In Figure 7, (c) and (d) hold more than the leader and stay so for a while.',
+            text: 'No, a follower’s log is never longer',
+            misconception: 'A follower’s log can only lag behind the leader’s log.',
+            because: 'In Figure 7 of the paper, followers (c) and (d) both have more entries than the new leader.',
           },
           {
-            text: 'Yes, uncommitted ones',
+            text: 'Yes, but the extra entries are uncommitted',
             right: true,
             because:
-              'They come from an earlier leader. They stay until the present leader’s entries take their places.',
+              'The extra entries came from an earlier leader. They stay in the follower’s log until a conflicting entry arrives from the current leader (§5.3).',
           },
           {
-            text: 'Yes, committed ones too',
-            misconception: 'The newest leader may lack committed entries.',
-            because: 'What earlier terms committed is in its log, or no majority would have voted for it.',
+            text: 'Yes, and the extra entries may be committed',
+            misconception: 'The most recent leader can be missing committed entries.',
+            because:
+              'A leader has every entry that was committed in an earlier term. Otherwise, a majority would not have voted for it.',
           },
         ],
       },
       {
-        text: 'S4 has three entries more than the new leader. What does S4 do with them?',
+        text: 'S4’s log matches the new leader’s log, except that S4 has three extra entries at the end. What does S4 do with the extra entries?',
         answers: [
           {
-            text: 'Send them to the leader',
-            misconception: 'Entries also flow from followers to the leader.',
-            because: 'Entries flow from the leader to its followers, never back.',
+            text: 'It sends them to the new leader',
+            misconception: 'Followers send the leader any entries that it is missing.',
+            because: 'Log entries flow only from the leader to its followers, never in the other direction.',
           },
           {
-            text: 'Remove them at the first heartbeat',
-            misconception: 'A heartbeat cuts off what the leader does not have.',
-            because: 'A heartbeat carries no entry, so it conflicts with nothing (AE-3).',
+            text: 'It deletes them at the first heartbeat',
+            misconception: 'A heartbeat deletes any entries that the leader does not have.',
+            because:
+              'A heartbeat contains no entries, so it cannot conflict with anything in the follower’s log (§5.3, rule AE-3).',
           },
           {
-            text: 'Keep them until an entry conflicts',
+            text: 'It keeps them until an entry conflicts',
             right: true,
-            because: 'The first conflict with an entry of the leader removes that entry and all after it (AE-3).',
+            because:
+              'When a new entry from the leader conflicts with an existing entry, the follower deletes the existing entry and all entries after it (§5.3, rule AE-3).',
           },
         ],
       },
@@ -190,38 +203,47 @@ export const safety: readonly QuizItem[] = [
     claims: ['terms-grow-along-a-log', 'same-entry-same-log'],
     variants: [
       {
-        text: 'Which log can exist? The numbers are the terms of its entries.',
+        text: 'Each option lists the terms of a log’s entries in order, and _ marks an index with no entry. Which log can occur in Raft?',
         answers: [
-          { text: '1 1 2', right: true, because: 'Along a log terms never decrease, and there are no gaps.' },
           {
-            text: '1 2 1',
-            misconception: 'A later entry may be of an older term.',
-            because: 'A leader appends entries of its own term, which is at least that of the entry before.',
+            text: '1 1 2',
+            right: true,
+            because: 'The terms in a Raft log never decrease from one entry to the next, and a log has no gaps.',
           },
           {
-            text: '1 _ 2, with nothing at index 2',
-            misconception: 'A log may have gaps for entries that come later.',
-            because: 'A follower takes an entry only if it has the one before it (AE-2).',
+            text: '1 2 1',
+            misconception: 'An entry can have a lower term than the entry before it.',
+            because:
+              'A leader creates entries in its current term, which is at least as high as the term of every entry already in its log.',
+          },
+          {
+            text: '1 _ 2',
+            misconception: 'A log can have gaps that are filled in later.',
+            because:
+              'Because of the consistency check, a follower accepts an entry only if it already has the preceding entry (§5.3, rule AE-2).',
           },
         ],
       },
       {
-        text: 'Two logs have an entry of term 4 at index 6. What do you know of their first five entries?',
+        text: 'Two logs both contain an entry with index 6 and term 4. What can you conclude about the first five entries of the two logs?',
         answers: [
           {
-            text: 'Nothing',
-            misconception: 'One equal entry says nothing of those before it.',
-            because: 'Each append checked the entry before it. So everything before index 6 agrees as well.',
+            text: 'They may differ in both terms and commands',
+            misconception: 'One matching entry says nothing about the entries before it.',
+            because:
+              'Every AppendEntries checks that the preceding entry matches, so by induction the two logs agree on all entries before index 6.',
           },
           {
-            text: 'They are the same in both',
+            text: 'They have the same terms and the same commands',
             right: true,
-            because: 'That is Log Matching: equal index and term mean equal logs up to there.',
+            because:
+              'By the Log Matching Property, two logs that contain an entry with the same index and term are identical up through that index (§5.3).',
           },
           {
-            text: 'They have the same terms, but maybe other commands',
-            misconception: 'Index and term do not tell the command.',
-            because: 'A leader puts one entry at an index of its term. The same index and term mean the same command.',
+            text: 'They have the same terms, but the commands may differ',
+            misconception: 'Two entries with the same index and term can contain different commands.',
+            because:
+              'A leader creates at most one entry per index in its term, so the same index and term always mean the same command.',
           },
         ],
       },
@@ -233,42 +255,48 @@ export const safety: readonly QuizItem[] = [
     claims: ['same-entry-same-log', 'removes-only-by-replacing'],
     variants: [
       {
-        text: 'A leader’s nextIndex for one follower is wrong. What can happen?',
+        text: 'A leader’s nextIndex for one follower is too high or too low. What is the worst that can happen?',
         answers: [
           {
-            text: 'The follower’s log gets a gap',
-            misconception: 'A follower stores whatever arrives, even behind a gap.',
-            because: 'It refuses entries if it lacks the one before them (AE-2). Then the leader goes back.',
+            text: 'The follower’s log ends up with a gap',
+            misconception: 'A follower stores any entries that it receives, even if that leaves a gap.',
+            because:
+              'A follower rejects AppendEntries if it is missing the preceding entry (§5.3, rule AE-2). The leader then decrements nextIndex and retries.',
           },
           {
-            text: 'Committed entries are removed',
-            misconception: 'Sending an entry again removes what stands after it.',
-            because: 'An entry that is there already changes nothing. Only a conflict removes (AE-3).',
+            text: 'The follower deletes committed entries',
+            misconception: 'Resending an entry makes the follower delete the entries after it.',
+            because:
+              'A follower ignores entries that it already has. It deletes entries only when they conflict with the leader’s (§5.3, rule AE-3).',
           },
           {
-            text: 'Nothing, except a few more messages',
+            text: 'The leader sends some extra messages',
             right: true,
-            because: 'Too high is refused, and the leader goes back. Too low only sends again what is there.',
+            because:
+              'If nextIndex is too high, the follower rejects the AppendEntries and the leader retries with a lower index. If nextIndex is too low, the leader just resends entries that the follower already has.',
           },
         ],
       },
       {
-        text: 'A new leader knows nothing of its followers’ logs. Where does it begin?',
+        text: 'A newly elected leader knows nothing about its followers’ logs. How does it initialize nextIndex for each follower?',
         answers: [
           {
-            text: 'At index 1, to be safe',
-            misconception: 'Only sending everything is safe.',
-            because: 'It begins at its own end. The followers’ refusals lead it back where needed.',
+            text: 'To 1, so that it resends the entire log',
+            misconception: 'The only safe choice for a new leader is to resend its entire log.',
+            because:
+              'A new leader starts at the end of its own log and moves nextIndex back only when a follower rejects an AppendEntries.',
           },
           {
-            text: 'At its own end',
+            text: 'To the index just after its own last entry',
             right: true,
-            because: 'nextIndex is a guess: its own last index plus one. Refusals correct it (LR-5).',
+            because:
+              'The initial nextIndex is an optimistic guess. If the guess is wrong, the follower rejects the AppendEntries and the leader decrements nextIndex (§5.3, rule LR-5).',
           },
           {
-            text: 'It asks each follower first',
-            misconception: 'A leader must know a follower’s log before it may send.',
-            because: 'There is no such message. A wrong guess is refused and costs nothing else.',
+            text: 'To a value that it requests from the follower',
+            misconception: 'A leader must know what is in a follower’s log before sending entries.',
+            because:
+              'Raft has no RPC for inspecting a follower’s log. A wrong guess is harmless, because the consistency check catches it.',
           },
         ],
       },

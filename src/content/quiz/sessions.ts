@@ -1,4 +1,4 @@
-/** What is asked of retries and sessions apart from their lessons. */
+/** Quiz items about retries and client sessions. */
 import type { QuizItem } from './types.ts';
 
 export const sessions: readonly QuizItem[] = [
@@ -7,37 +7,41 @@ export const sessions: readonly QuizItem[] = [
     proof: { run: { scenario: 'retry-with-session' }, at: 'once' },
     variants: [
       {
-        text: 'A client with a session gets no answer to its command number 7. How does it retry safely?',
+        text: 'A client with a session sends a command with sequence number 7 and receives no response. How can the client retry safely?',
         answers: [
           {
-            text: 'With number 8',
-            misconception: 'Each request needs a new number.',
-            because: 'A new number means a new command. Both could be executed.',
+            text: 'Resend the command with sequence number 8',
+            misconception: 'Every request needs a new sequence number, even a retry.',
+            because:
+              'A new sequence number identifies a new command, so both the original and the retry could be executed.',
           },
           {
-            text: 'With number 7',
+            text: 'Resend the command with sequence number 7',
             right: true,
-            because: 'Session and number together tell the state machine that it is the same command (CL-3).',
+            because:
+              'The state machine uses the session and the sequence number to recognize a retry, so it does not execute the command twice (§8, rule CL-3).',
           },
           {
-            text: 'In a new session',
-            misconception: 'A fresh start is safest.',
-            because: 'The new session knows nothing of the first request. Both could be executed.',
+            text: 'Resend the command in a new session',
+            misconception: 'The safest way to retry is to start a new session.',
+            because:
+              'The new session has no record of the first request, so both the original and the retry could be executed.',
           },
         ],
       },
       {
-        text: 'Sessions are on, and a log holds the same command twice, with the same session and number. Both entries are committed. Is that a bug?',
+        text: 'Client sessions are enabled. A log contains two committed entries with the same command, session and sequence number. Is this a bug?',
         answers: [
           {
-            text: 'Yes: it will be executed twice',
-            misconception: 'Every committed entry changes the store.',
-            because: 'Each server finds the number in the session, and skips the second entry.',
+            text: 'Yes, because the command is executed twice',
+            misconception: 'Every committed entry changes the state machine.',
+            because: 'Each state machine finds the sequence number in the client’s session and skips the second entry.',
           },
           {
-            text: 'No: the second one is skipped',
+            text: 'No, because the second entry is skipped',
             right: true,
-            because: 'Exactly once speaks of executing. The check is made when an entry is applied (CL-3).',
+            because:
+              'Exactly-once semantics means that a command is executed once, even if it is logged twice. The state machine checks for duplicates when it applies each entry (dissertation §6.3, rule CL-3).',
           },
         ],
       },
@@ -48,37 +52,39 @@ export const sessions: readonly QuizItem[] = [
     proof: { run: { scenario: 'session-expired' }, at: 'refused' },
     variants: [
       {
-        text: 'A client retries a write, and is told that its session has expired. Was the write executed?',
+        text: 'A client retries a write and receives an error saying that its session has expired. Was the write executed?',
         answers: [
           {
-            text: 'No',
-            misconception: 'A refused retry means that the command has failed.',
-            because: 'The first request may have been executed while the session was alive.',
+            text: 'No, the write was not executed',
+            misconception: 'If a retry is rejected, the command was not executed.',
+            because: 'The original request may have been executed before the session expired.',
           },
           {
-            text: 'Yes',
-            misconception: 'A session expires after its commands are done.',
-            because: 'It can also expire when the first request was lost on its way.',
+            text: 'Yes, the write was executed',
+            misconception: 'A session does not expire until all of its commands have been executed.',
+            because: 'A session can also expire after the original request was lost in the network.',
           },
           {
-            text: 'Unknown',
+            text: 'The client has no way to tell',
             right: true,
-            because: 'The retry was not executed (CL-4). Whether the first request was is forgotten with the session.',
+            because:
+              'The retry was not executed (dissertation §6.3, rule CL-4), but any record of the original request was discarded along with the session.',
           },
         ],
       },
       {
-        text: 'A committed command names a session that has expired. What should the state machine do?',
+        text: 'A committed entry contains a command from a session that has expired. What should the state machine do when it applies the entry?',
         answers: [
           {
-            text: 'Open a new session and execute it',
-            misconception: 'An unknown session means a new command.',
-            because: 'It may have been executed before its session expired.',
+            text: 'Open a new session and execute the command',
+            misconception: 'A command from an unknown session must be a new command.',
+            because: 'The same command may already have been executed before its session expired.',
           },
           {
-            text: 'Refuse it',
+            text: 'Return an error and skip the command',
             right: true,
-            because: 'It may be a repeat, and nothing is left to tell. So it is refused (CL-4).',
+            because:
+              'Without the session, the state machine has no way to tell whether the command is a duplicate, so it rejects the command (dissertation §6.3, rule CL-4).',
           },
         ],
       },

@@ -1,4 +1,4 @@
-/** What is asked of snapshots apart from their lessons. */
+/** Quiz items about snapshots and log compaction. */
 import type { QuizItem } from './types.ts';
 
 export const snapshots: readonly QuizItem[] = [
@@ -7,42 +7,45 @@ export const snapshots: readonly QuizItem[] = [
     proof: { run: { scenario: 'own-snapshots' }, at: 's3-snapshot' },
     variants: [
       {
-        text: 'A follower has stored 90 entries and applied 70. Its leader has a snapshot of 50. Up to which entry may the follower take one?',
+        text: 'A follower has 90 entries in its log and has applied the first 70. The leader’s latest snapshot covers entries 1 through 50. What is the last entry that a snapshot taken by the follower can cover?',
         answers: [
           {
             text: 'Entry 50',
-            misconception: 'The leader decides how far logs are cut.',
-            because: 'Each server takes its own snapshots. It needs nobody’s leave.',
+            misconception: 'The leader decides how far each server may compact its log.',
+            because: 'Each server takes snapshots independently, without involving the leader (§7).',
           },
           {
             text: 'Entry 70',
             right: true,
-            because: 'A snapshot writes the applied state to disk, so it can cover entries up to lastApplied.',
+            because:
+              'A snapshot saves the current state of the state machine, so it covers the entries up through lastApplied (§7).',
           },
           {
             text: 'Entry 90',
-            misconception: 'What is stored can be dropped.',
-            because: 'The result of entries 71 to 90 is not in its store yet. It would be lost.',
+            misconception: 'A server can compact any entry that it has stored.',
+            because:
+              'The follower has not applied entries 71 through 90, so a snapshot would not include their effects.',
           },
         ],
       },
       {
-        text: 'S2 leads, and its commitIndex is 40. S4 has stored 45 entries and applied 38. How many may S4 drop for a snapshot?',
+        text: 'The leader’s commitIndex is 40. Follower S4 has 45 entries in its log and has applied the first 38. If S4 takes a snapshot now, how many entries can it discard?',
         answers: [
           {
             text: '45',
-            misconception: 'What is stored can be dropped.',
-            because: 'S4 has not applied the last seven. Their result would be lost.',
+            misconception: 'A server can compact any entry that it has stored.',
+            because: 'S4 has not applied its last seven entries, so a snapshot would not include their effects.',
           },
           {
             text: '40',
-            misconception: 'Every server has applied every committed entry.',
-            because: 'S4 has not applied entries 39 and 40 yet.',
+            misconception: 'Every server has already applied every committed entry.',
+            because: 'Entries 39 and 40 are committed, but S4 has not applied them yet.',
           },
           {
             text: '38',
             right: true,
-            because: 'S4 has applied 38 entries. Once a snapshot of that state is on disk, S4 can discard them.',
+            because:
+              'S4 has applied 38 entries. Once a snapshot of that state is on disk, S4 can discard those entries (§7).',
           },
         ],
       },
@@ -53,42 +56,46 @@ export const snapshots: readonly QuizItem[] = [
     proof: { run: { scenario: 'install-snapshot' }, at: 'installed' },
     variants: [
       {
-        text: 'After a snapshot a leader’s log begins with entry 501. A follower has 100 entries. What does the leader send?',
+        text: 'A leader has compacted entries 1 through 500 into a snapshot, so its log now starts at entry 501. A follower has just the first 100 entries. What does the leader send to this follower?',
         answers: [
           {
-            text: 'Entries 101 to 500, which it asks of another follower',
-            misconception: 'A follower needs every entry.',
-            because: 'It needs what they have brought about. The snapshot holds that.',
+            text: 'Entries 101 through 500, fetched from another follower',
+            misconception: 'A follower must receive every log entry to catch up.',
+            because: 'The follower needs the state that those entries produced, and the snapshot contains that state.',
           },
           {
-            text: 'Entries from 501 on',
-            misconception: 'A log may have a gap.',
-            because: 'Entry 501 fits behind entry 500, which the follower does not have.',
+            text: 'The entries from 501 onward, and nothing else',
+            misconception: 'A follower’s log can have a gap.',
+            because:
+              'The follower does not have entry 500, so an AppendEntries that starts at entry 501 fails the consistency check.',
           },
           {
-            text: 'The snapshot, and then entries from 501 on',
+            text: 'The snapshot, and then the entries from 501 onward',
             right: true,
-            because: 'The snapshot takes the place of entries 1 to 500. What follows is sent as usual.',
+            because:
+              'The leader sends InstallSnapshot in place of entries 1 through 500, and then replicates the remaining entries with AppendEntries (§7).',
           },
         ],
       },
       {
-        text: 'A server was down for a day, and its log ends with entry 2000. The leader’s snapshot ends with entry 9000, its log with 9100. What does the server get?',
+        text: 'A follower restarts after a day of downtime, and its log ends at entry 2000. The leader has compacted entries 1 through 9000 into a snapshot, and its log ends at entry 9100. What does the follower receive from the leader?',
         answers: [
           {
             text: 'The snapshot and 100 entries',
             right: true,
-            because: 'The snapshot stands for entries 1 to 9000. The log has 100 more.',
+            because:
+              'The snapshot replaces entries 1 through 9000, which leaves the 100 entries that are still in the leader’s log.',
           },
           {
-            text: '7100 entries',
-            misconception: 'A leader can send every entry again.',
-            because: 'Entries up to 9000 are gone from its log.',
+            text: 'No snapshot and 7100 entries',
+            misconception: 'A leader can resend any entry, no matter how old it is.',
+            because: 'The leader discarded entries 1 through 9000 when it compacted its log.',
           },
           {
             text: 'The snapshot and 7100 entries',
-            misconception: 'A snapshot goes on where the follower’s log ends.',
-            because: 'It stands for all entries from 1 to 9000.',
+            misconception: 'A follower needs all of its missing entries in addition to the snapshot.',
+            because:
+              'The snapshot already includes the effects of entries 1 through 9000, so the follower does not need those entries.',
           },
         ],
       },
@@ -99,43 +106,47 @@ export const snapshots: readonly QuizItem[] = [
     proof: { run: { scenario: 'snapshot-keeps-suffix' }, at: 'kept' },
     variants: [
       {
-        text: 'A follower holds entries 1 to 20, the same as its leader. A snapshot of 1 to 15 arrives, because its answer was late. What becomes of entries 16 to 20?',
+        text: 'A follower has entries 1 through 20, which match the leader’s log. Because its acknowledgment was delayed, the follower receives a snapshot that covers entries 1 through 15. What does the follower do with entries 16 through 20?',
         answers: [
           {
-            text: 'They go: the snapshot takes the place of the log',
-            misconception: 'A snapshot takes the place of the whole log.',
-            because: 'The late answer says that the follower has them. The leader may count on it.',
+            text: 'It discards all of them',
+            misconception: 'A snapshot replaces the follower’s entire log in every case.',
+            because:
+              'The follower has already acknowledged entries 16 through 20, and the leader may count those replicas toward a majority.',
           },
           {
-            text: 'They stay',
+            text: 'It keeps all of them',
             right: true,
             because:
-              'The log has the snapshot’s last entry. So the paper deletes entries 1 to 15 and keeps entries 16 to 20.',
+              'The follower’s log contains the snapshot’s last included entry, so the entries after it are still valid and must be kept. In the paper, the follower deletes entries 1 through 15 and keeps the rest (§7).',
           },
           {
-            text: 'They go, unless they are committed',
-            misconception: 'What is not committed may be dropped at will.',
-            because: 'An entry gets committed because servers keep what they have confirmed.',
+            text: 'It keeps just the committed ones',
+            misconception: 'A follower is free to discard uncommitted entries.',
+            because:
+              'A follower must keep the entries that it has acknowledged, because the leader relies on those acknowledgments to advance commitIndex.',
           },
         ],
       },
       {
-        text: 'S5 has confirmed entries 31 to 33. Before that answer arrives, the leader sends it a snapshot up to entry 30. May S5 drop entries 31 to 33?',
+        text: 'S5’s log matches the leader’s, and S5 has acknowledged entries 31 through 33. Before the acknowledgment arrives, the leader sends S5 a snapshot that ends at entry 30. Is it safe for S5 to discard entries 31 through 33?',
         answers: [
           {
-            text: 'Yes, the leader sends them again',
-            misconception: 'What can be sent again can be dropped.',
-            because: 'The leader may crash before that, with S5’s answer counted already.',
+            text: 'Yes, because the leader will resend them',
+            misconception: 'A follower can discard any entries that the leader could resend.',
+            because:
+              'The leader could count S5’s acknowledgment toward a majority and then crash before resending the entries.',
           },
           {
-            text: 'Yes, a snapshot is newer than a log',
-            misconception: 'What arrives last is the newest.',
-            because: 'This snapshot ends where S5 has long been.',
+            text: 'Yes, because the snapshot is newer than the log',
+            misconception: 'The message that arrives last contains the newest data.',
+            because: 'The snapshot ends at entry 30, so it is older than the last three entries in S5’s log.',
           },
           {
-            text: 'No, the leader may count them',
+            text: 'No, because the leader may count those replicas',
             right: true,
-            because: 'S5 has said that it holds them. A majority may rest on that.',
+            because:
+              'S5 has told the leader that it stores entries 31 through 33, so the majority that commits those entries may include S5.',
           },
         ],
       },
