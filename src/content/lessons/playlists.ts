@@ -4,7 +4,7 @@ import type { Lesson, Playlist } from './types.ts';
 const CLASSES: readonly Playlist[] = [
   {
     id: 'one-class',
-    title: 'Core Raft in one class',
+    title: 'Class 1: Core Raft',
     goal: 'This plan covers leader election, log replication, network partitions and the commit rule in one 50-minute class.',
     minutes: 50,
     lessons: ['normal-election', 'split-vote', 'log-replication', 'minority-partition', 'figure-8-rule'],

@@ -135,12 +135,12 @@ export const availability: readonly QuizItem[] = [
         ],
       },
       {
-        text: 'A five-server cluster uses PreVote but not CheckQuorum, and S3 is down. The leader, S1, is connected to S5 and no other server. S2, S4 and S5 are all connected to each other. What prevents S2 from becoming leader?',
+        text: 'A five-server cluster uses PreVote but not CheckQuorum, and S3 is down. The leader, S1, is connected to S5 and no other server. S2, S4 and S5 have identical logs and are all connected to each other. What prevents S2 from becoming leader?',
         answers: [
           {
             text: 'S4 denies its pre-vote',
             misconception: 'A server that has lost contact with the leader waits for that leader to return.',
-            because: 'S4 has not heard from a leader recently, so it has no reason to protect S1 from an election.',
+            because: 'S4 has not heard from the leader recently either, so it grants its pre-vote to S2.',
           },
           {
             text: 'S5 denies its pre-vote',

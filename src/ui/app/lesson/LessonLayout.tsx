@@ -71,8 +71,6 @@ export function LessonLayout() {
   );
 }
 
-/** Heard, not seen. */
-const HAPPENED = 'What happened since you locked in:';
 /** Of more events the newest are told. */
 const MOST = 60;
 
@@ -105,7 +103,7 @@ function Happened() {
     <div role="status" className="visually-hidden">
       {told.length > 0 && (
         <>
-          <h2>{HAPPENED}</h2>
+          <h2>{lessonPlayerText.happenedSince}</h2>
           <ol>
             {told.map((sentence, i) => (
               <li key={i}>{sentence}.</li>

@@ -1,5 +1,6 @@
 /** What there is to do, for whoever looks for it by a word: it is done, or the place opens where it is done. */
 import { actions, catalog, type CatalogCommand, type State, useStore } from '../../store/index.ts';
+import { asSentence } from '../../components/text/as-sentence.ts';
 import { dialogText } from '../../views/dialogs/text.ts';
 import { editorText } from '../../views/editor/text.ts';
 import { experimentText } from '../../views/experiment/text.ts';
@@ -67,10 +68,10 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
     key: '',
     run: group === 'clients' ? actions.openClientSettings : actions.openOptions,
   }));
-  const ways = catalog.readModes.map(({ id, how, label, words: gives }): SearchableAction => ({
+  const ways = catalog.readModes.map(({ id, label, words: gives }): SearchableAction => ({
     id: `way/${id}`,
-    title: `Let clients read ${how}`,
-    help: `${label}: ${gives}.`,
+    title: `Read mode: ${label}`,
+    help: asSentence(gives),
     key: '',
     run: () => triggerShortcut({ run: ({ command }) => command('setReads', { way: id }) }),
   }));
@@ -84,23 +85,28 @@ const withoutKeys: readonly SearchableAction[] = [
   { id: 'branches', title: dialogText.branches.title, help: appText.acts.branches, run: openDialog('branches') },
   { id: 'quiz', title: quizText.title, help: quizText.sentence, run: openPage('quiz') },
   { id: 'experiment', title: experimentText.title, help: appText.acts.experiment, run: openPage('experiment') },
-  { id: 'game', title: 'Break it', help: 'A game: one rule is off, and you play the network.', run: openPage('game') },
+  {
+    id: 'game',
+    title: 'Break it',
+    help: 'Play a game in which one rule is turned off and you control the network to make Raft fail.',
+    run: openPage('game'),
+  },
   {
     id: 'lost',
     title: 'Can a committed entry be lost?',
-    help: 'Searches all runs from this moment.',
+    help: 'Use the model checker to search the runs that can follow from the current state.',
     run: ask({ question: { kind: 'committedLost' } }),
   },
   {
     id: 'ahead',
     title: 'What could come next?',
-    help: 'Two steps ahead, by what would be different.',
+    help: 'List what can happen in the next two steps, grouped by outcome.',
     run: ask({ question: 'next' }),
   },
   {
     id: 'small',
     title: 'Check all runs of three servers',
-    help: 'Model checking: an exhaustive search for a counterexample.',
+    help: 'Use the model checker to search exhaustively for a counterexample.',
     run: ask({ start: { kind: 'small' } }),
   },
   { id: 'editor', title: editorText.title, help: appText.acts.editor, run: openPage('editor') },

@@ -1,6 +1,7 @@
 /** Where words to look for are typed, and the marks where they were found; `text-search.ts` finds them. */
 import type { ComponentProps, RefObject } from 'react';
 import { icons } from '../../kit/controls/index.ts';
+import { CONFIGURATION_SUBSCRIPT, SubscriptText } from '../text/SubscriptText.tsx';
 import { splitAtMatches } from './text-search.ts';
 import { pageText } from './text.ts';
 import cards from './CardList.module.css';
@@ -40,8 +41,25 @@ export function SearchField({ field, text, onSearch, hint = '/', ...input }: Pro
   );
 }
 
-/** A text with the words that were searched for marked. */
-export function HighlightedText({ text, terms }: { readonly text: string; readonly terms: readonly string[] }) {
+interface HighlightProps {
+  readonly text: string;
+  readonly terms: readonly string[];
+}
+
+/** Text with the search terms marked. A configuration name is never marked, so that its subscript stays in one piece. */
+export function HighlightedText({ text, terms }: HighlightProps) {
+  return text
+    .split(CONFIGURATION_SUBSCRIPT)
+    .map((piece, i) =>
+      i % 2 === 1 ? (
+        <SubscriptText key={i} text={`C_${piece}`} />
+      ) : (
+        <MarkedMatches key={i} text={piece} terms={terms} />
+      ),
+    );
+}
+
+function MarkedMatches({ text, terms }: HighlightProps) {
   return splitAtMatches(text, terms).map(({ text, hit }, i) =>
     hit ? (
       <mark key={i} className={cards.hit}>

@@ -4,6 +4,7 @@ import { Button, cx } from '../../kit/controls/index.ts';
 import { actions } from '../../store/index.ts';
 import { readPreference, savePreference } from '../preferences.ts';
 import { isMac, useCopy } from '../../hooks/use-copy.ts';
+import { SubscriptText } from '../text/SubscriptText.tsx';
 import { pageText } from './text.ts';
 import styles from './card-details.module.css';
 
@@ -12,15 +13,11 @@ export function Fact({ term, text }: { readonly term: string; readonly text: str
   return (
     <>
       <dt>{term}</dt>
-      <dd>{text}</dd>
+      <dd>
+        <SubscriptText text={text} />
+      </dd>
     </>
   );
-}
-
-/** A sentence on its own: it begins with a capital and ends with a stop. */
-export function asSentence(text: string): string {
-  const begun = text.charAt(0).toUpperCase() + text.slice(1);
-  return /[.!?]$/.test(begun) ? begun : `${begun}.`;
 }
 
 /** A readable link, by what stands behind its `#`; where the clipboard refuses, the link itself, selected. */
@@ -61,7 +58,9 @@ export function TeacherNote({ text, shown = true }: { readonly text: string; rea
       onToggle={(event) => savePreference('teachersNote', event.currentTarget.open ? 'open' : 'folded')}
     >
       <summary>{pageText.teacher}</summary>
-      <p>{text}</p>
+      <p>
+        <SubscriptText text={text} />
+      </p>
     </details>
   );
 }

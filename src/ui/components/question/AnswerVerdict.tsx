@@ -1,4 +1,5 @@
 import type { WrongAnswerFeedback } from '../../../formats/multiple-choice.ts';
+import { asSentence } from '../text/as-sentence.ts';
 import { Prose } from '../text/Prose.tsx';
 import { TickOrCross } from './TickOrCross.tsx';
 import { questionText } from './text.ts';
@@ -24,14 +25,17 @@ export function AnswerVerdict({ right, label, strong = false, text }: Props) {
   );
 }
 
-/** What lies behind a wrong answer. */
+/** The misconception behind a wrong answer, and its correction. */
 export function MisconceptionNote({ wrong }: { readonly wrong: WrongAnswerFeedback }) {
   return (
     <div className={styles.mistake}>
+      {wrong.misconception !== '' && (
+        <p>
+          <b>{questionText.behind}</b> <Prose text={asSentence(wrong.misconception)} />
+        </p>
+      )}
       <p>
-        <b>{questionText.behind}</b> <Prose text={wrong.misconception} />
-      </p>
-      <p>
+        {wrong.misconception !== '' && wrong.because !== '' && <b>{questionText.inFact}</b>}{' '}
         <Prose text={wrong.because} />
       </p>
     </div>

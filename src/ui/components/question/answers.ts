@@ -1,8 +1,9 @@
 /** Answers as words, and which of the things on the picture may be one. Pure. */
 import { chosenText } from '../../../content/lessons/poll-choices.ts';
-import { correctOptions, optionText } from '../../../formats/multiple-choice.ts';
+import { correctOptions, optionText, type WrongAnswerFeedback } from '../../../formats/multiple-choice.ts';
 import type { LessonAnswer, AnswerPrompt, LessonQuestion } from '../../../content/lessons/types.ts';
 import type { MessageInFlight } from '../../store/index.ts';
+import { asSentence } from '../text/as-sentence.ts';
 import { questionText } from './text.ts';
 
 export type AnswerMessageRef = Extract<LessonAnswer, { kind: 'message' }>['message'];
@@ -116,4 +117,11 @@ export function correctAnswerText(prompt: AnswerPrompt): string {
     case 'number':
       return questionText.amount(prompt.right, prompt.unit);
   }
+}
+
+/** The feedback for a wrong answer as one line. A scenario file may leave out either part. */
+export function feedbackText({ misconception, because }: WrongAnswerFeedback): string {
+  if (misconception === '') return because;
+  const belief = `${questionText.behind} ${asSentence(misconception)}`;
+  return because === '' ? belief : `${belief} ${questionText.inFact} ${because}`;
 }

@@ -27,6 +27,7 @@ export const questionText = {
   right: 'Correct',
   wrong: 'Not quite',
   behind: 'Common misconception:',
+  inFact: 'In fact:',
 
   servers: (ids: readonly number[]) => formatList(ids.map(server), 'and'),
   message: ({ type, from, to }: AnswerMessageRef) =>

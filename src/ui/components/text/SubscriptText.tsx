@@ -8,7 +8,7 @@ interface SubscriptTextProps {
 }
 
 /** Splitting at this pattern puts the subscripts at the odd positions. */
-const CONFIGURATION_SUBSCRIPT = /\bC_(old,new|old|new)\b/;
+export const CONFIGURATION_SUBSCRIPT = /\bC_(old,new|old|new)\b/;
 /** How far an SVG subscript is lowered. Not every browser supports `baseline-shift`. */
 const SVG_SHIFT = 3;
 

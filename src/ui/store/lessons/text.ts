@@ -1,19 +1,17 @@
-/** What is said of lessons and questions. */
+/** Notices and errors about lessons and quiz questions. */
 export const lessonText = {
   noLesson: (id: string, near: string | undefined) =>
-    `There is no lesson “${id}”${near === undefined ? '. The list of lessons has all there are.' : `; did you mean “${near}”?`}`,
+    `There is no lesson named “${id}”. ${near === undefined ? 'Open Lessons to see the full list.' : `Did you mean “${near}”?`}`,
   noStep: (id: string, near: string | undefined) =>
-    `This lesson has no step “${id}”${near === undefined ? '' : `; the nearest is “${near}”`}. It begins at its start.`,
-  notThere: 'This lesson cannot be opened: the simulation does not run. Restart it first.',
-  refused: (problem: string) => `This lesson cannot be opened: ${problem} The present run goes on.`,
+    `This lesson has no step named “${id}”, so it will start from the beginning.${near === undefined ? '' : ` Did you mean “${near}”?`}`,
+  notThere: 'This lesson cannot be opened because the simulation has stopped. Restart the simulation and try again.',
+  refused: (problem: string) => `This lesson cannot be opened. ${problem} Your current run has not changed.`,
   noNotes: (missing: string) =>
-    missing === ''
-      ? 'This run has neither notes nor questions to present.'
-      : `Your question is not finished. ${missing}`,
-  noProof: 'The run that proves it cannot be opened: the simulation does not run. Restart it first.',
-  noItem: (id: string) => `There is no question “${id}”.`,
-  predictFirst: 'Answer the question first. The run goes on once your answer is locked in.',
-  revealFirst: 'Reveal the answer first (Enter). Then the run goes on.',
-  nothingOfYours: 'In a lesson only your own acts can be undone. To see a step again, go back in the lesson.',
-  erased: 'What was kept of lessons and answers on this device is erased.',
+    missing === '' ? 'This run has no notes or questions to present.' : `Your question is incomplete. ${missing}`,
+  noProof: 'The example run cannot be opened because the simulation has stopped. Restart the simulation and try again.',
+  noItem: (id: string) => `There is no quiz question named “${id}”. Open the quiz to see all questions.`,
+  predictFirst: 'Submit an answer to the question first, and then the simulation will continue.',
+  revealFirst: 'Press Enter to reveal the answer first, and then the simulation will continue.',
+  nothingOfYours: 'In a lesson, you can undo only your own actions. To see an earlier step again, use the Back button.',
+  erased: 'Your lesson progress and answers have been deleted from this device.',
 } as const;

@@ -1,7 +1,8 @@
-/** What the presentation and the window beside it say by themselves. */
+/** Messages from the presentation and the speaker notes window. */
 export const presentationText = {
-  lastStep: (title: string) => (title === '' ? 'This is the last step.' : `This is the last step. Then: ${title}`),
-  following: (title: string) => (title === '' ? 'This is the end.' : `The lesson “${title}”`),
-  blocked: 'The browser has blocked the second window. Allow windows for this page, then try again.',
-  noLine: 'This browser cannot join two windows, so there is none for the notes.',
+  lastStep: (title: string) =>
+    title === '' ? 'This is the last step.' : `This is the last step. The next lesson is “${title}”.`,
+  following: (title: string) => (title === '' ? 'There are no more lessons.' : `Next lesson: ${title}`),
+  blocked: 'Your browser blocked the speaker notes window. Allow pop-ups for this page and try again.',
+  noLine: 'Speaker notes are not available because this browser does not support communication between windows.',
 } as const;

@@ -1,17 +1,17 @@
-/** What is said of scenarios that are opened. */
+/** Notices and errors about opening and editing scenarios. */
 export const scenarioText = {
-  notThere: (name: string) => `There is no scenario “${name}” in the library. The present run goes on.`,
-  refused: (problem: string) => `This scenario cannot be opened: ${problem} The present run goes on.`,
-  surprise: (seed: number) => `Surprise ${seed}`,
+  notThere: (name: string) => `The library has no scenario named “${name}”. Your current run has not changed.`,
+  refused: (problem: string) => `This scenario cannot be opened. ${problem} Your current run has not changed.`,
+  surprise: (seed: number) => `Random scenario ${seed}`,
   surprised: (servers: number, faults: number) =>
-    `Surprise: ${servers} servers, ${faults || 'no'} ${faults === 1 ? 'fault' : 'faults'} to come.`,
-  another: 'Another',
+    `This random scenario has ${servers} servers and ${faults || 'no'} scheduled ${faults === 1 ? 'fault' : 'faults'}.`,
+  another: 'Try another',
   mine: 'My run',
-  removed: { note: 'The note is removed.', question: 'The question is removed.' },
-  elsewhere: 'What you wrote for another future is not in this one.',
+  removed: { note: 'The note was removed.', question: 'The question was removed.' },
+  elsewhere: 'The notes and questions that you wrote on another branch do not apply to this branch.',
   restore: 'Restore',
-  noQuestion: 'Write the question.',
-  fewAnswers: 'It needs at least two answers.',
-  noneRight: 'Mark the right answer.',
-  noWorker: 'The simulation does not run. Restart it first.',
+  noQuestion: 'Enter the text of the question.',
+  fewAnswers: 'Add at least two answer options.',
+  noneRight: 'Mark one option as correct.',
+  noWorker: 'The simulation has stopped. Restart it and try again.',
 } as const;

@@ -3,6 +3,7 @@ import { type KeyboardEvent, useId } from 'react';
 import { Button, cx, icons } from '../../kit/controls/index.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { LessonProgress } from '../../store/index.ts';
+import { asSentence } from '../../components/text/as-sentence.ts';
 import { HighlightedText } from '../../components/page/SearchField.tsx';
 import { pageText } from '../../components/page/text.ts';
 import type { LessonCardGroup } from './groups.ts';
@@ -68,7 +69,7 @@ function Plan({ group, numberOf, progress }: Pick<Props, 'group' | 'numberOf' | 
     ? lessonCatalogText.planDone
     : next === first
       ? lessonCatalogText.startPlan
-      : lessonCatalogText.goOnPlan(numberOf(next.id));
+      : lessonCatalogText.continuePlan(numberOf(next.id));
   return (
     <div className={styles.plan}>
       <Button onClick={() => (next ? startOrResumeLesson(next.id, plan) : restartLesson(first, plan))}>
@@ -132,7 +133,7 @@ function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardPro
               <HighlightedText text={goal} terms={terms} />
             </span>
             <span className={cards.misconception}>
-              <b>{pageText.manyThink}</b> <HighlightedText text={misconception} terms={terms} />
+              <b>{pageText.misconception}:</b> <HighlightedText text={asSentence(misconception)} terms={terms} />
             </span>
             <LessonProgressBar standing={standing} />
           </span>

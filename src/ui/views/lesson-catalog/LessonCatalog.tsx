@@ -6,6 +6,7 @@ import { searchTermsOf } from '../../components/page/text-search.ts';
 import { OverlayPage, useLoaded, PageLoadStatus } from '../../components/page/OverlayPage.tsx';
 import { handleSearchKey } from '../../components/page/search-keys.ts';
 import { useNarrow } from '../../hooks/use-screen.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { type CatalogSelection, groupLessons } from './groups.ts';
 import { LessonCards } from './LessonCards.tsx';
 import { CatalogSidebar } from './CatalogSidebar.tsx';
@@ -171,7 +172,7 @@ function SuggestionButton({ lessons, progress }: Pick<Syllabus, 'lessons'> & { r
   const number = lessons.indexOf(lesson) + 1;
   const label =
     kind === 'goOn'
-      ? lessonCatalogText.goOn(number, step)
+      ? lessonCatalogText.continue(number, step)
       : kind === 'begin'
         ? lessonCatalogText.begin
         : lessonCatalogText.next(number);
@@ -182,10 +183,12 @@ function SuggestionButton({ lessons, progress }: Pick<Syllabus, 'lessons'> & { r
         {label}
       </Button>
       <p>
-        <b>{lesson.title}</b>
+        <b>
+          <SubscriptText text={lesson.title} />
+        </b>
         <span>
           {kind === 'goOn'
-            ? lessonCatalogText.goOnWhy
+            ? lessonCatalogText.continueWhy
             : kind === 'begin'
               ? lessonCatalogText.beginWhy
               : lessonCatalogText.nextWhy}

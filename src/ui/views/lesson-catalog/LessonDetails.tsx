@@ -2,10 +2,13 @@ import { useEffect, useRef } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { LessonProgress } from '../../store/index.ts';
-import { asSentence, CopyLink, Fact, TeacherNote } from '../../components/page/card-details.tsx';
+import { asSentence } from '../../components/text/as-sentence.ts';
+import { CopyLink, Fact, TeacherNote } from '../../components/page/card-details.tsx';
 import { pageText } from '../../components/page/text.ts';
 import { PreviewPicture } from '../../components/scenario-preview/PreviewPicture.tsx';
 import { usePreview } from '../../components/scenario-preview/use-preview.ts';
+import { proseToPlainText } from '../../components/text/Prose.tsx';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { LessonProgressBar, completionOf } from './LessonProgressBar.tsx';
 import { presentLesson, restartLesson, startOrResumeLesson } from './lesson-actions.ts';
 import { lessonCatalogText } from './text.ts';
@@ -43,14 +46,16 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
       <LessonPicture key={id} lesson={lesson} />
       <div className={open.text}>
         <p className={styles.kicker}>{lessonCatalogText.number(number)}</p>
-        <h2>{title}</h2>
+        <h2>
+          <SubscriptText text={title} />
+        </h2>
         <p className={open.facts}>{lessonCatalogText.facts(minutes, sections, part)}</p>
         <p className={styles.standing}>
           <LessonProgressBar standing={standing} />
         </p>
         <dl>
           <Fact term={lessonCatalogText.goal} text={asSentence(goal)} />
-          {misconception !== '' && <Fact term={pageText.manyThink} text={asSentence(misconception)} />}
+          {misconception !== '' && <Fact term={pageText.misconception} text={asSentence(misconception)} />}
           <Fact
             term={lessonCatalogText.inIt}
             text={asSentence(lessonCatalogText.counts(steps.length, predictions.length, tasks.length))}
@@ -60,12 +65,12 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
           {steps.flatMap(({ id, question, task }) => [
             question && (
               <li key={`${id}-asks`}>
-                <b>{lessonCatalogText.predict}</b> {question.text}
+                <b>{lessonCatalogText.predict}</b> <SubscriptText text={proseToPlainText(question.text)} />
               </li>
             ),
             task && (
               <li key={`${id}-does`}>
-                <b>{lessonCatalogText.act}</b> {task.instruction}
+                <b>{lessonCatalogText.act}</b> <SubscriptText text={proseToPlainText(task.instruction)} />
               </li>
             ),
           ])}
@@ -74,7 +79,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
           <Button look="primary" onClick={() => startOrResumeLesson(id)}>
             <icons.Play />
             {standing.step > 0
-              ? lessonCatalogText.goOnAt(standing.step)
+              ? lessonCatalogText.continueAt(standing.step)
               : standing.isDone
                 ? lessonCatalogText.again
                 : lessonCatalogText.start}

@@ -1,4 +1,4 @@
-/** Every word of the list of lessons. */
+/** Text for the lesson catalog. */
 import { pluralize } from '../../../narration/index.ts';
 
 const lessons = (n: number) => pluralize(n, 'lesson', 'lessons');
@@ -6,74 +6,70 @@ const lessons = (n: number) => pluralize(n, 'lesson', 'lessons');
 export const lessonCatalogText = {
   title: 'Lessons',
   sentence: (of: number, parts: number) =>
-    `${lessons(of)} in ${pluralize(parts, 'part', 'parts')}. You predict, the run goes on, and you see why.`,
-  loading: 'Opening the lessons…',
-  failed: 'The lessons did not load. Look at the connection, then try again.',
+    `${lessons(of)} in ${pluralize(parts, 'topic', 'topics')}. Predict what happens, watch the simulation, and learn why.`,
+  loading: 'Loading lessons…',
+  failed: 'The lessons could not be loaded. Check your connection and try again.',
   scenarios: 'Scenarios',
-  quiz: 'Check yourself',
+  quiz: 'Quiz',
 
-  shelf: 'Parts and plans',
-  parts: 'Parts',
-  plans: 'Plans',
+  sidebar: 'Topics and lesson plans',
+  parts: 'Topics',
+  plans: 'Lesson plans',
   doneOf: (done: number, of: number) => `${done} / ${of}`,
-  partName: (title: string, done: number, of: number) => `${title}, ${done} of ${lessons(of)} done`,
-  partHits: (title: string, hits: number) => `${title}, ${pluralize(hits, 'hit', 'hits')}`,
-  hits: (n: number) => pluralize(n, 'hit', 'hits'),
+  partName: (title: string, done: number, of: number) => `${title}, ${done} of ${lessons(of)} completed`,
+  partHits: (title: string, hits: number) => `${title}, ${pluralize(hits, 'result', 'results')}`,
+  hits: (n: number) => pluralize(n, 'result', 'results'),
   planName: (title: string, minutes: number) => `${title}, ${pluralize(minutes, 'minute', 'minutes')}`,
-  game: 'Break it: a game',
+  game: 'Break it (game)',
   experiment: 'Experiment',
 
-  goOn: (number: number, step: number) => `Go on: lesson ${number}, step ${step}`,
-  begin: 'Begin with lesson 1',
-  next: (number: number) => `Next: lesson ${number}`,
-  allDone: (n: number) => (n === 1 ? 'The lesson is done.' : `All ${n} lessons are done.`),
-  goOnWhy: 'Where you stopped, kept on this device',
-  beginWhy: 'For whoever has heard of Raft once',
-  nextWhy: 'The next one that you have not done',
-  allDoneWhy: 'What stays is asked again in Check yourself.',
+  continue: (number: number, step: number) => `Continue lesson ${number}, step ${step}`,
+  begin: 'Start lesson 1',
+  next: (number: number) => `Start lesson ${number}`,
+  allDone: (n: number) => (n === 1 ? 'You have completed the lesson.' : `You have completed all ${n} lessons.`),
+  continueWhy: 'Pick up where you left off.',
+  beginWhy: 'Start here if you are new to Raft.',
+  nextWhy: 'This is the next lesson that you have not completed.',
+  allDoneWhy: 'Take the quiz to review what you have learned.',
 
-  /** `own`: minutes of its lessons, of all that it takes in a class. */
+  /** `minutes` is the length of the whole plan, and `own` is the length of its lessons. */
   inPlan: (n: number, minutes: number, own: number) =>
     own < minutes
-      ? `${lessons(n)}: ${own} min, and ${minutes - own} min for hands and talk`
+      ? `${lessons(n)}: ${own} min, plus ${minutes - own} min for polls and discussion`
       : `${lessons(n)}, ${pluralize(minutes, 'minute', 'minutes')}`,
-  startPlan: 'Start the plan',
-  goOnPlan: (number: number) => `Go on with lesson ${number}`,
-  planDone: 'Done. Start the plan again',
-  presentPlan: 'Present the plan',
+  startPlan: 'Start lesson plan',
+  continuePlan: (number: number) => `Continue with lesson ${number}`,
+  planDone: 'Restart lesson plan',
+  presentPlan: 'Present lesson plan',
 
   number: (number: number) => `Lesson ${number}`,
-  isDone: 'Done',
-  isNew: 'Not begun',
-  at: (step: number, of: number) => `At step ${step} of ${of}`,
-  doneAt: (step: number, of: number) => `Done once, at step ${step} of ${of}`,
+  isDone: 'Completed',
+  isNew: 'Not started',
+  at: (step: number, of: number) => `On step ${step} of ${of}`,
+  doneAt: (step: number, of: number) => `Completed, now on step ${step} of ${of}`,
 
-  opened: 'Opened lesson',
+  opened: 'Lesson details',
   toList: 'All lessons',
   facts: (minutes: number, sections: readonly string[], place: string) =>
     [pluralize(minutes, 'minute', 'minutes'), sections.join(', '), place].filter(Boolean).join(' · '),
   goal: 'Goal',
-  inIt: 'What happens in it',
+  inIt: 'In this lesson',
   counts: (steps: number, predictions: number, tasks: number) =>
     [
       pluralize(steps, 'step', 'steps'),
-      predictions > 0 && `you predict ${times(predictions)}`,
-      tasks > 0 && `you act ${times(tasks)}`,
+      predictions > 0 && pluralize(predictions, 'prediction', 'predictions'),
+      tasks > 0 && pluralize(tasks, 'task', 'tasks'),
     ]
       .filter(Boolean)
       .join(', '),
   predict: 'Predict:',
-  act: 'Do:',
+  act: 'Task:',
   start: 'Start',
-  goOnAt: (step: number) => `Go on at step ${step}`,
-  again: 'Start again',
+  continueAt: (step: number) => `Continue from step ${step}`,
+  again: 'Start over',
   present: 'Present',
   link: 'Link to this lesson',
 
-  nothing: (text: string) => `Nothing about '${text}'. Try 'vote', 'log' or '5.4.2'.`,
+  nothing: (text: string) => `No lessons match “${text}”. Try “vote”, “log” or “5.4.2”.`,
   showAll: 'Show all',
 } as const;
-
-function times(n: number): string {
-  return n === 1 ? 'once' : n === 2 ? 'twice' : `${n} times`;
-}

@@ -55,18 +55,20 @@ interface AnsweredProps {
   readonly question: LessonQuestion;
 }
 
-/** "You said S3. It was S1", or how the hands of a class fell. */
+/** The reader's answer and the correct one, or the results of a class poll. */
 function Outcome({ open: { position, grade }, question }: AnsweredProps) {
   const { answer } = position;
   const { prompt } = question;
   if (answer === null) return null;
-  const itWas = <AnswerVerdict right strong label={lessonPlayerText.itWas} text={correctAnswerText(prompt)} />;
+  const correctAnswer = (
+    <AnswerVerdict right strong label={lessonPlayerText.correctAnswer} text={correctAnswerText(prompt)} />
+  );
   if (answer.kind === 'hands')
     return (
       <>
         <h3 className={styles.ask}>{lessonPlayerText.counted}</h3>
         <HandsHistogram prompt={prompt} hands={answer.hands} />
-        {itWas}
+        {correctAnswer}
       </>
     );
   const right = grade?.right ?? false;
@@ -74,8 +76,8 @@ function Outcome({ open: { position, grade }, question }: AnsweredProps) {
     <>
       <h3 className={styles.ask}>{right ? questionText.right : questionText.wrong}</h3>
       {/* First, so that it is in sight however long the answers are. */}
-      {!right && itWas}
-      <AnswerVerdict right={right} label={lessonPlayerText.youSaid} text={answerText(answer, question)} />
+      {!right && correctAnswer}
+      <AnswerVerdict right={right} label={lessonPlayerText.yourAnswer} text={answerText(answer, question)} />
     </>
   );
 }

@@ -5,6 +5,7 @@ import { Logo } from '../../components/headline/HeadlineText.tsx';
 import { selectLesson } from '../../components/question/lesson-selectors.ts';
 import { useSyllabus } from '../../components/question/use-syllabus.ts';
 import { isMac, useCopy } from '../../hooks/use-copy.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { requestPanelFocus } from './pending-focus.ts';
 import { lessonPlayerText } from './text.ts';
 import headline from '../../components/headline/Headline.module.css';
@@ -46,7 +47,9 @@ function Opened({ open }: { readonly open: OpenLesson }) {
         <Logo />
       </span>
       <div className={styles.text}>
-        <h1 title={lesson.title}>{lessonPlayerText.title(number, lesson.title)}</h1>
+        <h1 title={lesson.title}>
+          <SubscriptText text={lessonPlayerText.title(number, lesson.title)} />
+        </h1>
         {lesson.steps.length > 1 && <p>{lessonPlayerText.count(position.step + 1, lesson.steps.length)}</p>}
       </div>
       {lesson.steps.length > 1 && <StepBoxes open={open} />}
@@ -135,7 +138,7 @@ function LinkToStep({ lesson, step }: { readonly lesson: string; readonly step: 
         tabIndex={refused ? 0 : -1}
         readOnly
         value={link}
-        aria-label={lessonPlayerText.link}
+        aria-label={lessonPlayerText.linkField}
         aria-hidden={!refused}
         title={refused ? lessonPlayerText.copyByHand(isMac()) : undefined}
       />

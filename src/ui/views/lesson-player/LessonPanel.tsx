@@ -4,11 +4,12 @@ import type { LessonAnswer } from '../../../content/lessons/types.ts';
 import { rulesByBox } from '../../../narration/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { optionText } from '../../../formats/multiple-choice.ts';
-import { answerText, correctAnswerText } from '../../components/question/answers.ts';
+import { answerText, correctAnswerText, feedbackText } from '../../components/question/answers.ts';
 import { selectLesson, currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { questionText } from '../../components/question/text.ts';
 import { proseToPlainText, proseText } from '../../components/text/Prose.tsx';
 import { BranchComparison } from '../side-panel/inspect/BranchComparison.tsx';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { AnsweredPhase, QuestionPhase, PlayingPhase, ObservationPhase } from './question-phases.tsx';
 import { StepClaims } from './StepClaims.tsx';
 import { LessonSummary } from './LessonSummary.tsx';
@@ -78,7 +79,7 @@ function kickerOf(open: OpenLesson): string {
   return isSent && phase === 'asking'
     ? lessonPlayerText.question
     : isSent && phase === 'ended'
-      ? lessonPlayerText.locked
+      ? lessonPlayerText.submitted
       : lessonPlayerText.kickers[phase];
 }
 
@@ -98,8 +99,10 @@ function RuleCard() {
   return (
     <section className={styles.rule} aria-live="polite" aria-label={proseText.openRule(rule.id)}>
       <div>
-        <h3>{lessonPlayerText.rule(rule.id, rule.section)}</h3>
-        <p>{rule.line}</p>
+        <h3>{`${rule.name} (${rule.section}, ${rule.id})`}</h3>
+        <p>
+          <SubscriptText text={rule.line} />
+        </p>
       </div>
       <IconButton look="quiet" label={lessonPlayerText.close} onClick={close}>
         <icons.Cross />
@@ -151,12 +154,12 @@ export function lessonAnnouncement(open: OpenLesson): string {
     case 'explaining': {
       if (!question || position.answer === null) return question?.because ?? '';
       const { wrong = null } = grade ?? {};
-      const said = `${lessonPlayerText.youSaid}: ${withPeriod(answerText(position.answer, question))}`;
-      const was = `${lessonPlayerText.itWas}: ${withPeriod(correctAnswerText(question.prompt))}`;
+      const said = `${lessonPlayerText.yourAnswer}: ${withPeriod(answerText(position.answer, question))}`;
+      const was = `${lessonPlayerText.correctAnswer}: ${withPeriod(correctAnswerText(question.prompt))}`;
       if (grade === null) return `${was} ${question.because}`;
       return wrong === null
         ? `${questionText.right}. ${question.because}`
-        : `${questionText.wrong}. ${said} ${was} ${questionText.behind} ${wrong.misconception} ${wrong.because} ${question.because}`;
+        : `${questionText.wrong}. ${said} ${was} ${feedbackText(wrong)} ${question.because}`;
     }
     case 'ended':
       if (question?.ungraded) return `${kicker} ${lessonPlayerText.notTold} ${lessonPlayerText.tryIt}`;

@@ -6,9 +6,10 @@ import { actions, type DueQuizItem, useStore } from '../../store/index.ts';
 import { useLoaded } from '../../components/page/OverlayPage.tsx';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { useSyllabus } from '../../components/question/use-syllabus.ts';
-import { AnswerVerdict } from '../../components/question/AnswerVerdict.tsx';
+import { AnswerVerdict, MisconceptionNote } from '../../components/question/AnswerVerdict.tsx';
 import { questionText } from '../../components/question/text.ts';
 import { Prose } from '../../components/text/Prose.tsx';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { StepFooter, type LessonPhaseProps } from './StepFooter.tsx';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
@@ -43,11 +44,11 @@ export function LessonSummary({ open: { lesson, fromScenario }, children }: Less
       <StepFooter first>
         {next && (
           <Button look="primary" onClick={() => void actions.openLesson(next.id)}>
-            {lessonPlayerText.nextLesson(next.title)}
+            <SubscriptText text={lessonPlayerText.nextLesson(next.title)} />
           </Button>
         )}
         <Button onClick={openLessons}>{lessonPlayerText.lessons}</Button>
-        <Button onClick={() => actions.goToLessonStep(0)}>{lessonPlayerText.once}</Button>
+        <Button onClick={() => actions.goToLessonStep(0)}>{lessonPlayerText.restart}</Button>
       </StepFooter>
     </>
   );
@@ -98,11 +99,7 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
         {chosen && (
           <>
             <AnswerVerdict right={!wrong} label={wrong ? questionText.wrong : questionText.right} text={chosen.text} />
-            {wrong && (
-              <p>
-                <b>{questionText.behind}</b> <Prose text={wrong.misconception} />
-              </p>
-            )}
+            {wrong && <MisconceptionNote wrong={wrong} />}
             <p>
               <Prose text={correctExplanation(due.asked)} />
             </p>
@@ -112,7 +109,7 @@ function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
       {chosen && (
         <div className={styles.proofs}>
           {onGoOn && <Button onClick={onGoOn}>{lessonPlayerText.another}</Button>}
-          <Button onClick={() => void actions.openQuizProof(due.item.id)}>{lessonPlayerText.proves}</Button>
+          <Button onClick={() => void actions.openQuizProof(due.item.id)}>{lessonPlayerText.quizProof}</Button>
         </div>
       )}
     </section>

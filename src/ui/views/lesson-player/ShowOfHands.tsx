@@ -8,6 +8,7 @@ import type { AnswerPrompt } from '../../../content/lessons/types.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { VoteSteppers } from '../../components/question/VoteSteppers.tsx';
 import { questionText } from '../../components/question/text.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { requestPanelFocus } from './pending-focus.ts';
 import { lessonPlayerText } from './text.ts';
 import cards from '../../components/question/OptionCards.module.css';
@@ -98,7 +99,11 @@ export function HandsHistogram({
               {name}
             </span>
             <span className={styles.track} aria-hidden="true">
-              {text && <small>{text}</small>}
+              {text && (
+                <small>
+                  <SubscriptText text={text} />
+                </small>
+              )}
               <i style={{ width: most === 0 ? 0 : `${(100 * count) / most}%` }} />
             </span>
             <span className={styles.amount} aria-hidden="true">

@@ -1,24 +1,30 @@
 import { Button } from '../../kit/controls/index.ts';
 import { type ClaimId, getClaim } from '../../../model-checker/claims/index.ts';
 import { actions } from '../../store/index.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
+import { lessonPlayerText } from './text.ts';
 import styles from './StepClaims.module.css';
 
 /** What a step says of all runs, each with the search that tests it. The lesson waits below that page. */
 export function StepClaims({ ids }: { readonly ids: readonly ClaimId[] }) {
   return (
     <details className={styles.claims}>
-      <summary>Test it in all runs</summary>
+      <summary>{lessonPlayerText.claims.title}</summary>
       <ul>
         {ids.map((id) => {
           const claim = getClaim(id);
           return (
             <li key={id}>
-              <p id={`claim-${id}`}>{claim.statement}</p>
+              <p id={`claim-${id}`}>
+                <SubscriptText text={claim.statement} />
+              </p>
               <Button
                 aria-describedby={`claim-${id}`}
                 onClick={() => actions.openModelChecker({ start: { kind: 'claim', claim: id } })}
               >
-                {claim.kind === 'can' ? 'Find such a run' : 'Look for a counterexample'}
+                {claim.kind === 'can'
+                  ? lessonPlayerText.claims.findExample
+                  : lessonPlayerText.claims.findCounterexample}
               </Button>
             </li>
           );

@@ -7,6 +7,7 @@ import { answerText } from '../../components/question/answers.ts';
 import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
 import { OptionButtons } from '../../components/question/OptionCards.tsx';
 import { Prose } from '../../components/text/Prose.tsx';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { StepFooter, type LessonPhaseProps } from './StepFooter.tsx';
 import { ShowOfHands } from './ShowOfHands.tsx';
 import { requestPanelFocus } from './pending-focus.ts';
@@ -44,7 +45,7 @@ export function QuestionPhase({ open: { position, draft }, step: { text, questio
           {...(draft === null && { title: lessonPlayerText.answerFirst })}
           onClick={actions.submitAnswer}
         >
-          {ungraded ? lessonPlayerText.lockInOnly : lessonPlayerText.lockIn}
+          {lessonPlayerText.submit}
         </Button>
         {hint !== undefined && !hinted && <Button onClick={() => setHinted(true)}>{lessonPlayerText.showHint}</Button>}
       </StepFooter>
@@ -62,7 +63,10 @@ export function AnsweredPhase({ open: { position }, step: { question } }: Lesson
           <Prose text={question.text} />
         </p>
         <p>
-          {lessonPlayerText.youSaid}: <b>{answerText(position.answer, question)}</b>
+          {lessonPlayerText.yourAnswer}:{' '}
+          <b>
+            <SubscriptText text={answerText(position.answer, question)} />
+          </b>
         </p>
       </div>
       <p className={styles.text}>{lessonPlayerText.notTold}</p>
@@ -96,7 +100,11 @@ export function PlayingPhase({ open: { position }, step: { question }, children 
   const comes = phase === 'going';
   return (
     <>
-      {text !== '' && <p className={styles.now}>{text}</p>}
+      {text !== '' && (
+        <p className={styles.now}>
+          <SubscriptText text={text} />
+        </p>
+      )}
       <p className={styles.note}>
         {comes ? lessonPlayerText.going : phase === 'watching' ? lessonPlayerText.watching : lessonPlayerText.replaying}
       </p>
@@ -106,14 +114,14 @@ export function PlayingPhase({ open: { position }, step: { question }, children 
             <Prose text={question.text} />
           </p>
           <p>
-            {lessonPlayerText.youSaid}: <Prose text={answerText(answer, question)} />
+            {lessonPlayerText.yourAnswer}: <Prose text={answerText(answer, question)} />
           </p>
         </div>
       )}
       {children}
       {(comes || !playing) && (
         <StepFooter first>
-          <Button onClick={actions.continueLesson}>{comes ? lessonPlayerText.arrive : lessonPlayerText.goOn}</Button>
+          <Button onClick={actions.continueLesson}>{comes ? lessonPlayerText.arrive : lessonPlayerText.next}</Button>
         </StepFooter>
       )}
     </>

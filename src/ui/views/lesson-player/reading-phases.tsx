@@ -72,7 +72,7 @@ export function TaskPhase({ open: { position }, step: { text, task }, children }
       <div role="status">
         {hinted && (
           <p className={styles.hint}>
-            <b>{lessonPlayerText.hintAfter}</b> <Prose text={task.hint} />
+            <b>{lessonPlayerText.hint}</b> <Prose text={task.hint} />
           </p>
         )}
       </div>

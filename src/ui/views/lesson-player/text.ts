@@ -1,4 +1,4 @@
-/** Every word of a lesson that is not the lesson's own. */
+/** Text for the lesson player's controls and messages. */
 import { pluralize } from '../../../narration/index.ts';
 import { manualCopyHint } from '../../hooks/use-copy.ts';
 import type { LessonPhase } from '../../../content/lessons/player.ts';
@@ -7,7 +7,7 @@ const server = (id: number) => `S${id}`;
 
 export const lessonPlayerText = {
   panel: 'Lesson',
-  /** What the reader does now; said before all else. */
+  /** The heading of the panel in each phase. */
   kickers: {
     going: 'Watch',
     reading: 'Read',
@@ -16,112 +16,120 @@ export const lessonPlayerText = {
     watching: 'Watch',
     observing: 'What did you see?',
     replaying: 'Watch again',
-    explaining: 'Why',
-    ended: 'End of the lesson',
+    explaining: 'Explanation',
+    ended: 'Lesson complete',
   } satisfies Record<LessonPhase, string>,
 
   title: (number: number, title: string) => (number > 0 ? `Lesson ${number}: ${title}` : title),
   count: (step: number, of: number) => `Step ${step} of ${of}`,
-  steps: 'Steps of this lesson',
+  steps: 'Lesson steps',
   step: (step: number, here: boolean, seen: boolean) =>
-    `Step ${step}${here ? ', you are here' : seen ? '' : ', not yet seen'}`,
+    `Step ${step}${here ? ', current step' : seen ? '' : ', not reached yet'}`,
   present: 'Present',
   lessons: 'Lessons',
-  link: 'Link to this step',
+  link: 'Copy link',
+  linkField: 'Link to this step',
   copied: 'Link copied',
   copyByHand: manualCopyHint,
-  menu: 'Menu of the lesson',
-  leave: 'Leave lesson',
-  leaveQuestion: 'Leave the question',
+  menu: 'Lesson menu',
+  leave: 'Exit lesson',
+  leaveQuestion: 'Exit question',
   next: 'Continue',
   back: 'Back',
   finish: 'Finish',
 
-  going: 'The run goes on to the next point.',
-  arrive: 'Go there at once',
-  goOn: 'Go on',
-  watching: 'You have locked in. The run goes on.',
-  replaying: 'That is not what happened. Here it is again, slowly.',
+  going: 'The simulation is running to the next step.',
+  arrive: 'Skip ahead',
+  watching: 'Your answer has been submitted. Watch what happens.',
+  replaying: 'That is not what happened. Watch it again in slow motion.',
 
-  lockIn: 'Lock in and watch',
+  submit: 'Submit answer',
   question: 'Question',
-  lockInOnly: 'Lock in',
   staysHere: 'Your answer stays on this device.',
-  locked: 'Locked in',
-  notTold: 'Whoever asked has the solution: this page does not know it.',
-  tryIt: 'Now find out: the run goes on from here, and it is yours.',
-  playOn: 'Play on from here',
+  submitted: 'Answer submitted',
+  notTold: 'This link does not include the correct answer. Ask the person who shared it.',
+  tryIt: 'You can also continue the simulation from here to see what happens.',
+  playOn: 'Continue the simulation',
   answerFirst: 'Choose an answer first.',
   pages: { experiment: 'Open the experiment' },
-  showHint: 'Show a hint',
-  hint: 'Hint',
-  notGraded: 'Nothing is graded. Lock in a guess, then the simulation runs on and shows you.',
+  showHint: 'Show hint',
+  hint: 'Hint:',
+  notGraded: 'This question is not graded. Submit your best guess, and the simulation will show you what happens.',
   predictFirst: 'Predict first',
 
   servers: (several: boolean) =>
-    several ? 'Click the servers on the picture, or here.' : 'Click the server on the picture, or here.',
-  messages: 'Click a message on the picture, or here.',
+    several
+      ? 'Select one or more servers, here or in the cluster view.'
+      : 'Select a server, here or in the cluster view.',
+  messages: 'Select a message, here or in the cluster view.',
   noMessages: 'No messages are in flight.',
-  entries: 'Click an entry of a log, or here.',
+  entries: 'Select a log entry, here or in the logs.',
   noEntries: 'The logs are empty.',
   entry: (id: number, index: number, term: number, command: string) =>
-    `Entry ${index} at S${id}, term ${term}${command === '' ? '' : `, ${command}`}`,
+    `Entry ${index} on S${id}, term ${term}${command === '' ? '' : `, ${command}`}`,
   server,
-  /** In a list of what is in flight. */
+  /** An item in the list of messages in flight. */
   flight: (what: string, from: number, to: number) =>
     `${what}, ${from > 0 ? server(from) : 'client'} to ${to > 0 ? server(to) : 'client'}`,
-  log: (id: number) => `The log of S${id}, as terms`,
-  logHelp: 'Type a term for each entry, such as 1 1 4, or press the terms.',
+  log: (id: number) => `Terms of the entries in S${id}’s log`,
+  logHelp: 'Type the term of each entry, such as 1 1 4, or use the buttons below.',
   logCells: (log: readonly number[]) =>
     log.length === 0 ? 'Empty' : `${log.join(' ')}: ${pluralize(log.length, 'entry', 'entries')}`,
   term: (term: number) => `Term ${term}`,
-  removeLast: 'Remove the last',
-  number: 'Your number',
-  less: 'One less',
-  more: 'One more',
+  removeLast: 'Remove last entry',
+  number: 'Your answer',
+  less: 'Decrease by 1',
+  more: 'Increase by 1',
 
-  lookAgain: 'You have seen it twice now. What was it?',
-  counted: 'The class has voted',
-  chosen: 'Chosen',
-  youSaid: 'You said',
-  itWas: 'It was',
+  lookAgain: 'Now that you have seen the replay, try again.',
+  counted: 'Class results',
+  chosen: 'Selected',
+  yourAnswer: 'Your answer',
+  correctAnswer: 'Correct answer',
   happened: 'What happened',
-  proves: 'Show the event that proves it',
-  disproves: 'Show the event that disproves it',
-  proof: 'The event',
+  proves: 'Show the deciding event',
+  disproves: 'Show why my answer is wrong',
+  proof: 'Event details',
+  quizProof: 'Show an example run',
 
   done: 'Done',
   why: 'Why?',
-  whyLater: 'After the tour, Why? tells such a story of anything you select.',
-  hintAfter: 'This helps:',
-  skip: 'Skip this',
+  whyLater: 'After the tour, the Why? tab gives an explanation like this for anything that you select.',
+  skip: 'Skip task',
 
-  goal: 'What you can do now:',
+  goal: 'Lesson goal:',
   seen: (right: number, of: number) =>
-    of === 0 ? '' : `You predicted ${right} of ${pluralize(of, 'outcome', 'outcomes')}.`,
-  again: 'Asked again, in other words',
-  another: 'One more question',
+    of === 0 ? '' : `You got ${right} of ${pluralize(of, 'prediction', 'predictions')} right.`,
+  again: 'Review question',
+  another: 'Next question',
   nextLesson: (title: string) => `Next: ${title}`,
   inPlan: ({ title, at, of }: { readonly title: string; readonly at: number; readonly of: number }) =>
-    `${title}: ${at} of ${of} of the plan${at < of ? '' : ', which is done'}.`,
-  once: 'Once more',
+    `This is lesson ${at} of ${of} in the lesson plan “${title}”.`,
+  restart: 'Try again',
 
-  stage: 'Stage',
+  stage: 'Cluster',
   logs: 'Logs',
-  view: 'What is shown',
-  rule: (id: string, section: string) => `${id} · ${section}`,
+  view: 'View',
   close: 'Close',
 
+  happenedSince: 'Events since you submitted your answer:',
+
+  claims: {
+    title: 'Check this with the model checker',
+    findExample: 'Find an example',
+    findCounterexample: 'Search for a counterexample',
+  },
+
   hands: {
-    ask: 'Ask a class',
-    title: 'Hands for each answer',
-    how: 'Count hands, then reveal',
+    ask: 'Poll the class',
+    title: 'Show of hands',
+    how: 'Count the votes, then reveal the answer.',
     reveal: 'Reveal',
     clear: 'Clear',
     fold: 'Close',
-    total: (n: number) => `${pluralize(n, 'hand', 'hands')}. Only you see this count until the reveal.`,
+    total: (n: number) => `${pluralize(n, 'vote', 'votes')} counted so far.`,
     bar: (option: string, n: number, of: number, right: boolean) =>
-      `${option}: ${n} of ${pluralize(of, 'hand', 'hands')}${right ? ', right' : ''}`,
-    chart: 'Hands for each answer',
+      `${option}: ${n} of ${pluralize(of, 'vote', 'votes')}${right ? ', correct' : ''}`,
+    chart: 'Votes for each answer',
   },
 } as const;

@@ -1,5 +1,6 @@
 import { memo, useId, useRef, type KeyboardEvent } from 'react';
 import type { LibraryCard } from '../../store/index.ts';
+import { asSentence } from '../../components/text/as-sentence.ts';
 import { CardList } from '../../components/page/CardList.tsx';
 import { HighlightedText } from '../../components/page/SearchField.tsx';
 import { pageText } from '../../components/page/text.ts';
@@ -116,7 +117,7 @@ const Card = memo(function Card(props: {
             </span>
             {misconception !== '' && (
               <span className={styles.misconception}>
-                <b>{pageText.manyThink}</b> <HighlightedText text={misconception} terms={terms} />
+                <b>{pageText.misconception}:</b> <HighlightedText text={asSentence(misconception)} terms={terms} />
               </span>
             )}
             {references.length > 0 && (

@@ -1,17 +1,22 @@
 import { useEffect, useRef } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
+import { ruleText } from '../../../narration/index.ts';
 import type { LibraryCard } from '../../store/index.ts';
-import { asSentence, CopyLink, Fact, TeacherNote } from '../../components/page/card-details.tsx';
+import { asSentence } from '../../components/text/as-sentence.ts';
+import { CopyLink, Fact, TeacherNote } from '../../components/page/card-details.tsx';
 import { pageText } from '../../components/page/text.ts';
 import { PreviewPicture } from '../../components/scenario-preview/PreviewPicture.tsx';
 import { usePreview } from '../../components/scenario-preview/use-preview.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { libraryText } from './text.ts';
 import styles from '../../components/page/card-details.module.css';
+
+const ruleLabel = (id: string): string => `${ruleText(id)?.name ?? ''} (${id})`;
 
 /** All that is to be known of a scenario before it starts. */
 export function ScenarioDetails(props: {
   readonly card: LibraryCard;
-  /** "Elections 3" */
+  /** "Leader election, scenario 3" */
   readonly place: string;
   /** A page of its own, where there is room for one thing at a time. */
   readonly isPage: boolean;
@@ -37,29 +42,29 @@ export function ScenarioDetails(props: {
         <PreviewPicture preview={preview} showsLogs={card.shows === 'logs'} servers={servers} />
       </div>
       <div className={styles.text}>
-        <h2>{title}</h2>
+        <h2>
+          <SubscriptText text={title} />
+        </h2>
         <p className={styles.facts}>{libraryText.facts(servers, minutes, sections, place)}</p>
         <dl>
           {goal !== '' && <Fact term={libraryText.goal} text={asSentence(goal)} />}
-          {misconception !== '' && (
-            <Fact
-              term={pageText.manyThink}
-              text={[misconception, correction].filter(Boolean).map(asSentence).join(' ')}
-            />
-          )}
+          {misconception !== '' && <Fact term={pageText.misconception} text={asSentence(misconception)} />}
+          {misconception !== '' && correction !== '' && <Fact term={pageText.inFact} text={asSentence(correction)} />}
           {tasks.length > 0 && (
             <>
-              <dt>{libraryText.youWill}</dt>
+              <dt>{libraryText.tasks}</dt>
               <dd>
                 <ol>
                   {tasks.map((task, i) => (
-                    <li key={i}>{task}</li>
+                    <li key={i}>
+                      <SubscriptText text={task} />
+                    </li>
                   ))}
                 </ol>
               </dd>
             </>
           )}
-          {rules.length > 0 && <Fact term={libraryText.rules} text={rules.join(', ')} />}
+          {rules.length > 0 && <Fact term={libraryText.rules} text={rules.map(ruleLabel).join(', ')} />}
         </dl>
         <div className={styles.acts}>
           <Button look="primary" onClick={() => onStart(name, true)}>

@@ -225,9 +225,9 @@ function presentOf({ cards }: LibraryData): string {
   return (cards.find(({ name }) => name === running) ?? cards[0])?.name ?? '';
 }
 
-/** "Elections 3": where it stands in its pack. */
+/** The topic of a scenario and its number within that topic. */
 function placeOf({ packs, cards }: LibraryData, card: LibraryCard): string {
   const title = packs.find(({ id }) => id === card.pack)?.title;
   const number = cards.filter(({ pack }) => pack === card.pack).indexOf(card) + 1;
-  return title === undefined ? '' : `${title} ${number}`;
+  return title === undefined ? '' : libraryText.place(title, number);
 }

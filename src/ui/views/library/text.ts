@@ -1,4 +1,4 @@
-/** Every word of the library. */
+/** Text for the scenario library. */
 import { pluralize } from '../../../narration/index.ts';
 
 function scenarios(n: number): string {
@@ -9,50 +9,52 @@ export const libraryText = {
   title: 'Scenarios',
   lessons: 'Lessons',
   sentence: (cards: number, packs: number) =>
-    `${scenarios(cards)} in ${pluralize(packs, 'pack', 'packs')}. Each one opens in a second and is yours to break.`,
-  loading: 'Opening the library…',
-  failed: 'The library did not load. Look at the connection, then try again.',
+    `${scenarios(cards)} in ${pluralize(packs, 'topic', 'topics')}. Watch one play out, or step in and change what happens.`,
+  loading: 'Loading scenarios…',
+  failed: 'The scenarios could not be loaded. Check your connection and try again.',
 
-  shelf: 'Packs and filters',
-  packs: 'Packs',
+  sidebar: 'Topics and filters',
+  packs: 'Topics',
   packName: (title: string, count: number, searching: boolean) =>
-    `${title}, ${searching ? pluralize(count, 'hit', 'hits') : scenarios(count)}`,
-  yours: 'Yours',
-  saved: 'Saved here',
+    `${title}, ${searching ? pluralize(count, 'result', 'results') : scenarios(count)}`,
+  yours: 'My scenarios',
+  saved: 'Saved scenarios',
   scenarios,
-  nothingSaved: 'Nothing saved yet. What you keep of a run or save in the editor stands here, on this device.',
+  nothingSaved:
+    'You have no saved scenarios yet. Scenarios that you save from a run or in the editor are stored on this device and listed here.',
   edit: 'Edit',
   editNamed: (name: string) => `Edit ${name}`,
   startNamed: (name: string) => `Start ${name}`,
   notAScenario: (line: number, problem: string) =>
-    `This is not a scenario: ${line > 0 ? `line ${line}, ` : ''}${problem}`,
+    `This scenario is not valid. ${line > 0 ? `Line ${line}: ` : ''}${problem}`,
   servers: 'Servers',
   serversName: (n: number) => pluralize(n, 'server', 'servers'),
-  time: 'Time',
-  atMost: (minutes: number) => `to ${minutes} min`,
-  atMostName: (minutes: number) => `At most ${minutes} minutes`,
+  time: 'Length',
+  atMost: (minutes: number) => `Up to ${minutes} min`,
+  atMostName: (minutes: number) => `Up to ${minutes} minutes`,
   openFile: 'Open a file',
-  empty: 'New, empty',
-  /** What the editor calls it: "... is here." */
-  emptyName: 'An empty scenario',
+  empty: 'New scenario',
+  /** The file name that the editor reports when it opens the template. */
+  emptyName: 'Untitled scenario',
   ask: 'Can this happen?',
   surprise: 'Surprise me',
 
   inOrder: (n: number) => `${scenarios(n)}, in teaching order`,
-  hits: (n: number) => pluralize(n, 'hit', 'hits'),
-  nothing: (text: string) => `Nothing about '${text}'. Try 'vote', 'CM-1' or '5.4.2'.`,
-  nothingLeft: 'No scenario passes these filters.',
+  hits: (n: number) => pluralize(n, 'result', 'results'),
+  nothing: (text: string) => `No scenarios match “${text}”. Try “vote”, “snapshot” or “5.4.2”.`,
+  nothingLeft: 'No scenarios match these filters.',
   showAll: 'Show all',
-  isDone: 'done',
+  isDone: 'completed',
 
-  opened: 'Opened scenario',
+  opened: 'Scenario details',
   toList: 'All scenarios',
   facts: (servers: number, minutes: number, sections: readonly string[], place: string) =>
     [pluralize(servers, 'server', 'servers'), pluralize(minutes, 'minute', 'minutes'), sections.join(', '), place]
       .filter(Boolean)
       .join(' · '),
+  place: (topic: string, number: number) => `${topic}, scenario ${number}`,
   goal: 'Goal',
-  youWill: 'You will',
+  tasks: 'Things to try',
   rules: 'Rules',
   start: 'Start',
   startPaused: 'Start paused',

@@ -7,6 +7,7 @@ import {
   createNotesConnection,
   type NotesConnection,
 } from '../../store/presentation/notes-connection.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { QuestionNotes } from './QuestionNotes.tsx';
 import styles from './NotesWindow.module.css';
 import { notesWindowText } from './text.ts';
@@ -69,7 +70,9 @@ function Notes({ note, speaking, open }: Props) {
   return (
     <>
       <header className={styles.head}>
-        <h1>{title || notesWindowText.title}</h1>
+        <h1>
+          <SubscriptText text={title || notesWindowText.title} />
+        </h1>
         <p>{notesWindowText.step(step, of)}</p>
         <Clocks note={note} speaking={speaking} open={open} />
       </header>
@@ -77,26 +80,40 @@ function Notes({ note, speaking, open }: Props) {
         <div>
           <section aria-label={notesWindowText.now}>
             <h2>{notesWindowText.now}</h2>
-            <p>{text || headline}</p>
+            <p>
+              <SubscriptText text={text || headline} />
+            </p>
             {notesWindowText.phase[phase] !== '' && <p role="status">{notesWindowText.phase[phase]}</p>}
           </section>
           {own !== '' && (
             <section className={styles.own} aria-label={notesWindowText.notes}>
               <h2>{notesWindowText.notes}</h2>
-              <p>{own}</p>
+              <p>
+                <SubscriptText text={own} />
+              </p>
             </section>
           )}
           {(next !== '' || nextAsks !== '') && (
             <section className={styles.next} aria-label={notesWindowText.next}>
               <h2>{notesWindowText.next}</h2>
-              {next !== '' && next !== nextAsks && <p>{next}</p>}
-              {nextAsks !== '' && <p>{notesWindowText.asks(nextAsks)}</p>}
+              {next !== '' && next !== nextAsks && (
+                <p>
+                  <SubscriptText text={next} />
+                </p>
+              )}
+              {nextAsks !== '' && (
+                <p>
+                  <SubscriptText text={notesWindowText.asks(nextAsks)} />
+                </p>
+              )}
             </section>
           )}
           {teacher !== '' && (
             <section className={styles.next} aria-label={notesWindowText.teacher}>
               <h2>{notesWindowText.teacher}</h2>
-              <p>{teacher}</p>
+              <p>
+                <SubscriptText text={teacher} />
+              </p>
             </section>
           )}
         </div>
@@ -105,7 +122,10 @@ function Notes({ note, speaking, open }: Props) {
           <section className={styles.card} aria-label={notesWindowText.presentation}>
             <h2>{notesWindowText.presentation}</h2>
             <p>
-              <b>{headline}</b> {support}
+              <b>
+                <SubscriptText text={headline} />
+              </b>{' '}
+              <SubscriptText text={support} />
             </p>
             <p>{blank ? notesWindowText.blank : clock}</p>
           </section>

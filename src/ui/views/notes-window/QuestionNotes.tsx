@@ -3,6 +3,7 @@ import { Button } from '../../kit/controls/index.ts';
 import type { SpeakerNotes } from '../../store/presentation/messages.ts';
 import type { NotesConnection } from '../../store/presentation/notes-connection.ts';
 import { VoteSteppers } from '../../components/question/VoteSteppers.tsx';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import styles from './NotesWindow.module.css';
 import { notesWindowText } from './text.ts';
 
@@ -27,7 +28,9 @@ export function QuestionNotes({ question: { ask, options, hands }, seen, phase, 
   const counts = phase === 'asking' && open;
   return (
     <section className={styles.card} aria-label={notesWindowText.question}>
-      <h2>{ask}</h2>
+      <h2>
+        <SubscriptText text={ask} />
+      </h2>
       <List options={options} names={names} hands={counts || sum(hands) === 0 ? null : hands} />
       {counts && (
         <>
@@ -43,7 +46,9 @@ export function QuestionNotes({ question: { ask, options, hands }, seen, phase, 
       {seen && (
         <>
           <h2>{notesWindowText.seen}</h2>
-          <p>{seen.ask}</p>
+          <p>
+            <SubscriptText text={seen.ask} />
+          </p>
           <List options={seen.options} names={null} hands={null} />
         </>
       )}
@@ -62,7 +67,7 @@ function List({ options, names, hands }: ListProps) {
     <ol className={styles.options}>
       {options.map(({ text, right }, i) => (
         <li key={i}>
-          {names && <b>{names[i]}</b>} {names?.[i] !== text && text}
+          {names && <b>{names[i]}</b>} {names?.[i] !== text && <SubscriptText text={text} />}
           {hands && `: ${notesWindowText.hands(hands[i] ?? 0)}`}
           {right && <b className={styles.right}> ✓ {notesWindowText.right}</b>}
         </li>

@@ -1,5 +1,7 @@
+import { asSentence } from '../../components/text/as-sentence.ts';
 import { TickOrCross } from '../../components/question/TickOrCross.tsx';
 import { questionText } from '../../components/question/text.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { HandoutFooter } from './HandoutFooter.tsx';
 import type { HandoutProps } from './Handout.tsx';
 import styles from './print.module.css';
@@ -20,12 +22,14 @@ export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) 
       <p className={styles.leaf}>{handoutText.between}</p>
       <section className={styles.leaf}>
         <h1>{handoutText.answers}</h1>
-        <p>{title}</p>
+        <p>
+          <SubscriptText text={title} />
+        </p>
         {lines.map(
           ([name, text]) =>
             text !== '' && (
               <p key={name}>
-                <b>{name}</b> {text}
+                <b>{name}</b> <SubscriptText text={asSentence(text)} />
               </p>
             ),
         )}
@@ -35,19 +39,32 @@ export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) 
             <li key={i}>
               {step.time !== '' && <span className={styles.at}>{step.time}</span>}
               <div>
-                <p>{step.note}</p>
+                <p>
+                  <SubscriptText text={step.note} />
+                </p>
                 {step.question && (
                   <>
                     <h3>{handoutText.question(asked.indexOf(step) + 1, asked.length)}</h3>
                     <p>
-                      <b>{step.question.text}</b>
+                      <b>
+                        <SubscriptText text={step.question.text} />
+                      </b>
                     </p>
                     <ul className={styles.answers}>
                       {step.question.answers.map(({ text, right, because }, i) => (
                         <li key={i}>
                           <TickOrCross right={right} label={right ? questionText.right : questionText.wrong} />
                           <p>
-                            {right ? <b>{text}</b> : text} <i>{because}</i>
+                            {right ? (
+                              <b>
+                                <SubscriptText text={text} />
+                              </b>
+                            ) : (
+                              <SubscriptText text={text} />
+                            )}{' '}
+                            <i>
+                              <SubscriptText text={because} />
+                            </i>
                           </p>
                         </li>
                       ))}

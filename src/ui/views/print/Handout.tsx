@@ -1,4 +1,6 @@
 import type { LibraryCard } from '../../store/index.ts';
+import { asSentence } from '../../components/text/as-sentence.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { AnswerSheet } from './AnswerSheet.tsx';
 import { type PrintedClusterState, PrintedCluster } from './PrintedCluster.tsx';
 import { HandoutFooter, type HandoutLink } from './HandoutFooter.tsx';
@@ -42,7 +44,9 @@ export function Handout(props: HandoutProps) {
         </span>
         <span className={styles.name}>{handoutText.name}</span>
       </p>
-      <h1>{title}</h1>
+      <h1>
+        <SubscriptText text={title} />
+      </h1>
       {asks ? <QuestionSheet {...sheet} logs={props.logs} /> : <ExplanationSheet {...props} told={sheet.told} />}
       {asks && <AnswerSheet {...props} />}
     </article>
@@ -57,14 +61,18 @@ function QuestionSheet({ told, asked, logs }: StudentSheet & Pick<HandoutProps, 
       {logs && <PrintedLogs {...logs} />}
       {asked.map(({ text, options }, i) => (
         <section key={i} className={styles.question}>
-          {i === 1 && <p>{handoutText.goesOn}</p>}
+          {i === 1 && <p>{handoutText.runContinues}</p>}
           <h2>{handoutText.question(i + 1, asked.length)}</h2>
           <p>
-            <b>{text}</b>
+            <b>
+              <SubscriptText text={text} />
+            </b>
           </p>
           <ul className={styles.options}>
             {options.map((option, i) => (
-              <li key={i}>{option}</li>
+              <li key={i}>
+                <SubscriptText text={option} />
+              </li>
             ))}
           </ul>
           {options.length === 0 && <WritingLines title={handoutText.answer} lines={1} />}
@@ -85,21 +93,28 @@ function ExplanationSheet({
   link,
   opens,
 }: HandoutProps & Pick<StudentSheet, 'told'>) {
-  const { goal, misconception } = about;
+  const { goal, misconception, correction } = about;
   return (
     <>
       {goal !== '' && (
         <p>
-          <b>{handoutText.goal}</b> {goal}
+          <b>{handoutText.goal}</b> <SubscriptText text={goal} />
         </p>
       )}
       {misconception !== '' && (
         <p>
-          <b>{handoutText.misconception}</b> {misconception}
+          <b>{handoutText.misconception}</b> <SubscriptText text={asSentence(misconception)} />
+        </p>
+      )}
+      {misconception !== '' && correction !== '' && (
+        <p>
+          <b>{handoutText.correction}</b> <SubscriptText text={asSentence(correction)} />
         </p>
       )}
       <figure>
-        <figcaption>{headline}</figcaption>
+        <figcaption>
+          <SubscriptText text={headline} />
+        </figcaption>
         {diagram ? <PrintedPicture picture={diagram} /> : <PrintedCluster {...cluster} />}
       </figure>
       {logs && <PrintedLogs {...logs} />}
@@ -119,7 +134,9 @@ function StepList({ told }: Pick<StudentSheet, 'told'>) {
         {told.map(({ time, note }, i) => (
           <li key={i}>
             {time !== '' && <span className={styles.at}>{time}</span>}
-            <p>{note}</p>
+            <p>
+              <SubscriptText text={note} />
+            </p>
           </li>
         ))}
       </ol>

@@ -45,7 +45,7 @@ export function PrintedLogs({ logs, servers, clock, ...others }: PrintedLogsStat
                 {index}
               </th>
             ))}
-            {membersChange && <th scope="col">{handoutText.goesBy}</th>}
+            {membersChange && <th scope="col">{handoutText.configuration}</th>}
           </tr>
         </thead>
         <tbody>

@@ -4,7 +4,7 @@ import type { Lesson, LessonStep, AnswerPrompt, LessonQuestion } from '../../../
 import { gradeOption, optionText, type WrongAnswerFeedback } from '../../../formats/multiple-choice.ts';
 import { formatClock } from '../../../narration/core/numbers.ts';
 import type { OpenScenario } from '../../store/index.ts';
-import { correctAnswerText } from '../../components/question/answers.ts';
+import { correctAnswerText, feedbackText } from '../../components/question/answers.ts';
 import { questionText } from '../../components/question/text.ts';
 import { proseToPlainText } from '../../components/text/Prose.tsx';
 import { handoutText } from './text.ts';
@@ -86,10 +86,7 @@ function answersOf(prompt: AnswerPrompt, because: string): readonly ScenarioAnsw
   ];
 }
 
-const mistaken = ({ misconception, because }: WrongAnswerFeedback) => ({
-  right: false,
-  because: [misconception && `${questionText.behind} ${misconception}`, because].filter(Boolean).join(' '),
-});
+const mistaken = (wrong: WrongAnswerFeedback) => ({ right: false, because: feedbackText(wrong) });
 
 function textOf(prompt: AnswerPrompt, answer: string | number | readonly number[]): string {
   if (prompt.kind === 'server') return questionText.servers([answer].flat().map(Number));

@@ -1,4 +1,4 @@
-/** Words of the handout. */
+/** Text for the printed handout. */
 import { pluralize, formatUpTo } from '../../../narration/index.ts';
 
 export const handoutText = {
@@ -6,14 +6,14 @@ export const handoutText = {
   cluster: (servers: number) => `Raft, ${pluralize(servers, 'server', 'servers')}`,
   minutes: (minutes: number) => pluralize(minutes, 'minute', 'minutes'),
   name: 'Name',
-  goal: 'Goal',
-  misconception: 'Many think …',
-  correction: 'But',
-  teacher: 'To teach it',
+  goal: 'Goal:',
+  misconception: 'Common misconception:',
+  correction: 'In fact:',
+  teacher: 'Teaching notes:',
   picture: (clock: string, headline: string) => `At ${clock} s: ${headline}`,
-  logs: (clock: string) => `The logs at ${clock} s: of each entry the term and the command`,
+  logs: (clock: string) => `The logs at ${clock} s. The number in each entry is its term.`,
   index: 'Index',
-  goesBy: 'goes by',
+  configuration: 'Configuration',
   noop: 'no-op',
   snapshot: (last: number) => `snapshot ${formatUpTo(last)}`,
   server: (id: number, status: 'up' | 'down' | 'paused') => (status === 'up' ? `S${id}` : `S${id}, ${status}`),
@@ -30,18 +30,18 @@ export const handoutText = {
   at: (clock: string) => `${clock} s`,
   question: (n: number, of: number) => (of === 1 ? 'Question' : `Question ${n} of ${of}`),
   /** Before the second question. */
-  goesOn: 'Now the run goes on. Answer each of the next questions when it has come to it.',
+  runContinues: 'The simulation now continues. Answer each remaining question when the simulation reaches it.',
   answer: 'Answer',
-  why: 'Because',
-  otherwise: 'Anything else.',
+  why: 'Explanation',
+  otherwise: 'Any other answer.',
   notes: 'Notes',
-  /** Alone on a page. */
-  between: 'This page is empty, so that no answer is printed on the back of a sheet for students.',
-  answers: 'Answers, for the teacher',
+  /** The only text on its page. */
+  between: 'This page is intentionally blank, so that the answer key is not printed on the back of a student sheet.',
+  answers: 'Answer key',
   opens: {
-    start: 'Opens this scenario at its start.',
-    moment: 'Opens this run at this moment, paused.',
-    lesson: 'Opens this lesson. It asks before it shows what happens.',
+    start: 'This link opens the scenario from the beginning.',
+    moment: 'This link opens the run, paused at the moment shown.',
+    lesson: 'This link opens the interactive lesson.',
   },
-  code: 'QR code of the link',
+  code: 'QR code for the link',
 } as const;

@@ -3,11 +3,12 @@ import { useEffect } from 'react';
 import type { LessonQuestion } from '../../../content/lessons/types.ts';
 import { Button } from '../../kit/controls/index.ts';
 import { actions, type OpenLesson, useStore } from '../../store/index.ts';
-import { allowsSeveralServers, correctAnswerText } from '../../components/question/answers.ts';
+import { allowsSeveralServers, correctAnswerText, feedbackText } from '../../components/question/answers.ts';
 import { selectLesson, currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { Prose } from '../../components/text/Prose.tsx';
 import { pollChoicesFor } from '../../../content/lessons/poll-choices.ts';
 import { type AnswerOption, gradeOption, optionText } from '../../../formats/multiple-choice.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { areShortChoices, mostPopularWrongChoice } from './choices.ts';
 import styles from './question.module.css';
 import { HandCountInput } from './HandCountInput.tsx';
@@ -80,7 +81,10 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
           {choices.length > 0 && <Revealed choices={choices} hands={counted} />}
           {choices.length === 0 && (
             <p className={styles.answer}>
-              {projectorText.answer}: <b>{correctAnswerText(question.prompt)}</b>
+              {projectorText.answer}:{' '}
+              <b>
+                <SubscriptText text={correctAnswerText(question.prompt)} />
+              </b>
             </p>
           )}
           <p className={styles.because}>
@@ -88,8 +92,7 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
           </p>
           {missed && feedback && (feedback.misconception !== '' || feedback.because !== '') && (
             <p>
-              {projectorText.behind(optionText(missed))}{' '}
-              <Prose text={`${feedback.misconception} ${feedback.because}`} plain />
+              <Prose text={`${projectorText.mostCommonMistake(optionText(missed))} ${feedbackText(feedback)}`} plain />
             </p>
           )}
         </>
@@ -117,9 +120,9 @@ function Observation({ question }: { readonly question: LessonQuestion }) {
           </li>
         ))}
       </ol>
-      <p>
+      <p className={styles.foot}>
         <Button look="primary" onClick={actions.presentNext}>
-          {projectorText.goOn}
+          {projectorText.continue}
         </Button>
       </p>
     </>
@@ -156,7 +159,11 @@ function Counting({ choices, open, total }: CountingProps) {
                 <b>
                   <Prose text={text} plain />
                 </b>
-                {detail && <small>{detail}</small>}
+                {detail && (
+                  <small>
+                    <SubscriptText text={detail} />
+                  </small>
+                )}
               </span>
             </button>
           </li>

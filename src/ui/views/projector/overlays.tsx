@@ -4,6 +4,7 @@ import { formatClock } from '../../../narration/index.ts';
 import { actions, useStore } from '../../store/index.ts';
 import { selectLesson } from '../../components/question/lesson-selectors.ts';
 import { WhyTab } from '../side-panel/why/WhyTab.tsx';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import styles from './projector.module.css';
 import question from './question.module.css';
 import { useNextLesson } from './use-next-lesson.ts';
@@ -41,13 +42,17 @@ function Card({ id, title }: { readonly id: string; readonly title: string }) {
   return (
     <section className={styles.ending} aria-label={projectorText.ending.end} role="status">
       <p>
-        {projectorText.ending.end}: {title}
-        {plan && `, ${projectorText.ending.inPlan(plan.at, plan.of)}`}
+        {projectorText.ending.end}: <SubscriptText text={title} />
+        {plan && ` (${projectorText.ending.inPlan(plan.at, plan.of)})`}
       </p>
       {next && (
         <>
-          <h2>{projectorText.ending.next(next.title)}</h2>
-          <p>{next.goal}</p>
+          <h2>
+            <SubscriptText text={projectorText.ending.next(next.title)} />
+          </h2>
+          <p>
+            <SubscriptText text={next.goal} />
+          </p>
           <p className={question.foot}>
             <Button look="primary" onClick={actions.presentNext}>
               {projectorText.ending.open}

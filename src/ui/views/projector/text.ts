@@ -1,12 +1,12 @@
-/** Every word in the presentation that is not the run's or the lesson's own. */
+/** Text for the presentation's controls and messages. */
 import { pluralize } from '../../../narration/index.ts';
 import { questionText } from '../../components/question/text.ts';
 
 export const projectorText = {
   presentation: 'Presentation',
-  showCode: 'Show QR',
+  showCode: 'Show QR code',
   back: 'Back',
-  /** What the next press does. */
+  /** The label of the next button, by what it does. */
   next: {
     event: 'Next event',
     step: 'Next step',
@@ -14,47 +14,47 @@ export const projectorText = {
     skipTask: 'Skip task',
     skipAhead: 'Skip ahead',
     watch: 'Watch',
-    playOn: 'Play on',
+    playOn: 'Continue',
     lesson: 'Next lesson',
-    end: 'The end',
+    end: 'End',
     plays: 'Playing',
-    stopped: 'Stopped',
+    stopped: 'Paused',
   },
   logs: 'Logs',
   notes: 'Notes',
-  leave: 'Leave',
+  leave: 'Exit',
   letter: questionText.letter,
   aside: 'Question for the class',
   options: 'Answers',
-  /** Of the button that an answer is while hands are counted. */
+  /** The accessible name of an answer's button in a poll. */
   name: (counts: boolean, letter: string, text: string) =>
-    `${letter === '' ? '' : `${letter}: `}${text}${counts ? '. Count one hand.' : ''}`,
-  howToCount: 'Press an answer once for each hand.',
-  type: 'Type the hands',
-  typed: (answer: string) => `Hands for ${answer}`,
-  typedThen: 'then Enter',
-  several: 'It may be more than one: raise a hand for each.',
-  total: (n: number) => pluralize(n, 'hand', 'hands'),
-  uncount: 'Take the last hand back',
+    `${letter === '' ? '' : `${letter}: `}${text}${counts ? '. Add one vote.' : ''}`,
+  howToCount: 'Click an answer once for each raised hand.',
+  type: 'Type counts',
+  typed: (answer: string) => `Votes for ${answer}`,
+  typedThen: 'then press Enter',
+  several: 'The answer may include several servers. Raise your hand for each one that you choose.',
+  total: (n: number) => pluralize(n, 'vote', 'votes'),
+  uncount: 'Undo last vote',
   reveal: 'Reveal',
   watch: 'Watch what happens.',
   whatSeen: 'What did you see?',
-  goOn: 'Go on',
-  right: 'Right',
+  continue: 'Continue',
+  right: 'Correct',
   bar: (text: string, n: number, right: boolean) =>
-    `${text}, ${pluralize(n, 'hand', 'hands')}${right ? ', right' : ''}`,
-  chart: 'Hands for each answer',
-  answer: 'The answer',
-  behind: (text: string) => `Behind “${text}”:`,
+    `${text}, ${pluralize(n, 'vote', 'votes')}${right ? ', correct' : ''}`,
+  chart: 'Votes for each answer',
+  answer: 'Correct answer',
+  mostCommonMistake: (text: string) => `The most common wrong answer was “${text}”.`,
   blank: 'The screen is blank. Press any key to show it again.',
   why: 'Why?',
-  closeWhy: 'Close Why?',
+  closeWhy: 'Close explanation',
   ending: {
-    end: 'End of the lesson',
+    end: 'Lesson complete',
     next: (title: string) => `Next: ${title}`,
-    open: 'Open it',
-    how: 'One more Page Down does it, too.',
-    last: 'This is the end.',
-    inPlan: (at: number, of: number) => `${at} of ${of} of the plan`,
+    open: 'Start lesson',
+    how: 'You can also press Page Down.',
+    last: 'That was the last lesson.',
+    inPlan: (at: number, of: number) => `lesson ${at} of ${of} in the lesson plan`,
   },
 } as const;

@@ -164,7 +164,7 @@ function QuizSidebar({ sections, chosen, onChoose }: SidebarProps) {
   const due = sections.find(({ id }) => id === DUE_SECTION_ID);
   const topics = sections.filter(({ id }) => id !== DUE_SECTION_ID);
   return (
-    <nav className={shelf.shelf} aria-label={quizText.shelf}>
+    <nav className={shelf.shelf} aria-label={quizText.sidebar}>
       <div className={shelf.rows}>
         {due && (
           <>

@@ -78,7 +78,7 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
         ) : (
           <>
             <Button look="primary" unavailable={chosen < 0} aria-describedby="to-do" onClick={lockIn}>
-              {quizText.lockIn}
+              {quizText.submit}
             </Button>
             <Button onClick={onNext}>{next}</Button>
           </>
@@ -88,7 +88,7 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
       {/* Below the buttons, and always there: nothing moves when an answer is chosen. */}
       {!isLocked && (
         <p id="to-do" className={styles.small}>
-          {chosen < 0 ? quizText.chooseFirst : quizText.thenLock}
+          {chosen < 0 ? quizText.chooseFirst : quizText.thenSubmit}
         </p>
       )}
       {note !== '' && <p className={styles.small}>{note}</p>}
@@ -113,7 +113,8 @@ function Answered({ asked, chosen }: { readonly asked: MultipleChoiceQuestion; r
         text={optionText(given)}
       />
       {wrong && <MisconceptionNote wrong={wrong} />}
-      {wrong && right.map((option) => <AnswerVerdict key={option} right label={quizText.itWas} strong text={option} />)}
+      {wrong &&
+        right.map((option) => <AnswerVerdict key={option} right label={quizText.correctAnswer} strong text={option} />)}
       <div>
         <p>
           <Prose text={correctExplanation(asked)} />

@@ -87,7 +87,7 @@ export function QuizResults(props: { readonly items: readonly string[]; readonly
             {quizText.eraseNow}
           </Button>
           <Button autoFocus onClick={() => setAsked(false)}>
-            {quizText.keep}
+            {quizText.cancel}
           </Button>
         </div>
       )}

@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { IconButton, icons } from '../../kit/controls/index.ts';
 import { ruleText } from '../../../narration/index.ts';
 import { actions, useStore } from '../../store/index.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { quizText } from './text.ts';
 import styles from './Quiz.module.css';
 
@@ -18,7 +19,7 @@ export function QuizRuleCard() {
       {rule && (
         <div className={styles.rule}>
           <p>
-            <b>{quizText.rule(id, rule.section)}</b> {rule.line}
+            <b>{`${rule.name} (${rule.section}, ${id}):`}</b> <SubscriptText text={rule.line} />
           </p>
           <IconButton look="quiet" label={quizText.closeRule} onClick={close}>
             <icons.Cross />

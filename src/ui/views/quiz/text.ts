@@ -1,58 +1,57 @@
-/** Every word of the page of questions. */
+/** Text for the quiz page. */
 import { pluralize } from '../../../narration/index.ts';
 
 const questions = (n: number) => pluralize(n, 'question', 'questions');
 
 export const quizText = {
-  title: 'Check yourself',
-  sentence: 'Choose a question, answer it, and read why.',
-  loading: 'Opening the questions…',
-  failed: 'The questions did not load. Look at the connection, then try again.',
+  title: 'Quiz',
+  sentence: 'Test your understanding of Raft. Every answer comes with an explanation.',
+  loading: 'Loading questions…',
+  failed: 'The questions could not be loaded. Check your connection and try again.',
   lessons: 'Lessons',
 
-  shelf: 'Questions',
-  now: 'Now',
-  due: 'Due now',
-  topics: 'By topic',
+  sidebar: 'Questions',
+  now: 'Review',
+  due: 'Due for review',
+  topics: 'Topics',
   other: 'Other',
   sectionName: (title: string, n: number) => `${title}, ${questions(n)}`,
   all: 'All questions',
 
   place: (n: number, of: number) => `Question ${n} of ${of}`,
-  lockIn: 'Lock in',
+  submit: 'Submit answer',
   chooseFirst: 'Choose an answer first.',
-  thenLock: 'Lock it in to see whether it is right.',
-  /** By what comes next, with the topic that it belongs to. */
+  thenSubmit: 'Submit your answer to see whether it is correct.',
+  /** The label of the next button, by the kind of question that it leads to. */
   next: {
     new: () => 'Next question',
-    wrong: () => 'Repeat one you got wrong',
-    topic: (topic: string) => `On to ${topic}`,
-    again: () => 'All were right: once more',
+    wrong: () => 'Retry a missed question',
+    topic: (topic: string) => `Next topic: ${topic}`,
+    again: () => 'All correct: start over',
   },
   previous: 'Previous',
-  itWas: 'It is',
-  proof: 'Show the run that proves it',
-  /** Beside what there is to see: short, so that it covers no server. */
+  correctAnswer: 'Correct answer',
+  proof: 'Show an example run',
+  /** The button beside the caption of an example run. */
   wayBack: 'Back',
-  rule: (id: string, section: string) => `${id} · ${section}:`,
-  closeRule: 'Close the rule',
-  dueDone: 'That is all for now. What you answered comes back some lessons later, in other words.',
+  closeRule: 'Close rule',
+  dueDone: 'You have finished this review. After a few more lessons, you will get new questions on the same material.',
 
-  results: 'What you answered',
-  list: 'Questions here',
+  results: 'Your results',
+  list: 'Questions in this section',
   notYet: 'Not answered yet',
   times: (right: number, of: number) =>
-    of === 1 ? (right === 1 ? 'Answered once, right' : 'Answered once, not right') : `Right ${right} of ${of} times`,
+    of === 1 ? (right === 1 ? 'Answered correctly' : 'Answered incorrectly') : `${right} of ${of} attempts correct`,
   predictions: (right: number, of: number) =>
-    of === 0 ? 'No predictions in lessons yet.' : `Predictions in lessons: ${right} of ${of} right.`,
+    of === 0 ? 'You have not made any predictions in lessons yet.' : `Lesson predictions: ${right} of ${of} correct.`,
   answered: (right: number, of: number) =>
-    of === 0 ? 'No questions answered yet.' : `Questions: ${right} of ${of} right.`,
-  kept: 'Kept on this device alone.',
+    of === 0 ? 'You have not answered any quiz questions yet.' : `Quiz questions: ${right} of ${of} correct.`,
+  kept: 'Your results are stored only on this device.',
   export: 'Export as CSV',
   fileName: 'raftarium-results.csv',
-  erase: 'Erase …',
+  erase: 'Delete progress…',
   eraseWhat: (lessons: number, answers: number) =>
-    `This erases ${pluralize(answers, 'answer', 'answers')} and how far you came in ${pluralize(lessons, 'lesson', 'lessons')}. It cannot be undone.`,
-  eraseNow: 'Erase it all',
-  keep: 'Keep it',
+    `This will delete ${pluralize(answers, 'answer', 'answers')} and your progress in ${pluralize(lessons, 'lesson', 'lessons')}. You cannot undo this action.`,
+  eraseNow: 'Delete',
+  cancel: 'Cancel',
 } as const;

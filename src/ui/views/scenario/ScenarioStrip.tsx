@@ -5,6 +5,7 @@ import { DisabledRuleChip } from '../../components/rules/DisabledRuleChip.tsx';
 import { useStoreFields } from '../../hooks/use-store-fields.ts';
 import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { actions, type ScenarioLibrary } from '../../store/index.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import styles from './ScenarioStrip.module.css';
 import {
   returnToStory,
@@ -20,7 +21,7 @@ import { scenarioStripText } from './text.ts';
  */
 export function ScenarioStrip() {
   const story = useScenarioStory();
-  const answers = useModelCheckResults(story);
+  const answers = useAnswerToggle(story);
   return (
     <section className={styles.region} aria-label={scenarioStripText.region} onKeyDown={answers.onKeyDown}>
       <div className={styles.place}>
@@ -47,7 +48,7 @@ export function ScenarioStrip() {
 /** The same on a phone, in the sheet below the timeline. */
 export function ScenarioSheet() {
   const story = useScenarioStory();
-  const answers = useModelCheckResults(story);
+  const answers = useAnswerToggle(story);
   const tells = story.steps.length > 0;
   return (
     <section className={styles.sheet} aria-label={scenarioStripText.region} onKeyDown={answers.onKeyDown}>
@@ -71,7 +72,9 @@ function Title() {
   const number = useNumber(scenario?.name ?? '');
   return (
     <div className={styles.title}>
-      <b>{scenario?.title}</b>
+      <b>
+        <SubscriptText text={scenario?.title ?? ''} />
+      </b>
       <span>{scenarioStripText.facts(number, size)}</span>
     </div>
   );
@@ -103,7 +106,12 @@ function StoryText({ step, steps, left, replayed }: ScenarioStoryPosition) {
   return (
     <p>
       {replayed && <span className={styles.quiet}>{scenarioStripText.replayed} </span>}
-      {step.note} {step.question && <b>{step.question.text}</b>}
+      <SubscriptText text={step.note} />{' '}
+      {step.question && (
+        <b>
+          <SubscriptText text={step.question.text} />
+        </b>
+      )}
     </p>
   );
 }
@@ -143,10 +151,10 @@ function Announcement({ step, left }: ScenarioStoryPosition) {
   );
 }
 
-type Answering = ReturnType<typeof useModelCheckResults>;
+type Answering = ReturnType<typeof useAnswerToggle>;
 
 /** Whether the question that stands is answered on the page; the next question is not. */
-function useModelCheckResults({ step, left }: ScenarioStoryPosition) {
+function useAnswerToggle({ step, left }: ScenarioStoryPosition) {
   const id = useId();
   const [answered, setAnswered] = useState<number | null>(null);
   const question = left ? null : (step?.question ?? null);
@@ -192,7 +200,14 @@ function Answers({ id, question, shown }: Answering) {
             <b aria-hidden="true">{scenarioStripText.letter(i)}</b>
           )}
           <span>
-            {shown ? <b>{text}</b> : text} {shown && because}
+            {shown ? (
+              <b>
+                <SubscriptText text={text} />
+              </b>
+            ) : (
+              <SubscriptText text={text} />
+            )}{' '}
+            {shown && <SubscriptText text={because} />}
           </span>
         </li>
       ))}

@@ -1,4 +1,4 @@
-/** Every word about the scenario that runs. */
+/** Text for the strip that narrates the open scenario. */
 import { pluralize } from '../../../narration/index.ts';
 import { questionText } from '../../components/question/text.ts';
 
@@ -6,21 +6,21 @@ export const scenarioStripText = {
   region: 'Scenario',
   facts: (number: number, servers: number) =>
     [number > 0 ? `Scenario ${number}` : '', pluralize(servers, 'server', 'servers')].filter(Boolean).join(' · '),
-  /** "3 of 9": which of the steps that say something is told. */
+  /** "3 of 9": the position among the steps that have a note or a question. */
   count: (at: number, of: number) => `${Math.max(0, at)} of ${of}`,
-  countName: (at: number, of: number) => (at === 0 ? `Before the first of ${of} steps` : `Step ${at} of ${of}`),
-  notYet: (of: number) => `${pluralize(of, 'step', 'steps')} to come.`,
-  /** Before a note where another rule holds than the one it was written for. */
-  replayed: 'The same acts, another rule. In the scenario:',
-  left: 'You went your own way here.',
+  countName: (at: number, of: number) => (at === 0 ? `Before step 1 of ${of}` : `Step ${at} of ${of}`),
+  notYet: (of: number) => `This scenario has ${pluralize(of, 'step', 'steps')}.`,
+  /** Precedes a note when the run is replayed with different rules than the note was written for. */
+  replayed: 'You are replaying this scenario with different rules. Original note:',
+  left: 'You have branched off from the scenario.',
   previous: 'Previous step',
   next: 'Next step',
   back: 'Back to the scenario',
-  show: 'Show the answer',
-  hide: 'Hide the answer',
+  show: 'Show answer',
+  hide: 'Hide answer',
   options: 'Options',
   letter: questionText.letter,
   answers: 'Answers',
-  right: 'Right',
-  wrong: 'Wrong',
+  right: 'Correct',
+  wrong: 'Incorrect',
 } as const;

@@ -1,3 +1,4 @@
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import type { SearchResults } from './results.ts';
 import { searchText } from './text.ts';
 import styles from './SearchDialog.module.css';
@@ -14,7 +15,9 @@ export function SearchSummary({ typed, results }: { readonly typed: string; read
       {topic && (
         <div className={styles.topic}>
           <b>{topic.name}</b>
-          <p>{topic.definition}</p>
+          <p>
+            <SubscriptText text={topic.definition} />
+          </p>
           <p className={styles.section}>{searchText.readIn(topic.section)}</p>
         </div>
       )}

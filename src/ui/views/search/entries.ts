@@ -44,12 +44,20 @@ export const buildSearchEntries = ({ syllabus, library, acts, lesson }: Content)
   ...library.cards.map(ofScenario),
   ...syllabus.quiz.flatMap(ofQuestion),
   ...rulesByBox().flatMap(({ box, rules }) =>
-    rules.map(({ id, line, section }): SearchEntry => {
+    rules.map(({ id, name, line, section }): SearchEntry => {
       const open = () => {
         actions.setPage('run');
         actions.openRule(id);
       };
-      return { kind: 'rule', id: `rule/${id}`, title: id, aside: box, texts: [line, section], of: id, open };
+      return {
+        kind: 'rule',
+        id: `rule/${id}`,
+        title: `${name} (${id})`,
+        aside: box,
+        texts: [line, section],
+        of: id,
+        open,
+      };
     }),
   ),
   ...acts.map(({ id, title, help, key, run }): SearchEntry => {
