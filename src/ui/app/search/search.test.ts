@@ -26,32 +26,32 @@ beforeAll(async () => {
 /** The first of each kind, as ids. */
 const firstOf = (typed: string) => find(typed).groups.map(({ hits }) => hits[0]!.entry.id);
 
-test('where to read on is said in full', () => {
+test('citations are spelled out', () => {
   expect(searchText.readIn('§5.3, §5.4.2, diss. §3.6.2')).toBe(
-    'Read §5.3, §5.4.2 of the Raft paper, or §3.6.2 of Ongaro’s dissertation.',
+    'See §5.3 and §5.4.2 of the Raft paper, or §3.6.2 of Ongaro’s dissertation.',
   );
-  expect(searchText.readIn('§7, diss. §5')).toBe('Read §7 of the Raft paper, or chapter 5 of Ongaro’s dissertation.');
-  expect(searchText.readIn('diss. §9.6')).toBe('Read §9.6 of Ongaro’s dissertation.');
+  expect(searchText.readIn('§7, diss. §5')).toBe('See §7 of the Raft paper, or chapter 5 of Ongaro’s dissertation.');
+  expect(searchText.readIn('diss. §9.6')).toBe('See §9.6 of Ongaro’s dissertation.');
 });
 
-describe('the words of the textbook lead', () => {
+describe('glossary terms', () => {
   test.each([
     ['quorum', 'Majority', 'lesson/a-majority'],
     ['majority', 'Majority', 'lesson/a-majority'],
     ['split vote', 'Split vote', 'lesson/split-vote'],
     ['heartbeat', 'Heartbeat', 'lesson/losing-a-leader/heartbeats'],
-    ['conflict', 'Conflict', 'lesson/figure-7'],
-    ['up-to-date', 'Up-to-date', 'lesson/the-whole-log'],
-    ['partition', 'Partition', 'lesson/minority-partition'],
-    ['network split', 'Partition', 'lesson/minority-partition'],
-    ['odd number', 'Number of servers', 'lesson/sizes'],
+    ['conflict', 'Conflicting entries', 'lesson/figure-7'],
+    ['up-to-date', 'Election restriction', 'lesson/the-whole-log'],
+    ['partition', 'Network partition', 'lesson/minority-partition'],
+    ['network split', 'Network partition', 'lesson/minority-partition'],
+    ['odd number', 'Cluster size', 'lesson/sizes'],
     ['higher term', 'Higher term', 'lesson/deposed-leader/s1-steps-down'],
     ['stale read', 'Stale read', 'lesson/stale-read'],
     ['linearizable', 'Linearizability', 'lesson/stale-read'],
-    ['read index', 'Read index', 'lesson/ask-a-majority'],
-    ['lease', 'Lease', 'lesson/leases'],
-    ['stale leader', 'Old leader', 'lesson/losing-a-leader'],
-    ['split brain', 'Old leader', 'lesson/losing-a-leader'],
+    ['read index', 'ReadIndex', 'lesson/ask-a-majority'],
+    ['lease', 'Leader lease', 'lesson/leases'],
+    ['stale leader', 'Stale leader', 'lesson/losing-a-leader'],
+    ['split brain', 'Stale leader', 'lesson/losing-a-leader'],
     ['leader election', 'Leader election', 'lesson/normal-election'],
     ['consensus', 'Consensus', 'lesson/several-copies'],
     ['what is a quorum', 'Majority', 'lesson/a-majority'],
@@ -64,18 +64,18 @@ describe('the words of the textbook lead', () => {
     ['committed', 'Committed', 'lesson/log-replication'],
     ['apply', 'Applied', 'lesson/log-replication/who-applied'],
     ['state machine', 'State machine', 'lesson/an-ordered-log'],
-    ['exactly once', 'Exactly once', 'lesson/send-it-again'],
-    ['duplicate', 'Duplicate', 'question/q14'],
+    ['exactly once', 'Exactly-once semantics', 'lesson/send-it-again'],
+    ['duplicate', 'Duplicate command', 'question/q14'],
     ['fail-stop', 'Crash', 'lesson/heals-itself'],
-    ['CAP', 'CAP', 'lesson/minority-partition'],
-    ['pre-vote', 'Pre-vote', 'lesson/back-with-term-17'],
+    ['CAP', 'CAP theorem', 'lesson/minority-partition'],
+    ['pre-vote', 'PreVote', 'lesson/back-with-term-17'],
     ['check quorum', 'CheckQuorum', 'lesson/counting-leader'],
     ['TimeoutNow', 'Leadership transfer', 'lesson/handing-over'],
     ['snapshot', 'Snapshot', 'lesson/what-may-go'],
     ['log compaction', 'Snapshot', 'lesson/what-may-go'],
     ['membership change', 'Membership change', 'lesson/members-in-two-minutes'],
     ['joint consensus', 'Joint consensus', 'lesson/both-must-agree'],
-  ])('%s: to %s and to %s', (typed, topic, first) => {
+  ])('%s finds the term %s and %s', (typed, topic, first) => {
     expect(find(typed).topic?.name).toBe(topic);
     expect(firstOf(typed)).toContain(first);
   });
@@ -85,13 +85,13 @@ describe('the words of the textbook lead', () => {
     ['Paxos', '§3, diss. §11.1'],
     ['Zab', '§10, diss. §11.1'],
     ['Viewstamped Replication', '§10, diss. §11.1'],
-  ])('%s, which is not to be seen here: to %s', (typed, section) => {
+  ])('%s, which is not simulated, cites %s', (typed, section) => {
     const { topic } = find(typed);
     expect(topic?.section).toBe(section);
-    expect(topic?.definition).toMatch(/\b(here|Here)\b/);
+    expect(topic?.definition).toContain('Raftarium does not simulate');
   });
 
-  test('each by one name alone', { tags: ['slow'] }, () => {
+  test('every name and alias leads to exactly one term', { tags: ['slow'] }, () => {
     const names = TOPICS.flatMap(({ name, aliases }) => [name, ...aliases]).map((name) => name.toLowerCase());
     expect(names.filter((name, i) => names.indexOf(name) !== i)).toEqual([]);
     expect(TOPICS.filter((topic) => [topic.name, ...topic.aliases].some((name) => find(name).topic !== topic))).toEqual(
@@ -99,7 +99,7 @@ describe('the words of the textbook lead', () => {
     );
   });
 
-  test('to what there is', () => {
+  test('every link has a target', () => {
     const ids = new Set(entries.map(({ id }) => id));
     expect(TOPICS.flatMap(({ links }) => links).filter((lead) => !ids.has(lead))).toEqual([]);
   });
@@ -128,7 +128,7 @@ test('rules, scenarios, questions and actions are found by their own words', () 
   expect(firstOf('crash')).toContain('act/crash');
   expect(firstOf('share')[0]).toBe('act/share');
   expect(firstOf('add a server')[0]).toBe('act/addServer');
-  expect(firstOf('buy one more')).toEqual(['question/q22/2']);
+  expect(firstOf('buying a sixth')).toEqual(['question/q22/2']);
 });
 
 test.each([
@@ -149,31 +149,31 @@ test.each([
   ['learner', 'act/addServer'],
   ['demote', 'act/demote'],
   ['promote S4', 'act/promote'],
-])('%s finds what does it: %s', (typed, act) => {
+])('%s finds the action %s', (typed, act) => {
   const found = find(typed).groups.flatMap(({ hits }) => hits.map(({ entry }) => entry.id));
   expect(found).toContain(act);
 });
 
-test('an act is found with the server that it is to be done to', () => {
+test('an action can be searched for together with its server', () => {
   expect(find('crash S3')).toMatchObject({ server: 3 });
   expect(firstOf('crash S3')).toContain('act/crash');
   expect(find('crash')).toMatchObject({ server: 0 });
 });
 
-test('what is nowhere is said, with the nearest words', () => {
+test('an unknown word has no results, and similar words are suggested', () => {
   expect(find('pizza')).toMatchObject({ groups: [], topic: null });
   expect(find('quoroms vote').groups).not.toEqual([]);
   expect(find('qorumm').near).toContain('quorum');
 });
 
-test('every entry and every action is there once', () => {
+test('entries and actions are unique', () => {
   const ids = entries.map(({ id }) => id);
   expect(ids.filter((id, i) => ids.indexOf(id) !== i)).toEqual([]);
   const titles = searchableActions(false).map(({ title }) => title);
   expect(titles.filter((title, i) => titles.indexOf(title) !== i)).toEqual([]);
 });
 
-test('a lesson that is open tells nothing beyond the step of its reader', () => {
+test('later steps of the open lesson are not searchable', () => {
   const syllabus = { parts: SYLLABUS_PARTS, lessons: LESSONS, playlists: PLAYLISTS, quiz: QUIZ };
   const lesson = { lesson: LESSONS[1]!, position: { step: 2 } } as unknown as Parameters<
     typeof buildSearchEntries

@@ -155,7 +155,9 @@ describe('questions apart from lessons', () => {
     await until(() => expect(state().selection.kind).toBe('event'));
     expect(state()).toMatchObject({ page: 'run', playing: false, selection: { event: state().events - 1 } });
     await actions.openQuizProof('q99');
-    expect(state().notices.at(-1)?.text).toBe('There is no question “q99”.');
+    expect(state().notices.at(-1)?.text).toBe(
+      'There is no quiz question named “q99”. Open the quiz to see all questions.',
+    );
   });
 });
 

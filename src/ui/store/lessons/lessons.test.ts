@@ -47,7 +47,7 @@ test('a question holds the run until it is answered, and a wrong look brings a s
   const asked = questionAt('s3-is-asked-twice');
   const before = state().events;
   expect(currentLessonPosition(scene).phase).toBe('asking');
-  expect(await actions.command('crash', { server: 1 })).toContain('Answer the question first.');
+  expect(await actions.command('crash', { server: 1 })).toContain('Submit an answer to the question first');
   actions.goToEnd();
   actions.step();
   await scene.environment.pass(500);
@@ -161,7 +161,9 @@ describe('the run is the reader’s, too', () => {
     const { actions, state } = scene;
     const { events, branch } = state();
     actions.undo();
-    await until(() => expect(state().notices.at(-1)?.text).toContain('In a lesson only your own acts'));
+    await until(() =>
+      expect(state().notices.at(-1)?.text).toContain('In a lesson, you can undo only your own actions'),
+    );
     expect(state()).toMatchObject({ events, branch });
     await actions.command('crash', { server: 2 });
     actions.undo();
@@ -207,8 +209,8 @@ test('a worker that dies is followed by one that holds the run just the same', a
 
 describe('links', () => {
   test.each([
-    ['lesson/one-leader-per-tern', 'did you mean “one-leader-per-term”?'],
-    ['lesson/zzz', 'There is no lesson “zzz”. The list of lessons has all there are.'],
+    ['lesson/one-leader-per-tern', 'Did you mean “one-leader-per-term”?'],
+    ['lesson/zzz', 'There is no lesson named “zzz”. Open Lessons to see the full list.'],
     ['lesson/', 'is no lesson. Right ones look like #lesson/losing-a-leader'],
   ])('%s is told', async (hash, sentence) => {
     const { state } = await startTestStore((environment) => (environment.hash = hash));
@@ -221,7 +223,7 @@ describe('links', () => {
     await advanceToPhase(scene, 'reading');
     expect(currentLessonPosition(scene).step).toBe(0);
     expect(scene.state().notices.at(-1)?.text).toBe(
-      'This lesson has no step “candidatess”; the nearest is “candidates”. It begins at its start.',
+      'This lesson has no step named “candidatess”, so it will start from the beginning. Did you mean “candidates”?',
     );
   });
 

@@ -140,10 +140,10 @@ describe('what the speaker is told', () => {
       return { ...rest, lesson: { ...open!, position: { ...open!.position, step: 1, phase } } };
     };
     expect(buildSpeakerNotes(at('explaining'), talk, 'Nobody wins').next).toBe(
-      'This is the last step. Then: Nobody wins',
+      'This is the last step. The next lesson is “Nobody wins”.',
     );
-    expect(buildSpeakerNotes(at('ended'), talk, 'Nobody wins').next).toBe('The lesson “Nobody wins”');
-    expect(buildSpeakerNotes(at('ended'), talk, '').next).toBe('This is the end.');
+    expect(buildSpeakerNotes(at('ended'), talk, 'Nobody wins').next).toBe('Next lesson: Nobody wins');
+    expect(buildSpeakerNotes(at('ended'), talk, '').next).toBe('There are no more lessons.');
   });
 
   test('is, without a lesson, what is true now', () => {

@@ -148,7 +148,7 @@ test('a surprise is the same for the same seed: something goes wrong, and it can
   const [one, other] = [await startTestStore(), await startTestStore()];
   one.actions.openRandomScenario();
   other.actions.openRandomScenario();
-  for (const { state } of [one, other]) await until(() => expect(state().scenario?.title).toBe('Surprise 4242'));
+  for (const { state } of [one, other]) await until(() => expect(state().scenario?.title).toBe('Random scenario 4242'));
   const { run, end } = one.state();
   expect(other.state()).toMatchObject({ run: run!, end });
   expect(run!.commands.length).toBeGreaterThan(5);

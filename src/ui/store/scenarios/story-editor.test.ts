@@ -31,7 +31,7 @@ test('notes and questions stand in the order of the run, and what is removed can
   actions.removeStoryStep(1);
   expect(told()).toEqual([['first', true]]);
   const { text, button } = state().notices.at(-1)!;
-  expect(text).toBe('The question is removed.');
+  expect(text).toBe('The question was removed.');
   button!.run();
   expect(told()).toHaveLength(2);
 });
@@ -56,7 +56,7 @@ test('what was written for another future can be had back', async () => {
   await actions.addStoryStep('note');
   expect(state().scenario!.story).toMatchObject([{ question: null }]);
   const { text, button } = state().notices.at(-1)!;
-  expect(text).toBe('What you wrote for another future is not in this one.');
+  expect(text).toBe('The notes and questions that you wrote on another branch do not apply to this branch.');
   button!.run();
   expect(state().scenario).toBe(written);
 });
@@ -82,13 +82,13 @@ const question = { text: 'Who leads?', answers: answers(true, false), until: '' 
 
 test.each([
   ['nothing', {}, ''],
-  ['the question', { text: ' ' }, 'Write the question.'],
+  ['the question', { text: ' ' }, 'Enter the text of the question.'],
   [
     'an answer',
     { answers: [...answers(true), { text: ' ', right: false, because: '' }] },
-    'It needs at least two answers.',
+    'Add at least two answer options.',
   ],
-  ['the right one', { answers: answers(false, false) }, 'Mark the right answer.'],
+  ['the right one', { answers: answers(false, false) }, 'Mark one option as correct.'],
 ])('says what is missing before it can be asked: %s', (_, changes, sentence) => {
   expect(whyQuestionIncomplete({ ...question, ...changes })).toBe(sentence);
   expect(toCompleteQuestion({ ...question, ...changes }) === null).toBe(sentence !== '');

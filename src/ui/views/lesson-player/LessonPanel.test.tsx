@@ -61,54 +61,61 @@ function opened(phase: LessonPhase, answer: LessonAnswer = { kind: 'choice', opt
 }
 
 const panel = (open: OpenLesson): HTMLElement => renderView(<LessonPanel />, { lesson: open });
-const lockIn = () => screen.getByRole('button', { name: /^Lock in and watch/ });
+const submitButton = () => screen.getByRole('button', { name: /^Submit answer/ });
 
-describe('the panel of a lesson', () => {
-  test('asks with its options and cannot be locked in without one', () => {
+describe('the lesson panel', () => {
+  test('shows the options and requires a choice before submitting', () => {
     const view = panel(opened('asking'));
     expect(screen.getByRole('heading', { name: 'Predict' })).toBeVisible();
     expect(screen.getByRole('radio', { name: /It has not voted yet\./ })).not.toBeChecked();
-    expect(lockIn()).toHaveAttribute('aria-disabled', 'true');
+    expect(submitButton()).toHaveAttribute('aria-disabled', 'true');
     expect(view.innerHTML).not.toContain('had its vote');
   });
-  test('draws the term and the rule of a text as such', () => {
+  test('formats terms and rule ids in the text', () => {
     const view = panel(opened('asking'));
     expect(view.querySelector('[data-term="4"]')).toBeInTheDocument();
     expect(screen.getByRole('button', { name: 'What rule RV-3 says' })).toBeVisible();
   });
-  test('takes what is picked', () => {
+  test('marks the chosen option', () => {
     const view = panel({ ...opened('asking'), draft: { kind: 'choice', option: 0 } });
-    expect(view).toHaveTextContent('Your pick');
-    expect(lockIn()).not.toHaveAttribute('aria-disabled', 'true');
+    expect(view).toHaveTextContent('Your answer');
+    expect(submitButton()).not.toHaveAttribute('aria-disabled', 'true');
   });
-  test('tells nothing of what is right while one watches and says what was seen', () => {
+  test('hides the feedback during playback and the follow-up question', () => {
     for (const phase of ['watching', 'observing'] as const)
-      expect(panel(opened(phase)).innerHTML).not.toContain('Common mistake');
+      expect(panel(opened(phase)).innerHTML).not.toContain('Common misconception');
   });
-  test('sets what was said beside what was, and names what lies behind it', () => {
+  test('shows both answers, the misconception and its correction', () => {
     const view = panel(opened('explaining'));
-    for (const said of ['Not quite', 'You said', 'It was', 'Common mistake:', 'Show the event that disproves it'])
+    for (const said of [
+      'Not quite',
+      'Your answer: No',
+      'Correct answer: Yes',
+      'Common misconception: S3 is still led by S1.',
+      'In fact: Term',
+      'Show why my answer is wrong',
+    ])
       expect(view).toHaveTextContent(said);
   });
-  test('has nothing to disprove where the answer is right', () => {
+  test('offers no counterevidence after a correct answer', () => {
     const view = panel(opened('explaining', { kind: 'choice', option: 0 }));
-    expect(screen.getByRole('button', { name: 'Show the event that proves it' })).toBeVisible();
-    expect(view.innerHTML).not.toContain('disproves');
+    expect(screen.getByRole('button', { name: 'Show the deciding event' })).toBeVisible();
+    expect(view.innerHTML).not.toContain('Show why my answer is wrong');
   });
-  test('shows how the hands of a class fell', () => {
+  test('shows the results of a class poll', () => {
     panel(opened('explaining', { kind: 'hands', hands: [6, 11] }));
-    expect(screen.getByText(/No: 11 of 17 hands/)).toBeVisible();
+    expect(screen.getByText(/No: 11 of 17 votes/)).toBeVisible();
   });
 });
 
-describe('what a lesson says aloud', () => {
+describe('screen reader announcements', () => {
   test('the question with its numbered options', () =>
     expect(lessonAnnouncement(opened('asking'))).toBe(
       'Predict. S4 asks in term 4 (RV-3). What does S3 answer? 1: Yes. It has not voted yet. 2: No',
     ));
-  test('the verdict with what lies behind it', () =>
+  test('the verdict with its feedback', () =>
     expect(lessonAnnouncement(opened('explaining'))).toContain(
-      'Not quite. You said: No. It was: Yes. It has not voted yet. Common mistake: S3 is still',
+      'Not quite. Your answer: No. Correct answer: Yes. It has not voted yet. Common misconception: S3 is still led by S1. In fact: Term 4 is newer.',
     ));
-  test('nothing of the answer before', () => expect(lessonAnnouncement(opened('watching'))).not.toContain('Yes'));
+  test('no answer before the explanation', () => expect(lessonAnnouncement(opened('watching'))).not.toContain('Yes'));
 });

@@ -7,6 +7,7 @@ import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
 import { scenarioOf } from '../../../formats/scenario/testing/scenarios.ts';
 import { scene } from '../../testing/scene.ts';
 import type { State } from '../../store/index.ts';
+import { asSentence } from '../../components/text/as-sentence.ts';
 import { type HandoutSubject, Handout } from './Handout.tsx';
 import { PrintedLogs } from './PrintedLogs.tsx';
 import { type HandoutStep, handoutStepsOfLesson, handoutStepsOfScenario } from './sheets.ts';
@@ -14,7 +15,7 @@ import { handoutText } from './text.ts';
 
 const nothing: HandoutSubject = { goal: '', misconception: '', correction: '', teacher: '', minutes: 0, sections: [] };
 
-/** What is printed as text, cut where the sheets for students end. */
+/** The printed text, split into the students' sheets and the answer key. */
 function sheets(steps: readonly HandoutStep[], about: HandoutSubject = nothing) {
   const markup = renderToStaticMarkup(
     <Handout
@@ -35,7 +36,10 @@ function sheets(steps: readonly HandoutStep[], about: HandoutSubject = nothing) 
 
 const SIGNS: Readonly<Record<string, string>> = { '#x27': "'", quot: '"', lt: '<', gt: '>', amp: '&' };
 const textOf = (markup: string): string =>
-  markup.replaceAll(/<[^>]*>/g, ' ').replaceAll(/&([^;]+);/g, (_, name: string) => SIGNS[name] ?? '');
+  markup
+    .replaceAll(/<sub\b[^>]*>(.*?)<\/sub>/g, '_$1')
+    .replaceAll(/<[^>]*>/g, ' ')
+    .replaceAll(/&([^;]+);/g, (_, name: string) => SIGNS[name] ?? '');
 
 function expectApart(steps: readonly HandoutStep[], about: HandoutSubject): void {
   const { students, teacher, marks } = sheets(steps, about);
@@ -56,11 +60,15 @@ function expectApart(steps: readonly HandoutStep[], about: HandoutSubject): void
     expect(teacher).toContain(note);
     if (!told.join(' ').includes(note)) expect(students).not.toContain(note);
   }
-  for (const text of [about.goal, about.misconception, 'S4 is about to win']) expect(students).not.toContain(text);
+  for (const text of [about.goal, asSentence(about.misconception)]) {
+    expect(teacher).toContain(text);
+    expect(students).not.toContain(text);
+  }
+  expect(students).not.toContain('S4 is about to win');
   expect(marks, 'no tick, no cross, no picture, and no code that leads to what comes').toBe(false);
 }
 
-describe('students are asked, and the answers are on the sheet of the teacher alone', () => {
+describe('students get the questions, and only the answer key has the answers', () => {
   test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('lesson %s', (_, lesson) =>
     expectApart(handoutStepsOfLesson(lesson), { ...lesson, correction: '' }),
   );
@@ -74,7 +82,7 @@ describe('students are asked, and the answers are on the sheet of the teacher al
   );
 });
 
-test('where nothing is asked there is no sheet of answers, and all is told', () => {
+test('a handout without questions has no answer key and prints every step', () => {
   const steps = handoutStepsOfLesson(tour);
   const { students, teacher } = sheets(steps, { ...nothing, goal: 'See it.' });
   expect(teacher).toBe('');
@@ -82,12 +90,12 @@ test('where nothing is asked there is no sheet of answers, and all is told', () 
     expect(students).toContain(text);
 });
 
-test('on paper nothing is clicked, and no text has marks of its own', () => {
+test('printed questions have no click instructions or markup', () => {
   const texts = LESSONS.flatMap(handoutStepsOfLesson).flatMap(({ question }) => (question ? [question] : []));
   for (const { text, options } of texts) expect([text, ...options].join(' ')).not.toMatch(/click|`|[.?!]\. /i);
 });
 
-test('a log that begins behind a snapshot says so, in line with the others', () => {
+test('a compacted log shows its snapshot and stays aligned with the other logs', () => {
   const servers = scene.servers.map((server) => (server?.id === 1 ? { ...server, snapshotIndex: 3 } : server));
   const cells = (logs: State['logs']) =>
     renderToStaticMarkup(<PrintedLogs {...scene} servers={servers} logs={logs} />)

@@ -11,7 +11,7 @@ test.each<[LessonPhase, string]>([
   ['doing', 'Skip task'],
   ['going', 'Skip ahead'],
   ['asking', 'Reveal'],
-  ['observing', 'Go on'],
+  ['observing', 'Continue'],
   ['explaining', 'Next step'],
 ])('in a lesson that is %s the next press is called: %s', (phase, does) =>
   expect(nextProjectorAction(at(phase), false)).toMatchObject({ does, plays: phase === 'going', waits: false }),
@@ -24,5 +24,5 @@ test('after the last step there is none, and without a lesson there are events',
 
 test('what decides a question is watched; a press goes on with it only where it was stopped', () => {
   expect(nextProjectorAction(at('watching'), false)).toEqual({ does: 'Watch', plays: true, waits: true });
-  expect(nextProjectorAction(at('watching'), true)).toEqual({ does: 'Play on', plays: true, waits: false });
+  expect(nextProjectorAction(at('watching'), true)).toEqual({ does: 'Continue', plays: true, waits: false });
 });

@@ -24,7 +24,7 @@ export function nextProjectorAction(open: OpenLesson | null, stopped: boolean): 
     case 'asking':
       return rests(projectorText.reveal);
     case 'observing':
-      return rests(projectorText.goOn);
+      return rests(projectorText.continue);
     case 'going':
       return { does: projectorText.next.skipAhead, plays: true, waits: false };
     case 'watching':

@@ -41,7 +41,7 @@ describe('a question of an exam', () => {
 });
 
 test('marks around a word make no difference', () =>
-  expect(shownFor('“Buy one more”?')).toEqual(shownFor('buy one more')));
+  expect(shownFor('“Buying a sixth”?')).toEqual(shownFor('buying a sixth')));
 
 test('common words lead nowhere', () => {
   expect(find('pizza with the cheese')).toMatchObject({ groups: [], near: [], isPartly: false });
