@@ -22,7 +22,7 @@ test('acting in the past opens a branch; the old future stays, is compared, rena
 
   await branches.getByRole('button', { name: /^Compare/ }).click();
   const compared = page.getByRole('tabpanel', { name: 'Inspect' });
-  await expect(compared.getByRole('heading', { name: /^Compare at/ })).toBeVisible();
+  await expect(compared.getByRole('heading', { name: /^Comparison at/ })).toBeVisible();
   await expect(compared.getByRole('row', { name: new RegExp(`S${leader}`) }).first()).toBeVisible();
   await expectAccessible(page);
   await compared.getByRole('button', { name: 'Stop comparing' }).click();
@@ -41,7 +41,7 @@ test('acting in the past opens a branch; the old future stays, is compared, rena
   // A name of one's own; none at all brings back the words of the act; one that is too long is cut.
   const own = branches.getByRole('button', { name: /^Branch 2, / });
   const rename = async (name: string) => {
-    await branches.getByRole('button', { name: 'Branch 2: more' }).click();
+    await branches.getByRole('button', { name: 'More actions for branch 2' }).click();
     await page.getByRole('menuitem', { name: 'Rename…' }).click();
     const field = page.getByRole('dialog').getByRole('textbox', { name: 'Name' });
     await expect(field).toBeFocused();
@@ -58,11 +58,11 @@ test('acting in the past opens a branch; the old future stays, is compared, rena
   await expect(own).toHaveAccessibleName(/^Branch 2, (long ?){1,12}, /);
   await expectAccessible(page);
 
-  await branches.getByRole('button', { name: 'Branch 2: more' }).click();
+  await branches.getByRole('button', { name: 'More actions for branch 2' }).click();
   await page.getByRole('menuitem', { name: 'Delete' }).click();
   await expect(branches).toBeHidden();
   await page.keyboard.press('Control+z');
   await expect(own).toHaveAccessibleName(/^Branch 2, (long ?){1,12}, /);
   await own.click();
-  await expect(own).toHaveAccessibleName(/, shown/);
+  await expect(own).toHaveAccessibleName(/, current branch/);
 });

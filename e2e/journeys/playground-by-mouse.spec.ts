@@ -58,13 +58,13 @@ test('with a mouse alone: elections, a crash, a partition with two truths, heali
 
   await test.step('everyone runs for office at once, so the vote is split', async () => {
     await cluster.server(third).dblclick();
-    for (const id of [1, 2, 3, 4, 5].filter((server) => server !== third)) await cluster.choose(id, 'Time out now');
+    for (const id of [1, 2, 3, 4, 5].filter((server) => server !== third)) await cluster.choose(id, 'Time out');
     await cluster.goUntil(/^Nobody won term \d+/);
   });
 
   await cluster.tab('Safety').click();
   await expect(page.getByText('Safety holds', { exact: true })).toBeVisible();
-  await expect(headline).not.toHaveText(/broken/);
+  await expect(headline).not.toHaveText(/violated/);
 });
 
 /** Draws a loop around two neighbours on the ring. */
@@ -91,7 +91,7 @@ async function write(page: Page, cluster: Cluster, server: number, operation: 'S
   await cluster.button('Client write').click();
   const dialog = page.getByRole('dialog', { name: 'Client write' });
   await dialog.getByRole('radio', { name: operation }).click();
-  await dialog.getByRole('combobox', { name: 'Ask' }).selectOption(String(server));
+  await dialog.getByRole('combobox', { name: 'Server' }).selectOption(String(server));
   await dialog.getByRole('button', { name: 'Send' }).click();
   await expect(dialog).toBeHidden();
 }

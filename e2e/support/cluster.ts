@@ -16,7 +16,7 @@ export class Cluster {
   constructor(page: Page) {
     this.page = page;
     this.headline = page.getByRole('heading', { level: 1 });
-    this.transport = page.getByRole('region', { name: 'Transport' });
+    this.transport = page.getByRole('region', { name: 'Playback controls' });
     this.clock = this.transport.getByText(/^\d+\.\d{3} s$/);
     this.speed = this.transport.getByRole('combobox', { name: 'Speed' });
   }
@@ -58,7 +58,7 @@ export class Cluster {
 
   /** Events taken so far, as the safety strip says. */
   async events(): Promise<number> {
-    const text = await this.page.getByText(/^checked at [\d,]+ events?$/).innerText();
+    const text = await this.page.getByText(/^[\d,]+ events? checked$/).innerText();
     return Number(text.replace(/\D/g, ''));
   }
 
@@ -76,7 +76,7 @@ export class Cluster {
   async step(times = 1): Promise<void> {
     for (let i = 0; i < times; i++) {
       const before = await this.events();
-      await this.button('Step one event').click();
+      await this.button('Step forward one event').click();
       await expect.poll(() => this.events(), { intervals: [5, 10, 20, 50] }).toBe(before + 1);
     }
   }
@@ -149,7 +149,7 @@ export class Cluster {
 
   /** One of the other ways through time. */
   async way(item: string): Promise<void> {
-    await this.button('Other ways through time').click();
+    await this.button('More ways to navigate').click();
     await this.page.getByRole('menuitem', { name: item }).click();
   }
 

@@ -51,7 +51,9 @@ describe('partition', () => {
       },
     ]));
   test.each([[[]], [['1', '2', '3', '4', '5']]])('needs a server on each side: %j', (numbers) =>
-    expect(modeLineText(type(partition, [...numbers, 'Enter']).mode)).toBe('A partition needs a server on each side.'),
+    expect(modeLineText(type(partition, [...numbers, 'Enter']).mode)).toBe(
+      'A partition needs at least one server on each side.',
+    ),
   );
 });
 
@@ -73,7 +75,7 @@ describe('delay', () => {
       { name: 'delay', args: { message: 7, by: 80_000 } },
     ]));
   test('says what it waits for', () => {
-    expect(modeLineText(delay)).toMatch(/type milliseconds/);
+    expect(modeLineText(delay)).toMatch(/type the delay in milliseconds/);
     expect(modeLineText(type(delay, ['8', '0']).mode)).toMatch(/by 80 ms/);
   });
 });

@@ -75,7 +75,7 @@ test('to the start is no way without return while a question is open', () => {
   expect(say).not.toHaveBeenCalled();
   show({ lesson: asking as unknown as State['lesson'] });
   press('Home');
-  expect(say).toHaveBeenCalledWith('End leads back to the moment of the question.');
+  expect(say).toHaveBeenCalledWith('Press End to return to the question.');
 });
 
 describe('the logs in front of a class', () => {

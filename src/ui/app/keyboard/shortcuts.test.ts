@@ -52,7 +52,7 @@ describe('the table of keys', () => {
 
 test('in front of a class the list begins with what is for it, and has nothing that the presentation has not', () => {
   const rows = projectorShortcutRows(false);
-  expect(rows[0]).toMatchObject({ group: 'In front of a class', keys: ['PageDown'] });
+  expect(rows[0]).toMatchObject({ group: 'Presentation', keys: ['PageDown'] });
   const does = rows.map((row) => row.does);
   expect(does).not.toContain('Go to a time');
   expect(does).toContain('Undo');
@@ -75,7 +75,7 @@ describe('keys of the selection', () => {
   test('Shift + T asks a leader for its successor, and says who is none', () => {
     expect(pressed('Shift+T', { kind: 'server', server: 1 }).modes).toEqual([{ kind: 'transfer', server: 1 }]);
     expect(pressed('Shift+T', S2).modes).toEqual([
-      { kind: 'said', text: 'S2 does not lead. Select the leader first.' },
+      { kind: 'said', text: 'S2 is not the leader. Select the leader first.' },
     ]);
   });
   test('X drops a message', () =>

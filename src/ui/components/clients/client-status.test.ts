@@ -11,13 +11,13 @@ const operation = (changes: Partial<ClientOperationState>): ClientOperationState
 });
 
 test.each([
-  ['asks', 'asks S1 for x=8', 'Client, asks S1 for x=8, no answer yet.'],
-  ['sentOn', 'sent on to S1', 'Client, sent on to S1 with x=8, no answer yet.'],
-  ['tries', 'tries S1 now', 'Client, tries S1 with x=8, no answer yet.'],
-  ['looks', 'looks for a leader', 'Client, looks for a leader that takes x=8.'],
-  ['done', 'done: x=8', 'Client, knows that x=8 is done.'],
-  ['unknown', 'unknown: x=8', 'Client, cannot know whether x=8 was done.'],
-  ['gaveUp', 'gave up: x=8', 'Client, gave up, x=8 was not done.'],
+  ['asks', 'sent x=8 to S1', 'Client, sent x=8 to S1, no response yet.'],
+  ['sentOn', 'redirected to S1', 'Client, redirected to S1 for x=8, no response yet.'],
+  ['tries', 'now trying S1', 'Client, trying x=8 at S1, no response yet.'],
+  ['looks', 'looking for the leader', 'Client, looking for a leader to accept x=8.'],
+  ['done', 'done: x=8', 'Client, knows that x=8 succeeded.'],
+  ['unknown', 'unknown: x=8', 'Client, cannot know whether x=8 was executed.'],
+  ['gaveUp', 'gave up: x=8', 'Client, gave up, and x=8 was not executed.'],
 ] as const)('a client that %s says so', (state, line, name) => {
   const knows = operation({ state });
   expect(clientStatusLine(knows)[0]).toBe(line);
@@ -38,19 +38,19 @@ test('it waits for those that it has asked and has not heard from', () => {
 });
 
 test.each([
-  [{ command: 'get x' }, 'C2, reads x at S1, no answer yet.'],
-  [{ command: 'get x', state: 'done', result: '1' }, 'C2, reads x, gets 1.'],
-  [{ command: 'get x', state: 'done', remark: 'noValue' }, 'C2, reads x: it has no value.'],
-  [{ command: 'get x', state: 'unknown' }, 'C2, reads x, no answer.'],
-  [{ registers: true }, 'C2, opens a session at S1, no answer yet.'],
-  [{ state: 'repeats' }, 'C2, sends x=8 again to S1, no answer yet.'],
-  [{ state: 'done', remark: 'repeated', result: '8' }, 'C2, done: x=8, stored answer 8.'],
+  [{ command: 'get x' }, 'C2, reading x from S1, no response yet.'],
+  [{ command: 'get x', state: 'done', result: '1' }, 'C2, read of x returned 1.'],
+  [{ command: 'get x', state: 'done', remark: 'noValue' }, 'C2, read x: no value.'],
+  [{ command: 'get x', state: 'unknown' }, 'C2, read of x got no response.'],
+  [{ registers: true }, 'C2, opening a session with S1, no response yet.'],
+  [{ state: 'repeats' }, 'C2, retrying x=8 at S1, no response yet.'],
+  [{ state: 'done', remark: 'repeated', result: '8' }, 'C2, done: x=8, saved response 8.'],
   [{ state: 'unknown', remark: 'expired' }, 'C2, unknown: x=8, session expired.'],
 ] as const)('reads and sessions: %j', (changes, name) => {
   expect(describeClient(operation(changes), 'C2')).toBe(name);
 });
 
 test('the answer to an increment is shown, and a value that only looks like one is not taken for it', () => {
-  expect(clientStatusLine(operation({ state: 'done', command: 'n+1', result: '2' }))[0]).toBe('n+1 gives 2');
+  expect(clientStatusLine(operation({ state: 'done', command: 'n+1', result: '2' }))[0]).toBe('n+1 returned 2');
   expect(clientStatusLine(operation({ state: 'done', command: 'x=n+1', result: 'n+1' }))[0]).toBe('done: x=n+1');
 });

@@ -17,7 +17,7 @@ test('old and new members are a row each, with a box for who belongs and a dot f
   expect(view.querySelectorAll('[data-agreed="true"]')).toHaveLength(4);
   expect(view.querySelectorAll('[data-agreed="false"]')).toHaveLength(2);
   expect(view.querySelectorAll('i')).toHaveLength(4);
-  expect(textOf(view)).toContain('3 of 3 agreed');
+  expect(textOf(view)).toContain('3 of 3 majority');
   expect(textOf(view)).toContain('1 of 3 needs 2');
   expect(textOf(view), 'a learner has no column: it does not count').not.toContain('S6');
 });
@@ -27,6 +27,6 @@ test('nine servers are boxes, more are counts', () => {
   expect(draw(members(9), [1]).querySelectorAll('svg')).toHaveLength(9);
   const many = draw(members(51), range(1, 27));
   expect(many.querySelector('svg')).toBeNull();
-  expect(textOf(many)).toContain('26 of 51 agreed');
+  expect(textOf(many)).toContain('26 of 51 majority');
   expect(textOf(many)).toContain('Members: 26 servers agree, 25 servers not yet, 26 needed.');
 });

@@ -14,6 +14,6 @@ test('is there while servers go beyond the paper, and says whose options they fo
   const [paper, etcd] = catalog.presets;
   expect(chipWith(paper!.switches)).toBeNull();
   expect(chipWith({ ...paper!.switches, noop: false })).toBeNull();
-  expect(chipWith(etcd!.switches)).toHaveAccessibleName('Options: as in etcd');
-  expect(chipWith({ ...etcd!.switches, checkQuorum: false })).toHaveAccessibleName('Options: my own');
+  expect(chipWith(etcd!.switches)).toHaveAccessibleName('Options: etcd');
+  expect(chipWith({ ...etcd!.switches, checkQuorum: false })).toHaveAccessibleName('Options: Custom');
 });

@@ -80,9 +80,17 @@ test.each([
   ['S1–3', 'S1–3'],
   ['S1, S3, S5', 'S1,3,5'],
   ['S1–3, learner S4', 'S1–3+'],
-  ['S1–3 and S3–5, learners S6, S7', 'both'],
 ])('the members %s are %s in a cell, whatever room there is', (command, text) => {
   const entry = { command, kind: 'configuration' } as const;
+  expect(shortEntryText(entry)).toBe(text);
+  expect(fullEntryText(entry)).toBe(text);
+});
+
+test.each([
+  ['joint', 'S1–3 and S3–5, learners S6, S7', 'C_old,new'],
+  ['new', 'S3–5', 'C_new'],
+] as const)('labels the %s entry of a change by joint consensus with its name', (jointPhase, command, text) => {
+  const entry = { command, kind: 'configuration', jointPhase } as const;
   expect(shortEntryText(entry)).toBe(text);
   expect(fullEntryText(entry)).toBe(text);
 });

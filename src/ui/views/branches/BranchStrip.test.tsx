@@ -39,7 +39,7 @@ describe('the strip of branches', () => {
   test('has a row for each future, the shown one marked', () => {
     strip();
     expect(screen.getAllByRole('row')).toHaveLength(2);
-    expect(screen.getByRole('button', { name: /shown\./ })).toHaveAccessibleName(/^Branch 1, /);
+    expect(screen.getByRole('button', { name: /current branch\./ })).toHaveAccessibleName(/^Branch 1, /);
     expect(screen.getByRole('button', { name: /^Branch 2, My crash/ })).toBeVisible();
   });
 

@@ -14,8 +14,8 @@ const shownText = () => document.body.textContent;
 describe('the logs', () => {
   test('say every cell as a sentence', () => {
     show();
-    expect(cell('Entry 6 at S1, term 3, set x to 4, not committed.')).toBeVisible();
-    expect(cell('Entry 5 at S3, term 3, set z to 7, committed, applied.')).toBeVisible();
+    expect(cell('Entry 6 on S1, term 3, set x to 4, not committed.')).toBeVisible();
+    expect(cell('Entry 5 on S3, term 3, set z to 7, committed, applied.')).toBeVisible();
     expect(cell('S5 has no entry 6.')).toBeVisible();
     expect(shownText()).toContain('Logs at 1.288 s');
   });
@@ -31,7 +31,7 @@ describe('the logs', () => {
     const entries = scene.logs.entries.map((entry) => (entry.index === 6 ? { ...entry, majority: true } : entry));
     show({ logs: { ...scene.logs, entries } });
     expect(count('[data-state="majority"]')).toBe(2);
-    expect(cell('Entry 6 at S1, term 3, set x to 4, on a majority, not committed.')).toBeVisible();
+    expect(cell('Entry 6 on S1, term 3, set x to 4, on a majority, not committed.')).toBeVisible();
   });
 
   test('explain in the legend what is drawn, in its colour, and nothing else', () => {
@@ -90,17 +90,17 @@ describe('the logs', () => {
 
   test('tell of a selected leader where it stands with each follower', () => {
     show();
-    expect(document.body.innerHTML).not.toContain('matchIndex at S1');
+    expect(document.body.innerHTML).not.toContain('S1’s matchIndex');
     show({ selection: { kind: 'server', server: 1 } });
-    expect(shownText()).toContain('matchIndex at S1');
-    expect(shownText()).toContain('nextIndex at S1');
+    expect(shownText()).toContain('S1’s matchIndex');
+    expect(shownText()).toContain('S1’s nextIndex');
   });
 
   test('keep the end of a long log in view, with its index numbers and a way back', () => {
     show({ logs: longLog(1234) });
     expect(screen.getByText('1234')).toBeVisible();
     expect(screen.getByRole('button', { name: 'Earlier entries' })).toBeVisible();
-    expect(cell(/^Entry 1234 at S1/)).toBeVisible();
+    expect(cell(/^Entry 1234 on S1/)).toBeVisible();
     expect(screen.queryByText('1')).toBeNull();
   });
 
@@ -115,7 +115,7 @@ describe('the logs', () => {
         rows: scene.servers.map(() => new Int16Array()),
       },
     });
-    expect(shownText()).toContain('No entries yet. A client write adds one.');
+    expect(shownText()).toContain('No entries yet. Send a client write to add one.');
     expect(count('[data-state="missing"]')).toBe(20);
   });
 
@@ -141,16 +141,16 @@ describe('the logs', () => {
       });
     // The leader of a higher term has another entry there: it may still lose it, and then this one may spread.
     withRival(false);
-    expect(cell('Entry 6 at S2, term 3, set x to 4, not committed.')).toBeVisible();
+    expect(cell('Entry 6 on S2, term 3, set x to 4, not committed.')).toBeVisible();
     withRival(true);
-    expect(cell('Entry 6 at S2, term 3, set x to 4, not committed, will be removed.')).toBeVisible();
-    expect(cell('Entry 6 at S4, term 4, set y to 1, committed.')).toBeVisible();
-    expect(screen.getByText('will be removed')).toBeVisible();
+    expect(cell('Entry 6 on S2, term 3, set x to 4, not committed, will be overwritten.')).toBeVisible();
+    expect(cell('Entry 6 on S4, term 4, set y to 1, committed.')).toBeVisible();
+    expect(screen.getByText('will be overwritten')).toBeVisible();
     withRival(true, 'asking');
-    expect(document.body.innerHTML).not.toContain('will be removed');
-    expect(cell(/will be removed/)).toBeNull();
+    expect(document.body.innerHTML).not.toContain('will be overwritten');
+    expect(cell(/will be overwritten/)).toBeNull();
     withRival(true, 'explaining');
-    expect(cell('Entry 6 at S2, term 3, set x to 4, not committed, will be removed.')).toBeVisible();
+    expect(cell('Entry 6 on S2, term 3, set x to 4, not committed, will be overwritten.')).toBeVisible();
   });
 });
 
@@ -166,7 +166,7 @@ describe('a log that begins behind a snapshot', () => {
     showing();
     expect(screen.getByText('snapshot 1–4')).toBeVisible();
     expect(shownText()).toContain('Entries 1 to 4, in a snapshot.');
-    expect(cell('Entry 3 at S1, in a snapshot of entries 1 to 4.')).toBeVisible();
+    expect(cell('Entry 3 on S1, in a snapshot of entries 1 to 4.')).toBeVisible();
     expect(cell(/^S1 has no entry/)).toBeNull();
     // The cells of the others stay in their columns.
     expect(count('[data-state="covered"]')).toBe(4);
@@ -191,21 +191,21 @@ describe('a log that begins behind a snapshot', () => {
     show({ ...useStore.getState(), logs: longLog(50_000) });
     expect(screen.getByText('1–49,000')).toBeVisible();
     expect(shownText()).toContain('Entries 1 to 49,000, in a snapshot.');
-    expect(cell('Entries 1 to 99 at S3, not shown here.')).toBeVisible();
+    expect(cell('Entries 1 to 99 on S3, scrolled out of view.')).toBeVisible();
     expect(cell('S4 has no earlier entries.')).toBeVisible();
-    expect(cell(/^Entry 50000 at S2/)).toBeVisible();
+    expect(cell(/^Entry 50000 on S2/)).toBeVisible();
   });
 
   test('says how much of it has arrived at a server that lacks it', () => {
     const sending = [{ to: 5, last: 4, part: 3, of: 4, size: 20 }];
     const lagging = { commitIndex: 0, lastApplied: 0, lastIndex: 0 };
     showing(leader(sending), makeServer(5, { ...lagging, receiving: { last: 4, size: 40 } }));
-    expect(shownText()).toContain('A snapshot of entries 1 to 4 is arriving, 2 of 4 parts are here.');
+    expect(shownText()).toContain('A snapshot of entries 1 to 4 is arriving: 2 of 4 chunks received.');
     expect(count('[style*="width: 50%"]')).toBe(1);
     expect(screen.getByText('snapshot arriving')).toBeVisible();
     // It has begun anew since, and then has it all before the leader hears so.
     showing(leader(sending), makeServer(5, lagging));
-    expect(shownText()).toContain('0 of 4 parts are here');
+    expect(shownText()).toContain('0 of 4 chunks received');
     showing(leader(sending), makeServer(5, { commitIndex: 4 }));
     expect(document.body.innerHTML).not.toContain('is arriving');
   });
@@ -230,7 +230,7 @@ test.each([
   ['x=4', 'set x to 4'],
   ['x=a=b', 'set x to a=b'],
   ['del x', 'delete x'],
-  ['x+1', 'add one to x'],
+  ['x+1', 'increment x'],
   ['', 'no-op'],
 ])('%s is spoken as %s', (command, spoken) => expect(spokenCommand(command)).toBe(spoken));
 
@@ -271,6 +271,6 @@ describe('beside other branches and clocks', () => {
   test('through the eyes of a leader the others are dim, and what it believes of them is marked', () => {
     show({ viewAs: 1 });
     expect(screen.getAllByRole('row').filter((row) => row.hasAttribute('data-unknown'))).toHaveLength(4);
-    expect(shownText()).toContain('matchIndex at S1');
+    expect(shownText()).toContain('S1’s matchIndex');
   });
 });

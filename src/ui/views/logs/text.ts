@@ -74,7 +74,7 @@ export const logsText = {
     committed: 'committed',
     majority: 'on a majority',
     removed: 'will be overwritten',
-    open: 'on a minority',
+    open: 'no majority',
     members: 'configuration',
     noop: '– no-op',
     copy: '* duplicate, not executed',

@@ -36,7 +36,7 @@ describe('Why?', () => {
     const read = text(<ExplanationView story={voteExplanation} at={-1} onJump={nothing} />);
     expect(read).toMatch(/S3 votes for S4 1\.283 s, event 141/);
     expect(read).toMatch(
-      /1\.104 .*1\.270 .*1\.283 .*RV-3 · RequestVote \(§5\.4\.1, diss\. §3\.6\.1\).*Leads to 1\.298/,
+      /1\.104 .*1\.270 .*1\.283 .*Election restriction \(§5\.4\.1, diss\. §3\.6\.1\) · RV-3.*Effects 1\.298/,
     );
   });
   test('draws faults as red squares, causes hollow and the event solid', () => {
@@ -49,7 +49,7 @@ describe('Why?', () => {
       <ExplanationView story={{ ...longExplanation, effects: [], inFlight: [] }} at={-1} onJump={nothing} />,
     );
     expect(view.querySelectorAll('[data-mark]')).toHaveLength(5);
-    expect(screen.getByRole('button', { name: '3 more' })).toBeVisible();
+    expect(screen.getByRole('button', { name: 'Show 3 more' })).toBeVisible();
     expect(view).toHaveTextContent('0.510');
     expect(view).not.toHaveTextContent('0.520');
   });
@@ -60,7 +60,7 @@ describe('Why?', () => {
   test('names every server whose acknowledgement is missing', () => {
     const read = text(<ExplanationView story={notCommittedExplanation} at={-1} onJump={nothing} />);
     expect(read).toMatch(/Entry 6 is not committed.*Why not\?.*S3 .*S4 .*S5 /);
-    expect(read).toMatch(/Where it comes from 1\.010/);
+    expect(read).toMatch(/Origin 1\.010/);
   });
   test('says why there is no leader where no event answers', () =>
     expect(text(<ExplanationView story={noLeaderExplanation} at={-1} onJump={nothing} />)).toMatch(
@@ -93,22 +93,24 @@ describe('Rules', () => {
   test('shows the four boxes of Figure 2 with how often each rule held', () => {
     const read = text(boxes());
     expect(read).toMatch(
-      /State §5\.1.*PS-1.*RequestVote, at the receiver.*RV-3.*AppendEntries §5\.1–5\.5.*Rules for servers.*CM-1/,
+      /State §5\.1.*PS-1.*RequestVote RPC.*RV-3.*AppendEntries RPC §5\.1–5\.5.*Rules for servers.*CM-1/,
     );
-    expect(read).toMatch(/4 of 6 allowed 4, refused 2/);
-    expect(read).toMatch(/0 of 2 allowed 0, refused 2/);
+    expect(read).toMatch(/4 of 6 allowed 4 times, rejected 2 times/);
+    expect(read).toMatch(/0 of 2 allowed 0 times, rejected 2 times/);
     expect(read).toMatch(/fired 1 time/);
   });
   test('crosses a rule that is off, says what is not asked, and has a menu for every rule that can be', () => {
     const off = boxes(false, voteEvent, ['commitsByCount']);
     expect(renderView(off).querySelectorAll('[data-off]')).toHaveLength(1);
     expect(document.querySelector('[data-off]')).toHaveAttribute('data-rule', 'CM-1');
-    expect(text(off)).toMatch(/off .*Off: own term only\. A leader counts copies only of entries of its own term\./);
+    expect(text(off)).toMatch(
+      /off .*Turned off: own term only\. A leader counts copies only of entries of its own term\./,
+    );
     expect(renderView(boxes()).querySelector('[data-off]')).toBeNull();
-    expect(text(boxes())).not.toContain('Off:');
+    expect(text(boxes())).not.toContain('Turned off:');
     const menus = screen
-      .getAllByRole('button', { name: /^Switch .* off or on$/ })
-      .map((button) => button.getAttribute('aria-label')!.split(' ')[1]);
+      .getAllByRole('button', { name: /^Turn off or on: / })
+      .map((button) => /\((.*)\)$/.exec(button.getAttribute('aria-label')!)![1]);
     expect(menus).toContain('RV-3');
     expect(menus).not.toContain('PS-4');
     expect(new Set(menus).size).toBe(menus.length);
@@ -117,9 +119,9 @@ describe('Rules', () => {
     expect(text(boxes())).toMatch(/PS-6 [^§]*? – not counted/));
   test('lights the rules of the event, and on request shows only these', () => {
     expect(renderView(boxes()).querySelectorAll('[data-lit="acted"]')).toHaveLength(1);
-    expect(text(boxes(true))).toMatch(/^RequestVote, at the receiver §5\.1–5\.4 RV-3 .*S3 at 1\.283: /);
+    expect(text(boxes(true))).toMatch(/^RequestVote RPC §5\.1–5\.4 Election restriction RV-3 .*S3 at 1\.283: /);
     expect(text(boxes(true))).not.toContain('EL-1');
-    expect(text(boxes(true, { ...voteEvent, fired: [] }))).toContain('No rule was tested at this instant.');
+    expect(text(boxes(true, { ...voteEvent, fired: [] }))).toContain('No rule fired in this event.');
   });
   test('a refusal has a mark of its own', () => {
     const row = { ...voteEvent, fired: [{ rule: 'RV-2', verdict: 'refused', facts: { votedFor: 2 } }] } as const;
@@ -130,9 +132,11 @@ describe('Rules', () => {
 describe('Inspect', () => {
   test('sets before and after side by side and says what changed', () => {
     const read = text(<EventCard row={voteEvent} detail={voteDetail} story={voteExplanation} />);
-    expect(read).toMatch(/S3 Before After Term 3 4 changed Voted for nobody S4 changed Role Follower Follower Timer/);
-    expect(read).toMatch(/Timer 61 ms reset, 207 ms changed Log 5 entries 5 entries/);
-    expect(read).toMatch(/Because 1\.104 .*Leads to .*Act here Nothing is known beyond this point/);
+    expect(read).toMatch(
+      /S3 Before After currentTerm 3 4 changed votedFor none S4 changed Role Follower Follower Timer/,
+    );
+    expect(read).toMatch(/Timer 61 ms reset to 207 ms changed Log 5 entries 5 entries/);
+    expect(read).toMatch(/Causes 1\.104 .*Effects .*Take an action here This is the latest event/);
   });
   test('shows what else changed only where it did', () => {
     const rows = serverChangesOf({
@@ -141,7 +145,7 @@ describe('Inspect', () => {
     });
     expect(rows.filter(({ changed }) => changed).map(({ name }) => name)).toEqual([
       'Status',
-      'Voted for',
+      'votedFor',
       'Timer',
       'commitIndex',
     ]);
@@ -156,14 +160,14 @@ describe('Inspect', () => {
   test('the log shows what came and what went', () => {
     const after = [1, 1, 2, 4];
     const read = text(<EventCard row={voteEvent} detail={{ ...voteDetail, logAfter: after }} story={null} />);
-    expect(read).toMatch(/Entries 4 to 5 removed: 3 3 Entry 4 added: 4/);
+    expect(read).toMatch(/Entries 4 to 5 deleted: 3 3 Entry 4 appended: 4/);
   });
   test('acting in the past says that a branch will open; elsewhere the way there is offered', () => {
     expect(
       text(<EventCard row={voteEvent} detail={null} story={voteExplanation} />, { end: { ...scene.end, events: 900 } }),
     ).toContain('starts a new branch');
     expect(text(<EventCard row={{ ...voteEvent, id: 20 }} detail={null} story={null} />)).toMatch(
-      /To act at this point.*Go there/,
+      /Go to this event to take an action.*Go to this point/,
     );
   });
   test('offers what can be done to the messages that the event sent', () =>
@@ -196,7 +200,7 @@ describe('What can happen next', () => {
       text(<NextEventChoices choices={[]} />, {
         servers: sceneServers.map((one, id) => (id === 0 ? one : makeServer(id, { status: 'down' }))),
       }),
-    ).toBe('Nothing can happen: all servers are down. Restart one.');
+    ).toBe('All servers are down. Restart a server to continue.');
   });
 });
 
@@ -211,15 +215,15 @@ describe('Compare', () => {
   );
   test('lists what differs now, most telling first, and what does not', () => {
     const read = text(compared());
-    expect(read).toMatch(/Compare at 1\.330 s 1 As it was 2 Vote dropped 4 differences 1 2 .*leader candidate/);
-    expect(read).toMatch(/Same in both: .*Show 1 instead Swap Stop comparing/);
+    expect(read).toMatch(/Comparison at 1\.330 s 1 As it was 2 Vote dropped 4 differences 1 2 .*leader candidate/);
+    expect(read).toMatch(/Same in both: .*Switch to branch 1 Swap Stop comparing/);
   });
   test('says where they part when nothing differs yet', () =>
     expect(text(compared({ differences: [], at: 1_285_000 }))).toContain(
-      'No difference at 1.285 s. They part at 1.288 s. Go there',
+      'No difference at 1.285 s. They part at 1.288 s. Go to this point',
     ));
   test('says which one has ended, and offers to run it on', () =>
     expect(text(compared({ aEndsAt: 1_318_000 }))).toContain(
-      'Branch 1 ends at 1.318 s. It is compared as it ends. Run it on',
+      'Branch 1 ends at 1.318 s, so the comparison uses its final state. Continue this branch',
     ));
 });

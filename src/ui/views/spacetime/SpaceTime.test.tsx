@@ -191,7 +191,7 @@ describe('the picture', () => {
   test('names messages, what happened, and the cut', () => {
     const html = plot();
     for (const text of [
-      'Vote for me?',
+      'RequestVote',
       'Vote granted',
       'Heartbeat',
       'S4 times out',
@@ -239,8 +239,8 @@ describe('the row of the client', () => {
 
   test('says after each of its events what it knows, as far as there is room', () => {
     const html = plot({ diagram: written, firstWrite: 1252 * MS });
-    for (const text of ['asks S2 for x=8', 'sent on to S2', 'unknown: x=8']) expect(html).toContain(`>${text}<`);
-    expect(plot({ diagram: written, firstWrite: 1252 * MS, scale: 0.007 })).toContain('>asks S2<');
+    for (const text of ['sent x=8 to S2', 'redirected to S2', 'unknown: x=8']) expect(html).toContain(`>${text}<`);
+    expect(plot({ diagram: written, firstWrite: 1252 * MS, scale: 0.007 })).toContain('>sent to S2<');
     expect(plot()).not.toContain('data-state');
   });
 
@@ -248,7 +248,7 @@ describe('the row of the client', () => {
     const html = renderToStaticMarkup(
       <EventGrid diagram={written} ids={[...IDS, CLIENT_ROW_ID]} layout={layout} letters={false} onRing={() => {}} />,
     );
-    expect(html).toContain('Client, asks S1 for q=1, no answer yet.');
+    expect(html).toContain('Client, sent q=1 to S1, no response yet.');
     expect(html).toContain('Event 143 at the client, 1.280 s.');
     // The walk begins at the first server.
     expect(html).toMatch(/data-cell="1:-1" tabindex="0"/);

@@ -49,7 +49,7 @@ describe('servers', () => {
   test('have their role as a shape, a word and a line on what matters', () => {
     const html = draw();
     for (const role of ['follower', 'candidate', 'leader']) expect(html).toContain(`data-role="${role}"`);
-    for (const text of ['Leader', 'no new commits', 'Follower', 'hears S1', 'voted for S4', 'still in term 3'])
+    for (const text of ['Leader', 'no new commits', 'Follower', 'following S1', 'voted for S4', 'still in term 3'])
       expect(html).toContain(`>${text}<`);
     for (const id of [1, 2, 3, 4, 5]) expect(html).toContain(`>S${id}<`);
   });
@@ -69,7 +69,7 @@ describe('servers', () => {
   });
 
   test('that are paused say so', () => {
-    expect(draw(withServer(makeServer(2, { status: 'paused', since: 1_000_000, inbox: 2 })))).toContain('2 waiting');
+    expect(draw(withServer(makeServer(2, { status: 'paused', since: 1_000_000, inbox: 2 })))).toContain('2 queued');
   });
 
   test('run no election timer while they lead', () => {
@@ -117,7 +117,7 @@ describe('beyond Figure 2', () => {
     const html = draw({ ...withServer(makeServer(1, { role: 'leader', transferee: 2 })), ...wide(1) });
     expect(html).toContain('pathLength="100"');
     expect(html).not.toMatch(/class="[^"]*majority/);
-    expect(html).toContain('>hands over to S2<');
+    expect(html).toContain('>transferring to S2<');
   });
 
   test('requests that get no answer end in a hollow dot, and one word says it for all', () => {
@@ -128,8 +128,8 @@ describe('beyond Figure 2', () => {
     });
     const html = draw({ unanswered: [ignored(1, 1), ignored(2, 2)], input: { cuts: [], sides: [] } });
     expect(html.match(/class="[^"]*dot/g)).toHaveLength(2);
-    expect(count(html, '>no answer<')).toBe(1);
-    expect(count(html, '>ignores S5<')).toBe(1);
+    expect(count(html, '>no reply<')).toBe(1);
+    expect(count(html, '>ignoring S5<')).toBe(1);
   });
 
   test('a snapshot on its way is told beside its link, with its parts and what follows them', () => {
@@ -139,7 +139,7 @@ describe('beyond Figure 2', () => {
     const cluster = { ...told.cluster, network: { ...scene.network, cuts: [] } };
     const snapshots = placeSnapshotNotes(snapshotTransfersKey(cluster, { kind: 'none' }), arrangement);
     const html = draw({ cluster, arrangement, snapshots });
-    for (const text of ['Snapshot 1–4, part 3 of 4', 'then', '5', '6']) expect(html).toContain(`>${text}<`);
+    for (const text of ['InstallSnapshot 1–4, chunk 3 of 4', 'then', '5', '6']) expect(html).toContain(`>${text}<`);
   });
 });
 
@@ -150,7 +150,7 @@ describe('messages', () => {
     );
     const html = draw({ messages: many });
     expect(html.match(/data-kind="(heartbeat|append)" data-term/g)).toHaveLength(9);
-    const said = count(html, '>Heartbeat<') + count(html, '>Append +2<');
+    const said = count(html, '>Heartbeat<') + count(html, '>AppendEntries +2<');
     expect(said).toBeGreaterThan(3);
     expect(said).toBeLessThanOrEqual(6);
   });
@@ -169,7 +169,7 @@ describe('messages', () => {
   test('of the client come from its place outside the cluster, where it says what it knows', () => {
     const asking = { messages: [makeMessage(1, { from: 0, to: 1, kind: 'clientRequest', term: 0 })] };
     const html = draw({ ...asking, input: { clients: 1 } });
-    for (const text of ['Client', 'asks S1 for q=1', 'Client write']) expect(html).toContain(`>${text}<`);
+    for (const text of ['Client', 'sent q=1 to S1', 'Client write']) expect(html).toContain(`>${text}<`);
     expect(html).toMatch(/class="[^"]*waits[^"]*" d="M/);
     // Where it has no place they come all the same.
     const without = draw(asking);
@@ -181,7 +181,7 @@ describe('messages', () => {
     const eyes = { viewAs: 3, beliefs: new Map(), elsewhere: new Map() };
     const html = draw({ eyes, input: { clients: 1 } });
     expect(html).toContain('>Client<');
-    expect(html).not.toContain('asks S1');
+    expect(html).not.toContain('to S1');
   });
 
   test('with both ends at unknown servers are left out', () => {
@@ -241,7 +241,7 @@ test('the only hint is at the leader, and neither in a lesson nor in front of a 
 describe('through the eyes of S3', () => {
   const eyes = {
     viewAs: 3,
-    beliefs: new Map([[1, { role: ['leads term 3'], line: ['last heard 12 ms ago'] }]]),
+    beliefs: new Map([[1, { role: ['leads term 3'], line: ['last message 12 ms ago'] }]]),
     elsewhere: new Map<number, string>(),
   };
 
@@ -249,7 +249,7 @@ describe('through the eyes of S3', () => {
     const html = draw({ eyes });
     expect(count(html, 'data-unknown="true" transform="translate')).toBe(8);
     expect(html).toContain('>leads term 3<');
-    expect(html).toContain('>last heard 12 ms ago<');
+    expect(html).toContain('>last message 12 ms ago<');
     expect(html).not.toContain('no new commits');
     expect(html).toContain('>voted for S4<');
   });
@@ -290,7 +290,7 @@ test('a pre-candidate has a short word where there is no room for a long one', (
   const asking = withServer(makeServer(3, { role: 'preCandidate' }));
   expect(draw(asking)).toContain('>Pre-candidate<');
   const phone = { width: 390, height: 300, cuts: [], sides: [], hasButton: true };
-  expect(draw({ ...asking, input: phone })).toContain('>Asks first<');
+  expect(draw({ ...asking, input: phone })).toContain('>PreVote<');
 });
 
 test('a disk write under way stands beside its server while time stands still', () => {

@@ -15,8 +15,8 @@ test('the whole run is a slider through what is known, in words', () => {
 });
 
 test.each([
-  [4, 4, '1.288 s of 3.204 s, S4 leads term 4'],
-  [0, 2, '1.288 s of 3.204 s, nobody leads, term 2'],
+  [4, 4, '1.288 s of 3.204 s, S4 is the leader of term 4'],
+  [0, 2, '1.288 s of 3.204 s, no leader, term 2'],
 ])('with S%i leading in term %i it reads “%s”', (leader, term, text) =>
   expect(timelineText.place(1_288_000, 3_204_000, leader, term)).toBe(text),
 );

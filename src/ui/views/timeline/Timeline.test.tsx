@@ -129,7 +129,7 @@ test('the header names faults and key events, but not on a phone', () => {
 test('what was done says to whom, and what it covers', () => {
   const label = (name: CommandName, args: TimelineMark['args']) =>
     markLabel({ at: 0, event: 0, server: 1, kind: 'command', name, args });
-  expect(label('partition', { sides: [[1, 2], [3]] })).toBe('S3 cut off');
+  expect(label('partition', { sides: [[1, 2], [3]] })).toBe('S3 isolated');
   expect(label('partition', { sides: [[1, 2]] })).toBe('Partition');
   expect(label('compact', { server: 1, upTo: 8 })).toBe('S1 packs 1–8');
   expect(label('transfer', { server: 1, to: 2 })).toBe('S1 hands over to S2');
@@ -179,8 +179,8 @@ describe('the grid', () => {
     renderToStaticMarkup(<TimelineGrid rows={rows} tiles={[tile]} letters={false} onRing={() => {}} />);
 
   test('says each piece as a sentence', () => {
-    expect(html()).toContain('S4, candidate of term 4 from 1.270 s.');
-    expect(html()).toContain('S2, down from 1.150 s.');
+    expect(html()).toContain('S4, candidate in term 4, starting at 1.270 s.');
+    expect(html()).toContain('S2, down, starting at 1.150 s.');
     expect(html()).toContain('Partition at 1.104 s.');
     expect(html()).toContain('S1 advances commitIndex to 7 at 1.250 s.');
     expect(html()).toContain('S1, leader, term 3, side A.');

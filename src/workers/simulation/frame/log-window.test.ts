@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { holdersOf } from '../../../narration/index.ts';
 import { entryAt } from '../../../raft/index.ts';
-import { advanceTo, createWorld, defaultRun, executeCommand, isOnMajority } from '../../../sim/index.ts';
+import { advanceTo, createWorld, defaultRun, executeCommand, isOnMajority, newestLeader } from '../../../sim/index.ts';
 import { pageViewOf } from '../testing/page-view.ts';
 
 test('an entry that servers start with is one entry, at all of them', () => {
@@ -32,4 +32,19 @@ test('an entry within a snapshot is still the entry that the others hold', () =>
   expect(after.logs.rows).toEqual(before.logs.rows);
   expect(holdersOf(after, 0)).toEqual([1, 2, 3]);
   expect(isOnMajority(world, entryAt(world.nodes[1]!.durable.log, 1)!)).toBe(true);
+});
+
+test.each([
+  [
+    [1, 2, 3, 4, 5],
+    ['joint', 'new'],
+  ],
+  [[1, 2, 3, 4], [undefined]],
+])('marks C_old,new and C_new only in a change by joint consensus (to %j)', (voters, phases) => {
+  const world = createWorld(defaultRun(1, 3));
+  advanceTo(world, 1_000_000);
+  executeCommand(world, 'changeMembers', { voters, learners: [], leader: newestLeader(world)!.id });
+  advanceTo(world, 2_000_000);
+  const entries = pageViewOf(world).logs.entries.filter(({ kind }) => kind === 'configuration');
+  expect(entries.map(({ jointPhase }) => jointPhase)).toEqual(phases);
 });

@@ -33,14 +33,16 @@ const leader = makeServer(1, { role: 'leader', matchIndex: [0, 5, 5, 5, 4, 4], n
 describe('who must agree', () => {
   test('while both decide, a majority of all is not enough (JC-1)', () => {
     const read = readText(<QuorumSection decision={pendingCommit({ members: change, size: 5 }, leader, 5)} />);
-    expect(read).toMatch(/^Who must agree to entry 5\? Both groups, each with its own majority\./);
+    expect(read).toMatch(/^Quorum needed to commit entry 5 A quorum needs separate majorities of C old and C new \./);
     expect(read).toContain('New members: S3 agrees, S4 and S5 not yet, 2 needed.');
-    expect(read).toContain('3 of all 5 hold entry 5. That is not enough: 2 of the new members must hold it too.');
+    expect(read).toContain(
+      '3 of the 5 servers store entry 5, but that is not enough: 2 servers in C new must store it.',
+    );
   });
   test('where both have agreed there is nothing to warn of', () => {
     const agreed = { ...leader, matchIndex: [0, 5, 5, 5, 5, 4] };
     const read = readText(<QuorumSection decision={pendingCommit({ members: change, size: 5 }, agreed, 5)} isDone />);
-    expect(read).toContain('Who agreed to entry 5?');
+    expect(read).toContain('Servers that acknowledged entry 5');
     expect(read).not.toContain('not enough');
   });
 });
@@ -50,28 +52,28 @@ describe('a change under way', () => {
   const followers = [0, 1, 2, 3, 4, 5].map((id) => makeServer(id));
   test('marks the step, and says why some buttons are grey', () => {
     const view = renderView(<MembershipSection />, { members: change, network: connected });
-    expect(textOf(screen.getByRole('listitem', { current: 'step' }))).toMatch(/^2 Both now/);
+    expect(textOf(screen.getByRole('listitem', { current: 'step' }))).toMatch(/^2 C old,new current/);
     expect(
       screen.getAllByRole('button').filter((button) => button.getAttribute('aria-disabled') === 'true'),
     ).toHaveLength(2);
-    expect(view).toHaveTextContent('One change at a time');
+    expect(view).toHaveTextContent('one membership change at a time');
   });
   test('of one member has two steps', () => {
     expect(
       readText(<MembershipSection />, { members: { ...change, now: old, step: { now: 'old', isJoint: false } } }),
-    ).toContain('1 Old now 2 New decide alone');
+    ).toContain('1 C old current 2 C new new majority');
   });
   test('says what is wanted, and what that waits for', () => {
     const catchUp = { servers: [4, 5], round: 2, upTo: 7 };
     const asked = { leader: 1, wanted: [both, old], catchUp, waitsFor: 'MC-7' } as const;
     expect(readText(<MembershipSection />, { members: { ...change, change: asked } })).toContain(
-      'Wanted: S1–3 and S3–5, then S1–3. It waits until S4 and S5 are level with the log (MC-7).',
+      'Requested configuration: S1–3 and S3–5, then S1–3. It waits until S4 and S5 are level with the log (MC-7).',
     );
   });
   test('needs a leader', () => {
     expect(
       readText(<MembershipSection />, { members: { ...change, step: null }, servers: followers, network: connected }),
-    ).toContain('nobody leads now');
+    ).toContain('there is no leader right now');
   });
   test('needs a majority', () => {
     const servers = followers.map((one) => (one.id > 1 ? makeServer(one.id, { status: 'down' }) : one));
@@ -96,7 +98,7 @@ describe('rounds of catching up (MC-7)', () => {
     const { rounds, givenUp } = lastCatchUp(begun);
     expect(givenUp).toBeNull();
     expect(readText(<CatchUpRounds rounds={rounds} />)).toBe(
-      'Round 1, up to entry 7 70 ms Round 2, up to entry 9 goes on',
+      'Round 1, up to entry 7 70 ms Round 2, up to entry 9 in progress',
     );
   });
   test('the last one ends when all is there, or when the leader gives up', () => {
@@ -114,9 +116,9 @@ describe('the place of a server', () => {
     const configurationOf = (server: ServerState) =>
       readText(<ServerConfiguration server={server} />, { members: change });
     const read = configurationOf(makeServer(4));
-    expect(read).toContain('goes by S1–3 others S1, S2 and S3: S1–3 and S3–5');
+    expect(read).toContain('this server uses S1–3 other servers use S1, S2 and S3: S1–3 and S3–5');
     expect(configurationOf(makeServer(2, { standing: 'outgoing' }))).toMatch(
-      /S1–3 and S3–5, since entry 5 .*old member, counts until the new ones decide alone/,
+      /S1–3 and S3–5, from entry 5 .*only in C old , counted until C new takes effect/,
     );
     expect(configurationOf(makeServer(6, { standing: 'learner' }))).toBe('');
     expect(configurationOf(makeServer(4, { standing: 'learner' }))).toMatch(/Why does S4 not count\?/);
@@ -134,12 +136,12 @@ test('who was removed and not told disturbs the others, unless they are loyal (M
   const members = { now: known[1]!.configuration, known, goesBy: [-1, 1, 1, 0], change: null, step: null };
   const servers = [undefined!, leader, makeServer(2), makeServer(3, { standing: 'none' })];
   expect(readText(<RemovedServerNotice />, { members, servers, size: 3 })).toMatch(
-    /^S3 is no member .* depose the leader .* Switch S3 off Let the others ignore it$/,
+    /^S3 doesn’t know that it was removed .* depose the leader .* Shut down S3 Make other servers ignore it$/,
   );
   const options = { ...scene.network.options, checkQuorum: true, stickiness: true };
   expect(
     readText(<RemovedServerNotice />, { members, servers, size: 3, network: { ...scene.network, options } }),
-  ).toMatch(/ignore it\. Switch S3 off$/);
+  ).toMatch(/servers ignore its requests .* Shut down S3$/);
   // With PreVote it asks first, and those who hear their leader say no.
   expect(
     readText(<RemovedServerNotice />, {
@@ -148,6 +150,6 @@ test('who was removed and not told disturbs the others, unless they are loyal (M
       size: 3,
       network: { ...scene.network, options: { ...scene.network.options, preVote: true } },
     }),
-  ).toMatch(/and refuse\. Switch S3 off$/);
+  ).toMatch(/servers reject its requests .* Shut down S3$/);
   expect(readText(<RemovedServerNotice server={2} />, { members, servers, size: 3 })).toBe('');
 });

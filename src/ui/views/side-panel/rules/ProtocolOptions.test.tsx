@@ -21,17 +21,17 @@ test('each option of servers is a switch with its rule and its help', () => {
 
 test.each([
   [1, 'etcd', 'lets a removed leader keep replicating'],
-  [2, 'hashicorp/raft', 'Here it costs one rejection per missing entry'],
+  [2, 'hashicorp/raft', 'this preset needs one rejection per missing entry'],
 ])('preset %i says that it only sets options, and lists how %s differs', (position, name, difference) => {
   const view = draw(catalog.presets[position]!.switches);
-  for (const text of ['Sets only the options below', `How this differs from ${name}`, difference]) {
+  for (const text of ['sets only the options below', `How this preset differs from ${name}`, difference]) {
     expect(view).toHaveTextContent(text);
   }
 });
 
 test('“My own” is among the presets only while no other one fits', () => {
   const offersMyOwn = (options: Parameters<typeof draw>[0]) =>
-    within(draw(options)).queryByRole('radio', { name: 'My own' }) !== null;
+    within(draw(options)).queryByRole('radio', { name: 'Custom' }) !== null;
   expect(offersMyOwn(etcd!.switches)).toBe(false);
   expect(offersMyOwn({ ...paper!.switches, noop: false })).toBe(false);
   expect(offersMyOwn({ ...etcd!.switches, noop: false })).toBe(true);
@@ -44,12 +44,12 @@ test.each([
   [{ checkQuorum: true }, false],
   [{}, false],
 ])('with %j it warns: %s', (on, warns) => {
-  expect(draw({ ...paper!.switches, ...on }).textContent.includes('The cluster can get stuck')).toBe(warns);
+  expect(draw({ ...paper!.switches, ...on }).textContent.includes('the cluster can get stuck')).toBe(warns);
 });
 
 test('the warning comes after the switches that it is about, so that these keep their places', () => {
   draw({ ...paper!.switches, preVote: true });
-  const order = ['PreVote', 'CheckQuorum', 'Loyal voters', /The cluster can get stuck/, 'No-op'];
+  const order = ['PreVote', 'CheckQuorum', 'Leader stickiness', /the cluster can get stuck/, 'No-op entry'];
   const elements = [...document.querySelectorAll('*')];
   const places = order.map((text) => elements.indexOf(screen.getByText(text)));
   expect(places).toEqual(places.toSorted((a, b) => a - b));

@@ -1,6 +1,6 @@
 import { selectHasViolation, showFirstViolation } from '../../../components/violations.ts';
 import { Button } from '../../../kit/controls/index.ts';
-import { formatCount } from '../../../../narration/index.ts';
+import { formatCount, plural } from '../../../../narration/index.ts';
 import { catalog, isEarlyCheck, mainViolation, useStore } from '../../../store/index.ts';
 import styles from './SafetyStrip.module.css';
 
@@ -9,7 +9,7 @@ const labels = {
   tick: (name: string, holds: boolean) => `${name} ${holds ? 'holds' : 'is violated'}`,
   holds: 'Safety holds',
   broken: (name = 'Safety') => `${name} violated`,
-  checkedAt: (events: string) => `${events} events checked`,
+  checkedAt: (events: number) => `${formatCount(events)} ${plural(events, 'event', 'events')} checked`,
   showMe: 'Show me',
   sixth: (text: string) => `Linearizability ${text}`,
   notLinearizable: 'Not linearizable',
@@ -65,7 +65,7 @@ export function SafetyStrip() {
 
 function CheckedAt() {
   const text = useStore(({ verdict, events }) =>
-    verdict.kind === 'undecided' ? labels.undecided : labels.checkedAt(formatCount(events)),
+    verdict.kind === 'undecided' ? labels.undecided : labels.checkedAt(events),
   );
   return <span className={styles.checked}>{text}</span>;
 }

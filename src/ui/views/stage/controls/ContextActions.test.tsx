@@ -36,23 +36,23 @@ test('a server has what can be done to it now, the shortest names first, in a to
   expect(labels(view)).toEqual([
     'Crash',
     'Pause',
-    'Cut off',
+    'Isolate',
     'Write here',
-    'Time out now',
+    'Time out',
     'Take a snapshot',
     'Read here',
-    'Can it win?',
+    'Can it be elected?',
   ]);
   const ofLeader = labels(draw({ kind: 'server', server: 1 }));
-  expect(ofLeader).toContain('Hand over…');
-  expect(ofLeader).not.toContain('Time out now');
+  expect(ofLeader).toContain('Transfer leadership…');
+  expect(ofLeader).not.toContain('Time out');
 });
 
 test('a message has its own, a link too; an entry has none', () => {
   expect(labels(draw({ kind: 'message', message: scene.messages[0]!.id }))).toEqual(
     expect.arrayContaining(['Drop', 'Delay…']),
   );
-  expect(labels(draw({ kind: 'link', from: 1, to: 2 }))).toContain('Cut both ways');
+  expect(labels(draw({ kind: 'link', from: 1, to: 2 }))).toContain('Cut both directions');
   expect(draw({ kind: 'entry', server: 1, index: 1, term: 1 })).toBeEmptyDOMElement();
 });
 
@@ -72,5 +72,5 @@ test('there are none while a lesson asks, in front of a class, and in a small em
 test('a cut has its button, which says what it heals', () => {
   const view = draw({ kind: 'none' }, { network: { ...network, cuts: [[2, 4]] } });
   expect(labels(view)).toEqual(['Heal']);
-  expect(screen.getByRole('button')).toHaveAccessibleName('Heal S2 and S4');
+  expect(screen.getByRole('button')).toHaveAccessibleName('Heal the link between S2 and S4');
 });

@@ -79,7 +79,7 @@ describe('the menu of a link', () => {
 
   test('cuts an open one either way or both ways', () => {
     expect(menuActionsFor(link, world).map(({ label }) => label)).toEqual(
-      expect.arrayContaining(['Cut both ways', 'Cut S1 to S2', 'Cut S2 to S1']),
+      expect.arrayContaining(['Cut both directions', 'Cut S1 to S2', 'Cut S2 to S1']),
     );
     expect(idsOf(link)).not.toContain('healLink 1 2');
   });

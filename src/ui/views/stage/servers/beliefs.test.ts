@@ -15,8 +15,8 @@ const knowledge: ServerKnowledge = {
 test('what a server believes is told with who says so and since when, longest first', () => {
   const beliefs = beliefsOf(knowledge, 1_288_000);
   expect(beliefs.get(1)).toEqual({
-    role: ['Leads term 3, says S3', 'Leads term 3', 'Leader, term 3?', 'Leader?'],
-    line: ['last heard 12 ms ago', '12 ms ago'],
+    role: ['Leads term 3, according to S3', 'Leads term 3', 'Leader, term 3?', 'Leader?'],
+    line: ['last message 12 ms ago', '12 ms ago'],
   });
   expect(beliefs.get(4)!.role).toContain('Candidate, term 4?');
   expect(beliefs.has(3)).toBe(false);
