@@ -79,7 +79,7 @@ function readLine({ state, target, command, result, remark }: Knows): Line | und
     return [`read of ${key} got no response`, `read ${key}: no response`, 'no response'];
   if (state === 'looks') return [`waiting to retry its read of ${key}`, 'waiting to retry', 'waiting'];
   if (state === 'repeats') return [`retrying its read of ${key} at S${target}`, `retrying at S${target}`, 'retrying'];
-  return [`reading ${key} from S${target}`, `sent to S${target}`];
+  return [`reading ${key} from S${target}`, `sent to S${target}`, `to S${target}`];
 }
 
 function writeLine({ state, target, command, result }: Knows): Line {
@@ -88,9 +88,9 @@ function writeLine({ state, target, command, result }: Knows): Line {
     return [`${command} returned ${result}`, `got ${result}`, state];
   switch (state) {
     case 'asks':
-      return [`sent ${command} to S${target}`, `sent to S${target}`];
+      return [`sent ${command} to S${target}`, `sent to S${target}`, `to S${target}`];
     case 'sentOn':
-      return [`redirected to S${target}`, `sent to S${target}`];
+      return [`redirected to S${target}`, `sent to S${target}`, `to S${target}`];
     case 'tries':
       return [`now trying S${target}`, `trying S${target}`];
     case 'repeats':

@@ -3,13 +3,7 @@ import { STATE_TEXT } from '../../../narration/state/state-text.ts';
 import type { MessageKind } from '../../../sim/state/types.ts';
 import type { MessageInFlight } from '../../store/index.ts';
 
-/** A message's name, or a shorter form where the name is long. */
-const LABELS: Readonly<Record<MessageKind, string>> = {
-  ...STATE_TEXT.names.message,
-  stored: 'Success',
-  mismatch: 'Rejected: log mismatch',
-  oldTerm: 'Rejected: stale term',
-};
+const LABELS = STATE_TEXT.names.message;
 
 /** `count` is the number of entries in an AppendEntries RPC. */
 export const messageLabel = (kind: MessageKind, count: number): string =>

@@ -118,7 +118,7 @@ export const Logs = memo(function Logs() {
             {logsText.empty}
           </p>
         ) : (
-          axis >= 20 && <LogLegend visible={visible} ids={ids} leader={leader} width={width - 34} height={axis} />
+          axis >= 20 && <LogLegend visible={visible} ids={ids} leader={leader} width={width - 18} height={axis} />
         )}
       </LogTable>
       {!alone && shared.layout.clients > 0 && (

@@ -63,7 +63,7 @@ describe('Inspect', () => {
   test('shows a server under the names of Figure 2', () => {
     const read = inspect({ kind: 'server', server: 1 });
     expect(read).toMatch(
-      /S1, Leader.*Crash Pause Stall Cut off Hand over… Read here Write here Can it win\? Take a snapshot Make it a learner Send heartbeats now Let its clock drift… Remove from the cluster Replace with a new server /,
+      /S1, Leader.*Crash Pause Stall Isolate Read here Write here Take a snapshot Set clock speed… Demote to learner Can it be elected\? Send heartbeats now Transfer leadership… Remove from the cluster Replace with a new server /,
     );
     expect(read).toMatch(/currentTerm 3 votedFor S1 log\[\] 7 entries, last term 3/);
     expect(read).toMatch(/commitIndex 5 lastApplied 5 leaderId S1/);
@@ -75,7 +75,7 @@ describe('Inspect', () => {
   });
   test('counts a candidate’s votes and offers what makes sense', () => {
     expect(inspect({ kind: 'server', server: 4 })).toMatch(
-      /Crash Pause Stall Cut off Read here Write here Can it win\? Time out now .*votes has 1, needs 3/,
+      /Crash Pause Stall Isolate Time out Read here Write here .*Can it be elected\? .*votes has 1, needs 3/,
     );
     const down = sceneServers.map((one, id) => (id === 2 ? makeServer(2, { status: 'down', since: 1_104_000 }) : one));
     const read = inspect({ kind: 'server', server: 2 }, { servers: down });
@@ -92,7 +92,7 @@ describe('Inspect', () => {
     expect(read).toMatch(
       /restart with the older state below\. 1 disk write is in progress\. currentTerm 3 votedFor none log\[\] up to entry 4/,
     );
-    expect(read).toContain('Complete write');
+    expect(read).toContain('Complete disk write');
   });
   test('tells what a log begins with, what a leader sends of it, and what has arrived', () => {
     const snapshot = { term: 2, members: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] }, keys: 1 };
@@ -112,7 +112,7 @@ describe('Inspect', () => {
       'receiving snapshot 1–5 from S1, chunks received: 2 of 4',
     );
     const packed = inspect({ kind: 'entry', server: 1, index: 4, term: 3 }, all);
-    expect(packed).toMatch(/in a snapshot on S1 within .* Why can entry 4 not be sent\?/);
+    expect(packed).toMatch(/in a snapshot on S1 within .* Why can’t entry 4 be sent\?/);
     expect(inspect({ kind: 'entry', server: 2, index: 4, term: 3 }, all)).toContain('Why is entry 4 here?');
   });
   test('tells whom a leader has heard, to whom it hands over, and who stays loyal to it', () => {
@@ -136,8 +136,8 @@ describe('Inspect', () => {
   });
   test('shows a message with its fields and what can be done with it', () => {
     const read = inspect({ kind: 'message', message: 76 });
-    expect(read).toMatch(/Message m76 Vote request from S4 to S5, term 4, arrives in 5 milliseconds\./);
-    expect(read).toMatch(/Drop Hold Delay… Duplicate Deliver now/);
+    expect(read).toMatch(/Message m76 RequestVote from S4 to S5, term 4, arrives in 5 milliseconds\./);
+    expect(read).toMatch(/Drop Hold Delay… Deliver Duplicate/);
     expect(read).toMatch(/RequestVote from S4 to S5 sent 1\.270 s arrives 1\.293 s/);
     expect(inspect({ kind: 'message', message: 5 })).toContain('This message is no longer in flight.');
   });
@@ -213,7 +213,7 @@ describe('Safety', () => {
     const unsafe = ['commitsByCount'] as const;
     const read = text({ panelTab: 'safety', violations: [violation], unsafe });
     expect(read).toMatch(
-      /CM-1 is off: own term only \(§5\.3, §5\.4\.2, diss\. §3\.6\.2\).*Turn the rule on and replay Compare both runs/,
+      /Commit rule \(§5\.3, §5\.4\.2, diss\. §3\.6\.2\) · CM-1 Turned off: own term only.*Turn the rule on and replay Compare both runs/,
     );
     expect(text({ panelTab: 'safety', unsafe })).not.toContain('Turned off');
     expect(text({ panelTab: 'safety', violations: [violation] })).not.toContain('Turn the rule on');

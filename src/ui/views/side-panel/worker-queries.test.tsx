@@ -64,7 +64,7 @@ describe('Why?', () => {
   });
   test('says why there is no leader where no event answers', () =>
     expect(text(<ExplanationView story={noLeaderExplanation} at={-1} onJump={nothing} />)).toMatch(
-      /Nobody leads.*Why not\?/,
+      /The cluster has no leader.*Why not\?/,
     ));
   test('is true of the moment of the answer, and says which, while the run goes on', () => {
     expect(
@@ -72,7 +72,7 @@ describe('Why?', () => {
         clock: scene.clock + 500_000,
         playing: true,
       }),
-    ).toMatch(/Why not\? At 1\.288 s: .*S5's timer is the next, in 12 ms/);
+    ).toMatch(/Why not\? At 1\.288 s: .*S5’s election timer will expire next, in 12 ms/);
   });
   test('asks about whatever is selected', () => {
     expect(whyQueryFor({ kind: 'server', server: 3 })).toEqual({ about: 'role', server: 3 });
@@ -183,7 +183,9 @@ describe('Inspect', () => {
 describe('What can happen next', () => {
   test('groups messages, disk and timers; many timers are a row of buttons', () => {
     const read = text(<NextEventChoices choices={sampleChoices} />);
-    expect(read).toMatch(/Messages .*S3 to S4 .*Deliver Drop .*Disk .*Complete Fail Timers S1, heartbeat .*Fire/);
+    expect(read).toMatch(
+      /Messages .*S3 to S4 .*Deliver Drop .*Disk .*Complete Crash Timers S1’s heartbeat timer .*Fire/,
+    );
     expect(read).toMatch(/Fire S2 Fire S3 Fire S4 Fire S5/);
     // What is seen is how speech input asks for it (WCAG 2.5.3).
     expect(screen.getByRole('button', { name: /^Fire S2, election timer\. Then / })).toBeVisible();
@@ -216,11 +218,11 @@ describe('Compare', () => {
   test('lists what differs now, most telling first, and what does not', () => {
     const read = text(compared());
     expect(read).toMatch(/Comparison at 1\.330 s 1 As it was 2 Vote dropped 4 differences 1 2 .*leader candidate/);
-    expect(read).toMatch(/Same in both: .*Switch to branch 1 Swap Stop comparing/);
+    expect(read).toMatch(/Same in both branches: .*Switch to branch 1 Swap Stop comparing/);
   });
   test('says where they part when nothing differs yet', () =>
     expect(text(compared({ differences: [], at: 1_285_000 }))).toContain(
-      'No difference at 1.285 s. They part at 1.288 s. Go to this point',
+      'The branches are identical at 1.285 s. The branches diverge at 1.288 s. Go to this point',
     ));
   test('says which one has ended, and offers to run it on', () =>
     expect(text(compared({ aEndsAt: 1_318_000 }))).toContain(

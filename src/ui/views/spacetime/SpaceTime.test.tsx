@@ -240,7 +240,7 @@ describe('the row of the client', () => {
   test('says after each of its events what it knows, as far as there is room', () => {
     const html = plot({ diagram: written, firstWrite: 1252 * MS });
     for (const text of ['sent x=8 to S2', 'redirected to S2', 'unknown: x=8']) expect(html).toContain(`>${text}<`);
-    expect(plot({ diagram: written, firstWrite: 1252 * MS, scale: 0.007 })).toContain('>sent to S2<');
+    expect(plot({ diagram: written, firstWrite: 1252 * MS, scale: 0.007 })).toContain('>to S2<');
     expect(plot()).not.toContain('data-state');
   });
 

@@ -139,7 +139,7 @@ describe('beyond Figure 2', () => {
     const cluster = { ...told.cluster, network: { ...scene.network, cuts: [] } };
     const snapshots = placeSnapshotNotes(snapshotTransfersKey(cluster, { kind: 'none' }), arrangement);
     const html = draw({ cluster, arrangement, snapshots });
-    for (const text of ['InstallSnapshot 1–4, chunk 3 of 4', 'then', '5', '6']) expect(html).toContain(`>${text}<`);
+    for (const text of ['InstallSnapshot, chunk 3 of 4', 'then', '5', '6']) expect(html).toContain(`>${text}<`);
   });
 });
 
@@ -241,7 +241,7 @@ test('the only hint is at the leader, and neither in a lesson nor in front of a 
 describe('through the eyes of S3', () => {
   const eyes = {
     viewAs: 3,
-    beliefs: new Map([[1, { role: ['leads term 3'], line: ['last message 12 ms ago'] }]]),
+    beliefs: new Map([[1, { role: ['leads term 3'], line: ['last heard 12 ms ago'] }]]),
     elsewhere: new Map<number, string>(),
   };
 
@@ -249,7 +249,7 @@ describe('through the eyes of S3', () => {
     const html = draw({ eyes });
     expect(count(html, 'data-unknown="true" transform="translate')).toBe(8);
     expect(html).toContain('>leads term 3<');
-    expect(html).toContain('>last message 12 ms ago<');
+    expect(html).toContain('>last heard 12 ms ago<');
     expect(html).not.toContain('no new commits');
     expect(html).toContain('>voted for S4<');
   });

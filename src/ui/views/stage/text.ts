@@ -17,15 +17,16 @@ export const stageText = {
   seenBy: (id: number) => `Viewing as S${id}`,
   seeAll: 'Show everything',
   says: (believed: string, by: number) => `${believed}, according to S${by}`,
+  unknownRole: 'Unknown',
   believedRole: (role: RoleName | 'supporter' | 'unknown', term: number) => {
     if (role === 'unknown') return [`In term ${term}?`];
     if (role === 'supporter') return [`Voted yes, term ${term}`];
     return [`${stageText.role[role]}, term ${term}?`, `${stageText.role[role]}?`];
   },
-  /** For screen readers: "S1, leader of term 3, according to S2, last message 12 ms ago." */
+  /** For screen readers: "S1, leader of term 3, according to S2, last heard 12 ms ago." */
   believedName: (id: number, role = '', line = '') =>
     `${[`S${id}`, role.charAt(0).toLowerCase() + role.slice(1), line].filter(Boolean).join(', ')}.`,
-  heard: (ago: string) => [`last message ${ago} ago`, `${ago} ago`],
+  heard: (ago: string) => [`last heard ${ago} ago`, `${ago} ago`],
   inFlight: (n: number) => (n === 0 ? 'No messages in flight.' : `${pluralize(n, 'message', 'messages')} in flight.`),
   pile: (count: number, a: number, b: number) =>
     `${pluralize(count, 'old message', 'old messages')} between S${a} and S${b}`,
@@ -116,8 +117,8 @@ export const stageText = {
   waits: ['waiting for a leader', 'waiting'],
 
   snapshot: (last: number, part: number, of: number) =>
-    `InstallSnapshot ${stageText.entries(1, last)}${of === 1 ? '' : `, chunk ${part} of ${of}`}`,
-  part: (part: number, of: number) => (of === 1 ? 'InstallSnapshot' : `Chunk ${part} of ${of}`),
+    `InstallSnapshot, ${of === 1 ? `up to entry ${last}` : `chunk ${part} of ${of}`}`,
+  part: (part: number, of: number) => (of === 1 ? 'InstallSnapshot' : `InstallSnapshot ${part}/${of}`),
   entries: (first: number, last: number) => (first === last ? `${first}` : `${first}–${last}`),
   then: 'then',
   noAnswer: 'no reply',

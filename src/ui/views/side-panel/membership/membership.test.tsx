@@ -79,7 +79,7 @@ describe('a change under way', () => {
     const servers = followers.map((one) => (one.id > 1 ? makeServer(one.id, { status: 'down' }) : one));
     expect(
       readText(<MembershipSection />, { members: { ...change, step: null }, servers, network: connected }),
-    ).toMatch(/needs a majority.*outside Raft/);
+    ).toMatch(/needs a majority.*not part of Raft/);
   });
 });
 
@@ -121,7 +121,7 @@ describe('the place of a server', () => {
       /S1–3 and S3–5, from entry 5 .*only in C old , counted until C new takes effect/,
     );
     expect(configurationOf(makeServer(6, { standing: 'learner' }))).toBe('');
-    expect(configurationOf(makeServer(4, { standing: 'learner' }))).toMatch(/Why does S4 not count\?/);
+    expect(configurationOf(makeServer(4, { standing: 'learner' }))).toMatch(/Why doesn’t S4 count toward a majority\?/);
   });
   test('is not spoken of where the members never change', () => {
     expect(readText(<ServerConfiguration server={makeServer(4)} />)).toBe('');

@@ -15,15 +15,15 @@ const knowledge: ServerKnowledge = {
 test('what a server believes is told with who says so and since when, longest first', () => {
   const beliefs = beliefsOf(knowledge, 1_288_000);
   expect(beliefs.get(1)).toEqual({
-    role: ['Leads term 3, according to S3', 'Leads term 3', 'Leader, term 3?', 'Leader?'],
-    line: ['last message 12 ms ago', '12 ms ago'],
+    role: ['Leader of term 3, according to S3', 'Leader of term 3', 'Leader, term 3?', 'Leader?'],
+    line: ['last heard 12 ms ago', '12 ms ago'],
   });
   expect(beliefs.get(4)!.role).toContain('Candidate, term 4?');
   expect(beliefs.has(3)).toBe(false);
 });
 
 test('of whom it never heard it knows nothing', () =>
-  expect(beliefsOf(knowledge, 1_288_000).get(2)).toEqual({ role: ['Never heard'], line: [] }));
+  expect(beliefsOf(knowledge, 1_288_000).get(2)).toEqual({ role: ['No messages received', 'Unknown'], line: [] }));
 
 test('of what differs in the other branch each server tells what tells most', () => {
   const comparison: BranchComparisonResult = {
@@ -44,6 +44,6 @@ test('of what differs in the other branch each server tells what tells most', ()
   };
   const lines = firstDifferencesOf(comparison);
   expect([...lines.keys()].sort()).toEqual([3, 4, 5]);
-  expect(lines.get(4)).toMatch(/^In 1: .*lea/);
+  expect(lines.get(4)).toMatch(/^Branch 1: .*lea/);
   expect(lines.get(3)).toBe('In 1: hears S4');
 });

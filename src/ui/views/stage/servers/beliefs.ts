@@ -19,7 +19,7 @@ export function beliefsOf(knowledge: ServerKnowledge, now: number): ReadonlyMap<
   return new Map(
     knowledge.others.map((heard) => {
       const believed = capital(plainText(believedText(heard)));
-      if (heard.event === NEVER) return [heard.server, { role: [believed], line: [] }];
+      if (heard.event === NEVER) return [heard.server, { role: [believed, stageText.unknownRole], line: [] }];
       const ago = formatSpan(Math.max(0, now - heard.at));
       return [
         heard.server,
