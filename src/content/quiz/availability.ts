@@ -73,10 +73,10 @@ export const availability: readonly QuizItem[] = [
             text: 'The leader steps down after an election timeout',
             misconception: 'In basic Raft, a leader checks that its followers are still replying.',
             because:
-              'That check is an extension called CheckQuorum, which is not part of Figure 2 (dissertation §6.2).',
+              'A leader checks for replies from a majority with the CheckQuorum extension, which is not part of Figure 2 (dissertation §6.2).',
           },
           {
-            text: 'The leader stays, and writes get no response',
+            text: 'The leader keeps its role, but writes hang',
             right: true,
             because:
               'Heartbeats keep the followers from starting an election. The leader receives no acknowledgments, so it does not advance commitIndex or respond to writes.',
@@ -118,7 +118,7 @@ export const availability: readonly QuizItem[] = [
             text: 'S1, S2 and S3 elect a new leader',
             misconception: 'A connected majority is guaranteed to elect a leader.',
             because:
-              'S2 still hears from S4, so it denies its pre-vote to S1 and S3. Those two servers are not a majority of five.',
+              'S2 still hears from S4, so it denies its pre-vote to S1 and S3. Without S2, neither S1 nor S3 can get the three pre-votes that it needs.',
           },
           {
             text: 'S4 stays leader but makes no progress',
@@ -130,7 +130,7 @@ export const availability: readonly QuizItem[] = [
             text: 'S4 steps down after an election timeout',
             misconception: 'PreVote makes a leader check that it can still reach a majority.',
             because:
-              'That check is CheckQuorum. PreVote applies to servers that are about to start an election, not to the leader.',
+              'CheckQuorum, not PreVote, makes a leader check for a majority. PreVote applies to servers that are about to start an election, not to the leader.',
           },
         ],
       },

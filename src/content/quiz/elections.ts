@@ -165,7 +165,7 @@ export const elections: readonly QuizItem[] = [
             because: 'The candidates all time out at the same time again, so the next term also has a split vote.',
           },
           {
-            text: 'Split votes repeat in term after term',
+            text: 'Split votes repeat term after term',
             right: true,
             because:
               'Timers that have the same length and are reset together also expire together. Raft randomizes election timeouts so that one server usually times out first (§5.2, rule EL-2).',
@@ -209,7 +209,7 @@ export const elections: readonly QuizItem[] = [
             text: 'Nothing, because Raft adapts to the latency',
             misconception: 'Raft adjusts its timeouts to the network automatically.',
             because:
-              'Election timeouts are fixed by the operator. If they are shorter than a round trip, a candidate times out before any vote reaches it.',
+              'Raft does not tune its election timeouts. If the timeouts are shorter than a round trip, a candidate times out before any vote reaches it.',
           },
         ],
       },

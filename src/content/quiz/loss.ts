@@ -58,7 +58,8 @@ export const loss: readonly QuizItem[] = [
           {
             text: 'The server can apply a committed entry twice',
             misconception: 'votedFor affects which entries a server applies.',
-            because: 'votedFor affects only elections. The danger of losing it is a second leader in the same term.',
+            because:
+              'votedFor affects only elections. If a server loses votedFor, the risk is a second leader in the same term.',
           },
         ],
       },
@@ -204,8 +205,7 @@ export const loss: readonly QuizItem[] = [
           },
           {
             text: 'One',
-            misconception:
-              'A cluster with an even number of servers tolerates fewer failures than a cluster with one server fewer.',
+            misconception: 'Going from five servers to six reduces fault tolerance.',
             because: 'After two failures, four of the six servers remain, and four is a majority.',
           },
         ],

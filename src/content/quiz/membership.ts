@@ -25,7 +25,7 @@ export const membership: readonly QuizItem[] = [
             text: 'The two new servers start with empty logs',
             misconception: 'A direct switch is safe once the new servers have caught up.',
             because:
-              'Two leaders can be elected even after the new servers catch up, because some old servers may not have the new configuration yet.',
+              'Two leaders can be elected even after the new servers catch up, because some old servers might not have the new configuration yet.',
           },
         ],
       },
@@ -36,7 +36,7 @@ export const membership: readonly QuizItem[] = [
             text: 'One, because each server votes once per term',
             misconception: 'One vote per server is enough to guarantee a single leader per term.',
             because:
-              'That guarantee also requires any two majorities to overlap, and {S2, S3} does not overlap {S1, S4, S5}.',
+              'Election Safety also requires any two majorities to overlap, and {S2, S3} does not overlap {S1, S4, S5}.',
           },
           {
             text: 'Two, because each group can elect a leader',
@@ -85,7 +85,7 @@ export const membership: readonly QuizItem[] = [
           {
             text: 'Yes, because five of the nine servers have it',
             misconception: 'During joint consensus, the larger configuration decides.',
-            because: 'The entry also needs a majority of C_old, but S1 is the one server in C_old that has it.',
+            because: 'The entry also needs a majority of C_old, and so far just one of those three servers has it.',
           },
           {
             text: 'No, because S2 or S3 must also have it',
@@ -167,7 +167,7 @@ export const membership: readonly QuizItem[] = [
             text: 'One full election timeout must elapse',
             misconception: 'An unfinished change from an earlier term expires after a while.',
             because:
-              'An uncommitted configuration entry can resurface after any amount of time. It takes a committed entry from the new term to rule that out.',
+              'An uncommitted configuration entry can resurface after any amount of time. The new leader prevents this by waiting until an entry from its own term is committed.',
           },
         ],
       },

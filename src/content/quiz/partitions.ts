@@ -19,7 +19,7 @@ export const partitions: readonly QuizItem[] = [
         text: 'S2 has just been elected leader of term 2. S1, the leader of term 1, has not heard about the election. Can an entry still become committed in term 1?',
         answers: [
           {
-            text: 'No, the election rules that out',
+            text: 'No, not after S2’s election',
             misconception: 'An old leader loses all authority the moment a new leader is elected.',
             because:
               'Servers that are still in term 1 keep accepting S1’s entries, and acknowledgments from before the election still count.',
@@ -175,7 +175,7 @@ export const partitions: readonly QuizItem[] = [
             text: 'Yes, because x=1 is committed',
             misconception: 'A committed entry is stored on every server.',
             because:
-              'A committed entry is guaranteed to be stored only on a majority, and S2 may not be part of that majority.',
+              'A committed entry is guaranteed to be stored only on a majority, and S2 might not be part of that majority.',
           },
           {
             text: 'No, S2 may have lost the election',

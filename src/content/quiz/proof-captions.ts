@@ -12,7 +12,7 @@ export const PROOF_CAPTIONS: Readonly<Record<string, string>> = {
   q10: 'Entry 3 is from S2’s term and is on a majority, so S2 advances commitIndex to 3.',
   q11: 'After seven rejected AppendEntries RPCs, S7’s log matches S1’s log.',
   q12: 'x=1 is committed in term 1, even though S2 is already the leader of term 2.',
-  q13: 'S1 is the leader of term 1 and S3 is the leader of term 2, but only S3 reaches a majority.',
+  q13: 'S1 is the leader of term 1 and S3 is the leader of term 2, but only S3 can reach a majority.',
   q14: 'S1 crashed before it could respond to the client, but x=1 was still committed.',
   q15: 'S2 did not wait for its no-op to be committed, so it returned 1 instead of 2.',
   q16: 'S2 voted for S3 during S1’s lease, so C1 read 1 after x=2 had completed.',

@@ -28,7 +28,7 @@ export const reads: readonly QuizItem[] = [
           {
             text: 'Reads that start after the write starts',
             misconception: 'A write takes effect as soon as the client sends it.',
-            because: 'A write may not take effect until just before the client receives the response.',
+            because: 'A write might not take effect until just before the client receives the response.',
           },
           {
             text: 'Reads that finish after the write finishes',
@@ -107,7 +107,7 @@ export const reads: readonly QuizItem[] = [
             text: 'It sends heartbeats and keeps the read waiting',
             right: true,
             because:
-              'The leader must confirm its leadership with three of the five servers, counting itself (§8, rule RI-3). Until then, it holds the read rather than risk returning a stale value.',
+              'The leader must confirm its leadership with three of the five servers, counting itself (§8, rule RI-3). Until a majority replies, the leader delays the read rather than risk returning a stale value.',
           },
           {
             text: 'It appends the read to its log as a new entry',
@@ -141,7 +141,7 @@ export const reads: readonly QuizItem[] = [
     proof: { run: { scenario: 'new-leader-reads-early' }, at: 'stale' },
     variants: [
       {
-        text: 'A newly elected leader has every committed entry in its log. Why can it not serve a read immediately, even if a majority confirms its leadership?',
+        text: 'A newly elected leader has every committed entry in its log. Why is it unsafe for the leader to serve a read immediately, even if a majority confirms its leadership?',
         answers: [
           {
             text: 'It must first fetch entries from its followers',
@@ -150,7 +150,7 @@ export const reads: readonly QuizItem[] = [
               'A new leader already has every committed entry, and entries flow only from the leader to the followers.',
           },
           {
-            text: 'It may not know which entries are committed',
+            text: 'It might not know which entries are committed',
             right: true,
             because:
               'A new leader’s commitIndex can lag behind the previous leader’s until an entry from the new term is committed (§8, rule RI-1).',

@@ -66,7 +66,7 @@ function toHandoutQuestion({ text, prompt, because }: LessonQuestion): HandoutQu
   }));
   return {
     // Nothing can be clicked on paper.
-    text: proseToPlainText(text).replaceAll(/\bClick\b/g, 'Name'),
+    text: proseToPlainText(text).replaceAll(/\b(?:Click|Select)\b/g, 'Name'),
     options: prompt.kind === 'choice' ? answers.map(({ text }) => text) : [],
     answers,
   };
