@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** What `npx raftarium` runs: the page, or with a command the command line. */
+/** The entry point of `npx raftarium`. It runs a command, or serves the web app if there is none. */
 import { fileURLToPath } from 'node:url';
 import { errorLine } from './escape-controls.mjs';
 import { readListenOptions } from './server/listen-options.mjs';
@@ -31,11 +31,11 @@ async function servePage(): Promise<void> {
   try {
     const { addresses } = await serveFolder(fileURLToPath(new URL('./page', import.meta.url)), place);
     for (const address of addresses) console.log(address);
-    console.log('\nOpen the address in a browser. Ctrl+C stops.');
+    console.log('\nOpen the URL in a browser. Press Ctrl+C to stop the server.');
     if (place.host === undefined)
-      console.log('`npx raftarium --host` lets other devices in your network open it, too.');
+      console.log('To allow access from other devices on your network, run `npx raftarium --host`.');
   } catch (error) {
-    console.error(`The page cannot be served: ${errorLine(error)}`);
+    console.error(`Cannot start the web server: ${errorLine(error)}`);
     process.exitCode = 1;
   }
 }

@@ -1,4 +1,5 @@
-/** The command line: which command, and what its answer means to whoever called it. */
+/** Dispatches to a command, and turns its result into an exit code. */
+import { formatList } from '../sim/util/english.ts';
 import { checkCommand, checkHelp } from './commands/check/check.ts';
 import { historyCommand, historyHelp } from './commands/history.ts';
 import { UsageError } from './options.ts';
@@ -15,19 +16,37 @@ const COMMANDS = {
   search: { work: searchCommand, help: searchHelp },
 } as const;
 
-const HELP = `Raftarium without a browser: the same Raft, the same simulated world.
+const HELP = `Simulate and check Raft clusters from the command line.
 
-  raftarium run <file, link or name>   play a scenario, say what became of it
-  raftarium check <files ...>          hold scenarios to what they expect
-  raftarium swarm                      random faults, watched by all checks
-  raftarium history <file>             check what clients saw for linearizability
-  raftarium search <run> --can "..."   try all runs from there on, within bounds
+Usage: raftarium <command> [options]
+       raftarium [--host [<address>]] [--port <number>]
 
-Installed it is called npx raftarium, and serves the page where no command follows
-(--port, --host). In its sources it is called npm run raftarium --.
+Without a command, the installed package (npx raftarium) serves the web app.
+In a source checkout, run commands with "npm run raftarium -- <command>".
 
-Each takes --help. Exit code: 0; 1 if an expectation or a property failed; 2 for bad input;
-3 if it is undecided.`;
+Commands:
+  run       Run a scenario and print a summary
+  check     Check scenarios against their expectations, or grade homework
+  swarm     Test Raft with random faults
+  history   Check a client history for linearizability
+  search    Use the model checker to find out whether something can happen
+
+Options:
+  --host [<address>]   Serve the web app on this address, or on all interfaces
+  --port <number>      Serve the web app on this port (default: 5173)
+  -h, --help           Print help
+
+Examples:
+  raftarium run figure-8
+  raftarium search --servers 3 --can "a split vote"
+
+Exit codes:
+  0   Success
+  1   An expectation failed or a property was violated
+  2   Invalid input
+  3   The result is inconclusive
+
+Run "raftarium <command> --help" for more information on a command.`;
 
 const HELP_FLAGS: readonly string[] = ['--help', '-h'];
 
@@ -43,7 +62,7 @@ export async function runCli(args: readonly string[], output: Terminal): Promise
   }
   if (command === undefined) {
     terminal.err(
-      `There is no command “${name}”. The commands are ${Object.keys(COMMANDS).join(', ')}; --help explains them.`,
+      `Unknown command “${name}”. The commands are ${formatList(Object.keys(COMMANDS), 'and')}. Run “raftarium --help” for details.`,
     );
     return 2;
   }

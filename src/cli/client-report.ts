@@ -1,9 +1,9 @@
-/** What the clients of a run saw, in lines. */
+/** Reports on the client history of a run. */
 import { checkHistory, type LinearizabilityVerdict } from '../linearizability/index.ts';
 import { clientHistory } from '../sim/clients/client-history.ts';
 import type { SimOperation } from '../sim/state/operation.ts';
 import { readModeOf } from '../sim/settings/read-modes.ts';
-import { pluralize } from '../sim/util/english.ts';
+import { plural, pluralize } from '../sim/util/english.ts';
 import type { World } from '../sim/index.ts';
 import { clientCommandText } from '../sim/state/state-machine.ts';
 import { timeText } from './summary.ts';
@@ -21,7 +21,7 @@ interface Checked {
   readonly verdict: LinearizabilityVerdict;
 }
 
-/** Null where nobody has read or retried: then the five safety properties say it all. */
+/** Null if no client read or retried, because the five safety properties are then sufficient. */
 export function checkClients(world: World): Checked | null {
   const { operations, recorded } = clientHistory(world);
   if (!operations.some(({ way, retries }) => way !== null || retries > 0)) return null;
@@ -38,15 +38,15 @@ export function clientLines(world: World): string[] {
   const head = `Clients: ${VERDICT_LABELS[verdict.kind]} (${size})`;
   if (verdict.kind !== 'notLinearizable') return [head];
   const conflict = verdict.conflict.operations.flatMap((i) => operations[i] ?? []);
-  const which = conflict.length > MAX_SHOWN ? `${conflict.length} operations, which end with` : 'this';
-  return [head, `  No order explains ${which}:`, ...conflict.slice(-MAX_SHOWN).map((one) => `  ${operationText(one)}`)];
+  const which = conflict.length > MAX_SHOWN ? `these ${conflict.length} operations (only the last ${MAX_SHOWN} are shown)` : plural(conflict.length, 'this operation', 'these operations');
+  return [head, `  No sequential order explains ${which}:`, ...conflict.slice(-MAX_SHOWN).map((one) => `  ${operationText(one)}`)];
 }
 
 function operationText(operation: SimOperation): string {
   const { client, command, way, invokedAt, returnedAt, asked, retries, result, remark } = operation;
   const call = way === null ? `sends ${clientCommandText(command)}` : `reads ${command['key']} ${readModeOf(way).how}`;
-  const again = retries === 0 ? '' : ` and repeats it ${retries === 1 ? 'once' : `${retries} times`}`;
-  const value = remark === 'noValue' ? 'that there is no value' : `“${result}”`;
-  const answer = command['op'] === 'set' ? 'that it is done' : value;
-  return `${timeText(invokedAt)} to ${timeText(returnedAt)}: C${client} ${call}${again}; S${asked} answers ${answer}`;
+  const again = retries === 0 ? '' : ` and retries ${retries === 1 ? 'once' : `${retries} times`}`;
+  const value = remark === 'noValue' ? 'no value' : `“${result}”`;
+  const answer = command['op'] === 'set' ? 'confirms the write' : `returns ${value}`;
+  return `${timeText(invokedAt)} to ${timeText(returnedAt)}: C${client} ${call}${again}; S${asked} ${answer}`;
 }

@@ -27,8 +27,8 @@ export async function readSource(name: string): Promise<CliInput> {
   if (found?.isDirectory() === false) return readFile(name, path, found);
   const entry = findLibraryScenario(name);
   if (entry !== undefined) return readScenarioText(name, entry.text);
-  if (found !== undefined) throw new UsageError(`${name} is a folder; name the files in it.`);
-  if (/[\\/.]|^$/.test(name) && !/[#?]/.test(name)) throw new UsageError(`There is no file “${name}”.`);
+  if (found !== undefined) throw new UsageError(`${name} is a directory. Specify a file instead.`);
+  if (/[\\/.]|^$/.test(name) && !/[#?]/.test(name)) throw new UsageError(`File not found: “${name}”.`);
   return readLinkInput(name);
 }
 
@@ -52,18 +52,18 @@ export async function readTextFile(name: string): Promise<string> {
   }
   const path = resolveUserPath(name);
   const found = name === '' ? undefined : statUserPath(path);
-  if (found === undefined) throw new UsageError(`There is no file “${name}”.`);
-  if (found.isDirectory()) throw new UsageError(`${name} is a folder; name a file in it.`);
+  if (found === undefined) throw new UsageError(`File not found: “${name}”.`);
+  if (found.isDirectory()) throw new UsageError(`${name} is a directory. Specify a file instead.`);
   return textOf(name, found.size, () => readFileSync(path));
 }
 
 function textOf(name: string, size: number, read: () => Uint8Array): string {
-  if (size > MAX_BYTES) throw new UsageError(`${name} is too large to be read.`);
+  if (size > MAX_BYTES) throw new UsageError(`${name} is too large. The limit is ${MAX_BYTES / 1_000_000} MB.`);
   let decoded: DecodedText;
   try {
     decoded = decodeText(read());
   } catch (error) {
-    throw new UsageError(`${name} cannot be read: ${error instanceof Error ? error.message : String(error)}`);
+    throw new UsageError(`Cannot read ${name}: ${error instanceof Error ? error.message : String(error)}`);
   }
   if (!decoded.ok) throw new UsageError(located(name, decoded.problem));
   return decoded.text;
@@ -90,7 +90,7 @@ function readRunText(name: string, text: string): CliInput | null {
   try {
     raw = JSON.parse(text);
   } catch {
-    throw new UsageError(`${name}: this begins like a run, but it is not JSON.`);
+    throw new UsageError(`${name}: The file looks like a saved run, but it is not valid JSON.`);
   }
   const parsed = parseRun(raw);
   if (!parsed.ok) throw new UsageError(`${name}: ${parsed.problem}`);
@@ -117,7 +117,7 @@ async function readLinkInput(link: string): Promise<CliInput> {
       const entry = findLibraryScenario(address.name);
       const names = SCENARIO_LIBRARY.map(({ name }) => name);
       if (entry === undefined)
-        throw new UsageError(unknownNameMessage('There is no file and no scenario', address.name, names));
+        throw new UsageError(unknownNameMessage('There is no file or scenario named', address.name, names));
       return readScenarioText(address.name, entry.text);
     }
     case 'cluster':
@@ -127,10 +127,10 @@ async function readLinkInput(link: string): Promise<CliInput> {
     case 'experiment':
     case 'game':
       throw new UsageError(
-        'This link leads to a lesson, which is for the page. Name the scenario that it plays, or a link of a run.',
+        'This link opens a page that is available only in the web app. Specify a scenario or a link to a run instead.',
       );
     case 'none':
-      throw new UsageError('This link is empty.');
+      throw new UsageError('The link is empty. A link to a run has text after the #, such as #figure-8.');
     case 'unreadable':
       throw new UsageError(address.problem);
   }

@@ -4,9 +4,9 @@ import { processTerminal } from './terminal.ts';
 
 for (const stream of [process.stdout, process.stderr]) {
   stream.on('error', ({ code, message }: NodeJS.ErrnoException) => {
-    // Whoever pipes into `head` has read enough.
+    // The reader closed the pipe, as `head` does.
     if (code === 'EPIPE') process.exit(0);
-    if (stream === process.stdout) process.stderr.write(`The result cannot be written: ${message}\n`);
+    if (stream === process.stdout) process.stderr.write(`Cannot write the output: ${message}\n`);
     process.exit(2);
   });
 }

@@ -3,10 +3,10 @@ import { OPTION_IDS, PRESETS } from '../sim/settings/options.ts';
 import { optionsFlagHelp } from './option-help.ts';
 
 test('names every option and preset, in lines that fit the width and align with the first', () => {
-  const help = optionsFlagHelp(60, 'turns on', '; all others are off');
+  const help = optionsFlagHelp(60, 'Turn these on.');
   for (const id of [...OPTION_IDS, ...PRESETS.map((preset) => preset.id)]) expect(help).toContain(id);
   const [first, ...rest] = help.split('\n');
-  expect(first).toMatch(/^ {2}--options A,B {6}turns on: /);
-  for (const line of rest) expect(line).toMatch(/^ {21}\S.{0,38}$/);
-  expect(help.replace(/\s+/g, ' ')).toMatch(/; all others are off$/);
+  expect(first).toMatch(/^ {2}--options <list> {6}Turn these on\. /);
+  for (const line of rest) expect(line).toMatch(/^ {24}\S.{0,35}$/);
+  expect(help.replace(/\s+/g, ' ')).toMatch(/or a preset \(paper, etcd or hashicorp\)\.$/);
 });

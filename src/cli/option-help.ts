@@ -2,17 +2,17 @@
 import { OPTION_IDS, PRESETS } from '../sim/settings/options.ts';
 import { formatList } from '../sim/util/english.ts';
 
-const FLAG = '  --options A,B     ';
+const FLAG = '  --options <list>     ';
 
-/** The flag's lines, at most `width` characters each: `before`, the options and presets, then `after`. */
-export function optionsFlagHelp(width: number, before: string, after = ''): string {
+/** The flag's lines, at most `width` characters each: `description`, then the options and presets. */
+export function optionsFlagHelp(width: number, description: string): string {
   const presetList = formatList(
     PRESETS.map(({ id }) => id),
     'or',
   );
   const lines: string[] = [];
   let line = FLAG;
-  for (const word of `${before}: ${OPTION_IDS.join(', ')}, or all of ${presetList}${after}`.split(' ')) {
+  for (const word of `${description} Valid values: ${OPTION_IDS.join(', ')}, or a preset (${presetList}).`.split(' ')) {
     if (line.length + 1 + word.length > width) {
       lines.push(line);
       line = ' '.repeat(FLAG.length);

@@ -1,4 +1,4 @@
-/** What stands behind a command, read and checked; whatever is wrong with it is said in a sentence. */
+/** Parses and validates the arguments of a command. */
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { isMutantId, MUTANT_IDS, type MutantId } from '../raft/mutants/index.ts';
 import { formatList } from '../sim/util/english.ts';
@@ -8,7 +8,7 @@ import { unknownNameMessage } from '../formats/scenario/values/suggestions.ts';
 import { HOUR, MINUTE, MS, SECOND } from '../sim/util/time.ts';
 import type { Terminal } from './terminal.ts';
 
-/** Something in what was typed or read is wrong: the program says the message and ends with 2. */
+/** Invalid arguments or input. The program prints the message and exits with code 2. */
 export class UsageError extends Error {
   /** The message, line by line. A newline inside a line came from the input and is printed as `\n`. */
   readonly lines: readonly string[];
@@ -85,17 +85,17 @@ interface Option {
 
 function requireKnown({ name, rawName, value }: Option, known: readonly string[], flags: readonly string[]): void {
   const names = [...known, ...flags].map((word) => `--${word}`);
-  if (!names.includes(rawName)) throw new UsageError(unknownNameMessage('There is no option', rawName, names));
+  if (!names.includes(rawName)) throw new UsageError(unknownNameMessage('Unknown option', rawName, names));
   if (flags.includes(name)) {
-    if (value !== undefined) throw new UsageError(`${rawName} takes no value.`);
-  } else if (value === undefined) throw new UsageError(`${rawName} wants a value behind it.`);
+    if (value !== undefined) throw new UsageError(`${rawName} does not take a value.`);
+  } else if (value === undefined) throw new UsageError(`${rawName} requires a value.`);
 }
 
 /** A whole number from `min` to `max`. */
 export function readNumber(option: string, text: string, min: number, max: number): number {
   const number = /^\d{1,15}$/.test(text) ? Number(text) : NaN;
   if (number >= min && number <= max) return number;
-  throw new UsageError(`${option} wants a whole number from ${min} to ${max}, not “${text}”.`);
+  throw new UsageError(`${option} must be a whole number from ${min} to ${max}, not “${text}”.`);
 }
 
 const UNITS: Readonly<Record<string, Micros>> = { ms: MS, s: SECOND, min: MINUTE, h: HOUR };
@@ -105,7 +105,7 @@ export function readDuration(option: string, text: string): Micros {
   const [, number, unit] = /^(\d{1,9}(?:\.\d{1,6})?)(ms|s|min|h)$/.exec(text) ?? [];
   const duration = Math.round(Number(number) * (UNITS[unit ?? ''] ?? NaN));
   if (duration <= MAX_RUN_TIME) return duration;
-  throw new UsageError(`${option} wants a time, such as 60s, 1500ms, 2min or 1h, and at most a year, not “${text}”.`);
+  throw new UsageError(`${option} must be a duration of at most one year, such as 60s, 1500ms, 2min or 1h, not “${text}”.`);
 }
 
 /** `1-1000`, or one number. */
@@ -114,7 +114,7 @@ export function readRange(option: string, text: string, max: number): readonly [
   const from = readNumber(option, first, 0, max);
   const to = readNumber(option, last, 0, max);
   if (more.length === 0 && from <= to) return [from, to];
-  throw new UsageError(`${option} wants a range from a lower to a higher number, such as 1-1000, not “${text}”.`);
+  throw new UsageError(`${option} must be an ascending range, such as 1-1000, not “${text}”.`);
 }
 
 /** What is on of the options, separated by commas; the name of a preset stands for all that it switches on. */
@@ -125,7 +125,7 @@ export function readSwitches(option: string, text: string): readonly OptionId[] 
     if (preset !== undefined) return ids.filter((id) => optionValuesOf({ options: preset.switches })[id]);
     if (isOptionId(name)) return [name];
     throw new UsageError(
-      unknownNameMessage(`${option}: there is no option`, name, [...ids, ...PRESETS.map(({ id }) => id)]),
+      unknownNameMessage(`${option}: Unknown protocol option`, name, [...ids, ...PRESETS.map(({ id }) => id)]),
     );
   });
 }
@@ -134,6 +134,6 @@ export function readSwitches(option: string, text: string): readonly OptionId[] 
 export function readRules(option: string, text: string): readonly MutantId[] {
   return text.split(',').map((name) => {
     if (isMutantId(name)) return name;
-    throw new UsageError(unknownNameMessage(`${option}: there is no rule`, name, MUTANT_IDS));
+    throw new UsageError(unknownNameMessage(`${option}: Unknown rule`, name, MUTANT_IDS));
   });
 }

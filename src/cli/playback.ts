@@ -5,7 +5,6 @@ import { versionNotice } from '../formats/scenario/file/version.ts';
 import { runScenarioWithHistory, type ScenarioFailure, type Scenario } from '../formats/scenario/index.ts';
 import { catchUp, createHistory, type History, type Moment } from '../history/index.ts';
 import {
-  checkOf,
   type Micros,
   type OptionId,
   OPTIONS,
@@ -14,6 +13,7 @@ import {
   toArray,
   violationSentence,
 } from '../sim/index.ts';
+import { checkName } from '../sim/checks/index.ts';
 import type { CliInput } from './input.ts';
 import { asWarning } from './starting-logs.ts';
 
@@ -106,7 +106,7 @@ function unexpected({ end }: History, expected: readonly unknown[]): ScenarioFai
     .map((violation) => ({
       step: -1,
       path: [],
-      problem: `${checkOf(violation.check).label} is broken, which was not expected: ${violationSentence(violation)}`,
+      problem: `Unexpected violation of ${checkName(violation.check)}: ${violationSentence(violation)}`,
       event: violation.event,
     }));
 }

@@ -1,4 +1,4 @@
-/** What became of a run, in lines. */
+/** The summary of a run that `raftarium run` prints. */
 import { pluralize } from '../sim/util/english.ts';
 import { eventsFrom, type History } from '../history/index.ts';
 import {
@@ -28,9 +28,9 @@ export function summaryLines(history: History): string[] {
   return [
     `${pluralize(servers, 'server', 'servers')}, seed ${run.seed}, ${pluralize(run.commands.length, 'command', 'commands')}, ${pluralize(events, 'event', 'events')} in ${timeText(now)}`,
     ...optionsOf(run),
-    ...(unsafe.length === 0 ? [] : [`Rules off from the start: ${unsafe.join(', ')}`]),
+    ...(unsafe.length === 0 ? [] : [`Rules disabled at the start: ${unsafe.join(', ')}`]),
     `Leaders: ${leadersOf(history)}`,
-    `Commits: ${commitsOf(history)}`,
+    `Committed entries: ${commitsOf(history)}`,
     ...configurationLines(history),
     ...snapshotsOf(history),
     ...violationsOf(history),
@@ -49,7 +49,7 @@ function optionsOf(run: Run): string[] {
     ...(preset === undefined || preset.id === 'paper' ? [] : [preset.id]),
     ...others.map(({ label }) => label),
   ];
-  return names.length === 0 ? [] : [`Options from the start: ${names.join(', ')}`];
+  return names.length === 0 ? [] : [`Options enabled at the start: ${names.join(', ')}`];
 }
 
 /** Nothing where nobody has come or gone. */
@@ -57,12 +57,12 @@ function configurationLines({ end }: History): string[] {
   const { voters, learners, outgoing } = currentConfiguration(end);
   const isAsBegun = voters.length === end.nodes.length && learners.length + outgoing.length === 0;
   const hasGrown = end.nodes.length > end.run.options.servers;
-  return isAsBegun && !hasGrown ? [] : [`Members: ${configurationText(currentConfiguration(end))}`];
+  return isAsBegun && !hasGrown ? [] : [`Configuration: ${configurationText(currentConfiguration(end))}`];
 }
 
 function snapshotsOf({ end }: History): string[] {
   const taken = end.nodes.filter(({ server }) => server.persistent.log.base.index > 0);
-  const each = taken.map(({ id, server }) => `S${id} up to ${server.persistent.log.base.index}`);
+  const each = taken.map(({ id, server }) => `S${id} through index ${server.persistent.log.base.index}`);
   return taken.length === 0 ? [] : [`Snapshots: ${each.join(', ')}`];
 }
 
@@ -75,7 +75,7 @@ export const timeText = (time: Micros): string => `${(time / SECOND).toFixed(3)}
 export function violationText(history: History, { event, check, ...rest }: Violation): string {
   const [found] = eventsFrom(history, event);
   const when = found === undefined ? '' : ` (${timeText(found.at)})`;
-  return `${checkOf(check).label} is broken at event ${event + 1}${when}: ${violationSentence({ event, check, ...rest })}`;
+  return `${checkOf(check).label} is violated at event ${event + 1}${when}: ${violationSentence({ event, check, ...rest })}`;
 }
 
 function leadersOf(history: History): string {
@@ -85,7 +85,7 @@ function leadersOf(history: History): string {
     if (before?.volatile.role.name === 'leader') continue;
     leaders.push(`S${after.id} in term ${after.persistent.currentTerm} (${timeText(at)})`);
   }
-  if (leaders.length === 0) return 'nobody was elected';
+  if (leaders.length === 0) return 'none elected';
   const more = leaders.length - MAX_LEADERS;
   return [...leaders.slice(0, MAX_LEADERS), ...(more > 0 ? [`and ${more} more`] : [])].join(', ');
 }
@@ -94,9 +94,9 @@ function commitsOf({ end }: History): string {
   const committed = toArray(end.ghost!.ledger).findLastIndex(({ claimed }) => !claimed) + 1;
   // Entries in the starting logs may have been committed before the run began.
   const none = end.run.initial?.some(({ log }) => log.length > 0) === true ? 'none during this run' : 'none';
-  const reached = committed === 0 ? none : `up to index ${committed}`;
+  const reached = committed === 0 ? none : `through index ${committed}`;
   if (end.nodes.every(({ server }) => server.volatile.commitIndex === 0)) return reached;
-  const each = end.nodes.map(({ id, server }) => `S${id} ${server.volatile.commitIndex}`);
+  const each = end.nodes.map(({ id, server }) => `S${id}=${server.volatile.commitIndex}`);
   return `${reached} (commitIndex: ${each.join(', ')})`;
 }
 

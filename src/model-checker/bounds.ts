@@ -1,4 +1,4 @@
-/** How far a search goes: the fields, their ranges and their words. */
+/** The bounds of a search: their ranges, labels and summary. */
 import { pluralize } from '../sim/util/english.ts';
 import type { ModelCheckBounds } from './types.ts';
 
@@ -18,12 +18,12 @@ export const BOUNDS: readonly BoundDefinition[] = [
   { id: 'crashes', label: 'Crashes', min: 0, max: 99, allowsInfinity: true },
   { id: 'flights', label: 'Messages in flight', min: 0, max: 4 },
   { id: 'snapshots', label: 'Snapshots', min: 0, max: 9 },
-  { id: 'changes', label: 'Changes of the members', min: 0, max: 4 },
-  { id: 'transfers', label: 'Transfers', min: 0, max: 4 },
+  { id: 'changes', label: 'Membership changes', min: 0, max: 4 },
+  { id: 'transfers', label: 'Leadership transfers', min: 0, max: 4 },
   { id: 'reads', label: 'Client reads', min: 0, max: 1 },
 ];
 
-/** Elections alone, one message at a time: other bounds are said as what they add to these. */
+/** Only elections, one message at a time. Other bounds are defined by what they add to these. */
 export const ELECTIONS_ONLY: Omit<ModelCheckBounds, 'term'> = {
   steps: Infinity,
   writes: 0,
@@ -35,7 +35,7 @@ export const ELECTIONS_ONLY: Omit<ModelCheckBounds, 'term'> = {
   reads: 0,
 };
 
-/** Null where all are in range. */
+/** Null if every bound is in range. */
 export function boundsProblem(bounds: ModelCheckBounds): string | null {
   const wrong = BOUNDS.find(({ id, min, max, allowsInfinity }) => {
     const value = bounds[id];
@@ -44,7 +44,7 @@ export function boundsProblem(bounds: ModelCheckBounds): string | null {
   return wrong === undefined ? null : `${wrong.label} must be a whole number from ${wrong.min} to ${wrong.max}.`;
 }
 
-/** "12 steps, term 6, 1 crash, 2 writes, one message at a time" */
+/** "12 steps, maximum term 6, 1 crash, 2 writes, one message at a time" */
 export function boundsText({
   steps,
   term,
@@ -57,17 +57,17 @@ export function boundsText({
   reads,
 }: ModelCheckBounds): string {
   const some = (n: number, one: string, many: string) =>
-    n === Infinity ? `any number of ${many}` : n === 0 ? `no ${one}` : pluralize(n, one, many);
+    n === Infinity ? `any number of ${many}` : n === 0 ? `no ${many}` : pluralize(n, one, many);
   const ifAny = (n: number, one: string, many: string) => (n === 0 ? [] : [pluralize(n, one, many)]);
   return [
     some(steps, 'step', 'steps'),
-    `term ${term}`,
+    `maximum term ${term}`,
     some(crashes, 'crash', 'crashes'),
     some(writes, 'write', 'writes'),
     ...ifAny(reads, 'read', 'reads'),
     ...ifAny(snapshots, 'snapshot', 'snapshots'),
-    ...ifAny(changes, 'change of the members', 'changes of the members'),
-    ...ifAny(transfers, 'transfer', 'transfers'),
+    ...ifAny(changes, 'membership change', 'membership changes'),
+    ...ifAny(transfers, 'leadership transfer', 'leadership transfers'),
     flights === 0 ? 'one message at a time' : pluralize(flights, 'message in flight', 'messages in flight'),
   ].join(', ');
 }

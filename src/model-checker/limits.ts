@@ -12,13 +12,13 @@ const MAX_MESSAGES = 500;
 export function sizeProblem(world: World): string | null {
   const { nodes } = world;
   if (nodes.length > MAX_SEARCH_SERVERS)
-    return `The search takes up to ${MAX_SEARCH_SERVERS} servers, and this run has ${nodes.length}.`;
+    return `The model checker supports up to ${MAX_SEARCH_SERVERS} servers, but this run has ${nodes.length}.`;
   const long = nodes.find(({ server }) => server.persistent.log.length > MAX_ENTRIES);
   if (long !== undefined) {
-    return `The search takes logs of up to ${MAX_ENTRIES} entries, and that of S${long.id} has more. Take snapshots, or ask at an earlier moment.`;
+    return `The model checker supports logs of up to ${MAX_ENTRIES} entries, but S${long.id}’s log is longer. Take a snapshot, or start from an earlier point in the run.`;
   }
   const { length } = messagesInFlight(world);
   return length > MAX_MESSAGES
-    ? `The search starts with up to ${MAX_MESSAGES} messages in flight, and here are ${length}.`
+    ? `The model checker can start with up to ${MAX_MESSAGES} messages in flight, but this run has ${length}.`
     : null;
 }

@@ -30,7 +30,7 @@ function differencesAt({ server, down }: ModelNode, after: ModelNode): readonly 
   if (!down) return serverDifferences(server, after.server);
   if (after.down) return [];
   return [
-    { about: 'role', description: 'runs again' },
+    { about: 'role', description: 'restarts' },
     ...serverDifferences(bootServer(server.id, server.persistent), after.server),
   ];
 }

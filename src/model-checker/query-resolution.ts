@@ -26,7 +26,7 @@ export function resolveQuery(world: World, query: ModelCheckQuery): ResolvedQuer
       return { query: { way: world.clients.reads, ...query }, notes: [] };
     case 'committedLost':
     case 'committedOverwritten': {
-      const note = 'With a rule off, an uncommitted entry also counts once a server’s commitIndex has covered it.';
+      const note = 'Because a rule is turned off, an uncommitted entry is treated as committed once any server’s commitIndex has covered it.';
       return { query, notes: world.guaranteesVoid ? [note] : [] };
     }
     default:
@@ -41,13 +41,13 @@ function resolveEntry(world: World, query: ModelCheckQuery & EntryQuery): Resolv
     const name = kind === 'entryCommitted' ? 'commits' : 'applies';
     return {
       query: { ...modifiers, kind: 'condition', condition: { name, args: { server: server ?? 0, index } } },
-      notes: [`No server holds an entry ${index} yet, so any entry at that index counts.`],
+      notes: [`No server has an entry at index ${index} yet, so any entry at that index counts.`],
     };
   }
   const term = given ?? defaultTermAt(world, index, server);
   const entry = held.find((one) => one.term === term);
   const notes = given === undefined ? otherEntryNotes(world, index, term) : [];
-  if (entry === undefined) notes.push(`No server holds ${entryText(index, term)} at the start.`);
+  if (entry === undefined) notes.push(`No server has ${entryText(index, term)} at the start.`);
   else if (kind === 'entryCommitted' && server !== undefined && isCommitted(world, entry))
     notes.push(`At the start, ${entryText(index, term)} is already committed.`);
   return { query: { ...query, term }, notes };

@@ -11,7 +11,9 @@ import type { ModelCheckBounds, RuleNecessity, ModelCheckQuery } from './types.t
 type ViolatedProperty = CheckId | 'linearizability';
 type RuleBounds = Partial<ModelCheckBounds> & Pick<ModelCheckBounds, 'term'>;
 
-/** Three new servers unless said. `after` must go the same way with all rules on. */
+const NEW_CLUSTER = 'a new three-server cluster';
+
+/** `NEW_CLUSTER` by default. The steps in `after` must have the same effect with all rules on. */
 interface RuleStart extends Partial<InitialCluster> {
   readonly description?: string;
   readonly after?: readonly ScriptedStep[];
@@ -25,7 +27,7 @@ function breaks(
   falls: ViolatedProperty,
   steps: number,
   within: RuleBounds,
-  { description = 'three new servers', after, ...start }: RuleStart = {},
+  { description = NEW_CLUSTER, after, ...start }: RuleStart = {},
 ): Row {
   return (rule) => {
     const isRead = falls === 'linearizability';
@@ -47,10 +49,10 @@ function notSearchable(kind: 'progress' | 'beyond', why: string, shown: string):
   return () => (shown.endsWith('.ts') ? { kind, why, scenario: null, file: shown } : { kind, why, scenario: shown });
 }
 
-const IN_ONE_PART: RuleStart = { description: 'three new servers; a snapshot travels in one part', snapshotParts: 1 };
+const IN_ONE_CHUNK: RuleStart = { description: `${NEW_CLUSTER} that sends each snapshot in one chunk`, snapshotParts: 1 };
 const AVAILABILITY_COUNTEREXAMPLES = 'raft/testing/availability-counterexamples.ts';
 const TRAPS = 'raft/paper/traps.test.ts';
-const NO_TIME = 'A read by lease can be stale. Leases rest on clocks, and the search has no time.';
+const STALE_LEASE_READ = 'A lease read can return a stale value. The model checker cannot show this, because it does not model time.';
 
 const ROWS: Readonly<Record<MutantId, Row>> = {
   forgetsVote: breaks('electionSafety', 5, { term: 1, crashes: 1 }),
@@ -62,7 +64,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     7,
     { term: 3, writes: 1 },
     {
-      description: 'five servers; S2 has replaced S1 as leader, and an acknowledgement to S1 is still in flight',
+      description: 'a five-server cluster in which S2 has replaced S1 as leader, with an AppendEntries reply to S1 still in flight',
       servers: 5,
       after: [
         ...campaign(1, 2, 3),
@@ -78,7 +80,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
   votesForAnyLog: breaks('leaderCompleteness', 6, { term: 2, writes: 1 }),
   comparesLength: breaks('leaderCompleteness', 10, { term: 3, writes: 2 }),
   comparesTerm: breaks('leaderCompleteness', 8, { term: 2, writes: 2 }),
-  halfIsEnough: breaks('electionSafety', 4, { term: 1 }, { description: 'four new servers', servers: 4 }),
+  halfIsEnough: breaks('electionSafety', 4, { term: 1 }, { description: 'a new four-server cluster', servers: 4 }),
   acceptsOldLeader: breaks('leaderCompleteness', 10, { term: 3, writes: 2 }),
   skipsCheckOnHeartbeat: breaks('commitRule', 8, { term: 2, writes: 2 }),
   appendsUnchecked: breaks('logMatching', 8, { term: 2, writes: 2 }),
@@ -89,14 +91,14 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     12,
     { term: 4, writes: 1, flights: 1 },
     {
-      description: 'the logs 1 1, 1 and 1; a message carries one entry',
+      description: 'three servers with the logs [1 1], [1] and [1], and one entry per AppendEntries',
       logs: ['1 1', '1', '1'],
       maxEntries: 1,
     },
   ),
   commitsByCount: breaks('leaderCompleteness', 14, { term: 4, writes: 2 }),
-  installsOlder: breaks('applyOrder', 12, { term: 1, writes: 2, snapshots: 2, flights: 1 }, IN_ONE_PART),
-  dropsLogForSnapshot: breaks('leaderCompleteness', 11, { term: 2, writes: 2, snapshots: 1, flights: 1 }, IN_ONE_PART),
+  installsOlder: breaks('applyOrder', 12, { term: 1, writes: 2, snapshots: 2, flights: 1 }, IN_ONE_CHUNK),
+  dropsLogForSnapshot: breaks('leaderCompleteness', 11, { term: 2, writes: 2, snapshots: 1, flights: 1 }, IN_ONE_CHUNK),
   switchesDirectly: breaks('leaderCompleteness', 7, { term: 2, writes: 1, changes: 1 }),
   countsUnion: breaks('leaderCompleteness', 8, { term: 2, writes: 1, changes: 1 }),
   newMembersDecide: breaks('leaderCompleteness', 7, { term: 2, writes: 1, changes: 1 }),
@@ -106,7 +108,7 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     6,
     { term: 3, changes: 2 },
     {
-      description: 'four servers; S1 leads term 1 and S2 term 2',
+      description: 'a four-server cluster in which S1 is the leader of term 1 and S2 is the leader of term 2',
       servers: 4,
       after: [...campaign(1, 2, 3), ...campaign(2, 3, 4)],
     },
@@ -117,62 +119,62 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     'linearizability',
     9,
     { term: 2, writes: 1, reads: 1 },
-    { description: 'three new servers; a new leader appends a no-op', noop: true },
+    { description: `${NEW_CLUSTER} in which new leaders append a no-op entry`, noop: true },
   ),
 
   countsUnwrittenCopy: notSearchable(
     'beyond',
-    'A committed entry can be lost. That takes a slow disk, and the disks of the search write at once.',
+    'A committed entry can be lost if the leader’s disk is slow. The model checker cannot show this, because its disk writes take no time.',
     'raft/testing/safety-counterexamples.ts',
   ),
   executesRepeats: notSearchable(
     'beyond',
-    'A write that is sent again is executed twice. The clients of the search send each write once.',
+    'A retried write is executed twice. The model checker cannot show this, because its clients never retry.',
     'sessions-ignored',
   ),
-  leasesWithoutLoyalty: notSearchable('beyond', NO_TIME, 'lease-without-loyalty'),
-  votesAfterRestart: notSearchable('beyond', NO_TIME, 'lease-restarted-voter'),
+  leasesWithoutLoyalty: notSearchable('beyond', STALE_LEASE_READ, 'lease-without-loyalty'),
+  votesAfterRestart: notSearchable('beyond', STALE_LEASE_READ, 'lease-restarted-voter'),
 
   ignoresTermOfReplies: notSearchable(
     'progress',
-    'A leader whose term is over leads on in vain.',
+    'A stale leader ignores the higher term in replies, so it keeps acting as leader even though its RPCs are rejected.',
     'raft/paper/mutants.test.ts',
   ),
-  wantsLongerLog: notSearchable('progress', 'Where all logs are equal, nobody is elected.', TRAPS),
-  timerHearsRefusals: notSearchable('progress', 'A server that cannot win keeps the others from trying.', TRAPS),
-  fixedTimeouts: notSearchable('progress', 'Servers can tie again and again.', 'model-checker/rule-necessity.test.ts'),
+  wantsLongerLog: notSearchable('progress', 'If all logs are identical, no candidate can win an election.', TRAPS),
+  timerHearsRefusals: notSearchable('progress', 'A candidate that cannot win keeps resetting the other servers’ election timers, so they never start an election.', TRAPS),
+  fixedTimeouts: notSearchable('progress', 'Split votes can repeat indefinitely.', 'model-checker/rule-necessity.test.ts'),
   lowersCommitIndex: notSearchable(
     'progress',
-    'A follower forgets that an entry is committed, though it has applied it.',
+    'A follower’s commitIndex can drop below an entry that the follower has already applied.',
     'commit-index-falls',
   ),
   refusesBelowSnapshot: notSearchable(
     'progress',
-    'A follower refuses entries that fit, and its leader steps back in vain.',
+    'A follower rejects entries that match its snapshot, so the leader backtracks without making progress.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
   preVoteNamesOwnTerm: notSearchable(
     'progress',
-    'A yes to a pre-vote is not counted, so no election begins.',
+    'Granted pre-votes are not counted, so no election starts.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
   timerHearsPreVotes: notSearchable(
     'progress',
-    'A server that cannot win keeps the others from asking.',
+    'A server that cannot win keeps resetting the other servers’ election timers, so they never start a PreVote round.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
   leadsUnheard: notSearchable(
     'progress',
-    'A leader that hears nobody keeps the others from electing one.',
+    'A leader that receives no replies keeps sending heartbeats, which prevents the other servers from electing a new leader.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
-  ignoresSuccessor: notSearchable('progress', 'A transfer costs as much as a crash.', 'transfer-ignored'),
+  ignoresSuccessor: notSearchable('progress', 'A leadership transfer causes as much downtime as a leader crash.', 'transfer-ignored'),
   resignsEarly: notSearchable(
     'progress',
-    'A removed leader is elected again and again, and steps down each time.',
+    'A leader that is being removed can be reelected repeatedly, and it steps down each time.',
     'remove-leader-too-early',
   ),
-  addsBehind: notSearchable('progress', 'A new voter holds up every commit until it has the log.', 'added-behind'),
+  addsBehind: notSearchable('progress', 'A new voter can block all commits until its log has caught up.', 'added-behind'),
 };
 
 export const getRuleNecessity = (rule: MutantId): RuleNecessity => ROWS[rule](rule);

@@ -23,5 +23,5 @@ export class UnsupportedQueryError extends Error {}
 
 export function requireServer({ nodes }: World, server: ServerId, newServers = 0): void {
   if (Number.isInteger(server) && server >= 1 && server <= nodes.length + newServers) return;
-  throw new UnsupportedQueryError(`There is no S${server}: the last server is S${nodes.length}.`);
+  throw new UnsupportedQueryError(`There is no S${server}. The highest-numbered server is S${nodes.length}.`);
 }

@@ -111,7 +111,7 @@ function open(
     const space = new StateSpace(modelFromWorld(prepared.world, bounds, target));
     const { run, state } = followScript(space, choices);
     if (run.length < choices.length)
-      return { ok: false, problem: `Step ${run.length + 1} cannot happen within these bounds.` };
+      return { ok: false, problem: `Step ${run.length + 1} is not possible within these bounds.` };
     const assumptions = [...prepared.assumptions, ...(target.assumptions ?? [])];
     return { ok: true, resolved, prepared: { ...prepared, assumptions }, space, goal: target.goal, run, state };
   } catch (error) {

@@ -1,4 +1,4 @@
-/** What a search can judge. All else is refused: a "no" would teach something false. */
+/** The queries that the model checker supports. It rejects all others, because a "no" to them could be false. */
 import type { ExpectationName } from '../formats/scenario/expectations/index.ts';
 import type { ConditionName } from '../sim/conditions/index.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
@@ -8,7 +8,7 @@ import type { ModelCheckQuery } from './types.ts';
 /** `server`: the one that an event changes. `cluster`: all running servers, when one changes its role, votes or applies an entry. */
 type ConditionScope = 'server' | 'cluster' | 'messages' | 'crashes' | 'clients' | 'checks';
 
-/** A condition that is not listed is refused. */
+/** A condition that is not listed is rejected. */
 export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, ConditionScope>>> = {
   leaderElected: 'server',
   startsElection: 'server',
@@ -35,18 +35,20 @@ export const SUPPORTED_CONDITIONS: Readonly<Partial<Record<ConditionName, Condit
   violation: 'checks',
 };
 
-/** Those that speak of a state. The others count events, or follow clients. */
+/** The expectations that describe a state. The others count events or follow individual clients. */
 export const SUPPORTED_EXPECTATIONS: readonly string[] = [
   ...(['log', 'leader', 'leaders', 'role', 'currentTerm', 'votedFor', 'commitIndex', 'lastApplied'] as const),
   ...(['lastIncludedIndex', 'nextIndex', 'matchIndex', 'members', 'learners', 'configuration', 'committed'] as const),
   ...(['store', 'holds', 'breaks'] as const),
 ] satisfies readonly ExpectationName[];
 
-/** Null where it can be judged. */
+const NO_CLOCKS = 'The model checker cannot check leases, because they depend on clocks and it does not model time.';
+
+/** Null if the query is supported. */
 export function whyUnsupported(query: ModelCheckQuery): string | null {
   const { without } = query;
   if (without?.name === 'violation')
-    return 'To leave out runs that break a property, ask for an expectation with “holds”.';
+    return 'To exclude runs that violate a safety property, ask about an expectation that lists the property under “holds”.';
   return (without && whyConditionUnsupported(without)) ?? whyGoalUnsupported(query);
 }
 
@@ -59,13 +61,13 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
       const other = names.find((name) => !SUPPORTED_EXPECTATIONS.includes(name));
       if (names.length > 0 && other === undefined) return null;
       const what = other === undefined ? 'an empty expectation' : `“${other}”`;
-      return `The search cannot judge ${what}. It judges what a state shows: ${formatList(SUPPORTED_EXPECTATIONS, 'and')}.`;
+      return `The model checker cannot check ${what}. It supports only expectations that describe a state: ${formatList(SUPPORTED_EXPECTATIONS, 'and')}.`;
     }
     case 'staleRead':
       if (query.way === 'lease')
-        return 'A lease rests on clocks, and the search has no time. Choose another way to read.';
+        return `${NO_CLOCKS} Choose another read mode.`;
       return query.way === 'log'
-        ? 'A read through the log is an entry like any other. Ask whether a safety property can be broken.'
+        ? 'A read through the log is an ordinary log entry, so ask whether a safety property can be violated instead.'
         : null;
     default:
       return null;
@@ -74,17 +76,17 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
 
 function whyConditionUnsupported({ name, args }: NamedCondition): string | null {
   if (name === 'networkParts' || name === 'networkHeals') {
-    return 'The search cuts no links. It may lose any message, which covers every partition.';
+    return 'The model checker does not model partitions directly. It can drop any message, which covers every possible partition.';
   }
   if (name === 'clientWrites' || name === 'clientReads' || args['kind'] === 'clientRequest') {
-    return 'A client can send a request at any time. Ask what comes of it.';
+    return 'A client can send a request at any time, so ask about the effect of the request instead.';
   }
   if (name === 'clientHears' && args['outcome'] !== 'done') {
-    return 'When a client stops waiting depends on time, and the search has none. It can judge the outcome “done”.';
+    return 'The model checker does not model time, so its clients never time out. The only supported outcome is “done”.';
   }
-  if (name === 'leaseRenewed') return 'A lease rests on clocks, and the search has no time.';
+  if (name === 'leaseRenewed') return NO_CLOCKS;
   if (name === 'notLinearizable')
-    return 'The search keeps no history of clients. Ask whether a client can read an old value.';
+    return 'The model checker does not record a client history. Ask whether a client can read a stale value instead.';
   if (SUPPORTED_CONDITIONS[name] !== undefined && !String(args['kind']).startsWith('readIndex')) return null;
-  return 'The search cannot judge that: its clients have no names and no sessions, send each write once, and read only to look for an old value.';
+  return 'The model checker cannot check this condition. Its clients are anonymous, have no sessions, never retry, and read only when the question is about stale reads.';
 }

@@ -1,4 +1,4 @@
-/** Questions and the three endings as sentences. */
+/** Queries and their results as sentences. */
 import { serverOrAny } from '../sim/conditions/definitions.ts';
 import { getClaim } from './claims/index.ts';
 import type { Index, Term } from '../raft/index.ts';
@@ -10,14 +10,15 @@ import { pluralize, plural, serverNames } from '../sim/util/english.ts';
 import { boundsText } from './bounds.ts';
 import type { ModelCheckBounds, ModelCheckProgress, ModelCheckQuery, QueryGoal } from './types.ts';
 
-/** Put so that a run that is found answers it with "yes". */
+/** Phrased so that the answer is "yes" if a run is found. `parseQuery` accepts the text. */
 export function queryText(query: ModelCheckQuery): string {
   const before = query.without ? ` before ${conditionText(query.without)}` : '';
   const { down = [] } = query;
   const during = down.length === 0 ? '' : ` while ${serverNames(down)} ${plural(down.length, 'is', 'are')} down`;
+  if (query.kind === 'condition') return `Is there a run in which ${conditionText(query.condition)}${during}${before}?`;
   if (query.kind !== 'claim') return `Can ${goalText(query)}${during}${before}?`;
   const { statement, kind } = getClaim(query.claim);
-  return `Does any run ${kind === 'can' ? 'show' : 'refute'} this${before}? “${statement}”`;
+  return `Is there a run that ${kind === 'can' ? 'demonstrates' : 'refutes'} this claim${before}? “${statement}”`;
 }
 
 const conditionText = ({ name, args }: NamedCondition): string => findCondition(name)!.sentence(args);
@@ -27,50 +28,48 @@ export const entryText = (index: Index, term?: Term): string =>
 
 const inTerm = (term: Term | undefined): string => (term === undefined ? '' : ` in term ${term}`);
 
-function goalText(sought: Exclude<QueryGoal, { kind: 'claim' }>): string {
-  switch (sought.kind) {
+function goalText(goal: Exclude<QueryGoal, { kind: 'claim' | 'condition' }>): string {
+  switch (goal.kind) {
     case 'entryLost':
-      return `${entryText(sought.index, sought.term)} still be lost`;
+      return `${entryText(goal.index, goal.term)} still be lost`;
     case 'entryOverwritten':
-      return `${entryText(sought.index, sought.term)} still be overwritten${sought.server ? ` on S${sought.server}` : ''}`;
+      return `${entryText(goal.index, goal.term)} still be overwritten${goal.server ? ` on S${goal.server}` : ''}`;
     case 'entryCommitted':
-      return sought.server === undefined
-        ? `${entryText(sought.index, sought.term)} be committed`
-        : `S${sought.server}, as leader, advance commitIndex to cover ${entryText(sought.index, sought.term)}`;
+      return goal.server === undefined
+        ? `${entryText(goal.index, goal.term)} be committed`
+        : `S${goal.server}, as leader, advance commitIndex to cover ${entryText(goal.index, goal.term)}`;
     case 'entryApplied':
-      return `${serverOrAny(sought.server ?? 0, 'a server')} apply ${entryText(sought.index, sought.term)}`;
+      return `${serverOrAny(goal.server ?? 0, 'a server')} apply ${entryText(goal.index, goal.term)}`;
     case 'committedLost':
       return 'a committed entry be lost';
     case 'committedOverwritten':
       return 'a committed entry be overwritten';
     case 'wins': {
-      const { server, next, term, lacking, lackingTerm } = sought;
+      const { server, next, term, lacking, lackingTerm } = goal;
       const wins = next ? 'be the next server to win an election' : 'still win an election';
       return `S${server} ${wins}${inTerm(term)}${lacking === undefined ? '' : ` without ${entryText(lacking, lackingTerm)}`}`;
     }
     case 'votes':
-      return `S${sought.server} vote for S${sought.candidate}${inTerm(sought.term)}`;
+      return `S${goal.server} vote for S${goal.candidate}${inTerm(goal.term)}`;
     case 'breaks':
-      return `${sought.property === 'any' ? 'a safety property' : checkName(sought.property)} be broken`;
+      return `${goal.property === 'any' ? 'a safety property' : checkName(goal.property)} be violated`;
     case 'staleRead':
-      return `a client read an old value${sought.way === undefined ? '' : ` ${readModeOf(sought.way).how}`}`;
-    case 'condition':
-      return `it happen that ${conditionText(sought.condition)}`;
+      return `a client read a stale value${goal.way === undefined ? '' : ` ${readModeOf(goal.way).how}`}`;
     case 'expect':
-      return `${JSON.stringify(sought.expect)} ${sought.not ? 'fail' : 'come true'}`;
+      return `the expectation ${JSON.stringify(goal.expect)} ${goal.not ? 'fail' : 'be met'}`;
     case 'logs':
-      return 'these logs come about';
+      return 'Raft produce these logs';
   }
 }
 
 /** By question kind or condition name. */
 const DEFINITIONS: Readonly<Partial<Record<QueryGoal['kind'] | ConditionName, string>>> = {
   entryLost:
-    'An entry is lost when no server holds it anymore, or a server’s commitIndex covers another entry at its index.',
+    'An entry is lost when no server stores it anymore, or when a server’s commitIndex covers a different entry at the same index.',
   entryOverwritten:
-    'An entry is overwritten when a follower deletes it because its log conflicts with the leader’s (§5.3).',
+    'An entry is overwritten when a follower deletes it because the follower’s log conflicts with the leader’s (§5.3).',
   entryCommitted:
-    'An entry is committed when the leader that created it has replicated it on a majority, or a later entry in the same log is committed (§5.3).',
+    'An entry is committed once the leader that created it has replicated it on a majority, or once a later entry in the same log is committed (§5.3).',
   voteSplits:
     'In a split vote, a term has two or more candidates and none of them can get a majority from the available servers (§5.2).',
   twoLeaders:
@@ -85,20 +84,20 @@ export const definitionFor = (query: ModelCheckQuery): string =>
 export const statesText = (states: number): string =>
   `${states.toLocaleString('en-US')} ${states === 1 ? 'state' : 'states'}`;
 
-/** A search without an ending was stopped. */
+/** A search without a result was stopped. */
 export function resultText({ result, states, depth }: ModelCheckProgress, bounds: ModelCheckBounds): string {
   if (result?.kind === 'found') {
     const { length } = result.witness.steps;
-    if (length === 0) return 'Yes. It is so already.';
+    if (length === 0) return 'Yes. This is already true in the starting state.';
     const steps = pluralize(length, 'step', 'steps');
     return result.shortest
-      ? `Yes. Here is the shortest run, of ${steps}.`
-      : `Yes. Here is a run of ${steps}. There may be a shorter one.`;
+      ? `Yes. The shortest run takes ${steps}.`
+      : `Yes. This run takes ${steps}, but there may be a shorter one.`;
   }
   if (result?.kind === 'none') {
-    const beyond = result.exhausted ? 'more steps reach no other' : 'longer runs are not checked';
-    return `No, within these bounds: ${boundsText(bounds)}. That covers ${statesText(states)}, and ${beyond}.`;
+    const beyond = result.exhausted ? 'and longer runs reach no new states' : 'but did not check longer runs';
+    return `No, not within these bounds: ${boundsText(bounds)}. The model checker explored ${statesText(states)}, ${beyond}.`;
   }
-  const why = result === null ? 'it was stopped after' : 'it has no room for more than';
-  return `Not finished: ${why} ${statesText(states)}. No run of up to ${pluralize(depth, 'step', 'steps')} shows it.`;
+  const why = result === null ? 'was stopped after' : 'reached its limit at';
+  return `Inconclusive: the search ${why} ${statesText(states)}. It found no matching run of up to ${pluralize(depth, 'step', 'steps')}.`;
 }

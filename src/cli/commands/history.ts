@@ -14,27 +14,43 @@ import { UsageError, readNumber, readOptions } from '../options.ts';
 import { readTextFile } from '../input.ts';
 import type { Terminal } from '../terminal.ts';
 
-export const historyHelp = `raftarium history FILE [--order] [--initial TEXT] [--budget N]
+export const historyHelp = `Check a client history for linearizability.
 
-Checks whether a history of a key-value store is linearizable: whether one order of its
-operations explains all results. FILE, or - for standard input, has one operation per line:
+Usage: raftarium history <file> [options]
+
+Checks whether the operations on a key-value store can be put in one sequential order
+that respects real time and explains every result. Use - to read from standard input.
+
+Options:
+  --order             Print a linearization order if the history is linearizable
+  --initial <value>   Set the initial value of every key (default: no value)
+  --budget <n>        Give up after n million steps (default: 50, more for long histories)
+  -h, --help          Print help
+
+File format:
+  The file has one JSON object per line, each describing one operation:
 
   {"client":0,"op":"put","key":"x","value":"1","call":10,"return":14}
   {"client":1,"op":"get","key":"x","result":"1","call":12,"return":16}
   {"client":1,"op":"append","key":"x","value":"2","call":17,"return":19}
   {"client":0,"op":"cas","key":"x","from":"12","to":"3","result":true,"call":20,"return":22}
 
-"op" can also be "delete" or "increment"; "read" means "get", and "write" and "set" mean "put".
-"call" and "return" are numbers on one clock; equal times count as concurrent. Without "return",
-or with "result":"timeout", the outcome is unknown. "result":null means that the key had no value.
+  "op" can also be "delete" or "increment". "read" is an alias for "get", and "write" and
+  "set" are aliases for "put". "call" and "return" are timestamps from the same clock, and
+  equal timestamps count as concurrent. If "return" is missing or "result" is "timeout",
+  the outcome of the operation is unknown. A null "result" means that the key had no value.
 
-FILE can also be a JSON array, a Jepsen or Knossos history in EDN, or a Jepsen text log.
+  The file can also be a JSON array, a Jepsen or Knossos history in EDN, or a Jepsen text log.
 
-  --order          print a linearization order if the history is linearizable
-  --initial TEXT   the value of keys that were never written; by default they have no value
-  --budget N       give up after N million steps; by default 50, more for long histories
+Examples:
+  raftarium history kv.jsonl
+  raftarium history history.edn --initial 0 --order
 
-Exit code: 0 linearizable; 1 not linearizable; 2 bad input; 3 undecided.`;
+Exit codes:
+  0   The history is linearizable
+  1   The history is not linearizable
+  2   Invalid input
+  3   Undecided: the checker ran out of steps`;
 
 const MILLION = 1_000_000;
 const MAX_BUDGET = MAX_STEPS / MILLION;
@@ -43,7 +59,7 @@ const MAX_SHOWN = 20;
 export async function historyCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const { names, values, flags } = readOptions(args, ['initial', 'budget'], terminal, ['order']);
   const [name] = names;
-  if (name === undefined || names.length > 1) throw new UsageError('history wants one file, or - for standard input.');
+  if (name === undefined || names.length > 1) throw new UsageError('The history command requires exactly one file, or - for standard input.');
   const millions = values['budget'] === undefined ? null : readNumber('--budget', values['budget'], 1, MAX_BUDGET);
   const initial = values['initial'] ?? null;
   const file = readHistory(await readTextFile(name), initial);
@@ -61,7 +77,7 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
     `${name}:${positionOf(file, index)}: ${quoteSource(file.text, file.spans[index]!)}`;
   const quote = (heading: string, indexes: readonly number[]): void => {
     if (indexes.length > 0) terminal.out(heading);
-    if (indexes.length > MAX_SHOWN) terminal.out(`  (the last ${MAX_SHOWN})`);
+    if (indexes.length > MAX_SHOWN) terminal.out(`  (only the last ${MAX_SHOWN} are shown)`);
     for (const index of indexes.slice(-MAX_SHOWN)) terminal.out(`  ${cite(index)}`);
   };
 
@@ -83,10 +99,10 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
       const { length } = conflict.operations;
       terminal.out(`Not linearizable: ${size}.`);
       quote(
-        `No order explains ${length === 1 ? 'this operation' : `these ${length} operations`}:`,
+        `No sequential order explains ${length === 1 ? 'this operation' : `these ${length} operations`}:`,
         conflict.operations,
       );
-      quote('The values that they saw were written here:', conflict.background);
+      quote('The values that were observed come from these writes:', conflict.background);
       for (const sentence of explainConflict(file, conflict)) terminal.out(sentence);
       const suggested = initial === null ? suggestInitial(file, conflict) : null;
       if (suggested !== null)
@@ -96,10 +112,10 @@ export async function historyCommand(args: readonly string[], terminal: Terminal
     case 'undecided':
       terminal.out(`Undecided: ${size}.`);
       quote(
-        `The budget ended on key ${JSON.stringify(verdict.key)}, with ${pluralize(verdict.open, 'operation', 'operations')} open here:`,
+        `The checker ran out of steps on key ${JSON.stringify(verdict.key)}, with ${pluralize(verdict.open, 'operation', 'operations')} in progress at this point:`,
         [verdict.at],
       );
-      if (budget < MAX_STEPS) terminal.out(`--budget ${MAX_BUDGET} searches longer.`);
+      if (budget < MAX_STEPS) terminal.out(`To search longer, use --budget ${MAX_BUDGET}.`);
       return 3;
   }
 }

@@ -1,4 +1,4 @@
-/** `run`: plays one thing and says what became of it. */
+/** `run`: runs a scenario or a link and prints a summary. */
 import { createWriteStream, writeFileSync } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import { serializeHistory } from '../../linearizability/index.ts';
@@ -14,34 +14,50 @@ import { resolveUserPath, readSource } from '../input.ts';
 import { stateHashText, summaryLines, timeText } from '../summary.ts';
 import type { Terminal } from '../terminal.ts';
 
-export const runHelp = `raftarium run <scenario file, link or library name> [options]
+export const runHelp = `Run a scenario and print a summary.
 
-Plays it and prints who led in which term, what was committed, what was broken,
-and the hash of the state at its end. Where clients read or retry, it says whether
-their history is linearizable. Quote links: a shell takes # for a comment.
+Usage: raftarium run <scenario> [options]
 
-  --seed N           another seed than its own (0 to 4294967295)
-${optionsFlagHelp(100, 'with these on and the others off, whatever its own are')}
-  --until 60s        go on to this simulated time (ms, s, min, h)
-  --trace out.ndjson write every event and every changed server, a line each
-  --history FILE     write what clients asked and were told, as raftarium history reads it
+Prints the leader of each term, the committed entries, any safety violations, and a hash
+of the final state. If clients read or retry, the summary also says whether their history
+is linearizable. A history that is not linearizable counts as a failure only if the
+scenario expects "linearizable": true.
 
-Files may be scenarios, traces, or runs as the tests print them.
-Exit code: 0; 1 if an expectation failed or a safety property broke; 2 for bad input.
-A history that is not linearizable fails only a scenario that expects "linearizable": true.`;
+Arguments:
+  <scenario>            A scenario file, a trace, a run in JSON, a link, or the name of a
+                        built-in scenario. Put links in quotes, because the shell treats
+                        # as the start of a comment.
+
+Options:
+  --seed <n>            Override the random seed (0 to 4294967295)
+${optionsFlagHelp(90, 'Turn on these protocol options and turn off all others.')}
+  --until <time>        Keep running until this simulated time (in ms, s, min or h)
+  --trace <file>        Write every event and server state change to an NDJSON file
+  --history <file>      Write the client history in the format of "raftarium history"
+  -h, --help            Print help
+
+Examples:
+  raftarium run figure-8
+  raftarium run '#cluster?seed=7&servers=5' --options preVote,checkQuorum --until 60s
+  raftarium run lesson.json --seed 7 --trace out.ndjson
+
+Exit codes:
+  0   Success
+  1   An expectation failed, or a safety property was violated unexpectedly
+  2   Invalid input`;
 
 export async function runCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const { names, values } = readOptions(args, ['seed', 'options', 'until', 'trace', 'history'], terminal);
   const [name] = names;
   if (name === undefined || names.length > 1)
-    throw new UsageError('run wants one file, link or name. Links want quotes.');
+    throw new UsageError('The run command requires exactly one file, link or scenario name. Put links in quotes.');
   const seed = values['seed'] === undefined ? undefined : readNumber('--seed', values['seed'], 0, 0xffff_ffff);
   const on = values['options'] === undefined ? undefined : readSwitches('--options', values['options']);
   const until = values['until'] === undefined ? undefined : readDuration('--until', values['until']);
   const source = await readSource(name);
-  terminal.progress('Playing ...');
+  terminal.progress('Running...');
   const tell = ({ events, now }: Moment) => {
-    terminal.progress(`Playing: ${events} events, ${timeText(now)}`);
+    terminal.progress(`Running: ${events} events, ${timeText(now)}`);
   };
   const { history, failures, notice } = playInput(source, { seed, on, until, onProgress: tell });
   terminal.progress('');
@@ -51,13 +67,13 @@ export async function runCommand(args: readonly string[], terminal: Terminal): P
   terminal.out(`State hash: ${stateHashText(history)}`);
   if (values['trace'] !== undefined) await writeTrace(history, values['trace'], terminal);
   if (values['history'] !== undefined) saveHistory(history, values['history'], terminal);
-  if (source.kind === 'scenario' && failures.length === 0) terminal.out('All expectations hold.');
+  if (source.kind === 'scenario' && failures.length === 0) terminal.out('All expectations passed.');
   for (const { problem } of failures) terminal.err(`FAILED ${problem}`);
   return failures.length === 0 ? 0 : 1;
 }
 
 const unwritable = (name: string, error: unknown): UsageError =>
-  new UsageError(`${name} cannot be written: ${error instanceof Error ? error.message : String(error)}`);
+  new UsageError(`Cannot write ${name}: ${error instanceof Error ? error.message : String(error)}`);
 
 function saveHistory({ end }: History, name: string, terminal: Terminal): void {
   const { recorded } = clientHistory(end);

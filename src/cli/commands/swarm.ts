@@ -1,4 +1,4 @@
-/** `swarm`: random faults in random clusters, watched by all checks; what breaks can be opened in the page. */
+/** `swarm`: checks random runs with random faults, and prints a link to each failure. */
 import { writeRunLink } from '../../formats/link/index.ts';
 import { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
 import { unknownNameMessage } from '../../formats/scenario/values/suggestions.ts';
@@ -35,30 +35,45 @@ import {
 } from '../options.ts';
 import type { Terminal } from '../terminal.ts';
 
-export const swarmHelp = `raftarium swarm [options]
+export const swarmHelp = `Test Raft with random faults.
+
+Usage: raftarium swarm [options]
 
 Simulates random runs with crashes, pauses, partitions, lost and delayed messages, writes,
-snapshots, leadership transfers and membership changes, and checks safety at every event.
-Then it stops the faults and requires a leader that stays in office, commits a write and
-finishes or aborts every membership change. Each failure is printed with its seed and a link.
+snapshots, leadership transfers and membership changes, and checks safety after every
+event. When the faults stop, the cluster must elect a stable leader, commit a write, and
+finish or abort every membership change. Each failure is printed with its seed and a link.
+The command stops after five failures.
 
-Every tenth seed also gets a combined run, which adds starting logs, several new servers at
-once and busy clients, whose history must be linearizable. With --reads, --retries or
---clocks, or with a client rule off, the basic runs have busy clients too.
+Every seed gets a basic run. Every tenth seed also gets a combined run, which adds nonempty
+starting logs, several new servers at the same time, and concurrent clients whose history
+must be linearizable. Basic runs also have concurrent clients if you use --reads, --retries
+or --clocks, or if you disable a client rule.
 
-  --seeds A-B        which seeds (default 1-1000)
-  --minutes M        run for this many minutes instead, from the first seed on
-  --only KIND        basic or combined: one run of this kind for every seed
-  --servers N        clusters of this size (1 to 51) instead of 1 to 7
-${optionsFlagHelp(92, 'with these on and the others off', '; without it each run picks its own')}
-  --unsafe A,B       with these rules off, to see that it is noticed
-  --reads A,B        how clients read: any, leader, log, readIndex, lease, follower,
-                     or safe for the last four
-  --retries WORD     none, sessions, or blind: sent again without a session
-  --clocks WORD      good, or bad: they drift, stop and jump under leases too
-  --page ADDRESS     what links begin with (default ${DEFAULT_PAGE_URL})
+Options:
+  --seeds <from-to>     Use this range of seeds (default: 1-1000)
+  --minutes <n>         Stop after this many minutes instead of after 1000 seeds
+  --only <kind>         Simulate only one kind of run for each seed: basic or combined
+  --servers <n>         Set the cluster size, from 1 to 51 (default: random, from 1 to 7)
+${optionsFlagHelp(90, 'Turn on these protocol options and turn off all others (default: random for each run).')}
+  --unsafe <list>       Disable these rules, to confirm that the checks catch the bug
+  --reads <list>        Use these read modes: any, leader, log, readIndex, lease or
+                        follower. "safe" selects the last four.
+  --retries <mode>      Set how clients retry writes: none, sessions, or blind (retry
+                        without a session)
+  --clocks <mode>       Set the clock quality: good or bad. Bad clocks drift, stop and
+                        jump even when leader leases are on.
+  --page <url>          Set the base URL of links (default: ${DEFAULT_PAGE_URL})
+  -h, --help            Print help
 
-Exit code: 0; 1 if something failed, five times at most; 2 for bad input.`;
+Examples:
+  raftarium swarm --minutes 10 --servers 5
+  raftarium swarm --unsafe votesTwice
+
+Exit codes:
+  0   All runs passed
+  1   At least one run failed
+  2   Invalid input`;
 
 const LAST_SEED = 0xffff_ffff;
 const MAX_FAILURES = 5;
@@ -74,7 +89,7 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
     terminal,
   );
   if (names.length > 0)
-    throw new UsageError(`swarm takes no “${names[0]}”. Its options are in raftarium swarm --help.`);
+    throw new UsageError(`Unexpected argument “${names[0]}”. Run “raftarium swarm --help” to see the options.`);
   const minutes = values['minutes'] === undefined ? Infinity : readNumber('--minutes', values['minutes'], 1, 100_000);
   const [from, to] =
     values['seeds'] === undefined
@@ -96,26 +111,26 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
     const kinds = only === undefined && seed % SEEDS_PER_COMBINED_RUN === 0 ? KINDS : [only ?? 'basic'];
     for (const kind of kinds) {
       const simulate = kind === 'combined' ? simulateCombinedRun : hasClients ? simulateClientRun : simulateFaultRun;
-      const life: RandomRun = simulate(seed, { ...options, ...clients });
+      const outcome: RandomRun = simulate(seed, { ...options, ...clients });
       runs++;
-      events += life.events;
-      if (hasFailed(life) && failures < MAX_FAILURES) {
+      events += outcome.events;
+      if (hasFailed(outcome) && failures < MAX_FAILURES) {
         failures++;
-        for (const line of await describeFinding(seed, life, page)) terminal.err(line);
+        for (const line of await describeFinding(seed, outcome, page)) terminal.err(line);
       }
     }
     if (seed % 10 === 0) terminal.progress(progressText(seed - from + 1, to - from + 1, minutes, start));
   }
   terminal.progress('');
   terminal.out(
-    `${pluralize(runs, 'random run', 'random runs')} with ${events} events: ${failures === 0 ? 'nothing failed' : `${failures} failed`}.`,
+    `${pluralize(runs, 'random run', 'random runs')} with ${events} events: ${failures === 0 ? 'no failures' : `${failures} failed`}.`,
   );
   return failures === 0 ? 0 : 1;
 }
 
 type RandomRun = RandomRunResult | ClientRunResult | CombinedRunResult;
 
-const hasFailed = (life: RandomRun): boolean => life.missing !== '' || findingIn(life) !== null;
+const hasFailed = (outcome: RandomRun): boolean => outcome.missing !== '' || findingIn(outcome) !== null;
 
 function clientOptions({ reads, retries, clocks }: Readonly<Record<string, string | undefined>>): ClientRunOptions {
   const ways = reads?.split(',').map((way) => oneOf('--reads', way, [...READ_MODE_IDS, 'safe'] as const));
@@ -128,7 +143,7 @@ function clientOptions({ reads, retries, clocks }: Readonly<Record<string, strin
 
 function oneOf<Word extends string>(option: string, text: string, words: readonly Word[]): Word {
   const word = words.find((one) => one.toLowerCase() === text.trim().toLowerCase());
-  if (word === undefined) throw new UsageError(unknownNameMessage(`${option}: there is no`, text, words));
+  if (word === undefined) throw new UsageError(unknownNameMessage(`${option}: Unknown value`, text, words));
   return word;
 }
 
@@ -137,28 +152,28 @@ interface Finding {
   readonly sentence: string;
 }
 
-function findingIn(life: RandomRun): Finding | null {
-  const [violation] = life.violations;
+function findingIn(outcome: RandomRun): Finding | null {
+  const [violation] = outcome.violations;
   if (violation !== undefined) return { event: violation.event, sentence: namedViolationSentence(violation) };
-  const paused = 'pausedActivity' in life ? life.pausedActivity : null;
-  if (paused !== null) return { event: paused.event, sentence: `S${paused.server} acts although it is paused.` };
-  return badAnswer(life);
+  const paused = 'pausedActivity' in outcome ? outcome.pausedActivity : null;
+  if (paused !== null) return { event: paused.event, sentence: `S${paused.server} took an action while it was paused.` };
+  return linearizabilityFinding(outcome);
 }
 
 /** A history that could not be decided has not passed either. */
-function badAnswer(life: RandomRun): Finding | null {
-  if (!('verdict' in life) || life.verdict.kind === 'linearizable') return null;
-  const { verdict, operations } = life;
+function linearizabilityFinding(outcome: RandomRun): Finding | null {
+  if (!('verdict' in outcome) || outcome.verdict.kind === 'linearizable') return null;
+  const { verdict, operations } = outcome;
   if (verdict.kind === 'undecided') {
     return {
       event: operations[verdict.at]!.invokedBy,
-      sentence: `The history of ${verdict.key} could not be decided.`,
+      sentence: `The checker could not decide whether the history of key ${verdict.key} is linearizable.`,
     };
   }
   const { client, command, returnedBy } = operations[verdict.conflict.operations.at(-1)!]!;
   return {
     event: returnedBy,
-    sentence: `Not linearizable: no order explains the answer to C${client}’s ${clientCommandText(command)}.`,
+    sentence: `Not linearizable: no sequential order explains the response to C${client}’s ${clientCommandText(command)}.`,
   };
 }
 
@@ -168,24 +183,24 @@ function progressText(seeds: number, of: number, minutes: number, start: number)
 }
 
 const MISSING: Readonly<Record<RandomRunResult['missing'], string>> = {
-  '': 'all was well',
-  leader: 'nobody was elected',
+  '': 'the cluster recovered',
+  leader: 'no leader was elected',
   commit: 'no write was committed',
-  stability: 'the leader did not stay',
-  copies: 'a server was not brought level',
+  stability: 'the leadership did not stabilize',
+  copies: 'a server did not catch up with the leader',
   members: 'a membership change neither finished nor was aborted',
-  read: 'a read was not answered',
+  read: 'a read received no response',
 };
 
-async function describeFinding(seed: number, life: RandomRun, page: string): Promise<string[]> {
-  const found = findingIn(life);
+async function describeFinding(seed: number, outcome: RandomRun, page: string): Promise<string[]> {
+  const found = findingIn(outcome);
   const what =
     found === null
-      ? `after the faults stopped, ${MISSING[life.missing]}.`
+      ? `after the faults stopped, ${MISSING[outcome.missing]}.`
       : `event ${found.event + 1}: ${found.sentence}`;
   return [
-    `FAILED seed ${seed}: ${what}${'pausedActivity' in life ? ' (combined run)' : ''}`,
-    `  ${page}${await linkTo(life, found)}`,
+    `FAILED seed ${seed}: ${what}${'pausedActivity' in outcome ? ' (combined run)' : ''}`,
+    `  ${page}${await linkTo(outcome, found)}`,
   ];
 }
 

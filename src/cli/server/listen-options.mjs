@@ -34,7 +34,7 @@ export function readListenOptions(given) {
 function readPort(text) {
   const port = Number(text);
   if (Number.isInteger(port) && port >= 1 && port <= 65535) return port;
-  throw new Error(`--port needs a whole number from 1 to 65535${text === '' ? '' : `, not “${text}”`}.`);
+  throw new Error(`--port must be a whole number from 1 to 65535${text === '' ? '' : `, not “${text}”`}.`);
 }
 
 /**

@@ -32,7 +32,7 @@ const isLostAfter =
 
 export const COMMIT_CLAIMS = {
   'a-minority-may-lack-it': {
-    statement: 'An entry can be committed while a minority of the servers lacks it.',
+    statement: 'An entry can be committed even though a minority of the servers do not have it.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 1, entries: 1 },
@@ -40,7 +40,7 @@ export const COMMIT_CLAIMS = {
       after.ghost.committed.length > 0 && after.servers.some(({ persistent }) => persistent.log.length === 0),
   },
   'stored-after-its-commit': {
-    statement: 'A server can store an entry after it was committed.',
+    statement: 'A server can receive an entry after that entry has been committed.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 1, entries: 1 },
@@ -49,7 +49,7 @@ export const COMMIT_CLAIMS = {
       after.servers.some(({ persistent }, i) => persistent.log.length > before.servers[i]!.persistent.log.length),
   },
   'commits-older-entries-with-its-own': {
-    statement: 'With an entry of its own term, a leader commits those of earlier terms before it.',
+    statement: 'When an entry from the leader’s current term is committed, the entries from earlier terms that precede it are committed too.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 2 },
@@ -57,7 +57,7 @@ export const COMMIT_CLAIMS = {
       lastIndex(after.ghost.committed) === 2 && termAt(after.ghost.committed, 1) < termAt(after.ghost.committed, 2),
   },
   'four-of-five-can-be-lost': {
-    statement: 'An entry of an older term on four of five servers can still be replaced.',
+    statement: 'An entry from an earlier term can still be overwritten even if it is stored on four of five servers.',
     kind: 'can',
     start: { servers: 5 },
     after: [...FIGURE_8, ...replicate(1, 2, 3, 4)],
@@ -67,7 +67,7 @@ export const COMMIT_CLAIMS = {
   },
   'counting-fails-with-three-servers': {
     statement:
-      'If leaders advance commitIndex just by counting replicas, three servers are enough to lose an applied entry.',
+      'If leaders advance commitIndex just by counting replicas, even a three-server cluster can lose an applied entry.',
     kind: 'can',
     start: { servers: 3, unsafe: ['commitsByCount'] },
     after: [
@@ -86,7 +86,7 @@ export const COMMIT_CLAIMS = {
   },
   'counting-fails-after-four-elections': {
     statement:
-      'If leaders advance commitIndex just by counting replicas, three servers lose no applied entry within three successful elections.',
+      'If leaders advance commitIndex just by counting replicas, a three-server cluster cannot lose an applied entry within its first three successful elections.',
     kind: 'never',
     start: { servers: 3, unsafe: ['commitsByCount'] },
     after: [...campaign(1, 3), ...clientWrite(1)],
@@ -95,7 +95,7 @@ export const COMMIT_CLAIMS = {
   },
   'confirmed-by-all-stays': {
     statement:
-      'An entry that every server has confirmed to one leader, in its term, is in the log of every later leader.',
+      'If every server acknowledges an entry to the same leader during that leader’s term, the entry is in the log of every later leader.',
     kind: 'never',
     start: { servers: 3 },
     after: [
@@ -115,7 +115,7 @@ export const COMMIT_CLAIMS = {
   },
   'held-by-all-can-be-lost': {
     statement:
-      'An entry that all servers hold at one moment can be lost: a late message of an older leader may replace it.',
+      'An entry can be lost even if all servers store it at the same time, because a delayed AppendEntries from an earlier leader can still overwrite it.',
     kind: 'can',
     start: { servers: 5 },
     after: [
@@ -139,7 +139,7 @@ export const COMMIT_CLAIMS = {
   },
   'its-own-entry-protects-older-ones': {
     statement:
-      'Once a majority has an entry of the leader’s own term, nobody who lacks the entries before it can win a later term.',
+      'Once a leader has replicated an entry from its own term on a majority, no server that is missing the preceding entries can win a later term.',
     kind: 'never',
     start: { servers: 5 },
     after: [...FIGURE_8, ...clientWrite(1), ...replicate(1, 2, 3)],
@@ -148,7 +148,7 @@ export const COMMIT_CLAIMS = {
       after.servers.some((server) => isLeading(server) && termAt(server.persistent.log, 1) !== 1),
   },
   'a-write-can-outlive-its-leader': {
-    statement: 'An entry that its leader could not commit before it crashed can be committed by a later one.',
+    statement: 'If a leader crashes before one of its entries is committed, that entry can still be committed under a later leader.',
     kind: 'can',
     start: { servers: 3 },
     after: [...campaign(1, 2, 3), ...clientWrite(1)],
@@ -157,7 +157,7 @@ export const COMMIT_CLAIMS = {
     named: true,
   },
   'a-write-can-die-with-its-leader': {
-    statement: 'An entry that its leader could not commit before it crashed can be replaced.',
+    statement: 'If a leader crashes before one of its entries is committed, that entry can be overwritten.',
     kind: 'can',
     start: { servers: 3 },
     after: [...campaign(1, 2, 3), ...clientWrite(1)],
@@ -166,7 +166,7 @@ export const COMMIT_CLAIMS = {
   },
   'restarted-servers-wait-for-a-new-entry': {
     statement:
-      'After all servers have restarted, with no old message on its way, every commitIndex stays 0 until an entry of a new leader’s term is committed.',
+      'If all servers restart and no old messages are in flight, every commitIndex stays at 0 until an entry from a new leader’s term is committed.',
     kind: 'never',
     start: { servers: 3, logs: ['1 1', '1 1', '1 1'], committed: 2 },
     after: [...restart(1), ...restart(2), ...restart(3)],
@@ -175,7 +175,7 @@ export const COMMIT_CLAIMS = {
       after.servers.some(({ volatile }) => volatile.commitIndex > 0) && after.ghost.committed.length < 3,
   },
   'followers-can-have-more': {
-    statement: 'A follower can hold entries that its leader lacks.',
+    statement: 'A follower can have entries that are not in its leader’s log.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 1 },
@@ -189,7 +189,7 @@ export const COMMIT_CLAIMS = {
     },
   },
   'what-follows-a-conflict-goes-too': {
-    statement: 'With the first entry that conflicts go all after it, even where the leader has none.',
+    statement: 'When a follower deletes a conflicting entry, it also deletes all the entries after it, even those beyond the end of the leader’s log.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 2 },

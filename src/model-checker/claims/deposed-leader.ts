@@ -9,7 +9,7 @@ const REPLACED = [...campaign(1, 2, 3), ...clientWrite(1), ...replicate(1, 2), .
 export const DEPOSED_LEADER_CLAIMS = {
   'a-deposed-leader-can-commit': {
     statement:
-      'A leader can advance commitIndex to an entry of its term after another server was elected in a later one.',
+      'A leader can advance commitIndex to an entry from its own term even after another server has been elected in a later term.',
     kind: 'can',
     start: { servers: 5 },
     after: REPLACED,
@@ -30,7 +30,7 @@ export const DEPOSED_LEADER_CLAIMS = {
     named: true,
   },
   'nothing-new-in-the-old-term': {
-    statement: 'What a leader takes after a majority has gone on to a later term is never committed in its own.',
+    statement: 'An entry that a leader appends after a majority has moved to a later term is never committed in that leader’s term.',
     kind: 'never',
     start: { servers: 5 },
     after: [...REPLACED, ...clientWrite(1)],
@@ -43,7 +43,7 @@ export const DEPOSED_LEADER_CLAIMS = {
     named: true,
   },
   'a-later-leader-can-commit-it': {
-    statement: 'What a leader takes after it was replaced can be committed by a later leader that holds it.',
+    statement: 'An entry that a stale leader appends can still be committed under a later leader that has the entry in its log.',
     kind: 'can',
     start: { servers: 5 },
     after: [...REPLACED, ...clientWrite(1), ...replicate(1, 3)],

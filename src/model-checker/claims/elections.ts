@@ -7,7 +7,7 @@ const TIE = [...campaign(1), ...campaign(3), ...campaign(1, 2).slice(1), ...camp
 
 export const ELECTION_CLAIMS = {
   'half-decides-nothing': {
-    statement: 'Half of the servers, by themselves, elect nobody and commit no new entry.',
+    statement: 'Exactly half of the servers cannot elect a leader or commit a new entry by themselves.',
     kind: 'never',
     start: { servers: 4 },
     after: campaign(1, 2, 3),
@@ -15,7 +15,7 @@ export const ELECTION_CLAIMS = {
     matchesStep: (taken) => electedIn(taken).length > 0 || taken.after.ghost.committed.length > 0,
   },
   'majority-goes-on': {
-    statement: 'With two of five servers gone, the leader among them, the others can elect one, and it can commit.',
+    statement: 'If two of five servers fail, including the leader, the other three can elect a new leader and commit entries.',
     kind: 'can',
     start: { servers: 5 },
     after: campaign(1, 2, 3),
@@ -23,7 +23,7 @@ export const ELECTION_CLAIMS = {
     matchesState: (after) => after.ghost.committed.length > 0,
   },
   'a-tie-has-no-leader': {
-    statement: 'Where four servers have given their votes two and two, that term never has a leader.',
+    statement: 'If the votes in a four-server cluster are split two to two, that term never has a leader.',
     kind: 'never',
     start: { servers: 4 },
     after: TIE,
@@ -31,7 +31,7 @@ export const ELECTION_CLAIMS = {
     matchesState: (after) => after.ghost.leaders[1] !== undefined && after.ghost.leaders[1] !== NOBODY,
   },
   'a-later-term-ends-a-tie': {
-    statement: 'After a tie, the next term can have a leader.',
+    statement: 'After a split vote, a leader can be elected in the next term.',
     kind: 'can',
     start: { servers: 4 },
     after: TIE,
@@ -39,7 +39,7 @@ export const ELECTION_CLAIMS = {
     matchesState: (after) => after.ghost.leaders.length > 2,
   },
   'a-free-vote-ends-a-tie': {
-    statement: 'Where two candidates have two votes each, a fifth server can still make one of them leader.',
+    statement: 'If two candidates have two votes each, the fifth server’s vote can still elect one of them.',
     kind: 'can',
     start: { servers: 5 },
     after: TIE,
@@ -47,14 +47,14 @@ export const ELECTION_CLAIMS = {
     matchesStep: (taken) => electedIn(taken).length > 0,
   },
   'two-leaders-at-once': {
-    statement: 'Two servers can lead at the same time, in different terms.',
+    statement: 'Two servers can be leaders at the same time, in different terms.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 0 },
     matchesState: (after) => after.servers.filter(isLeading).length > 1,
   },
   'a-voter-may-hold-more': {
-    statement: 'A server can vote for a log that lacks an entry of its own.',
+    statement: 'A server can vote for a candidate that is missing one of the voter’s entries.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 3, entries: 1 },
@@ -66,7 +66,7 @@ export const ELECTION_CLAIMS = {
       }),
   },
   'a-late-yes-elects-a-server-behind': {
-    statement: 'Votes that come late can make a leader of an old term that lacks what a later term has committed.',
+    statement: 'Delayed votes can elect a leader for an old term, even though that leader is missing entries that were committed in a later term.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 1, flights: 1 },
@@ -93,7 +93,7 @@ export const ELECTION_CLAIMS = {
       }),
   },
   'a-shorter-voter-is-enough': {
-    statement: 'Of the logs 1 1 2, 1 1 1 1 1 and 1 1, the second can win with the vote of the third.',
+    statement: 'Given three servers with the logs [1 1 2], [1 1 1 1 1] and [1 1], the second server can win an election with the third server’s vote.',
     kind: 'can',
     start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
     bounds: { term: 3, entries: 0 },
@@ -101,7 +101,7 @@ export const ELECTION_CLAIMS = {
     named: true,
   },
   'the-last-log-cannot-win': {
-    statement: 'Of the logs 1 1 2, 1 1 1 1 1 and 1 1, the third cannot win before another one has led.',
+    statement: 'Given three servers with the logs [1 1 2], [1 1 1 1 1] and [1 1], the third server cannot be the first to win an election.',
     kind: 'never',
     start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
     bounds: { term: 4, entries: 0 },

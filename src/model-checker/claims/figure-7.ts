@@ -17,7 +17,7 @@ const termsOf = (log: Log): string => Array.from({ length: log.length }, (_, i) 
 
 export const FIGURE_7_CLAIMS = {
   'figure-7-can-happen': {
-    statement: 'The seven logs of Figure 7 can stand beside each other.',
+    statement: 'The seven logs in Figure 7 can all exist at the same time.',
     kind: 'can',
     start: { servers: 7 },
     after: [

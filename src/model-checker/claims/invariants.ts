@@ -26,7 +26,7 @@ export const INVARIANT_CLAIMS = {
       ),
   },
   'one-vote-per-term': {
-    statement: 'A server votes for one candidate in a term, whatever crashes.',
+    statement: 'A server votes for at most one candidate per term, even if it crashes and restarts.',
     isViolatedBy: (taken) =>
       ofAny(taken, ({ persistent: before }, { persistent: after }) => {
         return (
@@ -40,7 +40,7 @@ export const INVARIANT_CLAIMS = {
       ofAny(taken, (before, after) => after.persistent.currentTerm < before.persistent.currentTerm),
   },
   'votes-for-no-log-behind': {
-    statement: 'A server never votes for a log that is behind its own.',
+    statement: 'A server never votes for a candidate whose log is less up-to-date than its own.',
     isViolatedBy: (taken) =>
       ofAny(taken, ({ persistent: before }, { id, persistent }) => {
         const { currentTerm, votedFor } = persistent;
@@ -50,7 +50,7 @@ export const INVARIANT_CLAIMS = {
       }),
   },
   'leads-until-a-later-term': {
-    statement: 'In Figure 2, a leader that runs stays one until it hears of a later term.',
+    statement: 'Under the rules in Figure 2, a leader remains leader until it crashes or discovers a higher term.',
     isViolatedBy: (taken) =>
       ofAny(taken, (before, after) => {
         const sameTerm = before.persistent.currentTerm === after.persistent.currentTerm;
@@ -78,7 +78,7 @@ export const INVARIANT_CLAIMS = {
       }),
   },
   'later-leaders-hold-it': {
-    statement: 'Whoever leads the newest term holds all that was committed.',
+    statement: 'The leader of the latest term has every committed entry in its log.',
     isViolatedBy: ({ after }) => {
       const leader = newestLeader(after);
       return (
@@ -95,7 +95,7 @@ export const INVARIANT_CLAIMS = {
       ),
   },
   'commit-index-grows': {
-    statement: 'While a server runs, its commitIndex never goes back.',
+    statement: 'A server’s commitIndex never decreases unless the server restarts.',
     isViolatedBy: (taken) =>
       ofAny(taken, (before, after) => {
         return after.volatile.commitIndex < before.volatile.commitIndex && survivesStep(taken, after.id);
@@ -114,7 +114,7 @@ export const INVARIANT_CLAIMS = {
       ),
   },
   'leaders-only-append': {
-    statement: 'A leader never removes or changes an entry of its own log.',
+    statement: 'A leader never overwrites or deletes entries in its own log.',
     isViolatedBy: (taken) =>
       ofAny(taken, ({ persistent, ...before }, after) => {
         return (
@@ -125,7 +125,7 @@ export const INVARIANT_CLAIMS = {
       }),
   },
   'same-entry-same-log': {
-    statement: 'Two logs that have an entry of the same index and term are equal up to it.',
+    statement: 'If two logs contain an entry with the same index and term, the logs are identical up to and including that entry.',
     isViolatedBy: ({ after }) =>
       after.servers.some(({ persistent: { log: a } }, i) =>
         after.servers.slice(i + 1).some(({ persistent: { log: b } }) => {
@@ -137,7 +137,7 @@ export const INVARIANT_CLAIMS = {
       ),
   },
   'terms-grow-along-a-log': {
-    statement: 'Along a log terms never fall.',
+    statement: 'Within a log, terms never decrease from one entry to the next.',
     isViolatedBy: (taken) =>
       ofAny(taken, (_, { persistent: { log } }) => {
         for (let index = 2; index <= lastIndex(log); index++)
@@ -146,7 +146,7 @@ export const INVARIANT_CLAIMS = {
       }),
   },
   'only-leaders-change-logs': {
-    statement: 'Only a message of a leader with entries changes the log of another server.',
+    statement: 'A follower’s log changes only when the follower receives an AppendEntries RPC that contains entries.',
     isViolatedBy: (taken) => {
       const { choice } = taken;
       return ofAny(taken, (was, { id, persistent: { log } }) => {
@@ -162,7 +162,7 @@ export const INVARIANT_CLAIMS = {
     },
   },
   'removes-only-by-replacing': {
-    statement: 'A server removes entries only when another one takes the place of the first of them.',
+    statement: 'A server deletes entries only when a conflicting entry replaces the first of them.',
     isViolatedBy: (taken) =>
       ofAny(taken, ({ persistent: { log: was } }, { persistent: { log } }) => {
         return lastIndex(log) < lastIndex(was) && sharePrefix(log, was, lastIndex(log));
@@ -170,7 +170,7 @@ export const INVARIANT_CLAIMS = {
   },
   'old-leaders-are-refused': {
     statement:
-      'A server takes nothing from a leader or a candidate of an earlier term than its own, however late it comes.',
+      'A request from a leader or candidate with a stale term never changes the state of the server that receives it.',
     isViolatedBy: ({ choice, before, after }) => {
       if (!('answer' in choice)) return false;
       const { to, message } = choice.flight;

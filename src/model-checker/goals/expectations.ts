@@ -22,7 +22,7 @@ export function expectationTarget(
   const { holds = [], breaks = [], ...others } = read(given) as Expected & { holds?: CheckId[]; breaks?: CheckId[] };
   if ('store' in others && bounds.writes > 0) {
     throw new UnsupportedQueryError(
-      'The search does not try every value that a client could write. Allow no writes to ask about a store.',
+      'The model checker does not try every value that a client could write. To ask about the key-value store, set the bound on client writes to 0.',
     );
   }
   const text = JSON.stringify({ ...others, store: Object.keys(others['store'] ?? {}) });

@@ -71,7 +71,7 @@ function targetForGoal(world: World, sought: QueryGoal, bounds: ModelCheckBounds
       return violationTarget(world, sought.property);
     case 'staleRead':
       if (bounds.reads === 0)
-        throw new UnsupportedQueryError('It takes a read to see an old value, and the bounds allow none.');
+        throw new UnsupportedQueryError('Finding a stale read requires a client read, but the bounds allow none. Set the bound on client reads to 1.');
       return staleReadTarget(world, sought.way as ReadMode);
     case 'condition': {
       const condition = valid(world, sought.condition, bounds);
@@ -92,8 +92,8 @@ function claimTarget({ options: { voters } }: World, claim: Claim): SearchTarget
   const { entries = Infinity, among = voters } = claim.bounds;
   const assumptions = [];
   if (entries > 0 && entries < Infinity)
-    assumptions.push(`No write makes a log longer than ${pluralize(entries, 'entry', 'entries')}.`);
-  if (among !== voters) assumptions.push(`Only ${serverNames(among)} take part.`);
+    assumptions.push(`Clients stop writing once the leader’s log has ${pluralize(entries, 'entry', 'entries')}.`);
+  if (among !== voters) assumptions.push(`Only ${serverNames(among)} send and receive messages.`);
   const observer = commitObserver(clusterAfterScript(claim).ghost);
   return {
     observer,

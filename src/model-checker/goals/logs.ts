@@ -15,12 +15,12 @@ export function logsTarget(
 ): SearchTarget {
   if (logs.length !== nodes.length) {
     throw new UnsupportedQueryError(
-      `The question has ${pluralize(logs.length, 'log', 'logs')}, and the run ${pluralize(nodes.length, 'server', 'servers')}.`,
+      `The question has ${pluralize(logs.length, 'log', 'logs')}, but the cluster has ${pluralize(nodes.length, 'server', 'servers')}.`,
     );
   }
   if (snapshots > 0 || nodes.some(({ durable }) => durable.log.base.index > 0)) {
     throw new UnsupportedQueryError(
-      'A snapshot does not show the terms of its entries. Ask for whole logs in a run without snapshots.',
+      'A snapshot does not record the terms of the entries that it replaces. To ask about complete logs, use a run without snapshots.',
     );
   }
   const matchesState = ({ servers }: ModelCluster) =>

@@ -19,7 +19,7 @@ interface Reading {
 
 export function staleReadTarget(world: World, way: ReadMode): SearchTarget<Reading> {
   if (world.options.monotonicReads === true && world.clients.all.length === MAX_CLIENTS) {
-    throw new UnsupportedQueryError(`The search reads as a new client, and this run has all ${MAX_CLIENTS} already.`);
+    throw new UnsupportedQueryError(`The model checker needs a new client for its read, but this run already has the maximum of ${MAX_CLIENTS}.`);
   }
   const toldIn = ({ before, input }: ModelEvent) => stepServer(before.server, input, world.options).clientResponses;
 

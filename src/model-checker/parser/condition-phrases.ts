@@ -3,6 +3,7 @@ import type { ConditionDefinition } from '../../sim/conditions/define.ts';
 import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';
 import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
 import type { CommandArgs } from '../../sim/index.ts';
+import { type ConditionPhrases, legacyPhrasesFor } from './legacy-phrases.ts';
 import { normalize } from './normalization.ts';
 
 export interface PhraseArguments {
@@ -46,8 +47,11 @@ export function matchCondition(normalized: string): NamedCondition | null {
   const key = JSON.stringify(args);
   const phrases =
     phraseCache.get(key) ??
-    conditionsWith(args).flatMap((condition) =>
-      phrasesFor(condition).map((phrase) => ({ condition, stems: stemsOf(normalize(phrase)) })),
+    // Legacy phrases come first, so that a newer phrase cannot change the meaning of an older one.
+    [legacyPhrasesFor, currentPhrasesFor].flatMap((source) =>
+      conditionsWith(args).flatMap((condition) =>
+        phrasesFor(condition, source(condition)).map((phrase) => ({ condition, stems: stemsOf(normalize(phrase)) })),
+      ),
     );
   phraseCache.set(key, phrases);
   const typed = stemsOf(normalized);
@@ -56,12 +60,18 @@ export function matchCondition(normalized: string): NamedCondition | null {
   return phrases.find(matches)?.condition ?? null;
 }
 
-function phrasesFor({ name, args }: NamedCondition): readonly string[] {
+function currentPhrasesFor({ name, args }: NamedCondition): ConditionPhrases {
   const { label, sentence } = findCondition(name)!;
+  return [label, sentence(args)];
+}
+
+function phrasesFor({ name, args }: NamedCondition, phrases: ConditionPhrases | undefined): readonly string[] {
+  if (phrases === undefined) return [];
+  const [label, sentence] = phrases;
   const values = Object.entries(args)
     .map(([param, value]) => (param === 'server' ? (value ? `S${value}` : '') : value === 'any' ? '' : value))
     .join(' ');
-  return [sentence(args), `${name} ${values}`, `${label} ${values}`];
+  return [sentence, `${name} ${values}`, `${label} ${values}`];
 }
 
 /** A phrase without its verb endings. */

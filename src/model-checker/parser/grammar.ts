@@ -3,6 +3,7 @@ import { READ_MODES } from '../../sim/settings/read-modes.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
 import { CHECKS, type CommandArgs } from '../../sim/index.ts';
 import type { EntryQuery, QueryGoal } from '../types.ts';
+import { LEGACY_READ_MODE_PHRASES } from './legacy-phrases.ts';
 import { normalize } from './normalization.ts';
 
 type Field = 'server' | 'candidate' | 'index' | 'term' | 'lacking' | 'lackingTerm';
@@ -101,6 +102,8 @@ const RULES: readonly Rule[] = [
     `${CANDIDATE} (?:get|receives?) ${SERVER}'s vote${IN_TERM}`,
   ],
   [atServer('startsElection'), `${SERVER_OR_ANY} (?:be|become) candidate`],
+  [atServer('asksFirst'), `${SERVER_OR_ANY} (?:(?:be|become) pre candidate|(?:start|sends?) pre ?vote(?: round)?)`],
+  [() => condition('membersChange'), `(?:membership|configuration) change ${BE}committed`],
   [() => condition('voteSplits'), exists('split vote'), `vote ${BE}split`],
   [() => condition('candidateTimesOut'), 'candidate start over'],
   [
@@ -133,9 +136,9 @@ const RULES: readonly Rule[] = [
     ...broken(`${nameOf(label, id)}(?: property)?`),
   ]),
   [() => ({ kind: 'staleRead' }), exists(STALE_READ)],
-  ...READ_MODES.map(({ id, how }): Rule => [
+  ...READ_MODES.map(({ id, label, how }): Rule => [
     () => ({ kind: 'staleRead', way: id }),
-    `${exists(STALE_READ)} (?:${nameOf(how)}|(?:by|with|using) ${nameOf(id)})`,
+    `${exists(STALE_READ)} (?:${nameOf(how, LEGACY_READ_MODE_PHRASES[id])}|(?:by|with|using) ${nameOf(id, label)})`,
   ]),
 ];
 

@@ -40,6 +40,7 @@ const NUMBER_WORDS: readonly string[] = 'one two three four five six seven eight
 const REWRITES: readonly (readonly [RegExp, string])[] = [
   [/^(?:be it|it be) (?:still |ever )?possible for (.+?) to /, '$1 '],
   [/^(?:be it|it be) (?:still |ever )?possible (?:that|to|for) /, ''],
+  [/^be there (?:a|any) run (?:in which|where) /, ''],
   [/^(?:(?:can|could) )?(?:it (?:still |ever )?happen )?that /, ''],
   [/\b(?:can|could|may|might|be able to|still|ever|eventually|possibly|actually|please)\b(?!')/g, ''],
   [/\blog entry\b/g, 'entry'],

@@ -18,26 +18,26 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
   [/\b(?:s|entry |index |term )0\b/, 'Servers, log indexes and terms are numbered from 1.'],
   [
     /\b(?:safe|durable|survives?)\b/,
-    'To check that an entry is safe, ask whether it can be lost and use --cannot instead of --can.',
+    'To check that an entry is safe, ask whether it can be lost, and use --cannot instead of --can.',
   ],
   [
     /\b(?:not|never|no|nobody|none|cannot|cant|fails? to)\b|n't\b|\blose(?: election|$)/,
-    'Anything can fail to happen, because every message may be lost. To check that something never happens, ask for it with --cannot.',
+    'Negated questions are not supported, because any event can be prevented by dropping messages. To check that something never happens, remove the negation and use --cannot.',
   ],
   [
     /\b(?:must|always|will|would|should|guaranteed)\b/,
-    'It checks whether something can happen in some run, not whether it happens in every run.',
+    'The model checker determines whether something can happen in some run, not whether it happens in every run.',
   ],
-  [/^(?:who|which|what|when|why|how)\b/, 'It answers only yes-or-no questions.'],
+  [/^(?:who|which|what|when|why|how)\b/, 'Only yes-or-no questions are supported.'],
   [
     /\b(?:if|when|while|after|unless|until|before|without)\b/,
-    'A question can have two kinds of clauses: “while S1 is down”, and “before” with a condition of “Run until”.',
+    'Two kinds of clauses are supported: “while S1 is down”, and “before” followed by any “Run until” condition.',
   ],
   [/\b(?:and|or|both|then)\b/, 'Ask one question at a time.'],
 ];
 
 export function parseQuery(typed: string): ParsedQuery {
-  if (typed.length > MAX_LENGTH) return { ok: false, problem: `A question has ${MAX_LENGTH} characters at most.` };
+  if (typed.length > MAX_LENGTH) return { ok: false, problem: `The question is too long. The limit is ${MAX_LENGTH} characters.` };
   if (typed.includes('{')) return readExpectation(typed);
   const normalized = normalize(typed);
   const query = matchQuery(normalized);
@@ -59,13 +59,13 @@ function readExpectation(typed: string): ParsedQuery {
   const end = typed.lastIndexOf('}') + 1 || typed.length;
   const json = parseJson(typed.slice(start, end));
   if (!json.ok) {
-    const example = 'Write it as in a scenario file: {"leader": "S3"}.';
+    const example = 'Use the same syntax as “expect” in a scenario file, such as {"leader": "S3"}.';
     return { ok: false, problem: `The expectation is not valid. ${json.problems[0]!.problem} ${example}` };
   }
   const expect = { ...(json.value as Record<string, unknown>) };
   function matchMain(main: string): QueryGoal | null {
-    if (/^\{ \}(?: come true| holds?)?$/.test(main)) return { kind: 'expect', expect, not: false };
-    return /^(?:not \{ \}|\{ \} fails?)$/.test(main) ? { kind: 'expect', expect, not: true } : null;
+    if (/^(?:expectation )?\{ \}(?: come true| holds?| be (?:met|true))?$/.test(main)) return { kind: 'expect', expect, not: false };
+    return /^(?:not \{ \}|(?:expectation )?\{ \} (?:fails?|be false))$/.test(main) ? { kind: 'expect', expect, not: true } : null;
   }
   const query = matchQuery(normalize(`${typed.slice(0, start)} {} ${typed.slice(end)}`), matchMain);
   if (query !== null) return { ok: true, query };

@@ -44,7 +44,7 @@ export function applyManualCommand<Name extends CommandName>(
   if (world.manual && name !== 'drop') advanceTo(world, world.now + MANUAL_STEP_TIME);
   const event = executeCommand(world, name, args);
   if (event.refusal !== null)
-    throw new Error(`The simulator refuses a step of the search: ${commandRejectionText(event.refusal)}`);
+    throw new Error(`The simulator rejected a step from the model checker: ${commandRejectionText(event.refusal)}`);
   advanceTo(world, world.now);
   return event;
 }
@@ -58,31 +58,31 @@ export function prepareWorld(present: World, down: readonly ServerId[] = []): Pr
   else applyManualCommand(world, 'setClock', { clock: 'manual' });
   // A cut needs no word: the search may lose any message.
   if (commandRejection(world, 'healAll', {}) === null) applyManualCommand(world, 'healAll', {});
-  if (!world.options.noop) assumptions.push('A new leader appends no no-op.');
+  if (!world.options.noop) assumptions.push('New leaders do not append a no-op entry.');
   if (world.dials.compactAfter > 0) {
     applyManualCommand(world, 'setDial', { dial: 'compactAfter', value: 0 });
-    assumptions.push('Servers take no snapshots but those that the bounds allow.');
+    assumptions.push('Automatic log compaction is turned off, so servers take only the snapshots that the bounds allow.');
   }
   if (world.dials.diskLatency > 0 || world.nodes.some(({ writes }) => writes.length > 0)) {
     if (world.dials.diskLatency > 0) applyManualCommand(world, 'setDial', { dial: 'diskLatency', value: 0 });
     for (const node of world.nodes)
       while (node.writes.length > 0) applyManualCommand(world, 'completeWrite', { server: node.id });
-    assumptions.push('Disks finish their writes first, and write at once from then on.');
+    assumptions.push('Pending disk writes finish before the first step, and later disk writes take no time.');
   }
   const paused = world.nodes.filter(({ status }) => status === 'paused');
   const behind = paused.filter(({ inbox }) => inbox.length > 0).map(({ id }) => id);
   for (const { id } of paused) applyManualCommand(world, 'resume', { server: id });
   if (behind.length > 0)
-    assumptions.push(`What has waited at ${serverNames(behind)} during the pause is handled first.`);
+    assumptions.push(`Events that were queued at ${serverNames(behind)} during the pause are processed before the first step.`);
   for (const server of down)
     if (nodeOf(world, server).status !== 'down') applyManualCommand(world, 'crash', { server });
   if (world.options.sessions === true) {
     applyManualCommand(world, 'setOption', { option: 'sessions', state: 'off' });
-    assumptions.push('Clients write without sessions.');
+    assumptions.push('Client sessions are turned off.');
   }
   const isReading = world.nodes.some(({ status, server }) => status === 'up' && server.volatile.reads !== undefined);
   if (isReading || world.held.some(({ from, to }) => from === CLIENT || to === CLIENT)) {
-    assumptions.push('Reads and messages of clients that are under way now are lost.');
+    assumptions.push('Pending reads and client messages that are in flight at the start are dropped.');
   }
   return { world, commandsBefore: present.nextCommand, assumptions };
 }

@@ -1,4 +1,4 @@
-/** What is different at a server after some steps, in words that follow its name. */
+/** Describes how a server changed, as verb phrases that follow its name. */
 import { entryAt, type Index, lastIndex, type Log, NOBODY, type Server } from '../../raft/index.ts';
 import { sameEntry } from '../../raft/core/log.ts';
 import type { NextOutcome } from '../types.ts';
@@ -11,7 +11,7 @@ export interface ServerDifference {
 export const entriesText = (first: Index, last: Index): string =>
   first >= last ? `entry ${last}` : `entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
 
-/** The most telling first. */
+/** The most important change comes first. */
 export function serverDifferences(before: Server, after: Server): readonly ServerDifference[] {
   const found: ServerDifference[] = [];
   const add = (about: ServerDifference['about'], does: string) => found.push({ about, description: does });
@@ -19,7 +19,7 @@ export function serverDifferences(before: Server, after: Server): readonly Serve
   const { commitIndex } = after.volatile;
   const [was, is] = [before.volatile.role.name, after.volatile.role.name];
   const isNewTerm = currentTerm !== before.persistent.currentTerm;
-  if (is === 'leader' && (was !== is || isNewTerm)) add('leader', `leads term ${currentTerm}`);
+  if (is === 'leader' && (was !== is || isNewTerm)) add('leader', `becomes the leader of term ${currentTerm}`);
   const change = changeOf(before.persistent.log, log);
   if (change !== null) add('log', change);
   if (commitIndex > before.volatile.commitIndex) {
@@ -28,22 +28,22 @@ export function serverDifferences(before: Server, after: Server): readonly Serve
     else if (was === 'leader' && !isNewTerm) add('commit', advances);
     else add('commit', `applies ${entriesText(before.volatile.commitIndex + 1, commitIndex)}`);
   }
-  if (was === 'leader' && is !== was) add('leader', 'stops leading');
+  if (was === 'leader' && is !== was) add('leader', 'steps down');
   const votes = votedFor !== NOBODY && (isNewTerm || votedFor !== before.persistent.votedFor);
-  if (is === 'candidate' && isNewTerm) add('role', `stands for term ${currentTerm}`);
+  if (is === 'candidate' && isNewTerm) add('role', `becomes a candidate in term ${currentTerm}`);
   else if (votes && votedFor !== after.id) add('vote', `votes for S${votedFor}`);
-  else if (isNewTerm && !votes) add('term', `learns of term ${currentTerm}`);
-  if (is === 'preCandidate' && was !== is) add('role', 'asks who would vote for it');
-  if (is === 'follower' && was !== is && was !== 'leader') add('role', 'gives up its candidacy');
+  else if (isNewTerm && !votes) add('term', `updates its term to ${currentTerm}`);
+  if (is === 'preCandidate' && was !== is) add('role', 'starts a PreVote round');
+  if (is === 'follower' && was !== is && was !== 'leader') add('role', 'reverts to follower');
   return found;
 }
 
 function changeOf(before: Log, after: Log): string | null {
   if (before === after) return null;
-  if (after.base.index !== before.base.index) return `installs the state after entry ${after.base.index}`;
+  if (after.base.index !== before.base.index) return `installs a snapshot through index ${after.base.index}`;
   const [had, has] = [lastIndex(before), lastIndex(after)];
   let first = after.base.index + 1;
   while (first <= Math.min(had, has) && sameEntry(entryAt(before, first)!, entryAt(after, first)!)) first++;
-  if (first <= had) return `${first <= has ? 'replaces' : 'loses'} its ${entriesText(first, had)}`;
-  return first <= has ? `stores ${entriesText(first, has)}` : null;
+  if (first <= had) return `${first <= has ? 'overwrites' : 'deletes'} ${entriesText(first, had)}`;
+  return first <= has ? `appends ${entriesText(first, has)}` : null;
 }

@@ -3,7 +3,6 @@ import type { ServerChoice, DeliverChoice, ModelMessage, RequestChoice } from '.
 import { isResponseTo, stepServer } from '../engine/server-step.ts';
 import type { ModelEvent, ModelStep } from '../engine/types.ts';
 import { lastIndex, type Options } from '../../raft/index.ts';
-import { serverNames } from '../../sim/util/english.ts';
 import { messageKind, messageName, shortMessageName } from '../../sim/index.ts';
 import { serverDifferences, entriesText } from './server-changes.ts';
 import type { DescribedStep } from '../types.ts';
@@ -16,9 +15,9 @@ export const describeStep = (taken: ModelStep, options: Options): DescribedStep 
 function sentenceOf({ choice, events }: ModelStep, options: Options): string {
   switch (choice.do) {
     case 'transfer':
-      return `S${choice.server} is asked to hand over to S${choice.to}`;
+      return `S${choice.server} is asked to transfer leadership to S${choice.to}`;
     case 'changeMembers':
-      return `S${choice.server} is asked to make ${serverNames(choice.voters)} the ${choice.voters.length > 1 ? 'voters' : 'only voter'}`;
+      return `S${choice.server} is asked to change the configuration to {${choice.voters.map((id) => `S${id}`).join(', ')}}`;
     case 'send':
       return `${messageName(sortOf(choice.flight))} is delayed`;
     case 'lose':
@@ -45,25 +44,25 @@ function act({ do: name, server }: ServerChoice, event: ModelEvent, options: Opt
   switch (name) {
     case 'timeout':
       if (!leads) return `S${server} times out${then}`;
-      return `S${server} ${options.checkQuorum === true ? 'checks its quorum' : 'gives up its transfer'}${then}`;
+      return `S${server} ${options.checkQuorum === true ? 'runs CheckQuorum' : 'aborts its leadership transfer'}${then}`;
     case 'silence':
-      return `S${server} loses patience with ${leads ? 'those that catch up' : 'its leader'}`;
+      return `S${server} ${leads ? 'times out waiting for a new server to catch up' : 'has not heard from its leader for the minimum election timeout'}`;
     case 'crash':
       return `S${server} crashes`;
     case 'restart':
       return `S${server} ${before.down ? 'restarts' : 'crashes and restarts'}`;
     case 'write':
       return before === after
-        ? `S${server} turns a write away`
-        : `A client writes entry ${lastIndex(log)} at S${server}`;
+        ? `S${server} rejects a client write`
+        : `S${server} appends a client write as entry ${lastIndex(log)}`;
     case 'read':
-      return `A client reads at S${server}${effect === undefined ? '' : ', which answers at once'}`;
+      return `A client reads from S${server}${effect === undefined ? '' : ', which responds immediately'}`;
     default:
-      return `S${server} takes a snapshot up to entry ${log.base.index}`;
+      return `S${server} takes a snapshot through index ${log.base.index}`;
   }
 }
 
-const FATES = { arrives: '', lost: '; its answer is lost', late: '; its answer is delayed' } as const;
+const FATES = { arrives: '', lost: '; the reply is lost', late: '; the reply is delayed' } as const;
 
 function exchange(
   choice: RequestChoice | DeliverChoice,
@@ -74,33 +73,33 @@ function exchange(
   const effect = heard && effectOf(heard, options);
   const end = `${effect ? `, so S${flight.from} ${effect}` : ''}${FATES[choice.answer]}`;
   const name = shortMessageName(sortOf(flight));
-  const late = `${choice.do === 'duplicate' ? 'a copy of ' : ''}${name} (${contentOf(flight)})`;
+  const late = `${choice.do === 'duplicate' ? 'a duplicate of ' : ''}${name} (${contentOf(flight)})`;
   return `S${flight.to} ${reception(arrival!, choice.do === 'request' ? null : late, flight, options)}${end}`;
 }
 
-/** `late`: what to call a message that was in flight. */
+/** `late`: the name of the message, if it was delayed. */
 function reception(arrival: ModelEvent, late: string | null, flight: ModelMessage, options: Options): string {
   const { before, input } = arrival;
   const answer = stepServer(before.server, input, options).sent.find((sent) => isResponseTo(sent, input))?.message;
   const effect = effectOf(arrival, options);
   const name = late ?? shortMessageName(sortOf(flight));
   if (answer !== undefined && 'voteGranted' in answer && answer.voteGranted) {
-    const votes = `${answer.type === 'PreVoteResponse' ? 'would vote' : 'votes'} for S${flight.from}`;
-    return late === null ? votes : `gets ${late} and ${votes}`;
+    const votes = `${answer.type === 'PreVoteResponse' ? 'grants a pre-vote to' : 'votes for'} S${flight.from}`;
+    return late === null ? votes : `receives ${late} and ${votes}`;
   }
-  const refuses = answer !== undefined && ('voteGranted' in answer || ('success' in answer && !answer.success));
-  return `${refuses ? 'refuses' : 'gets'} ${name}${effect ? ` ${refuses ? 'but' : 'and'} ${effect}` : ''}`;
+  const rejects = answer !== undefined && ('voteGranted' in answer || ('success' in answer && !answer.success));
+  return `${rejects ? 'rejects' : 'receives'} ${name}${effect ? ` ${rejects ? 'but' : 'and'} ${effect}` : ''}`;
 }
 
 function effectOf({ before, after, input }: ModelEvent, options: Options): string | undefined {
   if (stepServer(before.server, input, options).clientResponses.some(({ answer }) => answer.status === 'read'))
-    return 'answers the read';
+    return 'serves the read';
   return serverDifferences(before.server, after.server)[0]?.description;
 }
 
 const sortOf = ({ from, to, message }: ModelMessage) => ({ from, to, kind: messageKind({ body: message }) });
 
-/** Enough to tell it from others between the same servers. */
+/** Enough detail to distinguish it from other messages between the same servers. */
 function contentOf({ message }: ModelMessage): string {
   if (message.type !== 'AppendEntriesRequest' || message.entries.length === 0) return `term ${message.term}`;
   return `term ${message.term}, ${entriesText(message.prevLogIndex + 1, message.prevLogIndex + message.entries.length)}`;

@@ -1,4 +1,4 @@
-/** `check`: reads scenarios and runs, plays them, and holds them to what is expected. */
+/** `check`: runs scenarios and checks them against their expectations. */
 import { locateFailure } from '../../../formats/scenario/file/failure-location.ts';
 import type { History } from '../../../history/index.ts';
 import { checkClients, VERDICT_LABELS } from '../../client-report.ts';
@@ -12,29 +12,47 @@ import { startDifferences } from './task-start.ts';
 import { readTask, type HomeworkTask, type TaskFailure, unmetExpectations } from './task.ts';
 import type { Terminal } from '../../terminal.ts';
 
-export const checkHelp = `raftarium check <scenario files, links or library names ...>
-raftarium check <links, files or folders ...> --expect FILE
+export const checkHelp = `Check scenarios against their expectations, or grade homework.
 
-Reads each, plays it, and holds it to what it expects: a line each, and a line for
-each failure with file, line, and what is and should be. For a course's CI.
-Where clients read or retry, the line says whether their history is linearizable;
-to demand that, expect "linearizable": true.
+Usage: raftarium check <scenario>...
+       raftarium check <submission>... --expect <file>
 
-  --expect FILE   homework: checks each submission against the task in this scenario file.
-                  Files may have links in them, one or many, among any other text.
-                  A link counts as it opens. Quote links: a shell takes # for a comment.
+Runs each scenario and prints one line with its result. Each failure is reported with
+its file, its line, and the expected and actual values. If clients read or retry, the
+result also says whether their history is linearizable. To require a linearizable
+history, add "linearizable": true to the scenario's expectations.
 
-A submission must start from the task's cluster, play the task's opening steps (those up
-to its last question, if it has one), and meet the task's "expect" at its end. It must not
-switch rules, change options or settings that the task sets, or restart a server with
-persistent state lost. A task without a cluster and steps accepts any cluster and options.
+Arguments:
+  <scenario>        A scenario file, a link, or the name of a built-in scenario
+  <submission>      A link, a file that contains links, or a directory of such files.
+                    Each link is graded at the point in the run where it opens.
 
-Exit code: 0 if all is well; 1 if an expectation failed, a submission did not follow its task,
-or a safety property broke that was not expected to; 2 if one could not be read.`;
+  Put links in quotes, because the shell treats # as the start of a comment.
+
+Options:
+  --expect <file>   Grade each submission against the task in this scenario file
+  -h, --help        Print help
+
+Grading:
+  A submission must start from the task's cluster, follow the task's opening steps (up
+  to its last question, if it has one), and end in a state that meets the task's
+  "expect" field. It must not turn rules on or off, change options or settings that the
+  task specifies, or restart a server without its persistent state. A task that has no
+  cluster and no steps accepts any cluster and any options.
+
+Examples:
+  raftarium check lessons/*.json
+  raftarium check submissions --expect task.json
+
+Exit codes:
+  0   All checks passed
+  1   An expectation failed, a submission did not follow the task, or a safety property
+      was violated unexpectedly
+  2   An argument is invalid, or an input could not be read`;
 
 export async function checkCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const { names, values } = readOptions(args, ['expect'], terminal);
-  if (names.length === 0) throw new UsageError('check wants one or more files.');
+  if (names.length === 0) throw new UsageError('The check command requires at least one file, link or scenario name.');
   const task = values['expect'] === undefined ? undefined : await readTask(values['expect']);
   const works =
     task === undefined
@@ -73,7 +91,7 @@ async function checkOne(
     for (const line of [`FAILED ${name}`, ...lines]) terminal.err(line);
     return 1;
   }
-  const verdict = task !== undefined || expectsSomething(source) ? 'ok' : 'nothing was expected of';
+  const verdict = task !== undefined || expectsSomething(source) ? 'ok' : 'no expectations in';
   const clients = checkClients(history.end);
   const seen = clients === null ? '' : `, ${VERDICT_LABELS[clients.verdict.kind]}`;
   const result = `${verdict} ${name} (${history.end.events} events, state hash ${stateHashText(history)}${seen})`;

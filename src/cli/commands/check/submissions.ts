@@ -21,7 +21,7 @@ export function findSubmissions(name: string): readonly Submission[] {
   const files = readdirSync(resolveUserPath(name), { recursive: true, encoding: 'utf8' })
     .filter((path) => !/(^|[\\/])\./.test(path) && statUserPath(join(resolveUserPath(name), path))?.isFile() === true)
     .sort();
-  if (files.length === 0) throw new UsageError(`There is no file in ${name}.`);
+  if (files.length === 0) throw new UsageError(`The directory ${name} contains no files.`);
   return files.flatMap((path) => submissionsInFile(join(name, path)));
 }
 
@@ -40,7 +40,7 @@ function submissionsInFile(name: string): readonly Submission[] {
       .map((link): Submission => ({ name: `${name}:${i + 1}`, read: () => readSubmittedLink(link) })),
   );
   if (works.length > 0) return works;
-  return [{ name, read: () => Promise.reject(new UsageError('There is no link to a run in it.')) }];
+  return [{ name, read: () => Promise.reject(new UsageError('The file does not contain a link to a run.')) }];
 }
 
 /** What cannot be read has no links. */

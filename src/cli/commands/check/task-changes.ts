@@ -36,7 +36,7 @@ export function forbiddenChanges(history: History, task: HomeworkTask): TaskFail
   }
   return [...firstTimes].map(([change, when]) => ({
     path: [],
-    problem: `${when}: The submission ${change}, which the task does not allow.`,
+    problem: `${when}, the submission ${change}, which the task does not allow.`,
   }));
 }
 
@@ -47,7 +47,7 @@ function describeChange({ name, args }: RunCommand, task: HomeworkTask, given: W
       return ruleChange(args['rule'] as MutantId, String(args['state']), task, given);
     case 'restart':
       if (args['lose'] === 'none' || needsUnsafeAction(task, given)) return null;
-      return `restarts S${String(args['server'])} with persistent state lost (${String(args['lose'])})`;
+      return `restarts S${String(args['server'])} without some of its persistent state ("lose": "${String(args['lose'])}")`;
     case 'setOption':
       return optionChange({ [String(args['option'])]: args['state'] === 'on' }, task, given);
     case 'setPreset':
@@ -74,12 +74,12 @@ const needsUnsafeAction = ({ scenario }: HomeworkTask, given: World): boolean =>
 function ruleChange(rule: MutantId, state: string, task: HomeworkTask, given: World): string | null {
   const isAsGiven = given.unsafe.includes(rule) === (state === 'off');
   const isFreeChoice = !task.definesStart && needsUnsafeAction(task, given);
-  return isAsGiven || isFreeChoice ? null : `turns rule ${rule} ${state}`;
+  return isAsGiven || isFreeChoice ? null : `turns ${state} the rule ${rule}`;
 }
 
 function readChange(way: ReadModeId, { stated }: HomeworkTask, { run, clients }: World): string | null {
   const isFixed = stated.has('reads') || run.commands.some(({ name }) => name === 'setReads');
-  return isFixed && way !== clients.reads ? `uses the read method “${way}” instead of “${clients.reads}”` : null;
+  return isFixed && way !== clients.reads ? `uses the read mode “${way}” instead of “${clients.reads}”` : null;
 }
 
 /** A student may switch the options that the task's cluster and opening steps don't set. */
@@ -95,7 +95,7 @@ function optionChange(
     run.commands.some(({ args }) => args['option'] === id) ||
     options[id] !== optionValuesOf(scenario.start)[id];
   const changed = OPTIONS.find(({ id }) => id in switches && switches[id] !== options[id] && isFixed(id));
-  return changed === undefined ? null : `turns ${changed.label} ${switches[changed.id] === true ? 'on' : 'off'}`;
+  return changed === undefined ? null : `turns ${switches[changed.id] === true ? 'on' : 'off'} the option “${changed.label}”`;
 }
 
 function settingChange(id: string, value: number, { stated }: HomeworkTask, { run, dials }: World): string | null {

@@ -4,6 +4,7 @@ import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
 import { NOBODY } from '../../../raft/core/types.ts';
 import { DEFAULT_READ_MODE } from '../../../sim/settings/read-modes.ts';
 import { formatSetting, OPTIONS, type Run, type RunCommand, SETTINGS, type World } from '../../../sim/index.ts';
+import { pluralize } from '../../../sim/util/english.ts';
 import { timeText } from '../../summary.ts';
 import type { HomeworkTask, TaskFailure } from './task.ts';
 
@@ -13,7 +14,7 @@ export function startDifferences(end: World, task: HomeworkTask): TaskFailure[] 
   const differences = clusterDifferences(end.run, task);
   if (differences.length > 0 || task.opening === null) return differences;
   const problem = openingDifference(end, task.opening);
-  return problem === null ? [] : [{ path: ['steps'], problem: `The opening steps differ: ${problem}.` }];
+  return problem === null ? [] : [{ path: ['steps'], problem: `The opening steps differ from the task: ${problem}.` }];
 }
 
 function clusterDifferences(run: Run, { scenario: { start }, stated, opening }: HomeworkTask): TaskFailure[] {
@@ -24,7 +25,7 @@ function clusterDifferences(run: Run, { scenario: { start }, stated, opening }: 
   return settingsOf(start, servers).flatMap(({ path, label, value }, i) => {
     const actual = submitted[i]!.value;
     if (actual === value || (path[0] === 'seed' && !fixesSeed)) return [];
-    const problem = `The starting state differs: ${label} should be ${value}, but is ${actual}.`;
+    const problem = `The starting state differs from the task in ${label}: expected ${value}, got ${actual}.`;
     return [{ path: ['cluster', ...path], problem }];
   });
 }
@@ -52,12 +53,12 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, count: number):
   const onOff = (isOn: boolean): string => (isOn ? 'on' : 'off');
   return [
     { path: ['servers'], label: 'the number of servers', value: String(servers) },
-    ...Object.entries(fields).map(([id, value = 'not set']) => ({ path: [id], label: id, value: String(value) })),
-    ...OPTIONS.map(({ id, label }) => ({ path: [id], label, value: onOff(options[id] === true) })),
-    ...MUTANT_IDS.map((id) => ({ path: ['unsafe'], label: `rule ${id}`, value: onOff(!unsafe.includes(id)) })),
+    ...Object.entries(fields).map(([id, value = 'not set']) => ({ path: [id], label: `“${id}”`, value: String(value) })),
+    ...OPTIONS.map(({ id, label }) => ({ path: [id], label: `the option “${label}”`, value: onOff(options[id] === true) })),
+    ...MUTANT_IDS.map((id) => ({ path: ['unsafe'], label: `the rule ${id}`, value: onOff(!unsafe.includes(id)) })),
     ...SETTINGS.map((dial) => ({
       path: ['dials', dial.id],
-      label: `“${dial.label}”`,
+      label: `the setting “${dial.label}”`,
       value: formatSetting(dial, dials[dial.id] ?? dial.default),
     })),
     ...Array.from({ length: count }, (_, i) => {
@@ -78,12 +79,12 @@ function openingDifference(end: World, opening: World): string | null {
   const index = expected.findIndex((command, i) => !isDeepStrictEqual(command, taken[i]));
   const own = taken[index < 0 ? expected.length : index];
   if (index >= 0) {
-    const instead = own === undefined ? 'the submission ends without it' : `the submission has ${actionText(own)}`;
-    return `the task has ${actionText(expected[index]!)}, but ${instead}`;
+    const instead = own === undefined ? 'no further actions' : actionText(own);
+    return `expected ${actionText(expected[index]!)}, got ${instead}`;
   }
-  const lastUntil = `they last until ${timeText(opening.now)} (${opening.events} events)`;
+  const lastUntil = `the task’s steps run until ${timeText(opening.now)} (${opening.events} events)`;
   if (own !== undefined && (own.at - opening.now || own.after - opening.takenNow) < 0) {
-    return `${lastUntil}, but the submission has ${actionText(own)} before that`;
+    return `${lastUntil}, but the submission takes an action earlier: ${actionText(own)}`;
   }
   if (end.now < opening.now || end.events < opening.events) {
     return `${lastUntil}, but the submission ends at ${timeText(end.now)} (${end.events} events)`;
@@ -93,5 +94,5 @@ function openingDifference(end: World, opening: World): string | null {
 
 /** With the exact position, because two actions may differ in nothing else. */
 function actionText({ name, args, at, after }: RunCommand): string {
-  return `${name} ${JSON.stringify(args)} at ${at / 1000} ms${after === 0 ? '' : ` (n = ${after})`}`;
+  return `${name} ${JSON.stringify(args)} at ${at / 1000} ms${after === 0 ? '' : ` (after ${pluralize(after, 'event', 'events')} at that time)`}`;
 }

@@ -24,10 +24,10 @@ export type TaskFailure = Pick<ScenarioFailure, 'path' | 'problem'>;
 /** Throws `UsageError`. */
 export async function readTask(name: string): Promise<HomeworkTask> {
   const source = await readSource(name);
-  if (source.kind !== 'scenario') throw new UsageError(`--expect wants a scenario file, and “${name}” is a run.`);
+  if (source.kind !== 'scenario') throw new UsageError(`--expect requires a scenario file, but “${name}” is a recorded run.`);
   const { scenario, text } = source;
   if (scenario.expect.length === 0)
-    throw new UsageError(`${name} expects nothing of the end. Say it in "expect", beside "steps".`);
+    throw new UsageError(`${name} has no final expectations to grade against. Add a top-level "expect" field next to "steps".`);
   const cluster = statedCluster(text);
   const steps = openingSteps(scenario.steps);
   const opening = steps.length === 0 ? null : runScenarioWithHistory({ ...scenario, steps, expect: [] }).history.end;

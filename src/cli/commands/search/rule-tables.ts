@@ -17,13 +17,13 @@ const head = (title: string, ...cells: readonly string[]): string[] => [
 ];
 
 const TITLES = {
-  beyond: 'Unsafe in runs that the search lacks',
-  progress: 'Safe without the rule, but worse',
+  beyond: 'Needed for safety in runs that the model checker does not cover',
+  progress: 'Not needed for the five safety properties',
 } as const;
 
 export function* printRuleTables(terminal: Terminal): Generator<string> {
   const needs = MUTANT_IDS.map((id) => ({ rule: `${MUTANT_RULES[id]} \`${id}\``, need: getRuleNecessity(id) }));
-  yield* head('Shown by the search', 'rule off', 'breaks', 'steps', 'states', 'seconds', 'start', 'bounds');
+  yield* head('Violations found by the model checker', 'Disabled rule', 'Violates', 'Steps', 'States', 'Seconds', 'Starting state', 'Bounds');
   for (const { rule, need } of needs) {
     if (need.kind !== 'search') continue;
     const { run, query, bounds } = need.problem;
@@ -43,7 +43,7 @@ export function* printRuleTables(terminal: Terminal): Generator<string> {
     );
   }
   for (const kind of ['beyond', 'progress'] as const) {
-    yield* ['', ...head(TITLES[kind], 'rule off', 'what happens', 'shown by')];
+    yield* ['', ...head(TITLES[kind], 'Disabled rule', 'Effect', 'Example')];
     for (const { rule, need } of needs) if (need.kind === kind) yield row(rule, need.why, describeEvidence(need));
   }
 }

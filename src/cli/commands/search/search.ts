@@ -1,4 +1,4 @@
-/** `search`: asks what can happen from a moment of a run on, and prints the shortest run that shows it. */
+/** `search`: runs the model checker, and prints the shortest run that answers the question. */
 import { writeRunLink } from '../../../formats/link/index.ts';
 import { BOUNDS } from '../../../model-checker/bounds.ts';
 import {
@@ -29,53 +29,89 @@ import { searchToEnd } from './progress.ts';
 import { printStartingLogs, printTargetLogs, readLogs } from '../../starting-logs.ts';
 import type { Terminal } from '../../terminal.ts';
 
-export const searchHelp = `raftarium search <scenario file, link or library name> --can "..." [options]
-raftarium search --logs "1 2, 1 2, 1 3"    can these logs come about?
-raftarium search --rule votesTwice         is this rule needed? "all" prints the table
+export const searchHelp = `Use the model checker to find out whether something can happen.
 
-Tries every order of events within bounds, from the end of a scenario or the moment of a
-link on. Prints the shortest run that shows what was asked, and a link that plays it.
+Usage: raftarium search <scenario> (--can | --cannot) <question> [options]
+       raftarium search (--logs <logs> | --servers <n>) (--can | --cannot) <question> [options]
+       raftarium search --logs <logs>
+       raftarium search --rule <rule>
 
-  --can QUESTION     you expect that it can happen
-  --cannot QUESTION  you expect that it cannot
+Explores every order of events within the bounds, starting from the end of a scenario or
+from the point where a link opens. If the answer is yes, the command prints the shortest
+run that demonstrates it, with a link that replays the run.
 
-Questions (everyday wording works too, such as "Can node 3 become leader?"):
-  entry 2 be lost                   a committed entry be lost
-  entry 2 be overwritten on S1      a committed entry be overwritten
-  entry 2 of term 3 be committed    S1 commit entry 2 (as leader)
-  index 2 be committed (any entry)  S2 apply entry 2
-  S3 win                            S3 win the next election
-  S3 win in term 4                  S3 win without entry 2
-  S1 vote for S3                    a split vote
-  two leaders at the same time      two leaders in the same term
-  a safety property be broken       log matching be broken
-  the commit rule be broken         (stricter than Figure 3; "a safety property" includes it)
-  a client read an old value        S2 applies index 3 (any condition of "Run until")
-  {"leader": "S3"}                  not {"leader": "S3"} (as in "expect" of a scenario)
-  S3 win before S1 crashes          (only runs in which that condition does not happen)
-  S3 win while S1 is down           (S1 crashes first and does not restart)
+Arguments:
+  <scenario>            A scenario file, a link, or the name of a built-in scenario
 
-The answer restates the question as it was understood. Any other question is rejected.
+Options:
+  --can <question>      Ask a question, and expect the answer to be yes
+  --cannot <question>   Ask a question, and expect the answer to be no
+  --rule <rule>         Show why a rule is needed. Use "all" for a table of every rule.
+  --page <url>          Set the base URL of links (default: ${DEFAULT_PAGE_URL})
+  -h, --help            Print help
 
-Another start:
-  --at 1.5s          this moment of the run
-  --logs "1 1, 1,"   servers with these logs, in place of a run; leaders append no no-op.
-                     Also "1,1; 1; -", one --logs for each server, or a pasted table
-                     with labels ("S1:") and an index row ("index: 7 8 9")
-  --servers N        the same with so many empty logs
-  --unsafe A,B       with these rules off from here on
+Starting state:
+  --at <time>           Start from this time in the run, such as 1.5s
+  --logs <logs>         Start from servers with these logs and with no-op entries turned off.
+                        Without a question, check whether Raft can produce the logs.
+                        Write the term of each entry, as in "1 1, 1," or "1,1; 1; -". You
+                        can also repeat --logs for each server, or paste a table with
+                        labels ("S1:") and an index row ("index: 7 8 9").
+  --servers <n>         Start from this many servers with empty logs
+  --unsafe <list>       Disable these rules during the search
 
-Bounds, chosen to suit the question unless said:
-  --steps N          a step is a timer, a crash, a write, or a message with its answer
-  --term N           the highest term
-  --writes N, --crashes N           these two and --steps may be "any"
-  --flights N        messages overlap: so many may wait while other things happen
-  --snapshots N, --changes N (of the members), --transfers N, --reads N
-  --states N         give up after so many; it does so anyway before it takes 1 GB
+Bounds (the defaults depend on the question):
+  --steps <n|any>       Maximum number of steps. A step is a timeout, a crash, a client
+                        write, or an RPC together with its reply.
+  --term <n>            Maximum term
+  --writes <n|any>      Maximum number of client writes
+  --reads <n>           Maximum number of client reads
+  --crashes <n|any>     Maximum number of crashes
+  --in-flight <n>       Maximum number of messages that stay in flight during other steps
+  --snapshots <n>       Maximum number of snapshots
+  --changes <n>         Maximum number of membership changes
+  --transfers <n>       Maximum number of leadership transfers
+  --states <n>          Give up after this many states. The search always stops before it
+                        uses 1 GB of memory.
 
-  --page ADDRESS     what links begin with (default ${DEFAULT_PAGE_URL})
+Questions:
+  Can entry 2 be lost?                     Can a committed entry be lost?
+  Can entry 2 be overwritten on S1?        Can a committed entry be overwritten?
+  Can entry 2 of term 3 be committed?      Can index 2 be committed?
+  Can S1 advance commitIndex to 2?         Can S2 apply entry 2?
+  Can S3 win an election?                  Can S3 win the next election?
+  Can S3 win in term 4?                    Can S3 win without entry 2?
+  Can S3 win before S1 crashes?            Can S3 win while S1 is down?
+  Can S1 vote for S3?                      Can there be a split vote?
+  Can there be two leaders?                Can there be two leaders in the same term?
+  Can a safety property be violated?       Can Log Matching be violated?
+  Can the commit rule be violated?         Can a client read a stale value?
+  Can {"leader": "S3"} be true?            Can {"leader": "S3"} be false?
 
-Exit code: 0 if it is as you expect; 1 if not; 2 for bad input; 3 if it is not finished.`;
+  "Entry 2" means one specific entry, and "index 2" means any entry at that index. "While S1
+  is down" means that S1 crashes first and never restarts. "A safety property" includes the
+  commit rule, which is stricter than the properties in Figure 3. Braces contain an
+  expectation, as in a scenario file. Any "Run until" condition from the web app also works,
+  by itself or after "before".
+
+  You can omit "Can" and use common synonyms, as in "node 3 become leader". The output
+  restates the question as it was understood. Unsupported questions are rejected.
+
+Examples:
+  raftarium search task.json --cannot "Can a committed entry be lost?" --steps 8
+  raftarium search --logs "1 2, 1 2, 1 3" --can "Can S3 win without entry 2?"
+  raftarium search --rule votesTwice
+
+Exit codes:
+  0   The answer is the one you expected
+  1   The answer is not the one you expected
+  2   Invalid input
+  3   Inconclusive: the search reached its limit on states or memory`;
+
+const flagFor = (bound: keyof ModelCheckBounds): string => (bound === 'flights' ? 'in-flight' : bound);
+
+/** `--flights` is the former name of `--in-flight`. */
+const withStandardFlag = (arg: string): string => arg.replace(/^--flights(?==|$)/, '--in-flight');
 
 const OPTIONS = [
   'can',
@@ -85,20 +121,20 @@ const OPTIONS = [
   'logs',
   'servers',
   'unsafe',
-  ...BOUNDS.map(({ id }) => id),
+  ...BOUNDS.map(({ id }) => flagFor(id)),
   'states',
   'page',
 ];
 
 export async function searchCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  const given = readOptions(args, OPTIONS, terminal);
+  const given = readOptions(args.map(withStandardFlag), OPTIONS, terminal);
   const { can, cannot, rule, logs } = given.values;
-  if (can !== undefined && cannot !== undefined) throw new UsageError('search wants --can or --cannot, not both.');
+  if (can !== undefined && cannot !== undefined) throw new UsageError('Use either --can or --cannot, not both.');
   if (rule !== undefined) return checkRuleNecessity(rule, given, terminal);
   const text = can ?? cannot;
   if (text === undefined && logs !== undefined) return searchForLogs(logs, given, terminal);
   if (text === undefined)
-    throw new UsageError('search wants a question, such as --can "entry 2 be lost". --help lists more.');
+    throw new UsageError('The search command requires a question, such as --can "Can entry 2 be lost?". Run “raftarium search --help” for more examples.');
   const world = await readSearchStart(given, terminal);
   const query = readQuery(text);
   return runModelCheck(world, query, defaultBoundsFor(world, query), given, terminal);
@@ -109,7 +145,7 @@ function readQuery(text: string): ModelCheckQuery {
   if (read.ok) return read.query;
   const { problem, suggestions = [] } = read;
   if (suggestions.length === 0) throw new UsageError(problem);
-  const heading = `The closest supported ${plural(suggestions.length, 'question', 'questions')} (--help lists more):`;
+  const heading = `Similar supported ${plural(suggestions.length, 'question', 'questions')} (see --help for more):`;
   throw new UsageError([problem, heading, ...suggestions.map((suggestion) => `  ${suggestion}`)]);
 }
 
@@ -124,14 +160,14 @@ function checkRuleNecessity(name: string, given: ParsedArguments, terminal: Term
     return 0;
   }
   const [rule, ...more] = readRules('--rule', name);
-  if (rule === undefined || more.length > 0) throw new UsageError('--rule wants one rule, or all.');
+  if (rule === undefined || more.length > 0) throw new UsageError('--rule requires exactly one rule, or “all”.');
   const need = getRuleNecessity(rule);
   terminal.out(`${MUTANTS[rule].rule} is off: ${MUTANTS[rule].label}.`);
   if (need.kind !== 'search') {
-    terminal.out(`No search shows why it is needed. ${need.why} See ${describeEvidence(need)}.`);
+    terminal.out(`Without this rule: ${need.why} For an example, see ${describeEvidence(need)}.`);
     return 0;
   }
-  terminal.out(`The start: ${need.from}.`);
+  terminal.out(`Starting state: ${need.from}.`);
   const { run, query, bounds } = need.problem;
   return runModelCheck(worldAfter(run), query, bounds, given, terminal);
 }
@@ -142,7 +178,7 @@ function searchForLogs(text: string, given: ParsedArguments, terminal: Terminal)
   printTargetLogs(logs, terminal);
   const reasons = impossibleReasons(logs);
   if (reasons.length > 0) {
-    for (const line of ['No run of Raft leads to these logs.', ...reasons]) terminal.out(line);
+    for (const line of ['Raft cannot produce these logs.', ...reasons]) terminal.out(line);
     return 1;
   }
   const { run, query, bounds } = problemForLogs(logs);
@@ -152,7 +188,7 @@ function searchForLogs(text: string, given: ParsedArguments, terminal: Terminal)
 function rejectOtherOptions(what: string, { names, values }: ParsedArguments, others: readonly string[]): void {
   const options = ['at', 'servers', 'unsafe', ...others].filter((option) => option in values);
   const [extra] = [...names.map((name) => `“${name}”`), ...options.map((option) => `--${option}`)];
-  if (extra !== undefined) throw new UsageError(`${what} brings its own start and question, and takes no ${extra}.`);
+  if (extra !== undefined) throw new UsageError(`${what} defines its own starting state and goal, so it cannot be combined with ${extra}.`);
 }
 
 async function runModelCheck(
@@ -173,19 +209,19 @@ async function runModelCheck(
   if (result?.kind === 'found') await printResult(result.witness, query, values['page'] ?? DEFAULT_PAGE_URL, terminal);
   else {
     for (const sentence of assumptions) terminal.out(sentence);
-    if (bounds.flights === 0) terminal.out('Some runs need messages that overlap: --flights 1 tries those, too.');
+    if (bounds.flights === 0) terminal.out('This search delivered one message at a time. To include delayed messages, add --in-flight 1.');
   }
-  terminal.out(`${statesText(states)} in ${seconds.toFixed(1)} s.`);
+  terminal.out(`Explored ${statesText(states)} in ${seconds.toFixed(1)} s.`);
   if (result?.kind === 'unfinished') return 3;
   return (result?.kind === 'found') === (values['cannot'] === undefined) ? 0 : 1;
 }
 
 function readBounds(values: ParsedArguments['values']): Partial<ModelCheckBounds> {
   const said = BOUNDS.flatMap(({ id, min, max, allowsInfinity }) => {
-    const text = values[id]?.trim().toLowerCase();
+    const text = values[flagFor(id)]?.trim().toLowerCase();
     return text === undefined
       ? []
-      : [[id, allowsInfinity && text === 'any' ? Infinity : readNumber(`--${id}`, text, min, max)]];
+      : [[id, allowsInfinity && text === 'any' ? Infinity : readNumber(`--${flagFor(id)}`, text, min, max)]];
   });
   return Object.fromEntries(said);
 }

@@ -24,12 +24,12 @@ export async function readSearchStart(
 ): Promise<World> {
   if ([...names, logs, servers].filter((start) => start !== undefined).length !== 1) {
     throw new UsageError(
-      'search wants one start: a file, a link, a name, --logs or --servers. Links and questions want quotes.',
+      'The search command requires exactly one starting state: a file, a link, a scenario name, --logs or --servers. Put links and questions in quotes.',
     );
   }
   const [name] = names;
   if (name === undefined && at !== undefined)
-    throw new UsageError('--at names a moment of a file, a link or a scenario.');
+    throw new UsageError('--at can be used only with a file, a link or a scenario name.');
   const world = name === undefined ? worldFromLogs(logs, servers, terminal) : await worldAtMoment(name, at, terminal);
   for (const rule of unsafe === undefined ? [] : readRules('--unsafe', unsafe)) {
     const refusal = world.unsafe.includes(rule)
@@ -51,7 +51,7 @@ async function worldAtMoment(name: string, at: string | undefined, terminal: Ter
   if (notice !== '') terminal.out(notice);
   // From another state than its author meant, any answer would mislead.
   const failed = failures.find(({ path }) => path[0] === 'steps');
-  if (failed !== undefined) throw new UsageError(`${name} does not play as it is written: ${failed.problem}`);
+  if (failed !== undefined) throw new UsageError(`Cannot start from ${name}, because one of its steps failed: ${failed.problem}`);
   if (until !== undefined) seekTime(history, until);
   return forkWorld(history.world);
 }

@@ -1,0 +1,117 @@
+/** Phrases that earlier versions displayed. Scripts may contain them, so the parser still accepts them. Never edit them. */
+import { serverOrAny } from '../../sim/conditions/definitions.ts';
+import type { ConditionName } from '../../sim/conditions/index.ts';
+import type { NamedCondition } from '../../sim/conditions/parse.ts';
+import type { ReadModeId } from '../../sim/settings/read-modes.ts';
+
+export type ConditionPhrases = readonly [label: string, sentence: string];
+
+export const LEGACY_READ_MODE_PHRASES: Readonly<Record<ReadModeId, string>> = {
+  any: 'from any server’s store',
+  leader: 'from a leader’s store',
+  log: 'through the log',
+  readIndex: 'by ReadIndex',
+  lease: 'by lease',
+  follower: 'by follower read',
+};
+
+/** In a sentence, `{server}` and `{leader}` stand for the server, and `{name}` for the argument of that name. */
+const CONDITION_PHRASES: Readonly<Partial<Record<ConditionName, ConditionPhrases>>> = {
+  leaderElected: ['a leader is elected', '{server} is elected leader'],
+  startsElection: ['a server starts an election', '{server} starts an election'],
+  asksFirst: ['a server asks before an election', '{server} asks who would vote for it'],
+  voteRefused: ['a vote is refused', '{server} refuses its vote'],
+  voteSplits: ['a split vote occurs', 'a split vote occurs'],
+  candidateTimesOut: ['a candidate times out', 'a candidate times out'],
+  twoLeaders: ['two leaders exist', 'two servers are leaders at the same time'],
+  leaderResigns: ['a leader steps down for want of answers', '{leader} steps down, because too few have answered'],
+  successorStarts: ['a successor starts its election', '{server} starts an election that its leader asked for'],
+  termReaches: ['a term begins', 'a server reaches term {term}'],
+  commits: ['a commitIndex reaches an index', 'commitIndex of {server} reaches {index}'],
+  applies: ['a server applies an index', '{server} applies index {index}'],
+  logsAgree: ['all logs agree', 'all running servers have applied their whole logs, which end in the same entry'],
+  entryRemoved: ['an entry is removed from a log', '{server} removes an entry from its log'],
+  snapshotInstalled: ['a snapshot is installed', '{server} installs a snapshot'],
+  waitsForOwnTerm: [
+    'a majority holds an entry from an earlier term',
+    'a majority holds an entry from an earlier term, and commitIndex must wait',
+  ],
+  membersChange: ['a change of the members is committed', 'a change of the members is committed'],
+  becomesVoter: ['a server becomes a voter', '{server} becomes a voter'],
+  messageArrives: ['a message arrives', '{kind} arrives at {server}'],
+  clientWrites: ['a client sends a write', 'a client sends a write {recipient}'],
+  clientReads: ['a client sends a read', 'a client sends a read {recipient}'],
+  clientHears: ['a client’s request is over', '{outcome}'],
+  clientFinishes: ['a given client hears its answer', 'client C1 {outcome}'],
+  clientRetries: ['a client sends a request again', 'a client sends a request again'],
+  readWaits: ['a read has to wait', 'a read waits at {server} {for}'],
+  leaseRenewed: ['a leader gets or renews its lease', '{leader} gets or renews its lease'],
+  session: ['something happens to a session', '{server} {step}'],
+  serverCrashes: ['a server crashes', '{server} crashes'],
+  serverRestarts: ['a server restarts', '{server} restarts'],
+  networkParts: ['the network is partitioned', 'the network is partitioned'],
+  networkHeals: ['the network is whole again', 'the network is whole again'],
+  violation: ['a safety property is violated', '{property} is violated'],
+  notLinearizable: ['an answer is not linearizable', 'a client gets the first answer that is not linearizable'],
+};
+
+/** The text for each value of a condition's choice parameter. Any other value stands for itself. */
+const CHOICE_PHRASES: Readonly<Partial<Record<ConditionName, Readonly<Record<string, string>>>>> = {
+  messageArrives: {
+    voteRequest: 'a request for a vote',
+    voteGranted: 'a vote',
+    voteRefused: 'a refused vote',
+    heartbeat: 'a heartbeat',
+    append: 'an append',
+    stored: 'an acknowledgement',
+    mismatch: 'a refused append',
+    snapshot: 'a part of a snapshot',
+    snapshotPart: 'the answer to a part of a snapshot',
+    preVoteRequest: 'a request for a pre-vote',
+    preVoteGranted: 'a pre-vote',
+    preVoteRefused: 'a refused pre-vote',
+    timeoutNow: 'the word to start an election',
+    readIndexRequest: 'a request for a readIndex',
+    readIndexGranted: 'a readIndex',
+    readIndexRefused: 'the refusal of a readIndex',
+    clientRequest: 'a client’s request',
+  },
+  clientHears: {
+    any: 'a client’s request is over',
+    done: 'a client is told that its command was applied',
+    unknown: 'a client cannot know what became of its command',
+    gaveUp: 'a client gives up',
+  },
+  clientFinishes: { done: 'hears its answer', unknown: 'is left without an answer', any: 'stops waiting' },
+  readWaits: {
+    any: '',
+    commit: 'for the first commit of its term',
+    round: 'for a majority',
+    leader: 'for the leader’s readIndex',
+    apply: 'for entries to be applied',
+  },
+  session: {
+    opens: 'opens a session',
+    repeat: 'recognises a repeated command',
+    expires: 'lets a session expire',
+    refuses: 'refuses a command of an expired session',
+  },
+  violation: { any: 'a safety property' },
+};
+
+/** Undefined for a condition that earlier versions did not have. */
+export function legacyPhrasesFor({ name, args }: NamedCondition): ConditionPhrases | undefined {
+  const phrases = CONDITION_PHRASES[name];
+  if (phrases === undefined) return undefined;
+  const server = Number(args['server'] ?? 0);
+  const servers: Readonly<Record<string, string>> = {
+    server: serverOrAny(server, 'a server'),
+    leader: serverOrAny(server, 'a leader'),
+    recipient: server === 0 ? '' : `to S${server}`,
+  };
+  const fill = (_: string, field: string): string => {
+    const value = String(args[field]);
+    return servers[field] ?? CHOICE_PHRASES[name]?.[value] ?? value;
+  };
+  return [phrases[0], phrases[1].replace(/\{(\w+)\}/g, fill)];
+}
