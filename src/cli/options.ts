@@ -4,6 +4,7 @@ import { isMutantId, MUTANT_IDS, type MutantId } from '../raft/mutants/index.ts'
 import { formatList } from '../sim/util/english.ts';
 import { MAX_RUN_TIME, type Micros, type OptionId, OPTIONS, optionValuesOf, PRESETS } from '../sim/index.ts';
 import { isOptionId } from '../sim/settings/options.ts';
+import { formerName, standardName } from '../formats/former-names.ts';
 import { unknownNameMessage } from '../formats/scenario/values/suggestions.ts';
 import { HOUR, MINUTE, MS, SECOND } from '../sim/util/time.ts';
 import type { Terminal } from './terminal.ts';
@@ -117,23 +118,26 @@ export function readRange(option: string, text: string, max: number): readonly [
   throw new UsageError(`${option} must be an ascending range, such as 1-1000, not “${text}”.`);
 }
 
-/** What is on of the options, separated by commas; the name of a preset stands for all that it switches on. */
+/** A comma-separated list of protocol options, by standard or former name. A preset stands for the options that it turns on. */
 export function readSwitches(option: string, text: string): readonly OptionId[] {
   const ids = OPTIONS.map(({ id }) => id);
   return text.split(',').flatMap((name): readonly OptionId[] => {
     const preset = PRESETS.find(({ id }) => id === name);
     if (preset !== undefined) return ids.filter((id) => optionValuesOf({ options: preset.switches })[id]);
-    if (isOptionId(name)) return [name];
+    const id = formerName(name) ?? name;
+    if (isOptionId(id)) return [id];
     throw new UsageError(
-      unknownNameMessage(`${option}: Unknown protocol option`, name, [...ids, ...PRESETS.map(({ id }) => id)]),
+      unknownNameMessage(`${option}: Unknown protocol option`, name, [...ids.map(standardName), ...PRESETS.map(({ id }) => id)]),
     );
   });
 }
 
-/** Rules that are off, separated by commas. */
+/** A comma-separated list of rules to disable, by standard or former name. */
 export function readRules(option: string, text: string): readonly MutantId[] {
-  return text.split(',').map((name) => {
-    if (isMutantId(name)) return name;
-    throw new UsageError(unknownNameMessage(`${option}: Unknown rule`, name, MUTANT_IDS));
+  const ids = text.split(',').map((name) => {
+    const id = formerName(name) ?? name;
+    if (isMutantId(id)) return id;
+    throw new UsageError(unknownNameMessage(`${option}: Unknown rule`, name, MUTANT_IDS.map(standardName)));
   });
+  return [...new Set(ids)];
 }

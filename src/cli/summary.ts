@@ -1,5 +1,6 @@
 /** The summary of a run that `raftarium run` prints. */
 import { pluralize } from '../sim/util/english.ts';
+import { standardName } from '../formats/former-names.ts';
 import { eventsFrom, type History } from '../history/index.ts';
 import {
   checkOf,
@@ -28,7 +29,7 @@ export function summaryLines(history: History): string[] {
   return [
     `${pluralize(servers, 'server', 'servers')}, seed ${run.seed}, ${pluralize(run.commands.length, 'command', 'commands')}, ${pluralize(events, 'event', 'events')} in ${timeText(now)}`,
     ...optionsOf(run),
-    ...(unsafe.length === 0 ? [] : [`Rules disabled at the start: ${unsafe.join(', ')}`]),
+    ...(unsafe.length === 0 ? [] : [`Rules disabled at the start: ${unsafe.map(standardName).join(', ')}`]),
     `Leaders: ${leadersOf(history)}`,
     `Committed entries: ${commitsOf(history)}`,
     ...configurationLines(history),

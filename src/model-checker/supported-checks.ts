@@ -1,4 +1,5 @@
 /** The queries that the model checker supports. It rejects all others, because a "no" to them could be false. */
+import { formerName, standardName } from '../formats/former-names.ts';
 import type { ExpectationName } from '../formats/scenario/expectations/index.ts';
 import type { ConditionName } from '../sim/conditions/index.ts';
 import type { NamedCondition } from '../sim/conditions/parse.ts';
@@ -57,7 +58,9 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
     case 'condition':
       return whyConditionUnsupported(query.condition);
     case 'expect': {
-      const names = Object.keys(query.expect);
+      const names = Object.keys(query.expect).map(standardName);
+      const twice = names.find((name, i) => names.indexOf(name) !== i);
+      if (twice !== undefined) return `“${formerName(twice)}” is the former name of “${twice}”. Use only one of them.`;
       const other = names.find((name) => !SUPPORTED_EXPECTATIONS.includes(name));
       if (names.length > 0 && other === undefined) return null;
       const what = other === undefined ? 'an empty expectation' : `“${other}”`;

@@ -99,7 +99,7 @@ export class ExtraFields {
 function misnamed(fields: RecordFields, name: string, gap: Gap): BadRecordError {
   const content = gap === 'result' ? 'what the operation returned' : 'the time of the response';
   return fields.error(
-    `This operation has ${quoteName(name)} but no “${gap}”. If ${quoteName(name)} is ${content}, rename it to “${gap}”. Otherwise remove it.`,
+    `This operation has ${quoteName(name)} but no “${gap}”. If ${quoteName(name)} is ${content}, rename it to “${gap}”. Otherwise, remove it.`,
   );
 }
 
@@ -114,7 +114,7 @@ function checkArgument(fields: RecordFields, op: RegisterAction['op'], name: str
   }
   if ((op === 'put' || op === 'delete') && CONDITION_NAME.test(name)) {
     throw fields.error(
-      `A ${op} has no ${quoteName(name)}. For a conditional write, use "op":"cas". Otherwise remove it.`,
+      `A ${op} does not take ${quoteName(name)}. For a conditional write, use "op":"cas". Otherwise, remove the field.`,
     );
   }
 }

@@ -96,7 +96,7 @@ function checkExtraFields(fields: RecordFields, type: string, warn: WarningHandl
   for (const [name, datum] of fields.values) {
     if (KNOWN_FIELDS.includes(name)) continue;
     if (fields.raw('key') === undefined && (/^(k|reg|register)$/.test(name) || closestMatch(name, ['key']))) {
-      throw fields.error(`If ${quoteName(name)} is the key, rename it to “key”. Otherwise remove it.`);
+      throw fields.error(`If ${quoteName(name)} is the key, rename it to “key”. Otherwise, remove it.`);
     }
     const isResult = name === 'result' && datum !== null && datum !== fields.raw('value');
     const outcome = isResult && datum !== true ? 'failure' : outcomeOfField(name, datum);

@@ -132,7 +132,7 @@ function withResult(
       if (text !== null && text === request.value) return request;
       if (text !== null && outcome === undefined && mayBeStored(text)) {
         warn(
-          'The “result” of this write is taken to be the key’s value, not a status, and is not checked.',
+          'The “result” of this write is interpreted as the key’s value, not a status, and is not checked.',
           fields.span.line,
         );
         return request;

@@ -30,7 +30,7 @@ export function describeSize({ operations }: HistoryFile): string {
 export function explainConflict(file: HistoryFile, conflict: HistoryConflict): string[] {
   const sentences = conflict.kind === 'other' ? [] : [describeAnomaly(file, conflict)];
   if (!conflict.minimal)
-    sentences.push('Fewer operations may be enough: the search ran out of steps while checking that.');
+    sentences.push('A smaller set of operations may show the same conflict, but the checker ran out of steps while looking for one.');
   const readsNil = conflict.operations.some((index) => {
     const operation = file.operations[index]!;
     return operation.op === 'get' && operation.result === null;
@@ -46,13 +46,13 @@ function describeAnomaly(file: HistoryFile, conflict: Exclude<HistoryConflict, {
   const read = `the ${file.operations[conflict.read]!.op === 'get' ? 'read' : 'operation'} on ${line(conflict.read)}`;
   switch (conflict.kind) {
     case 'staleRead':
-      return `A stale read: the write on ${line(conflict.write)} completed before ${read} started, but the read returned an older value.`;
+      return `Stale read: the write on ${line(conflict.write)} completed before ${read} started, but the read returned an older value.`;
     case 'backInTime':
-      return `Reads go back in time: the read on ${line(conflict.earlier)} completed before ${read} started, but the later read returned an older value.`;
+      return `Non-monotonic reads: the read on ${line(conflict.earlier)} completed before ${read} started, but the later read returned an older value.`;
     case 'executedTwice':
       return `The result of ${read} would be correct if the write on ${line(conflict.write)} had been executed twice.`;
     case 'neverWritten':
-      return `No combination of the writes that had started by then produces the result of ${read}.`;
+      return `No combination of the writes that had started in time can produce the result of ${read}.`;
   }
 }
 

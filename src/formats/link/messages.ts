@@ -1,46 +1,48 @@
 /** The error messages for links: what is wrong, and what to do about it. */
-const AGAIN = 'Ask for the link again, or for the run as a file.';
-const CANNOT = 'This address cannot be opened:';
+import { formatList } from '../../sim/util/english.ts';
+
+const AGAIN = 'Ask the sender for the link again, or for the scenario file.';
+const CANNOT = 'This link cannot be opened:';
 
 export const linkMessages = {
-  /** `whole` is null when not even that arrived. */
+  /** `whole` is null if the link is too short to state its length. */
   cutShort: (arrived: number, whole: number | null) =>
     whole === null
-      ? `This link is cut short: only its first ${arrived} characters arrived. ${AGAIN}`
-      : `This link is cut short: ${arrived} of ${whole} characters arrived. ${AGAIN}`,
-  damaged: `This link was changed on its way: it does not match its own checksum. ${AGAIN}`,
+      ? `This link is truncated after ${arrived} characters. ${AGAIN}`
+      : `This link is truncated: expected ${whole} characters, got ${arrived}. ${AGAIN}`,
+  damaged: `This link is corrupted: its checksum does not match its contents. ${AGAIN}`,
   wrongLength: (told: number) =>
-    `This link was changed on its way: by its own account it has ${told} characters, and no run needs as many. Capitals and small letters are not the same in a link. ${AGAIN}`,
-  tooLarge: 'This link unfolds to more than any run needs, so it was not read to its end.',
-  tooLong: 'This link is longer than any run needs, so it was not read.',
+    `This link is corrupted: its header gives an impossible length of ${told} characters. Links are case-sensitive, so check that the capitalization has not changed. ${AGAIN}`,
+  tooLarge: 'This link cannot be opened, because its decompressed contents exceed the size limit.',
+  tooLong: 'This link cannot be opened, because it exceeds the length limit.',
   newer: (what: string) =>
-    `This link was made with a newer version of Raftarium, ${what}. Reload the page to get it, or ask for the run as a file.`,
-  newerForm: 'in a form that this one does not know',
-  unknownCommand: 'with a command that this one does not know',
-  unknownWord: 'with an option that this one does not know',
-  unknownPart: 'and says more than this one can read',
+    `This link was created with a newer version of Raftarium and uses ${what}. Reload the page to update, or ask the sender for the scenario file.`,
+  newerForm: 'an unknown format',
+  unknownCommand: 'an unknown action',
+  unknownWord: 'an unknown option',
+  unknownPart: 'unknown fields',
 
   notARun: (what: string) => `This link cannot be opened. ${what}`,
-  listExpected: 'It does not hold a run.',
-  commandsUnreadable: 'Its commands cannot be read.',
-  tooManyCommands: (most: number) => `It has more than ${most} commands.`,
-  optionsUnreadable: 'Its options cannot be read.',
-  numberExpected: 'There is something else where a number belongs.',
-  textExpected: 'There is something else where words belong.',
-  answersMissing: 'It asks a question without answers to choose from.',
-  endsTooEarly: 'Its moment lies after its end.',
-  noSuchMoment: 'Its moment lies outside of every run.',
-  tooManyBranches: (most: number) => `It must have at most ${most} branches.`,
+  listExpected: 'It does not contain a valid run.',
+  commandsUnreadable: 'Its list of actions is malformed.',
+  tooManyCommands: (most: number) => `It has more than ${most} actions.`,
+  optionsUnreadable: 'Its options are malformed.',
+  numberExpected: 'One of its numeric fields is not a number.',
+  textExpected: 'One of its text fields is not text.',
+  answersMissing: 'It contains a question with fewer than two answer choices.',
+  endsTooEarly: 'It points to a time after the end of its run.',
+  noSuchMoment: 'It points to an invalid time.',
+  tooManyBranches: (most: number) => `It has more than ${most} branches.`,
 
   unknownForm: (text: string) =>
-    `${CANNOT} “${text}” is neither a run nor the name of a scenario. Right ones look like #figure-8 or #cluster?seed=7&servers=5.`,
+    `${CANNOT} “${text}” is not a run or a scenario name. Valid links look like #figure-8 or #cluster?seed=7&servers=5.`,
   badLesson: (text: string) =>
-    `${CANNOT} “${text}” is no lesson. Right ones look like #lesson/losing-a-leader or #lesson/losing-a-leader/start; #lessons lists them all.`,
+    `${CANNOT} “${text}” is not a valid lesson link. Valid links look like #lesson/losing-a-leader or #lesson/losing-a-leader/start. To see all lessons, open #lessons.`,
   unknownName: (part: string, allowed: readonly string[]) =>
-    `${CANNOT} “${part}” is not known here. What may stand there: ${allowed.join(', ')}.`,
-  twice: (name: string) => `${CANNOT} “${name}” stands there twice.`,
+    `${CANNOT} “${part}” is not a valid parameter. The valid parameters are ${formatList(allowed, 'and')}.`,
+  twice: (name: string) => `${CANNOT} the parameter “${name}” appears twice.`,
   badNumber: (name: string, low: number, high: number, value: string) =>
     `${CANNOT} “${name}” must be a whole number from ${low} to ${high}, not “${value}”.`,
   badValue: (name: string, allowed: string, value: string) => `${CANNOT} “${name}” must be ${allowed}, not “${value}”.`,
-  aTime: 'a time in seconds, such as 1.288, or with the events taken at it, 1.288.2',
+  aTime: 'a time in seconds, such as 1.288, optionally followed by an event count, such as 1.288.2',
 } as const;

@@ -1,15 +1,15 @@
-/** What a link may say of what its sender looked at. */
+/** Reads the view parameters of a link. */
 import { RULES, type RuleId } from '../../raft/catalog/index.ts';
 import { MAX_SERVER_ID } from '../../sim/commands/params.ts';
 import { VIEW_STATE_FIELDS } from './view-state.ts';
 import type { LinkViewState } from './types.ts';
 
 interface FieldReader {
-  /** What it may be, for a sentence. */
+  /** Describes the valid values, for an error message. */
   readonly allowed: string;
-  /** What says the same as leaving it out. */
-  readonly usual?: string;
-  /** Undefined for what it may not be. */
+  /** The values that mean the same as omitting the parameter. */
+  readonly defaults?: readonly string[];
+  /** Returns undefined for an invalid value. */
   read(text: string): LinkViewState[keyof LinkViewState] | undefined;
 }
 
@@ -18,27 +18,28 @@ const matchingLowercase = (pattern: RegExp) => (text: string) => matching(patter
 
 export const VIEW_STATE_READERS: Readonly<Record<keyof LinkViewState, FieldReader>> = {
   view: {
-    allowed: 'stage, space-time or logs',
-    usual: 'stage',
+    allowed: 'cluster, space-time or logs',
+    // `stage` is the former name of `cluster`.
+    defaults: ['cluster', 'stage'],
     read: matchingLowercase(/^(space-time|logs)$/),
   },
   tab: {
-    allowed: 'the name of a panel, such as rules',
+    allowed: 'the name of a tab, such as rules',
     read: matchingLowercase(/^[a-z][a-z-]{1,19}$/),
   },
   selection: {
-    allowed: 'a server, a message, a link, an entry, an event or a client: S3, m7, S1-S2, S1:4, e120, C1',
+    allowed: 'a server (S3), a message (m7), a network link (S1-S2), an entry (S1:4), an event (e120) or a client (C1)',
     read: matching(/^[A-Za-z]\d{1,15}([-:.][A-Za-z]?\d{1,15}){0,2}$/),
   },
   as: {
-    allowed: `the number of a server from 1 to ${MAX_SERVER_ID}, such as 2`,
+    allowed: `a server number from 1 to ${MAX_SERVER_ID}, such as 2`,
     read(text) {
       const number = text.replace(/^S/i, '');
       return /^([1-9]|[1-4]\d|5[01])$/.test(number) ? Number(number) : undefined;
     },
   },
   rule: {
-    allowed: 'the id of a rule, such as RV-3',
+    allowed: 'a rule id, such as RV-3',
     read(text) {
       const id = text.toUpperCase();
       return Object.hasOwn(RULES, id) ? (id as RuleId) : undefined;

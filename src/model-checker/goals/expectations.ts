@@ -1,6 +1,7 @@
 /** The expectations of scenario files, asked of the states of a search. */
 import * as v from 'valibot';
 import type { ModelCluster } from '../engine/types.ts';
+import { withStandardKeys } from '../../formats/former-names.ts';
 import { findExpectation } from '../../formats/scenario/expectations/index.ts';
 import type { History } from '../../history/index.ts';
 import type { CheckId, World } from '../../sim/index.ts';
@@ -54,7 +55,7 @@ export function expectationTarget(
 }
 
 function read(given: Expected): Expected {
-  const values = Object.entries(given).map(([name, value]) => {
+  const values = Object.entries(withStandardKeys(given)).map(([name, value]) => {
     const parsed = v.safeParse(findExpectation(name)!.schema, value);
     if (!parsed.success) throw new UnsupportedQueryError(parsed.issues[0].message);
     return [name, parsed.output] as const;

@@ -1,4 +1,5 @@
 /** Recognizes a condition by its sentence in "Run until", or by its name or label followed by its arguments. */
+import { standardName } from '../../formats/former-names.ts';
 import type { ConditionDefinition } from '../../sim/conditions/define.ts';
 import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';
 import { type NamedCondition, parseCondition } from '../../sim/conditions/parse.ts';
@@ -69,9 +70,9 @@ function phrasesFor({ name, args }: NamedCondition, phrases: ConditionPhrases | 
   if (phrases === undefined) return [];
   const [label, sentence] = phrases;
   const values = Object.entries(args)
-    .map(([param, value]) => (param === 'server' ? (value ? `S${value}` : '') : value === 'any' ? '' : value))
-    .join(' ');
-  return [sentence, `${name} ${values}`, `${label} ${values}`];
+    .map(([param, value]) => (param === 'server' ? (value ? `S${value}` : '') : value === 'any' ? '' : String(value)));
+  const named = [[name, ...values], [label, ...values]];
+  return [sentence, ...named.flatMap((words) => [words.join(' '), words.map(standardName).join(' ')])];
 }
 
 /** A phrase without its verb endings. */

@@ -1,4 +1,5 @@
 /** Finds the actions by which a submission changes the conditions of its task instead of solving it. */
+import { standardName } from '../../../formats/former-names.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import { optionsRequiredBy } from '../../../sim/settings/read-modes.ts';
 import { eventsFrom, type History } from '../../../history/index.ts';
@@ -74,7 +75,7 @@ const needsUnsafeAction = ({ scenario }: HomeworkTask, given: World): boolean =>
 function ruleChange(rule: MutantId, state: string, task: HomeworkTask, given: World): string | null {
   const isAsGiven = given.unsafe.includes(rule) === (state === 'off');
   const isFreeChoice = !task.definesStart && needsUnsafeAction(task, given);
-  return isAsGiven || isFreeChoice ? null : `turns ${state} the rule ${rule}`;
+  return isAsGiven || isFreeChoice ? null : `turns ${state} the rule ${standardName(rule)}`;
 }
 
 function readChange(way: ReadModeId, { stated }: HomeworkTask, { run, clients }: World): string | null {

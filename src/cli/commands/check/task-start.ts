@@ -1,5 +1,6 @@
 /** Compares the start of a submission with the cluster and the opening steps of its task. */
 import { isDeepStrictEqual } from 'node:util';
+import { standardName, withStandardKeys } from '../../../formats/former-names.ts';
 import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
 import { NOBODY } from '../../../raft/core/types.ts';
 import { DEFAULT_READ_MODE } from '../../../sim/settings/read-modes.ts';
@@ -53,9 +54,9 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, count: number):
   const onOff = (isOn: boolean): string => (isOn ? 'on' : 'off');
   return [
     { path: ['servers'], label: 'the number of servers', value: String(servers) },
-    ...Object.entries(fields).map(([id, value = 'not set']) => ({ path: [id], label: `“${id}”`, value: String(value) })),
+    ...Object.entries(fields).map(([id, value = 'not set']) => ({ path: [id], label: `“${standardName(id)}”`, value: String(value) })),
     ...OPTIONS.map(({ id, label }) => ({ path: [id], label: `the option “${label}”`, value: onOff(options[id] === true) })),
-    ...MUTANT_IDS.map((id) => ({ path: ['unsafe'], label: `the rule ${id}`, value: onOff(!unsafe.includes(id)) })),
+    ...MUTANT_IDS.map((id) => ({ path: ['unsafe'], label: `the rule ${standardName(id)}`, value: onOff(!unsafe.includes(id)) })),
     ...SETTINGS.map((dial) => ({
       path: ['dials', dial.id],
       label: `the setting “${dial.label}”`,
@@ -94,5 +95,5 @@ function openingDifference(end: World, opening: World): string | null {
 
 /** With the exact position, because two actions may differ in nothing else. */
 function actionText({ name, args, at, after }: RunCommand): string {
-  return `${name} ${JSON.stringify(args)} at ${at / 1000} ms${after === 0 ? '' : ` (after ${pluralize(after, 'event', 'events')} at that time)`}`;
+  return `${standardName(name)} ${JSON.stringify(withStandardKeys(args))} at ${at / 1000} ms${after === 0 ? '' : ` (after ${pluralize(after, 'event', 'events')} at that time)`}`;
 }

@@ -1,5 +1,5 @@
 /** A homework task: where submissions must start, what they may change, and what must be true at their end. */
-import type { FileCluster } from '../../../formats/scenario/file/types.ts';
+import { formerName, withStandardKeys } from '../../../formats/former-names.ts';
 import { parseJson } from '../../../formats/scenario/file/json-parser.ts';
 import { findExpectation } from '../../../formats/scenario/expectations/index.ts';
 import { type ScenarioFailure, runScenarioWithHistory, type ScenarioStep } from '../../../formats/scenario/index.ts';
@@ -10,7 +10,7 @@ import { readSource, type CliInput } from '../../input.ts';
 import { timeText } from '../../summary.ts';
 
 export type HomeworkTask = Extract<CliInput, { kind: 'scenario' }> & {
-  /** The fields of `cluster` that the file states, and those of `cluster.dials`. */
+  /** The fields of `cluster` and `cluster.settings` that the file states, under their ids in the code. */
   readonly stated: ReadonlySet<string>;
   /** False if the task has no cluster and no opening steps: then a submission may use any cluster. */
   readonly definesStart: boolean;
@@ -31,14 +31,17 @@ export async function readTask(name: string): Promise<HomeworkTask> {
   const cluster = statedCluster(text);
   const steps = openingSteps(scenario.steps);
   const opening = steps.length === 0 ? null : runScenarioWithHistory({ ...scenario, steps, expect: [] }).history.end;
-  const stated = new Set(Object.keys({ ...cluster, ...cluster?.dials }));
+  const { settings, ...fields } = withStandardKeys(cluster ?? {});
+  const stated = new Set(Object.keys({ ...fields, ...(settings as object) }).map((field) => formerName(field) ?? field));
   return { ...source, stated, definesStart: cluster !== undefined || opening !== null, opening };
 }
 
+type WrittenCluster = Readonly<Record<string, unknown>>;
+
 /** A parsed scenario has its defaults filled in, so only the text shows what the teacher wrote. */
-function statedCluster(text: string): FileCluster | undefined {
+function statedCluster(text: string): WrittenCluster | undefined {
   const read = parseJson(text);
-  return read.ok ? (read.value as { readonly cluster?: FileCluster }).cluster : undefined;
+  return read.ok ? (read.value as { readonly cluster?: WrittenCluster }).cluster : undefined;
 }
 
 /** The steps that every submission must play before the student acts. */

@@ -79,9 +79,9 @@ function readScenario(name: string, given: ReadonlyMap<string, string>): ParsedL
     return { problem: linkMessages.badValue('at', linkMessages.aTime, shorten(at)) };
   const look: Record<string, unknown> = {};
   for (const { key, name: word } of VIEW_STATE_FIELDS) {
-    const { allowed, usual, read } = VIEW_STATE_READERS[key];
+    const { allowed, defaults = [], read } = VIEW_STATE_READERS[key];
     const text = given.get(word);
-    if (text === undefined || text.toLowerCase() === usual) continue;
+    if (text === undefined || defaults.includes(text.toLowerCase())) continue;
     const value = read(text);
     if (value === undefined) return { problem: linkMessages.badValue(word, allowed, shorten(text)) };
     look[key] = value;

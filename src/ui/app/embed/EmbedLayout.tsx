@@ -16,7 +16,7 @@ import { SpaceTime } from '../../views/spacetime/SpaceTime.tsx';
 import { OperationDialog } from '../../views/dialogs/OperationDialog.tsx';
 
 const selectLinked = ({ dock, phoneView }: State): View =>
-  dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : 'stage';
+  dock === 'spaceTime' ? 'space-time' : phoneView === 'logs' ? 'logs' : 'cluster';
 
 type View = NonNullable<EmbedAttributes['view']>;
 
@@ -26,7 +26,7 @@ function show(view: View): void {
 }
 
 const visibleViews: Readonly<Record<View, FrameRegions>> = {
-  stage: { stage: <Stage />, logs: <EmbedLogs termsOnly /> },
+  cluster: { stage: <Stage />, logs: <EmbedLogs termsOnly /> },
   logs: { whole: <EmbedLogs termsOnly={false} /> },
   'space-time': { whole: <SpaceTime bare /> },
 };

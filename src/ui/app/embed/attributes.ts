@@ -1,8 +1,8 @@
-/** What the address of an embed asks for, beside the run: `?embed&autoplay&view=logs&from=1.2&to=3.4&theme=dark#…`. */
+/** Reads the parameters in the URL of an embed: `?embed&autoplay&view=logs&from=1.2&to=3.4&theme=dark#…`. */
 import type { Micros } from '../../../sim/state/types.ts';
 import { embedText } from './text.ts';
 
-const VIEWS = ['stage', 'logs', 'space-time'] as const;
+const VIEWS = ['cluster', 'logs', 'space-time'] as const;
 const THEMES = ['light', 'dark'] as const;
 
 export interface EmbedAttributes {
@@ -29,6 +29,8 @@ const MAX_SECONDS = 86_400;
 /** @param search the address from `?` up to `#` */
 export function readEmbedAttributes(search: string): Read {
   const given = new URLSearchParams(search);
+  // `stage` is the former name of `cluster`.
+  if (given.get('view') === 'stage') given.set('view', 'cluster');
   const problems: string[] = [];
 
   function oneOf<T extends string>(name: string, known: readonly T[]): T | null {

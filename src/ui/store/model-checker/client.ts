@@ -12,7 +12,7 @@ export interface ModelCheckerClient {
   close(): void;
 }
 
-const WORKER_GONE = 'The search could not be loaded, or ran out of memory. The run is as you left it.';
+const WORKER_GONE = 'The model checker failed to load or ran out of memory. Your run is not affected.';
 
 export function createModelCheckerClient(startWorker: () => WorkerLike): ModelCheckerClient {
   const client = connectWorkerOnDemand<ModelCheckerApi>(startWorker);

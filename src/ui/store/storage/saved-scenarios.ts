@@ -31,11 +31,11 @@ const DRAFT = 'raftarium.draft';
 const LONGEST_NAME = 80;
 
 const words = {
-  full: 'This browser keeps nothing more for the page. Download the file to keep it.',
-  nameless: 'A saved scenario needs a name.',
-  tooLong: `A name has at most ${LONGEST_NAME} letters.`,
-  taken: (name: string) => `There is a saved scenario “${name}” already.`,
-  gone: (name: string) => `There is no saved scenario “${name}” any more.`,
+  full: 'Browser storage is full or unavailable. Download the scenario file to keep your work.',
+  nameless: 'Enter a name for the scenario.',
+  tooLong: `The name can be at most ${LONGEST_NAME} characters long.`,
+  taken: (name: string) => `A saved scenario named “${name}” already exists.`,
+  gone: (name: string) => `The saved scenario “${name}” no longer exists.`,
 };
 
 /** `storage` throws where it is forbidden. */

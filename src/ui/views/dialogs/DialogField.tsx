@@ -78,7 +78,7 @@ export function NoteForm(props: {
         onChange={setText}
       />
       <Button look="primary" type="submit">
-        {dialogText.keep}
+        {dialogText.save}
       </Button>
     </form>
   );

@@ -19,14 +19,14 @@ import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
 const labels = {
-  title: 'Check a stretch of the history',
-  how: 'One wrong answer spoils a history for good. The answers within a stretch can be judged by themselves. Earlier writes still count: they made the values.',
+  title: 'Check linearizability in a time range',
+  how: 'A single incorrect response makes the entire history non-linearizable. To see whether other parts of the run are correct, check only the responses in a time range. Earlier writes are still taken into account, because they determine the starting values.',
   from: 'From',
   to: 'To',
   check: 'Check',
-  ahead: (now: number) => `The present is at ${formatClock(now)} s. Answers after it are not checked.`,
-  backwards: 'It must not end before it begins.',
-  failed: 'It could not be checked. Try again.',
+  ahead: (now: number) => `Enter a time no later than the current time, ${formatClock(now)} s.`,
+  backwards: 'The end time must not be earlier than the start time.',
+  failed: 'The time range could not be checked. Try again.',
   between: ({ from, to }: CheckedTimeRange) => `From ${formatClock(from)} to ${formatClock(to)} s:`,
   found: { linearizable: 'linearizable.', notLinearizable: 'not linearizable.', undecided: 'undecided.' },
 } as const;

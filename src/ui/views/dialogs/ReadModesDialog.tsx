@@ -9,25 +9,25 @@ import { dialogText } from './text.ts';
 import styles from './ReadModesDialog.module.css';
 
 const labels = {
-  title: 'Six ways to read, in this run',
-  waiting: 'The run is played again with each way…',
-  tooLong: 'This run is too long to be played six times. Go to an earlier moment.',
-  how: (until: number) => `The same start and the same acts, played up to ${formatClock(until)} s with each way.`,
-  way: 'Way',
+  title: 'Compare read modes',
+  waiting: 'Replaying the run with each read mode…',
+  tooLong: 'This run is too long to replay in all six read modes. Go to an earlier time and try again.',
+  how: (until: number) => `Each row replays this run up to ${formatClock(until)} s with the same actions, but with a different read mode.`,
+  readMode: 'Read mode',
   read: ({ client, key, from }: OperationBar) => `C${client} reads ${key} at ${formatClock(from)} s`,
   reads: 'All reads',
   verdict: 'History',
   verdicts: { linearizable: 'linearizable', notLinearizable: 'not linearizable', undecided: 'undecided' },
-  noAnswer: 'no answer',
-  gets: ({ value, stale }: OperationBar) => `gets ${value ?? 'no value'}${stale ? ': stale' : ''}`,
+  noAnswer: 'no response',
+  gets: ({ value, stale }: OperationBar) => `returns ${value ?? 'no value'}${stale ? ' (stale)' : ''}`,
   after: ({ from, to }: OperationBar) => `after ${formatSpan(to - from)}`,
   answered: ({ answered, reads, stale }: ReadModeOutcome) =>
-    `${formatCount(answered)} of ${formatCount(reads)} answered${stale > 0 ? `, ${formatCount(stale)} stale` : ''}`,
-  wait: (wait: number) => `half within ${formatSpan(wait)}`,
+    `${formatCount(answered)} of ${formatCount(reads)} completed${stale > 0 ? `, ${formatCount(stale)} stale` : ''}`,
+  wait: (wait: number) => `median latency ${formatSpan(wait)}`,
   replay: 'Replay',
   replayHow: (how: string) => `Replay with reads ${how}`,
   shown: 'This run',
-  note: 'A way that can be stale is often right by luck. Lease switches on loyal voters and CheckQuorum too.',
+  note: 'An unsafe read mode often returns the correct value by luck. Choosing lease reads also turns on leader stickiness and CheckQuorum.',
 } as const;
 
 /** What the clients would have been told with each way of reading, and the way into each of these runs. */
@@ -58,7 +58,7 @@ function Table({
       <table className={styles.table}>
         <thead>
           <tr>
-            <th scope="col">{labels.way}</th>
+            <th scope="col">{labels.readMode}</th>
             <th scope="col">{read ? labels.read(read) : labels.reads}</th>
             <th scope="col">{labels.verdict}</th>
             <td />

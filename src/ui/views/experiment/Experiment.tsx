@@ -35,9 +35,9 @@ export function Experiment() {
           </>
         )}
         <section className={styles.about}>
-          <h2>{experimentText.leavesOut}</h2>
-          <p>{experimentText.leavesOutText}</p>
-          <p>{experimentText.leavesOutWrites}</p>
+          <h2>{experimentText.limitations}</h2>
+          <p>{experimentText.limitationsText}</p>
+          <p>{experimentText.limitationsWrites}</p>
         </section>
       </div>
       <ProgressAnnouncement />

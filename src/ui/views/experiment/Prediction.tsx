@@ -55,7 +55,7 @@ export function Prediction() {
           aria-describedby="experiment-hint"
           onClick={experimentActions.start}
         >
-          {experimentText.lockIn}
+          {experimentText.submit}
         </Button>
         <TrialCountField />
         <p id="experiment-hint" className={styles.hint}>
@@ -88,7 +88,7 @@ export function PredictionOutcome() {
         {beside('longestTail', 0.99)}
       </dl>
       <ul>
-        {experimentText.because.map((sentence) => (
+        {experimentText.explanation.map((sentence) => (
           <li key={sentence}>{sentence}</li>
         ))}
       </ul>

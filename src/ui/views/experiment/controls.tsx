@@ -25,8 +25,8 @@ export function ExperimentControls() {
   const { said, ...act } = {
     asking: { said: '' },
     running: { said: experimentText.running(done, of), children: experimentText.stop, onClick: stop },
-    stopped: { said: experimentText.stopped(done, of), children: experimentText.goOn, onClick: start },
-    done: { said: experimentText.done(of), children: experimentText.askAnew, onClick: reset },
+    stopped: { said: experimentText.stopped(done, of), children: experimentText.resume, onClick: start },
+    done: { said: experimentText.done(of), children: experimentText.startOver, onClick: reset },
     failed: { said: experimentText.failed, children: experimentText.tryAgain, onClick: start },
   }[phase];
   return (
@@ -62,9 +62,9 @@ const selectSaid = (state: ExperimentState): string => {
   const latest = lines.find(({ trials, wanted }) => trials.length >= wanted);
   const median = latest && getTimeAtQuantile(latest, 0.5);
   const told = !latest
-    ? experimentText.saidStarted
+    ? experimentText.announceStart
     : median
-      ? experimentText.saidLine(latest.setting.label, statisticText(median))
+      ? experimentText.announceSeries(latest.setting.label, statisticText(median))
       : '';
   if (phase === 'done') return `${told} ${experimentText.done(selectOf(state))}`;
   return phase === 'failed' ? experimentText.failed : told;

@@ -1,10 +1,10 @@
-/** Every word of the page of the experiment, and its times. */
+/** The text and time formats of the experiment page. */
 import type { Micros } from '../../../sim/state/types.ts';
 import type { TrialTime } from '../../store/experiment/index.ts';
 
 const whole = (n: number): string => String(Math.round(n)).replace(/\B(?=(\d{3})+$)/g, ',');
 
-/** Whole milliseconds below ten seconds, else seconds. */
+/** Whole milliseconds below ten seconds, otherwise seconds. */
 export function electionTimeText(time: Micros): string {
   return time < 10_000_000 ? `${whole(time / 1000)} ms` : `${(time / 1_000_000).toFixed(1)} s`;
 }
@@ -12,87 +12,87 @@ export function electionTimeText(time: Micros): string {
 /** On an axis: 100 ms, 10 s. */
 export const tickText = (time: Micros): string => (time < 1_000_000 ? `${time / 1000} ms` : `${time / 1_000_000} s`);
 
-/** A trial that was given up took longer than what is known of it. */
+/** For a trial that hit the time limit, only a lower bound is known. */
 export const statisticText = ({ time, atLeast }: TrialTime): string =>
   `${atLeast ? '> ' : ''}${electionTimeText(time)}`;
 
 const trials = (n: number) => `${whole(n)} ${n === 1 ? 'trial' : 'trials'}`;
 
 export const experimentText = {
-  title: 'Why random timeouts?',
-  sentence: 'A leader crashes. How long until the others follow a new one?',
-  about: 'What is measured',
+  title: 'Why randomize election timeouts?',
+  sentence: 'After the leader crashes, how long does the cluster take to elect a new one?',
+  about: 'Setup',
   measured:
-    'Five servers. The leader S1 crashes at some moment between two heartbeats; the last heartbeat has reset all four timers together. ' +
-    'S2 and S3 have shorter logs, so S4 and S5 alone can win. The clock stops when the others have heard the new leader.',
+    'The cluster has five servers. The leader, S1, crashes at a random time between two heartbeats, and its last heartbeat has reset all four followers’ election timers at the same time. ' +
+    'S2 and S3 have shorter logs, so only S4 and S5 can win an election. A trial ends when the other three running servers have heard from the new leader.',
   settings:
-    'Each line has its own range of election timeouts and the same seeds. The paper measured the same on real machines (Figure 16).',
+    'Each curve uses a different range of election timeouts, with the same random seeds. The Raft paper reports the same experiment on real machines (§9.3, Figure 16).',
 
-  question: 'First, what do you expect?',
-  fastest: 'Which range has the shortest median?',
-  longestTail: 'Which range has the longest tail?',
-  tailHint: 'The tail is the slowest hundredth of its trials.',
-  range: (label: string) => `${label}, milliseconds`,
-  lockIn: 'Lock in and start',
+  question: 'First, make a prediction',
+  fastest: 'Which timeout range gives the shortest median downtime?',
+  longestTail: 'Which timeout range gives the longest tail?',
+  tailHint: 'The tail is the slowest 1% of trials.',
+  range: (label: string) => `${label} milliseconds`,
+  submit: 'Submit and start',
   chooseFirst: 'Answer both questions first.',
-  hidden: 'Results appear when you have locked in.',
+  hidden: 'The results appear after you submit your prediction.',
 
-  howMany: 'Trials of each range',
+  howMany: 'Trials per range',
   howManyChoice: trials,
   stop: 'Stop',
-  goOn: 'Go on',
-  askAnew: 'Predict anew',
+  resume: 'Continue',
+  startOver: 'Start over',
   tryAgain: 'Try again',
   running: (done: number, of: number) => `${whole(done)} of ${trials(of)}`,
   stopped: (done: number, of: number) => `Stopped after ${whole(done)} of ${trials(of)}.`,
-  done: (of: number) => `Done: ${trials(of)}, each a run of the simulator.`,
-  failed: 'The experiment stopped by itself. What it found is kept.',
+  done: (of: number) => `Finished ${trials(of)}. Each trial is a separate run of the simulator.`,
+  failed: 'The experiment stopped unexpectedly. The results so far have been kept.',
 
-  saidStarted: 'The experiment runs.',
-  saidLine: (label: string, median: string) => `${label}: median ${median}.`,
+  announceStart: 'The experiment is running.',
+  announceSeries: (label: string, median: string) => `${label}: median ${median}.`,
 
-  plot: 'Share of elections that were over, by time since the crash. The table says the same.',
+  plot: 'Percentage of trials that have a new leader, by time since the crash. The table summarizes the same data.',
   axisTime: 'Time without a leader',
-  axisShare: 'Elections over',
-  percent: (share: number) => `${Math.round(share * 100)} %`,
+  axisShare: 'Trials with a new leader',
+  percent: (share: number) => `${Math.round(share * 100)}%`,
   tick: tickText,
-  hover: 'Point at a curve to choose a trial; a click opens it. Thin lines: the paper.',
+  hover: 'Hover over a curve to select a trial, and click to open it. The thin lines show the paper’s results.',
   point: (label: string, rank: number, of: number, time: string) =>
-    `${label}: trial ${whole(rank)} of ${whole(of)} by length, ${time}. Click to open it.`,
+    `${label}: this trial took ${time} and ranks ${whole(rank)} of ${whole(of)} by speed. Click to open it.`,
 
-  table: 'Time without a leader, by range of election timeouts',
+  table: 'Time without a leader, by election timeout range',
   columnRange: 'Range',
   quantiles: { 0.5: 'Median', 0.9: 'p90', 0.99: 'p99' },
   quantileNames: { 0.5: 'median', 0.9: 'p90', 0.99: 'p99' },
   columnMean: 'Mean',
-  paper: (time: string) => `paper ${time}`,
+  paper: (time: string) => `paper: ${time}`,
   paperAtLeast: (time: number) => `> ${electionTimeText(time)}`,
-  open: (label: string, what: string, time: string) => `Open the run of ${label} at its ${what}, ${time}`,
+  open: (label: string, what: string, time: string) => `Open the ${what} trial for ${label}, which took ${time}`,
   count: (done: number, of: number) => (done < of ? `${whole(done)} of ${whole(of)}` : whole(done)),
-  cap: (n: number, cap: number) => `cap of ${tickText(cap)} hit ${n === 1 ? 'once' : `${n} times`}`,
-  tableHint: 'A figure opens the trial behind it, paused at the crash.',
+  cap: (n: number, cap: number) => `${trials(n)} hit the ${tickText(cap)} limit`,
+  tableHint: 'Click a result to open that trial, paused at the crash.',
 
-  outcome: 'What came out',
-  you: 'You said',
-  here: 'Here',
+  outcome: 'Results',
+  you: 'You predicted',
+  here: 'Measured',
   outcomeFastest: 'Shortest median',
   outcomeTail: 'Longest tail',
-  withFigure: (label: string, time: string) => `${label}, ${time}`,
-  because: [
-    'Narrow ranges tie: a rival times out before the first request has reached it, and a new term begins.',
-    'Wide ranges rarely tie, but even the shortest of four timeouts is longer then.',
-    'So a little chance does most of the work. The paper recommends 150–300 ms, which also suits slower networks.',
-    'Exactly equal timeouts never elect anybody here. So in the first line timers are up to 0.05 ms late, as real ones are.',
+  withFigure: (label: string, time: string) => `${label} (${time})`,
+  explanation: [
+    'Narrow ranges cause split votes, because a second server often times out before the first candidate’s RequestVote reaches it. Each split vote requires another election in a new term.',
+    'Wide ranges rarely cause split votes, but the first follower takes longer to time out.',
+    'A small amount of randomness is enough to prevent most split votes. The paper recommends election timeouts of 150–300 ms, which also suit slower networks.',
+    'With identical timeouts and perfect timers, this simulation would never elect a leader. In the 150–150 ms trials, timers therefore fire up to 0.05 ms late, as real timers do.',
   ],
 
-  leavesOut: 'What this leaves out',
-  leavesOutText:
-    'Real machines queue, pause and share a network. Here each message takes 0.3–0.6 ms, each disk write 5–10 ms, ' +
-    'and requests for votes leave within 6 ms of the timeout. These ranges were chosen to fit the paper’s machines, so agreement with it is no proof of them.',
-  leavesOutWrites:
-    'A candidate asks while its own write is under way, which the dissertation allows (§9.3). In all other runs it waits for that write first (PS-1).',
+  limitations: 'Limitations',
+  limitationsText:
+    'The simulation does not model queuing, process pauses or network congestion. Each message takes 0.3–0.6 ms, each disk write takes 5–10 ms, ' +
+    'and a candidate sends its RequestVote RPCs within 6 ms of timing out. These values were fitted to the paper’s results, so agreement with the paper does not show that they are realistic.',
+  limitationsWrites:
+    'In this experiment, a candidate sends RequestVote while it is still writing its term and vote to disk, as the dissertation allows (§9.3). Elsewhere in Raftarium, a candidate waits for that write to finish first.',
 
-  opened: (label: string, seed: number) => `Trial ${whole(seed)} of ${label}, paused at the crash.`,
+  opened: (label: string, seed: number) => `Trial ${whole(seed)} with timeouts of ${label}, paused at the crash.`,
   back: 'Back to the experiment',
   notOpened: 'This trial could not be opened. Try again.',
 } as const;

@@ -7,12 +7,12 @@ export const historyFileText = {
   checking: (name: string): string => `Checking ${name}…`,
   verdicts: { linearizable: 'Linearizable', notLinearizable: 'Not linearizable', undecided: 'Undecided' },
   file: (name: string, size: string): string => `${name}, ${size}`,
-  linearizable: 'Each operation can take effect at one point between its request and its response, in the order below.',
+  linearizable: 'In the order below, each operation takes effect at a single point between its request and its response.',
   empty: 'The file contains no operations.',
   conflict: (size: number): string =>
     size === 1
-      ? 'No order explains the marked operation.'
-      : `No order explains the ${formatCount(size)} marked operations.`,
+      ? 'No sequential order explains the marked operation.'
+      : `No sequential order explains the ${formatCount(size)} marked operations.`,
   undecided: 'The checker ran out of steps before it found an order or a conflict.',
   initial: (value: string): string => `Keys start with the value ${JSON.stringify(value)}.`,
   tryInitial: (value: string): string => `Check again with initial value ${JSON.stringify(value)}`,

@@ -28,8 +28,8 @@ export function DepthProgress({ search }: { readonly search: ModelCheckState }) 
 /** What a search looks at and what it does not: without this a "no" would say too much. */
 export function Coverage({ search: { query, assumes } }: { readonly search: ModelCheckState }) {
   const lists = {
-    [modelCheckerText.covered]: [`From ${startText(query.start)}: ${boundsText(query.bounds)}.`, ...assumes],
-    [modelCheckerText.notCovered]: [modelCheckerText.grain(query.bounds), modelCheckerText.beyond],
+    [modelCheckerText.covered]: [`Runs that start from ${startText(query.start)}, within these bounds: ${boundsText(query.bounds)}.`, ...assumes],
+    [modelCheckerText.notCovered]: [modelCheckerText.delivery(query.bounds), modelCheckerText.beyond],
   };
   return (
     <div className={styles.coverage}>

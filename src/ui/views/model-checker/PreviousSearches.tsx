@@ -45,7 +45,7 @@ function Card({ answer }: { readonly answer: ModelCheckEntry }) {
       </b>
       <DepthProgress search={answer} />
       <small>
-        From {startText(query.start)}: {boundsText(query.bounds)}
+        Started from {startText(query.start)}. Bounds: {boundsText(query.bounds)}.
       </small>
       <div className={styles.buttons}>
         <Button onClick={() => void queryFormActions.recall(answer)}>{modelCheckerText.show}</Button>

@@ -43,7 +43,7 @@ export function SearchResult({ id }: { readonly id: number }) {
           </div>
         )}
       </ResultHeading>
-      {form && !deepEqual(toModelCheckQuery(form), query) && <p className={styles.old}>{modelCheckerText.old}</p>}
+      {form && !deepEqual(toModelCheckQuery(form), query) && <p className={styles.old}>{modelCheckerText.outdated}</p>}
       {found && (
         <>
           <RunPicture run={found} />

@@ -11,10 +11,10 @@ const SUGGESTIONS = [
     act: () => queryFormActions.ask({ question: { kind: 'breaks', property: 'electionSafety' } }),
   },
   {
-    label: 'Is the rule of Figure 8 needed?',
+    label: 'Is the commit rule from Figure 8 needed?',
     act: () => queryFormActions.ask({ start: { kind: 'rule', rule: 'commitsByCount' } }),
   },
-  { label: 'Check all runs of three servers', act: () => queryFormActions.ask({ start: { kind: 'small' } }) },
+  { label: 'Check the safety of a three-server cluster', act: () => queryFormActions.ask({ start: { kind: 'small' } }) },
   { label: 'Play “Break it”', act: () => actions.setPage('game') },
 ];
 

@@ -1,4 +1,4 @@
-/** What the page says of a search. A "no" always names what was covered, and never says "impossible". */
+/** The text of the model checker page. A "no" always states what was checked, and never says "impossible". */
 import { pluralize, formatClock, formatCount } from '../../../narration/index.ts';
 import { brokenRuleText } from '../../../narration/rules/broken-rules.ts';
 import { definitionFor, queryText, statesText } from '../../../model-checker/text.ts';
@@ -14,45 +14,45 @@ export const stepCountText = (count: number): string => pluralize(count, 'step',
 export const ruleName = (id: MutantId): string => `${brokenRuleText(id).rule} (${brokenRuleText(id).short})`;
 
 export const modelCheckerText = {
-  title: 'Can this happen?',
-  sentence: 'The search tries every order of events, within your bounds.',
-  suggestions: 'Try one of these',
-  searching: 'Searching. Escape stops it.',
-  answer: 'Answer',
-  waiting: 'Looking at the cluster…',
-  noSearch: 'This cannot be searched.',
-  intro: 'A run shows one future. Ask about all of them.',
-  how: 'The servers of the search run the same code as those on the stage. It tries short runs first, so the run that it finds is a shortest one. You can play that run, and share it.',
-  before: 'Asked before',
+  title: 'Model checker',
+  sentence: 'Can this happen? Check every order of events, within the bounds that you set.',
+  suggestions: 'Suggested questions',
+  searching: 'Searching. Press Escape to stop.',
+  answer: 'Result',
+  waiting: 'Loading the cluster state…',
+  noSearch: 'The model checker cannot answer this question.',
+  intro: 'A run shows one possible order of events. The model checker explores all of them.',
+  how: 'The model checker runs the same Raft code as the simulation. It tries shorter runs first, so any example that it finds is as short as possible. You can then play or share that run.',
+  before: 'Previous searches',
   stop: 'Stop',
-  goOn: 'Go on',
-  anew: 'Start over',
+  resume: 'Continue',
+  startOver: 'Start over',
   raise: 'Raise the bounds',
   lower: 'Lower the bounds',
-  overlap: 'Let messages overlap',
-  withRule: 'Search with the rule on',
+  overlap: 'Allow delayed messages',
+  withRule: 'Search with the rule turned on',
   show: 'Show',
-  old: 'This answer is for what the form said before. Search again for the new one.',
-  covered: 'What is covered',
-  notCovered: 'What is not',
-  beyond: 'Runs beyond these bounds, and what only slow disks or clocks bring about.',
-  grain: ({ flights }: ModelCheckBounds) =>
+  outdated: 'The form has changed since this search. Search again to update the result.',
+  covered: 'Covered by this search',
+  notCovered: 'Not covered',
+  beyond: 'Runs that exceed these bounds, and failures that require a slow disk or a faulty clock.',
+  delivery: ({ flights }: ModelCheckBounds) =>
     flights === 0
-      ? 'Messages that overlap, such as an answer that arrives a term late.'
-      : `More than ${pluralize(flights, 'message', 'messages')} in flight while other things happen.`,
+      ? 'Delayed messages, such as a reply that arrives in a later term.'
+      : `Runs in which more than ${pluralize(flights, 'message is', 'messages are')} delayed at the same time.`,
   needed: (rule: MutantId) => `Is ${ruleName(rule)} needed?`,
   need: {
     progress: 'Yes, but not for the five safety properties.',
-    beyond: 'Yes, in runs that this search does not reach.',
+    beyond: 'Yes, but only in runs that the model checker does not cover.',
   },
-  withoutIt: (why: string) => `Without it: ${why}`,
-  scenario: 'Play the scenario that shows it',
-  next: 'What could come next?',
+  withoutIt: (why: string) => `Without this rule: ${why}`,
+  scenario: 'Play an example scenario',
+  next: 'What could happen next?',
   prospects: (count: number) =>
     count === 0
       ? 'Nothing can change within two steps.'
-      : `${pluralize(count, 'thing', 'things')} can be different within two steps.`,
-  about: { leader: 'Who leads', commit: 'commitIndex', log: 'Logs', vote: 'Votes', role: 'Roles', term: 'Terms' },
+      : `${pluralize(count, 'change is', 'changes are')} possible within two steps.`,
+  about: { leader: 'Leadership', commit: 'commitIndex', log: 'Logs', vote: 'Votes', role: 'Roles', term: 'Terms' },
 } as const;
 
 export function startText(start: ModelCheckStart): string {
@@ -60,13 +60,13 @@ export function startText(start: ModelCheckStart): string {
     case 'moment':
       return `the run at ${formatClock(start.moment.now)} s`;
     case 'small':
-      return 'three new servers';
+      return 'a new three-server cluster';
     case 'logs':
-      return pluralize(start.logs.length, 'new server', 'new servers');
+      return pluralize(start.logs.length, 'server with an empty log', 'servers with empty logs');
     case 'claim':
-      return 'the cluster of the claim';
+      return 'the claim’s starting state';
     case 'rule':
-      return start.on ? 'a cluster with all rules on' : `a cluster without ${brokenRuleText(start.rule).rule}`;
+      return start.on ? 'a cluster with all rules turned on' : 'a cluster with one rule turned off';
   }
 }
 
@@ -87,43 +87,43 @@ export function describeOutcome({ phase, progress, query, problem, found }: Mode
   const step = most === Infinity ? `step ${depth + 1}` : `step ${depth + 1} of ${most}`;
   const checked =
     depth === 0
-      ? 'No step is fully checked.'
-      : `Runs of up to ${stepCountText(depth)} are checked, longer ones are not.`;
+      ? 'It had not finished checking the first step.'
+      : `It checked all runs of up to ${stepCountText(depth)}, but not longer ones.`;
   const unfinished = (why: string): SearchOutcomeText => ({
     kind: 'unfinished',
-    title: 'Not finished.',
+    title: 'Inconclusive.',
     detail: `${why} ${checked}`,
   });
   if (phase === 'failed')
     return progress.states > 0
       ? unfinished(problem)
       : { kind: 'unfinished', title: modelCheckerText.noSearch, detail: problem };
-  if (phase === 'searching') return { kind: 'searching', title: `Searching: ${step}`, detail: 'None found so far.' };
-  if (result === null) return unfinished(`It was stopped in ${step}.`);
+  if (phase === 'searching') return { kind: 'searching', title: `Searching: ${step}`, detail: 'No matching run has been found yet.' };
+  if (result === null) return unfinished(`The search was stopped at ${step}.`);
   switch (result.kind) {
     case 'unfinished':
-      return unfinished(`In ${step} it had no room for more states.`);
+      return unfinished(`The search ran out of memory at ${step}.`);
     case 'none': {
       const detail = result.exhausted
-        ? 'Every state within the bounds is checked: more steps reach no new one. That is no proof for wider bounds.'
-        : `Every run of up to ${stepCountText(most)} is checked. That is no proof for longer runs.`;
-      return { kind: 'none', title: 'No, within these bounds.', detail };
+        ? 'The model checker explored every state that is reachable within the bounds. The answer could be different with larger bounds.'
+        : `The model checker explored every run of up to ${stepCountText(most)}. The answer could be different for longer runs.`;
+      return { kind: 'none', title: 'No, not within these bounds.', detail };
     }
     case 'found': {
       const { length } = result.witness.steps;
-      const run = result.shortest ? 'Here is the shortest run' : 'Here is a run';
+      const run = result.shortest ? 'The shortest run' : 'This run';
       return {
         kind: 'found',
-        title: length === 0 ? 'Yes. It is so already.' : `Yes. ${run}: ${stepCountText(length)}.`,
-        detail: found?.broken || (result.shortest ? definitionFor(query.question) : 'There may be a shorter one.'),
+        title: length === 0 ? 'Yes. This is already true in the starting state.' : `Yes. ${run} takes ${stepCountText(length)}.`,
+        detail: found?.broken || (result.shortest ? definitionFor(query.question) : 'There may be a shorter run.'),
       };
     }
   }
 }
 
-/** "40,671 states in 0.9 s, 45,000 a second". A rate over less than a quarter of a second says nothing. */
+/** "40,671 states in 0.9 s, 45,000 per second". The rate is omitted for searches under a quarter of a second. */
 export function countsText({ progress, took }: ModelCheckState): string {
   const seen = `${statesText(progress.states)} in ${took < 100 ? 'less than 0.1' : (took / 1000).toFixed(1)} s`;
   const rate = Number(((progress.states / took) * 1000).toPrecision(2));
-  return took < 250 ? seen : `${seen}, ${formatCount(Math.round(rate))} a second`;
+  return took < 250 ? seen : `${seen}, ${formatCount(Math.round(rate))} per second`;
 }

@@ -23,7 +23,7 @@ export function ExportSection() {
         <ToggleGroup
           label={shareText.picture}
           className={styles.motifs}
-          choices={offered.map((value) => ({ value, label: shareText.motifs[value] }))}
+          choices={offered.map((value) => ({ value, label: shareText.exportSubjects[value] }))}
           value={motif}
           onChange={setMotif}
         />

@@ -124,7 +124,7 @@ export function BaseUrlSection({
         setProblem('');
       }}
     >
-      <label htmlFor={id}>{shareText.address}</label>
+      <label htmlFor={id}>{shareText.baseUrl}</label>
       <div className={styles.line}>
         <input
           ref={field}
@@ -142,7 +142,7 @@ export function BaseUrlSection({
             setProblem('');
           }}
         />
-        <Button type="submit">{edits ? shareText.keep : shareText.change}</Button>
+        <Button type="submit">{edits ? shareText.save : shareText.change}</Button>
       </div>
       <p
         id={`${id}-note`}
@@ -150,7 +150,7 @@ export function BaseUrlSection({
         data-problem={problem !== '' || warning !== '' || undefined}
         role={problem ? 'alert' : undefined}
       >
-        {problem || warning || (edits ? shareText.addressHow : shareText.addressNote)}
+        {problem || warning || (edits ? shareText.baseUrlHelp : shareText.baseUrlNote)}
       </p>
     </form>
   );

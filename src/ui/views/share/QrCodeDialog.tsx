@@ -98,7 +98,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
           <p className={styles.note} data-problem>
             {shareText.local(text)}
           </p>
-          <Button onClick={() => setSetsAddress(true)}>{shareText.setAddress}</Button>
+          <Button onClick={() => setSetsAddress(true)}>{shareText.setBaseUrl}</Button>
         </div>
       )}
       {setsAddress && <BaseUrlSection link={link} onChanged={renew} />}

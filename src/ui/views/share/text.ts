@@ -1,4 +1,4 @@
-/** Every word of what is given to others. */
+/** The text of the share dialog and the QR code dialog. */
 import { formatCount } from '../../../narration/core/numbers.ts';
 import type { LinkStart, ShareLink } from '../../store/index.ts';
 import type { ExportSubject } from '../../components/image-export/regions.ts';
@@ -7,17 +7,19 @@ import { manualCopyHint } from '../../hooks/use-copy.ts';
 const counted = (n: number, one: string, many: string) => `${formatCount(n)} ${n === 1 ? one : many}`;
 const hostOf = (link: string): string => new URL(link).hostname.replace(/^\[|\]$/g, '');
 
+const NO_UPLOAD = 'Nothing is uploaded, and no account is needed.';
+
 export const shareText = {
-  title: 'Share this moment',
+  title: 'Share this run',
   close: 'Close',
 
   opensAt: 'Opens at',
   places: {
-    step: () => 'This step of the lesson',
-    question: () => 'The question, no answer',
-    moment: (clock: string) => `This moment, ${clock} s`,
+    step: () => 'This lesson step',
+    question: () => 'The question, unanswered',
+    moment: (clock: string) => `Current time (${clock} s)`,
     start: () => 'The start',
-    blank: () => 'Blank cluster',
+    blank: () => 'A new cluster',
   } satisfies Record<LinkStart, (clock: string) => string>,
 
   link: 'Link',
@@ -25,40 +27,40 @@ export const shareText = {
   copied: 'Copied',
   press: manualCopyHint,
   send: 'Send…',
-  making: 'Making the link…',
+  making: 'Creating the link…',
   noLink: 'There is no run yet.',
-  /** What is in the link, and that nobody else has it. */
+  /** Describes what the link contains. */
   inLink: ({ link, hash, servers, commands, branches, tooLong }: ShareLink, opensAt: LinkStart) => {
     const length = counted(link.length, 'character', 'characters');
-    if (tooLong) return `With ${length} the link is too long for some chat programs. Send the scenario file.`;
+    if (tooLong) return `This link has ${length}, which is too long for some chat apps. Send the scenario file instead.`;
     if (opensAt === 'question')
-      return `Students choose an answer, which stays with them. The link holds neither what happens later nor which answer is right: ${length}.`;
-    if (opensAt === 'step') return `The link names a step of a lesson: ${length}. No account, nothing uploaded.`;
+      return `Students’ answers stay on their own devices. The link (${length}) does not contain the correct answer or the rest of the run.`;
+    if (opensAt === 'step') return `The link opens a lesson step (${length}). ${NO_UPLOAD}`;
     const named = !hash.startsWith('#1');
     const what = [
       counted(servers, 'server', 'servers'),
       ...(named ? [] : [counted(commands, 'action', 'actions')]),
-      ...(branches > 0 ? [counted(branches, 'more branch', 'more branches')] : []),
+      ...(branches > 0 ? [counted(branches, 'other branch', 'other branches')] : []),
       length,
     ].join(', ');
     const whole =
       opensAt === 'blank'
-        ? 'A fresh cluster'
+        ? 'The link opens a new cluster'
         : named
-          ? 'The link names a scenario of the library'
-          : 'The whole run is in the link';
-    return `${whole}: ${what}. No account, nothing uploaded.`;
+          ? 'The link opens a built-in scenario'
+          : 'The link contains the entire run';
+    return `${whole} (${what}). ${NO_UPLOAD}`;
   },
 
-  address: 'Address for others',
-  setAddress: 'Set an address',
+  baseUrl: 'Base URL',
+  setBaseUrl: 'Set the base URL',
   change: 'Change',
-  keep: 'Keep',
-  addressNote: 'Remembered on this device. Used in the link, the code and the embed.',
-  addressHow: 'Where others find this page. Leave it empty for where it is now.',
+  save: 'Save',
+  baseUrlNote: 'The base URL is saved on this device and is used in the link, the QR code and the embed code.',
+  baseUrlHelp: 'Enter the URL where other people can reach this page, or leave the field empty to use the current URL.',
   local: (link: string) =>
-    `Other people’s phones cannot open ${hostOf(link)}. Start with npm start -- --host, or set an address that they can reach.`,
-  file: 'This page is a file on your disk, so nobody else can open the link. Send the scenario file, or set an address.',
+    `Other devices cannot open links to ${hostOf(link)}. Start the server with “npm start -- --host”, or set a base URL that other devices can reach.`,
+  file: 'This page was opened from a local file, so the link will not work for anyone else. Send the scenario file instead, or set a base URL.',
 
   embed: 'Embed',
   embedName: 'Embed code',
@@ -66,23 +68,23 @@ export const shareText = {
   copyEmbed: 'Copy embed code',
   copyMarkdown: 'Copy Markdown link',
 
-  code: 'QR code of the link',
-  project: 'Project this for the room',
-  dense: 'This code is too dense for a room. A link from the start, or of fewer actions, is shorter.',
-  noCode: 'The link is too long for a QR code. Give others the scenario file.',
+  code: 'QR code for the link',
+  project: 'Show full screen',
+  dense: 'This QR code is too dense to scan from across a room. For a simpler code, link to the start of the run or to a run with fewer actions.',
+  noCode: 'The link is too long for a QR code. Share the scenario file instead.',
   codeTitle: 'Scan to open',
   codeOpens: {
-    step: () => 'Opens this step of the lesson: each answers for themselves.',
-    question: () => 'Opens this question: each answers for themselves.',
-    moment: (clock: string) => `Opens this run at ${clock} s, paused.`,
-    start: () => 'Opens this run at its start.',
-    blank: () => 'Opens a fresh cluster.',
+    step: () => 'The code opens this lesson step, so that students can answer on their own devices.',
+    question: () => 'The code opens this question, so that students can answer on their own devices.',
+    moment: (clock: string) => `The code opens this run, paused at ${clock} s.`,
+    start: () => 'The code opens this run from the start.',
+    blank: () => 'The code opens a new cluster.',
   } satisfies Record<LinkStart, (clock: string) => string>,
 
   export: 'Export',
-  picture: 'Picture of',
-  motifs: {
-    stage: 'Stage',
+  picture: 'View to export',
+  exportSubjects: {
+    stage: 'Cluster',
     spaceTime: 'Space-time',
     timeline: 'Timeline',
     logs: 'Logs',
@@ -91,16 +93,16 @@ export const shareText = {
   png: 'PNG',
   svg: 'SVG',
   scenario: 'Scenario file',
-  table: 'Table (CSV)',
+  table: 'Events (CSV)',
   history: 'Client history (JSONL)',
   trace: 'Trace (NDJSON)',
   handout: 'Print a handout',
   saved: (name: string) => `Saved ${name}.`,
-  notSaved: (name: string, why: string) => `${name} could not be made. ${why}`,
-  nothing: 'The run is no longer there.',
+  notSaved: (name: string, why: string) => `Could not create ${name}. ${why}`,
+  nothing: 'The run is no longer available.',
   pictureTime: (title: string, clock: string) => `${title === '' ? '' : `${title} · `}${clock} s of simulated time`,
 
   toShare: 'Other ways to share',
 
-  digest: (hash: string) => `State hash ${hash}: whoever opens this link sees the same.`,
+  digest: (hash: string) => `State hash: ${hash}. Everyone who opens this link sees the same run.`,
 } as const;

@@ -9,7 +9,7 @@ type Id = keyof ModelCheckBounds;
 
 const USUAL: readonly Id[] = ['steps', 'crashes', 'term', 'writes'];
 const RARE = BOUNDS.map(({ id }) => id).filter((id) => id !== 'flights' && !USUAL.includes(id));
-const GRAINS = (['single', 'overlap'] as const).map((value) => ({ value, label: queryFormText.grains[value] }));
+const GRAINS = (['single', 'overlap'] as const).map((value) => ({ value, label: queryFormText.deliveryModes[value] }));
 
 /** How far the search goes, and how finely it looks. */
 export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) {
@@ -36,13 +36,13 @@ export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) 
       <div className={styles.bounds}>{USUAL.map(field)}</div>
       <ToggleGroup
         className={styles.grains}
-        label={queryFormText.grain}
+        label={queryFormText.delivery}
         choices={GRAINS}
         value={grain}
         onChange={(to) => queryFormActions.setBounds({ flights: to === 'single' ? 0 : 1 })}
       />
       {grain === 'overlap' && field('flights')}
-      <p className={styles.note}>{queryFormText.grainNotes[grain]}</p>
+      <p className={styles.note}>{queryFormText.deliveryNotes[grain]}</p>
       <details>
         <summary>{queryFormText.more}</summary>
         <div className={styles.bounds}>{RARE.map(field)}</div>

@@ -139,14 +139,14 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
       {question.kind === 'staleRead' && (
         <div className={styles.other}>
           <SelectField
-            label={queryFormText.way}
+            label={queryFormText.readMode}
             value={question.way ?? ''}
             onChange={(to) => {
               const way = WAYS.find(({ id }) => id === to)?.id;
               void queryFormActions.setQuestion({ kind: 'staleRead', ...(way && { way }) });
             }}
           >
-            <option value="">{queryFormText.usualWay}</option>
+            <option value="">{queryFormText.defaultReadMode}</option>
             <SelectOptions of={WAYS.map(({ id, how }) => [id, how])} />
           </SelectField>
         </div>

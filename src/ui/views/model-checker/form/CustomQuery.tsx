@@ -1,4 +1,5 @@
 import { buildCondition, parameterOptions } from '../../../components/commands/condition-parameters.ts';
+import { checkName } from '../../../../narration/index.ts';
 import { OFFERED_CONDITIONS } from '../../../../narration/navigation/run-until.ts';
 import { whyUnsupported } from '../../../../model-checker/supported-checks.ts';
 import { parseJson } from '../../../../formats/scenario/file/json-parser.ts';
@@ -17,8 +18,8 @@ const CONDITIONS = OFFERED_CONDITIONS.map((one) => ({
 const GROUPS: Readonly<Record<string, readonly { readonly label: string; readonly sought: QueryGoal }[]>> = {
   [queryFormText.properties]: [
     { label: queryFormText.anyProperty, sought: { kind: 'breaks', property: 'any' } },
-    ...catalog.checks.map(({ id, label }) => ({
-      label: queryFormText.breaks(label),
+    ...catalog.checks.map(({ id }) => ({
+      label: queryFormText.violated(checkName(id)),
       sought: { kind: 'breaks', property: id } as const,
     })),
   ],
@@ -47,8 +48,8 @@ export function CustomQuery({ question, size }: { readonly question: ModelCheckQ
   return (
     <div className={styles.other}>
       <label>
-        {queryFormText.sought}
-        <SelectField label={queryFormText.sought} value={keyOf(sought)} onChange={(key) => set(soughtBy(key), without)}>
+        {queryFormText.goal}
+        <SelectField label={queryFormText.goal} value={keyOf(sought)} onChange={(key) => set(soughtBy(key), without)}>
           {Object.entries(GROUPS).map(([group, all]) => (
             <optgroup key={group} label={group}>
               <SelectOptions of={all.map((one) => [keyOf(one.sought), one.label])} />
@@ -83,7 +84,7 @@ export function CustomQuery({ question, size }: { readonly question: ModelCheckQ
           value={without?.name ?? ''}
           onChange={(key) => set(sought, CONDITIONS.find((one) => keyOf(one.sought) === key)?.sought.condition)}
         >
-          <option value="">{queryFormText.noneLeftOut}</option>
+          <option value="">{queryFormText.noExclusions}</option>
           <SelectOptions of={CONDITIONS.map((one) => [keyOf(one.sought), one.label])} />
         </SelectField>
       </label>

@@ -55,7 +55,7 @@ export function IntegerField({ label, value, min, max, mayBeEmpty = false, onCha
     const isEmpty = mayBeEmpty && ['', queryFormText.any].includes(text.trim().toLowerCase());
     const figure = parseTypedNumber(text);
     if (!isEmpty && !(Number.isInteger(figure) && figure >= min && figure <= max))
-      return queryFormText.whole(label, formatCount(min), formatCount(max), mayBeEmpty);
+      return queryFormText.invalidNumber(label, formatCount(min), formatCount(max), mayBeEmpty);
     onChange(isEmpty ? Infinity : figure);
     return '';
   };

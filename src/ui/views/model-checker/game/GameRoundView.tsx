@@ -62,10 +62,10 @@ export function GameRoundView({ round }: { readonly round: GameRound }) {
         {goesOn && !on && <Button onClick={game.hint}>{gameText.hint}</Button>}
         <Button unavailable={run.steps.length === 0} onClick={() => void game.undo()}>
           <icons.Undo />
-          {gameText.takeBack}
+          {gameText.undo}
         </Button>
         <Button unavailable={run.steps.length === 0} onClick={() => void game.begin(level, on)}>
-          {gameText.anew}
+          {gameText.startOver}
         </Button>
         <p role="status">{search && !on ? hintText(search) : !isBroken && gameText.within(round)}</p>
       </div>
@@ -117,7 +117,7 @@ function Tried({ search }: { readonly search: ModelCheckState }) {
   const { title, detail } = describeOutcome(search);
   return (
     <>
-      <ResultHeading kicker={gameText.tried} title={title} detail={detail} />
+      <ResultHeading kicker={gameText.checkerResult} title={title} detail={detail} />
       <DepthProgress search={search} />
       <Coverage search={search} />
     </>

@@ -1,4 +1,4 @@
-/** The words of "Break it". */
+/** The text of the "Break it" game. */
 import { boundsText } from '../../../../model-checker/bounds.ts';
 import { checkName, pluralize } from '../../../../narration/index.ts';
 import { brokenRuleText } from '../../../../narration/rules/broken-rules.ts';
@@ -21,26 +21,26 @@ const targetOf = ({ question, property }: GameLevel): string =>
 
 export const gameText = {
   title: 'Break it',
-  sentence: 'One rule is off. You are the network: make Raft fail.',
+  sentence: 'One rule is turned off. Control the network and the servers to make Raft fail.',
   loading: 'Loading the levels…',
   levels: 'Levels',
   par: ({ par }: GameLevel) => `Par ${par}`,
   score: (score: GameScore) => `Solved in ${stepCountText(score.steps)}${hinted(score.hints)}`,
-  round: 'The level',
+  round: 'Current level',
   kicker: (number: number, { level, on }: GameRound) =>
     `Level ${number} · ${on ? 'All rules are on' : `${ruleName(level.rule)} is off`}`,
   solution: ({ level, run }: GameRound) =>
     `Break it: ${level.property} in ${stepCountText(run.steps.length)}, without ${brokenRuleText(level.rule).rule}`,
   choose: (round: GameRound) => `Choose step ${round.run.steps.length + 1} of at most ${getStepLimit(round.level)}`,
-  at: (server: number) => `At S${server}`,
-  idle: 'No step within the bounds changes it now.',
-  within: (round: GameRound) => `At most: ${boundsText(toRoundQuery(round).bounds)}.`,
+  at: (server: number) => `Steps at S${server}`,
+  idle: 'No step within the bounds affects this server right now.',
+  within: (round: GameRound) => `Bounds: ${boundsText(toRoundQuery(round).bounds)}.`,
   hint: 'Hint',
-  takeBack: 'Take back',
-  anew: 'Start over',
-  allOn: 'Now with all rules on',
+  undo: 'Undo',
+  startOver: 'Start over',
+  allOn: 'Try with all rules on',
   nextLevel: 'Next level',
-  tried: 'Can the search break it?',
+  checkerResult: 'Can the model checker find a violation?',
 } as const;
 
 export function describeRound(round: GameRound): { readonly title: string; readonly detail: string } {
@@ -48,35 +48,36 @@ export function describeRound(round: GameRound): { readonly title: string; reado
   const { label, help } = brokenRuleText(level.rule);
   if (isBroken) {
     const over = run.steps.length - level.par;
+    const score = over === 0 ? 'on par' : `${over} over par`;
     return {
-      title: `You broke ${targetOf(level)} in ${stepCountText(run.steps.length)}: ${over === 0 ? 'par' : `${over} over par`}${hinted(hints)}.`,
-      detail: `${run.broken} The rule that prevents it: ${help}`,
+      title: `You broke ${targetOf(level)} in ${stepCountText(run.steps.length)} (${score}${hinted(hints)}).`,
+      detail: `${run.broken} How Raft prevents this: ${help}`,
     };
   }
   if (getStepsLeft(round) === 0 || next.length === 0)
     return {
-      title: `${level.property} has held.`,
-      detail: 'No step is left within the bounds of this level. Take some back, or start over.',
+      title: `You did not break ${targetOf(level)}.`,
+      detail: 'No steps are left within the bounds of this level. Undo some steps, or start over.',
     };
   const statement = catalog.checks.find((check) => check.label === level.property)?.statement;
-  const promise = statement === undefined ? '' : `Raft promises: ${statement} `;
+  const promise = statement === undefined ? '' : `Raft’s guarantee: ${statement} `;
   return on
     ? {
-        title: `Try to break ${targetOf(level)} now.`,
-        detail: `${promise}Try the same steps: what the rule refuses is no longer offered.`,
+        title: `Now try to break ${targetOf(level)} with all rules on.`,
+        detail: `${promise}Try repeating your solution. Any step that the rule forbids is no longer available.`,
       }
     : {
         title: `Break ${targetOf(level)}. Par is ${stepCountText(level.par)}.`,
-        detail: `${promise}In this level: ${label}.`,
+        detail: `${promise}The bug in this level: ${label}.`,
       };
 }
 
 export function hintText(search: ModelCheckState): string {
   const { kind, title, detail } = describeOutcome(search);
   const ahead = search.found?.steps.slice(search.query.after?.length) ?? [];
-  if (ahead[0]) return `Hint: ${ahead[0].description}. From here it takes ${stepCountText(ahead.length)}.`;
-  if (kind === 'searching') return 'Looking for a way from here…';
+  if (ahead[0]) return `Hint: ${ahead[0].description}. The shortest solution from here takes ${stepCountText(ahead.length)}.`;
+  if (kind === 'searching') return 'Searching for a solution…';
   return kind === 'none'
-    ? `No way from here breaks it in ${stepCountText(search.query.bounds.steps)}. Take a step back.`
+    ? `There is no solution from here within ${stepCountText(search.query.bounds.steps)}. Undo a step.`
     : `${title} ${detail}`;
 }

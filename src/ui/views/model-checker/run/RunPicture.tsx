@@ -58,7 +58,7 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
       <label key={i} className={styles.step}>
         <input type="radio" name={name} checked={i === told} readOnly onClick={() => go(i)} />
         <b>
-          {i + 1} {i === decisive?.step && !board && <small>{runPictureText.decides}</small>}
+          {i + 1} {i === decisive?.step && !board && <small>{runPictureText.keyStep}</small>}
         </b>{' '}
         <span className={board && !isList ? 'visually-hidden' : undefined}>
           {runPictureText.caption(step.description)}

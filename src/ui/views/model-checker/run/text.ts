@@ -1,11 +1,11 @@
-/** The words of a run's picture. */
+/** The text of the run diagram. */
 import { entryState } from '../../../geometry/logs/cells.ts';
 import type { RunDiagramServer } from '../../../store/model-checker/index.ts';
 
 const ROLES = { follower: 'follower', preCandidate: 'pre-candidate', candidate: 'candidate', leader: 'leader' };
 const STATES = {
   committed: 'committed',
-  removed: 'will be removed',
+  removed: 'will be deleted',
   majority: 'on a majority',
   open: 'not on a majority',
 };
@@ -13,22 +13,22 @@ const STATES = {
 export const runPictureText = {
   server: ({ status, role, term }: RunDiagramServer) => `${status === 'up' ? ROLES[role] : status}, term ${term}`,
   log: ({ id, entries }: RunDiagramServer) =>
-    `Log of S${id}: ${entries.map((entry) => `entry ${entry.index} of term ${entry.term}, ${STATES[entryState(entry)]}`).join('; ') || 'no entry to show'}`,
+    `S${id}’s log: ${entries.map((entry) => `entry ${entry.index} of term ${entry.term}, ${STATES[entryState(entry)]}`).join('; ') || 'no entries to show'}`,
   steps: 'Steps of the run',
   after: (step: number) => (step === 0 ? 'At the start' : `After step ${step}`),
-  step: (step: number, decides: boolean) => `Step ${step}${decides ? ' decides' : ''}`,
+  step: (step: number, decides: boolean) => `Step ${step}${decides ? ' (key step)' : ''}`,
   par: 'par',
-  noStep: 'Nothing has happened yet. Each step that you choose is drawn above, and its rule is told here.',
-  /** In a narrow column a number stays with its word. */
+  noStep: 'You have not taken any steps yet. Each step that you choose appears in the diagram above, and the rule behind it is explained here.',
+  /** Keeps a number on the same line as the word before it. */
   caption: (says: string) => says.replaceAll(/ (?=\d)/g, '\u00a0'),
-  leavesLesson: 'Playing it leaves the lesson. The browser’s Back returns to it.',
-  decides: 'decides',
-  earlier: 'Step before',
+  leavesLesson: 'Playing this run exits the lesson. Use your browser’s Back button to return.',
+  keyStep: 'key step',
+  earlier: 'Previous step',
   later: 'Next step',
-  play: 'Play it',
+  play: 'Play this run',
   present: 'Present',
   copy: 'Copy link',
   copied: 'Copied',
   link: 'Link to this run',
-  local: 'This link works on this device only. Play the run and press S to save it as a file.',
+  local: 'This link works only on this device. To share the run, play it and then press S to save it as a file.',
 } as const;
