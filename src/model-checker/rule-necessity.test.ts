@@ -1,6 +1,7 @@
 /** @module-tag slow */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { standardName } from '../formats/former-names.ts';
 import { checkHistory } from '../linearizability/index.ts';
 import { MUTANT_IDS } from '../raft/mutants/index.ts';
 import { findLibraryScenario } from '../content/scenarios/index.ts';
@@ -15,12 +16,13 @@ test.each(MUTANT_IDS)('%s: the run that is named shows what the rule is needed f
   const need = getRuleNecessity(rule);
   const row = read('RULES.md')
     .split('\n')
-    .find((line) => line.includes(`\`${rule}\``));
+    .find((line) => line.includes(`\`${standardName(rule)}\``));
   expect(row?.replace(/ +/g, ' ')).toContain(
     need.kind === 'search' ? `| ${need.property} | ${need.steps} |` : need.why,
   );
   if (need.kind !== 'search') {
-    expect(need.scenario === null ? read(`../${need.file}`) : findLibraryScenario(need.scenario)!.text).toContain(rule);
+    const example = need.scenario === null ? read(`../${need.file}`) : findLibraryScenario(need.scenario)!.text;
+    expect(example).toMatch(new RegExp(`${rule}|${standardName(rule)}`));
     return;
   }
   const { run, query, bounds } = need.problem;

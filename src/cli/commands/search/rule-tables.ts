@@ -1,6 +1,8 @@
 /** `search --rule all`: what each rule is needed for, as the tables of `model-checker/RULES.md`. */
+import { standardName } from '../../../formats/former-names.ts';
 import { boundsText } from '../../../model-checker/bounds.ts';
 import { type RuleNecessity, getRuleNecessity, worldAfter } from '../../../model-checker/index.ts';
+import { RULES } from '../../../raft/catalog/index.ts';
 import { MUTANT_IDS, MUTANT_RULES } from '../../../raft/mutants/index.ts';
 import { searchToEnd } from './progress.ts';
 import type { Terminal } from '../../terminal.ts';
@@ -22,7 +24,7 @@ const TITLES = {
 } as const;
 
 export function* printRuleTables(terminal: Terminal): Generator<string> {
-  const needs = MUTANT_IDS.map((id) => ({ rule: `${MUTANT_RULES[id]} \`${id}\``, need: getRuleNecessity(id) }));
+  const needs = MUTANT_IDS.map((id) => ({ rule: `${RULES[MUTANT_RULES[id]].name} (${MUTANT_RULES[id]}): \`${standardName(id)}\``, need: getRuleNecessity(id) }));
   yield* head('Violations found by the model checker', 'Disabled rule', 'Violates', 'Steps', 'States', 'Seconds', 'Starting state', 'Bounds');
   for (const { rule, need } of needs) {
     if (need.kind !== 'search') continue;

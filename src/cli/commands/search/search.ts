@@ -162,9 +162,10 @@ function checkRuleNecessity(name: string, given: ParsedArguments, terminal: Term
   const [rule, ...more] = readRules('--rule', name);
   if (rule === undefined || more.length > 0) throw new UsageError('--rule requires exactly one rule, or “all”.');
   const need = getRuleNecessity(rule);
-  terminal.out(`${MUTANTS[rule].rule} is off: ${MUTANTS[rule].label}.`);
+  const { short, rule: id, label } = MUTANTS[rule];
+  terminal.out(`The ${short} (${id}) is disabled. ${label}.`);
   if (need.kind !== 'search') {
-    terminal.out(`Without this rule: ${need.why} For an example, see ${describeEvidence(need)}.`);
+    terminal.out(`${need.why} For an example, see ${describeEvidence(need)}.`);
     return 0;
   }
   terminal.out(`Starting state: ${need.from}.`);

@@ -11,7 +11,8 @@ import type {
 } from '../../store/model-checker/index.ts';
 
 export const stepCountText = (count: number): string => pluralize(count, 'step', 'steps');
-export const ruleName = (id: MutantId): string => `${brokenRuleText(id).rule} (${brokenRuleText(id).short})`;
+/** "election restriction (RV-3)". It can follow "the". */
+export const ruleName = (id: MutantId): string => `${brokenRuleText(id).short} (${brokenRuleText(id).rule})`;
 
 export const modelCheckerText = {
   title: 'Model checker',
@@ -40,7 +41,7 @@ export const modelCheckerText = {
     flights === 0
       ? 'Delayed messages, such as a reply that arrives in a later term.'
       : `Runs in which more than ${pluralize(flights, 'message is', 'messages are')} delayed at the same time.`,
-  needed: (rule: MutantId) => `Is ${ruleName(rule)} needed?`,
+  needed: (rule: MutantId) => `Is the ${ruleName(rule)} needed?`,
   need: {
     progress: 'Yes, but not for the five safety properties.',
     beyond: 'Yes, but only in runs that the model checker does not cover.',
@@ -66,13 +67,13 @@ export function startText(start: ModelCheckStart): string {
     case 'claim':
       return 'the claim’s starting state';
     case 'rule':
-      return start.on ? 'a cluster with all rules turned on' : 'a cluster with one rule turned off';
+      return start.on ? 'a cluster with all rules turned on' : `a cluster without the ${brokenRuleText(start.rule).short}`;
   }
 }
 
 export function requestText({ start, question }: ModelCheckRequest): string {
   const off = start.kind === 'rule' && !start.on ? start.rule : start.off;
-  return off ? `Without ${ruleName(off)}: ${queryText(question)}` : queryText(question);
+  return off ? `Without the ${ruleName(off)}: ${queryText(question)}` : queryText(question);
 }
 
 export interface SearchOutcomeText {

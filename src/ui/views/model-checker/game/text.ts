@@ -28,9 +28,9 @@ export const gameText = {
   score: (score: GameScore) => `Solved in ${stepCountText(score.steps)}${hinted(score.hints)}`,
   round: 'Current level',
   kicker: (number: number, { level, on }: GameRound) =>
-    `Level ${number} · ${on ? 'All rules are on' : `${ruleName(level.rule)} is off`}`,
+    `Level ${number} · ${on ? 'All rules are on' : `The ${ruleName(level.rule)} is turned off`}`,
   solution: ({ level, run }: GameRound) =>
-    `Break it: ${level.property} in ${stepCountText(run.steps.length)}, without ${brokenRuleText(level.rule).rule}`,
+    `Break it: ${level.property} violated in ${stepCountText(run.steps.length)} without the ${brokenRuleText(level.rule).short}`,
   choose: (round: GameRound) => `Choose step ${round.run.steps.length + 1} of at most ${getStepLimit(round.level)}`,
   at: (server: number) => `Steps at S${server}`,
   idle: 'No step within the bounds affects this server right now.',
