@@ -17,7 +17,7 @@ afterAll(() => {
 });
 
 /** A run of some seconds with a write and a crash. */
-function life() {
+function sampleRun() {
   const history = createHistory(defaultRun(7));
   advance(history, 1_000_000);
   issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
@@ -31,7 +31,7 @@ function life() {
     moment: currentMoment(history),
     end: endMoment(history),
     look: {},
-    title: 'A life',
+    title: 'A sample run',
   };
   return { history, hash, shared };
 }
@@ -41,19 +41,19 @@ describe('run', () => {
     const named = await callCli('run', 'figure-8');
     expect(named.code).toBe(0);
     expect(named.out).toMatch(/Leaders: .*S1 in term 2.*S5 in term 3/);
-    expect(named.out).toContain('Leader completeness is broken');
-    expect(named.out).toContain('All expectations hold.');
+    expect(named.out).toContain('Leader Completeness violation at event');
+    expect(named.out).toContain('All expectations passed.');
     expect(await callCli('run', '#figure-8?at=0.050.1')).toEqual(named);
     expect(await callCli('run', 'https://example.org/raftarium/#figure-8')).toEqual(named);
   });
 
   test('a link, a trace and a run alone come to the same state', async () => {
-    const { history, hash, shared } = life();
+    const { history, hash, shared } = sampleRun();
     const link = await callCli('run', await writeRunLink(shared));
     expect(link).toMatchObject({ code: 0, err: '' });
     expect(link.out).toContain(`State hash: ${hash}`);
-    expect(link.out).toContain('A life');
-    const trace = files.file('life.ndjson', [...traceLines(history)].join('\n'));
+    expect(link.out).toContain('A sample run');
+    const trace = files.file('run.ndjson', [...traceLines(history)].join('\n'));
     expect((await callCli('run', trace)).out).toContain(`State hash: ${hash}`);
     const alone = files.file('run.json', JSON.stringify(history.end.run));
     expect((await callCli('run', alone, '--until', '3s')).out).toContain(`State hash: ${hash}`);
@@ -73,14 +73,16 @@ describe('run', () => {
   test('other options than its own, by the name of a preset or one by one', async () => {
     const fresh = '#cluster?seed=1';
     const named = await callCli('run', fresh, '--options', 'etcd');
-    expect(named.out).toContain('Options from the start: etcd\n');
-    const all = 'preVote,checkQuorum,stickiness,noop,fastBacktrack,membersAtApply';
-    expect(await callCli('run', fresh, '--options', all)).toEqual(named);
-    expect((await callCli('run', fresh, '--options', 'preVote')).out).toContain('Options from the start: PreVote\n');
+    expect(named.out).toContain('Options enabled at the start: etcd\n');
+    for (const last of ['configurationAtApply', 'membersAtApply', 'configurationAtApply,membersAtApply']) {
+      const all = `preVote,checkQuorum,stickiness,noop,fastBacktrack,${last}`;
+      expect(await callCli('run', fresh, '--options', all)).toEqual(named);
+    }
+    expect((await callCli('run', fresh, '--options', 'preVote')).out).toContain('Options enabled at the start: PreVote\n');
     expect(await callCli('run', fresh, '--options', 'paper')).toEqual(await callCli('run', fresh));
     const wrong = await callCli('run', fresh, '--options', 'prevote');
     expect(wrong.code).toBe(2);
-    expect(wrong.err).toContain('did you mean “preVote”?');
+    expect(wrong.err).toContain('Did you mean “preVote”?');
   });
 
   test('says which logs begin with a snapshot', async () => {
@@ -91,14 +93,14 @@ describe('run', () => {
       { do: 'snapshot', server: 'S1' },
     ];
     const { out } = await callCli('run', files.file('snapshot.json', scenario({}, steps)));
-    expect(out).toMatch(/\nSnapshots: S1 up to \d\n/);
+    expect(out).toMatch(/\nSnapshots: S1 through index \d\n/);
   });
 
   test('says who the members are where somebody has come or gone', async () => {
     const steps = [{ do: 'deliverAll' }, { do: 'add S4 learner' }, { do: 'deliverAll' }];
     const { out } = await callCli('run', files.file('members.json', scenario({}, steps)));
-    expect(out).toContain('\nMembers: S1–3, learner S4\n');
-    expect((await callCli('run', '#cluster?seed=1')).out).not.toContain('Members:');
+    expect(out).toContain('\nConfiguration: S1–3, learner S4\n');
+    expect((await callCli('run', '#cluster?seed=1')).out).not.toContain('Configuration:');
   });
 
   test('writes a trace that plays to the same state', async () => {
@@ -111,7 +113,7 @@ describe('run', () => {
   });
 
   test('says honestly that another version made it', async () => {
-    const { shared } = life();
+    const { shared } = sampleRun();
     const { code, out } = await callCli(
       'run',
       await writeRunLink({ ...shared, run: { ...shared.run, simulatorVersion: 99 } }),
@@ -162,8 +164,8 @@ describe('check', () => {
     const silent = files.file('silent.json', text.replaceAll(/"breaks": \[[^\]]*\]/g, '"breaks": []'));
     const { code, err } = await callCli('check', silent);
     expect(code).toBe(1);
-    expect(err).toContain('Commit rule is broken, which was not expected');
-    expect(err).toContain('Leader completeness is broken, which was not expected');
+    expect(err).toContain('Unexpected violation of the commit rule');
+    expect(err).toContain('Unexpected violation of Leader Completeness');
   });
 
   test('a file that expects stateMachineSafety to break also expects the commit rule to', async () => {
@@ -184,7 +186,7 @@ describe('check', () => {
     expect(code).toBe(2);
     expect(out).toContain('ok figure-7');
     expect(err).toMatch(/wrong\.json:\d+:\d+: steps\[1\]\.do: .*crash/);
-    expect(err).toContain('There is no file');
+    expect(err).toContain('File not found');
   });
 });
 
@@ -192,7 +194,7 @@ describe('swarm', () => {
   test('nothing fails', async () => {
     expect(await callCli('swarm', '--seeds', '1-20')).toMatchObject({ code: 0, err: '' });
     expect((await callCli('swarm', '--seeds', '3', '--servers', '9')).out).toMatch(
-      /^1 random run with \d+ events: nothing failed/,
+      /^1 random run with \d+ events: no failures/,
     );
   });
 
@@ -218,41 +220,41 @@ describe('swarm', () => {
     const again = await callCli('run', link!);
     expect(again.code).toBe(1);
     expect(again.out).toContain(`Swarm, seed ${seed}`);
-    expect(again.err).toContain('Election safety is broken');
+    expect(again.err).toContain('Unexpected violation of Election Safety');
   });
 });
 
 describe('what is wrong with what was typed', () => {
   test.each([
-    [['run'], 'one file, link or name'],
-    [['run', 'a', 'b'], 'one file, link or name'],
-    [['run', 'figur-8'], 'did you mean “figure-8”'],
-    [['run', 'figure-8.json'], 'no file'],
-    [['run', 'figure-9?at=0.1'], 'did you mean “figure-7”'],
+    [['run'], 'exactly one file, link or scenario name'],
+    [['run', 'a', 'b'], 'exactly one file, link or scenario name'],
+    [['run', 'figur-8'], 'Did you mean “figure-8”'],
+    [['run', 'figure-8.json'], 'File not found'],
+    [['run', 'figure-9?at=0.1'], 'Did you mean “figure-7”'],
     [['run', '#figure-8?at=soon'], '“at” must be'],
-    [['run', '#1AAAA'], 'cut short'],
-    [['run', ''], 'no file'],
+    [['run', '#1AAAA'], 'truncated'],
+    [['run', ''], 'File not found'],
     [['run', 'figure-8', '--seed', '1e3'], '0 to 4294967295'],
     [['run', 'figure-8', '--until', '5'], '60s, 1500ms'],
-    [['run', 'figure-8', '--until', '9999999h'], 'a year'],
+    [['run', 'figure-8', '--until', '9999999h'], 'one year'],
     [['run', 'figure-8', '--unti', '5s'], '--until'],
-    [['run', 'figure-8', '--trace'], '--trace wants a value'],
+    [['run', 'figure-8', '--trace'], '--trace requires a value'],
     [['run', 'figure-8', '--until', '-5s'], '60s, 1500ms'],
     [['run', 'figure-8', '--until='], '60s, 1500ms'],
-    [['run', '-x'], 'no option “-x”'],
-    [['run', '-s'], 'no option “-s”'],
-    [['run', files.path('')], 'is a folder'],
-    [['check', files.path('')], 'is a folder'],
-    [['run', 'figure-8', '--trace', '/nowhere/at/all'], 'cannot be written'],
-    [['check'], 'one or more files'],
-    [['check', '--seed', '1'], 'no option “--seed”'],
+    [['run', '-x'], 'Unknown option “-x”'],
+    [['run', '-s'], 'Unknown option “-s”'],
+    [['run', files.path('')], 'is a directory'],
+    [['check', files.path('')], 'is a directory'],
+    [['run', 'figure-8', '--trace', '/nowhere/at/all'], 'Cannot write'],
+    [['check'], 'at least one file'],
+    [['check', '--seed', '1'], 'Unknown option “--seed”'],
     [['swarm', 'x'], '“x”'],
     [['swarm', '--seeds', '5-1'], '1-1000'],
     [['swarm', '--seeds', '1-2-3'], '1-1000'],
     [['swarm', '--servers', '52'], '1 to 51'],
     [['swarm', '--minutes', '0'], 'from 1'],
-    [['swarm', '--options', 'preVot'], 'did you mean “preVote”'],
-    [['swarm', '--unsafe', 'commitByCount'], 'did you mean “commitsByCount”'],
+    [['swarm', '--options', 'preVot'], 'Did you mean “preVote”'],
+    [['swarm', '--unsafe', 'commitByCount'], 'Did you mean “commitsByCount”'],
     [['swarm', '--unsafe', 'losesTail,forgetsVote'], 'the same decision'],
     [['rum'], 'run, check, swarm'],
     [['constructor'], 'run, check, swarm'],
@@ -284,11 +286,12 @@ test('a file that is not UTF-8 is refused, with the place', async () => {
 });
 
 test('help, for all and for each', async () => {
-  for (const name of ['run', 'check', 'swarm']) {
+  for (const name of ['run', 'check', 'swarm', 'history', 'search']) {
     expect((await callCli('--help')).out).toContain(name);
     for (const args of [[name, '--help'], ['--help', name], ['help', name], ['help']]) {
       const { code, out } = await callCli(...args);
-      expect([code, out.includes('Exit code')]).toEqual([0, true]);
+      expect(code).toBe(0);
+      expect(out).toMatch(/^Usage: .*^Options:$.*^Examples:$.*^Exit codes:$/ms);
     }
   }
   expect((await callCli()).code).toBe(2);

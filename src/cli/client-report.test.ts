@@ -20,14 +20,14 @@ test('run names the operations that no order explains', async () => {
   expect(code).toBe(0);
   expect(out).toContain('Violations: none');
   expect(out).toContain('Clients: not linearizable (3 writes, 3 reads, 1 without a result)');
-  expect(out).toContain('0.544 s to 0.579 s: C2 sends x=2; S3 answers that it is done');
-  expect(out).toContain('0.609 s to 0.623 s: C1 reads x from a leader’s store; S1 answers “1”');
+  expect(out).toContain('0.544 s to 0.579 s: C2 sends x=2; S3 confirms the write');
+  expect(out).toContain('0.609 s to 0.623 s: C1 reads x from a leader’s local state; S1 returns “1”');
 });
 
 test('run gives a verdict on retries, and none where clients just write', async () => {
-  expect((await callCli('run', 'retry-twice')).out).toContain('C1 sends x+1 and repeats it once; S2 answers “2”');
+  expect((await callCli('run', 'retry-twice')).out).toContain('C1 sends x+1 and retries once; S2 returns “2”');
   expect((await callCli('run', 'retry-with-session')).out).toMatch(
-    /from the start: Sessions\n.*Clients: linearizable/s,
+    /at the start: Client sessions\n.*Clients: linearizable/s,
   );
   expect((await callCli('run', 'log-replication')).out).not.toMatch(/clients/i);
 });
@@ -59,5 +59,5 @@ test.each([
 
 test('a history that cannot be written is bad input', async () => {
   const answer = await callCli('run', 'stale-read', '--history', files.path('nowhere/out.jsonl'));
-  expect(answer).toMatchObject({ code: 2, err: expect.stringContaining('out.jsonl cannot be written') });
+  expect(answer).toMatchObject({ code: 2, err: expect.stringContaining(`Cannot write ${files.path('nowhere/out.jsonl')}`) });
 });

@@ -39,7 +39,7 @@ describe('search --logs', () => {
 
   test('points out a possible index row, and uses one that is labeled', async () => {
     const table = '7 8 9\n2\n2 2 3\n2 2 4';
-    expect((await canWin('S2', table)).out).toContain('If it lists the indexes, start it with “index:”.');
+    expect((await canWin('S2', table)).out).toContain('If that row lists the indexes, start it with “index:”.');
     const { code, out } = await canWin('S2', `index: ${table}`);
     expect([code, out]).toEqual([0, expect.stringContaining('assumed to have entries 1 to 6, with term 1')]);
     expect(out).toContain(listing('1 1 1 1 1 1 2', '1 1 1 1 1 1 2 2 3', '1 1 1 1 1 1 2 2 4'));
@@ -54,9 +54,9 @@ describe('search --logs', () => {
 
   test.each([
     ['S2: 1\nS3: 1', 'no row for S1'],
-    ['1; '.repeat(10), 'The limit is 9.'],
+    ['1; '.repeat(10), 'supports up to 9 servers'],
     ['1 '.repeat(51), 'The limit is 50.'],
-    ['1 x, 1 1, 1 y', '“x”, is not a term. Terms are whole numbers from 1 to 99.\n--logs: Entry 2 of S3'],
+    ['1 x, 1 1, 1 y', '“x”, is not a valid term. Terms are whole numbers from 1 to 99.\n--logs: S3’s entry 2'],
   ])('rejects %j', async (logs, problem) => {
     expect(await canWin('S1', logs)).toMatchObject({ code: 2, err: expect.stringContaining(problem) });
   });

@@ -76,7 +76,7 @@ export const timeText = (time: Micros): string => `${(time / SECOND).toFixed(3)}
 export function violationText(history: History, { event, check, ...rest }: Violation): string {
   const [found] = eventsFrom(history, event);
   const when = found === undefined ? '' : ` (${timeText(found.at)})`;
-  return `${checkOf(check).label} is violated at event ${event + 1}${when}: ${violationSentence({ event, check, ...rest })}`;
+  return `${checkOf(check).label} violation at event ${event + 1}${when}: ${violationSentence({ event, check, ...rest })}`;
 }
 
 function leadersOf(history: History): string {

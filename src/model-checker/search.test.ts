@@ -128,7 +128,7 @@ describe('conditions', () => {
   test('runs in which another one comes true can be left out', () => {
     const behind = withLogs('1', '1', '');
     const played = findRun(behind, { kind: 'wins', server: 3, without: condition('leaderElected', { server: 1 }) });
-    expect(played.steps[1]!.description).toContain('so S2 leads');
+    expect(played.steps[1]!.description).toContain('so S2 becomes the leader');
     const without = condition('messageArrives', { kind: 'append', server: 3 });
     expect(endingOf(behind, { kind: 'wins', server: 3, without }, { steps: 8 })).toBe('none');
   });
@@ -221,7 +221,7 @@ test('what could come next is grouped by what differs, and can be played', () =>
   const world = withLogs('1', '1', '');
   const next = listNextOutcomes(world);
   const leading = next.ok ? next.prospects.filter(({ about }) => about === 'leader') : [];
-  expect(leading.map(({ change, runs }) => `${change}: ${runs}`)).toEqual(['S1 leads term 2: 2', 'S2 leads term 2: 2']);
+  expect(leading.map(({ change, runs }) => `${change}: ${runs}`)).toEqual(['S1 becomes the leader of term 2: 2', 'S2 becomes the leader of term 2: 2']);
   const choices = leading[1]!.steps.map(({ choice }) => choice);
   expect(newestLeader(replayFromStart(playSteps(world, choices)))?.id).toBe(2);
 });
@@ -231,28 +231,28 @@ test('a leader that is down runs again, and has no leadership to lose', () => {
   executeCommand(world, 'crash', { server: 1 });
   const next = listNextOutcomes(world);
   const ofS1 = next.ok ? next.prospects.filter(({ server }) => server === 1).map(({ change }) => change) : [];
-  expect(ofS1).toEqual(['S1 runs again', 'S1 stands for term 2']);
+  expect(ofS1).toEqual(['S1 restarts', 'S1 becomes a candidate in term 2']);
 });
 
 test('what a search takes for granted about its start is said', () => {
   const world = running();
   executeCommand(world, 'setDial', { dial: 'diskLatency', value: 5000 });
   const opened = startModelCheck(world, { kind: 'committedLost' }, defaultBoundsFor(world, { kind: 'committedLost' }));
-  expect(opened.ok && opened.search.assumptions).toEqual([expect.stringContaining('Disks finish their writes first')]);
+  expect(opened.ok && opened.search.assumptions).toEqual([expect.stringContaining('Pending disk writes finish')]);
 });
 
 test.each<[string, ModelCheckQuery, Partial<ModelCheckBounds>?, World?]>([
-  ['No server holds an entry 9', { kind: 'entryLost', index: 9 }],
-  ['that of term 1 or 2', { kind: 'entryLost', index: 1 }, {}, withLogs('1', '2', '')],
+  ['No server has an entry at index 9', { kind: 'entryLost', index: 9 }],
+  ['that you mean: term 1 or 2', { kind: 'entryLost', index: 1 }, {}, withLogs('1', '2', '')],
   ['There is no S4', { kind: 'wins', server: 4 }],
   ['There is no S7', { kind: 'expect', expect: { leader: 'S7' } }],
-  ['cannot judge “fires”', { kind: 'expect', expect: { fires: ['RV-3'] } }],
+  ['cannot check “fires”', { kind: 'expect', expect: { fires: ['RV-3'] } }],
   ['every value', { kind: 'expect', expect: { store: { S1: { x: '5' } } } }, { writes: 1 }],
-  ['no time', { kind: 'staleRead', way: 'lease' }],
-  ['takes a read', { kind: 'staleRead' }, { reads: 0 }],
-  ['cuts no links', { kind: 'condition', condition: condition('networkParts') }],
+  ['does not model time', { kind: 'staleRead', way: 'lease' }],
+  ['requires a client read', { kind: 'staleRead' }, { reads: 0 }],
+  ['does not model partitions', { kind: 'condition', condition: condition('networkParts') }],
   ['Steps must be a whole number', { kind: 'committedLost' }, { steps: 1.5 }],
   ['up to 9 servers', { kind: 'committedLost' }, {}, running('paper', 10)],
-])('refused: %s', (problem, query, bounds = {}, world = running()) => {
+])('rejects the query: %s', (problem, query, bounds = {}, world = running()) => {
   expect(() => checkQuery(world, query, bounds)).toThrow(problem);
 });

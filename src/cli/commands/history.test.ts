@@ -33,8 +33,8 @@ test('a stale read on standard input is told with its lines', async () => {
   vi.spyOn(process, 'stdin', 'get').mockReturnValue(input as typeof process.stdin);
   const { code, out } = await callCli('history', '-');
   expect(code).toBe(1);
-  expect(out).toContain(`No order explains these 2 operations:\n  -:4: ${EXAMPLE[3]}\n  -:6: ${stale}\n`);
-  expect(out).toContain('A stale read: the write on line 4 completed before the read on line 6 started');
+  expect(out).toContain(`No sequential order explains these 2 operations:\n  -:4: ${EXAMPLE[3]}\n  -:6: ${stale}\n`);
+  expect(out).toContain('Stale read: the write on line 4 completed before the read on line 6 started');
 });
 
 test('--initial may be empty, and is suggested where it is missing', async () => {
@@ -91,7 +91,7 @@ test.each([
 ])('finds a stale read in %s', async (_, text, sentence) =>
   expect(await callCli('history', files.file('stale', text))).toEqual({
     code: 1,
-    out: expect.stringContaining(`A stale read: ${sentence}`),
+    out: expect.stringContaining(`Stale read: ${sentence}`),
     err: '',
   }),
 );
@@ -122,15 +122,15 @@ test('a history beyond the budget is undecided', async () => {
     seededRandomInt(1),
   );
   const answer = await callCli('history', files.file('hard', serializeHistory(hard)), '--budget', '1');
-  expect(answer).toMatchObject({ code: 3, out: expect.stringContaining('The budget ended on key "k0"') });
+  expect(answer).toMatchObject({ code: 3, out: expect.stringContaining('The checker ran out of steps on key "k0"') });
 });
 
 test.each([
-  ['wants one file', []],
-  ['There is no file', [files.path('missing')]],
-  ['is a folder', [files.path('')]],
+  ['requires exactly one file', []],
+  ['File not found', [files.path('missing')]],
+  ['is a directory', [files.path('')]],
   ['bad:2: “op” is missing', [files.file('bad', '\n{}')]],
-  ['--order takes no value', ['-', '--order=yes']],
+  ['--order does not take a value', ['-', '--order=yes']],
   ['more than 500000 lines', [files.file('long', '{}\n'.repeat(500_001))]],
 ])('bad input: %s', async (message, args) =>
   expect(await callCli('history', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(message) }),

@@ -16,7 +16,7 @@ test.each([
   [['--port', '-1'], 'not “-1”'],
   [['--port', '80.5'], 'not “80.5”'],
   [['--port', '80a'], 'not “80a”'],
-  [['--port', '--host'], '--port needs a whole number'],
+  [['--port', '--host'], '--port must be a whole number'],
   [['--port'], 'from 1 to 65535.'],
   [['--port='], 'from 1 to 65535.'],
   [['--hots'], 'Unexpected argument “--hots”'],

@@ -163,7 +163,7 @@ describe('fields', () => {
     [line('"return":2,"result":"","err":"EOF"'), '“err” is "EOF"'],
     // Arguments that would change what the operation does.
     [line('"op":"increment","by":5'), 'always adds 1'],
-    [put('"from":"u"'), 'A put has no “from”'],
+    [put('"from":"u"'), 'A put does not take “from”'],
   ])('rejects %s', (text, problem) =>
     expect(readHistory(`\n${text}`)).toEqual({
       ok: false,

@@ -161,14 +161,14 @@ test('a run before its first event is two lines', () => {
 });
 
 test.each([
-  ['', 'not JSON'],
+  ['', 'not valid JSON'],
   ['null', 'must begin'],
   ['{"raftarium":1}', 'must begin'],
-  ['{"raftarium":"trace","version":2}', 'version 2'],
+  ['{"raftarium":"trace","version":2}', 'expected trace version 1, got 2'],
   ['{"raftarium":"trace","version":1}', 'not a run'],
   [headWith({ events: -1, now: 0 }), '“end”'],
-  // It would play for ever.
-  [headWith({ events: 1e15, now: 1e15 }), 'within a year'],
+  // It would play forever.
+  [headWith({ events: 1e15, now: 1e15 }), 'at most one year'],
 ])('%s is answered with a sentence', (line, part) => {
   expect(readTraceHeader(line)).toMatchObject({ ok: false, problem: expect.stringContaining(part) as string });
 });

@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { findCondition } from '../../sim/conditions/index.ts';
+import type { NamedCondition } from '../../sim/conditions/parse.ts';
+import { READ_MODES } from '../../sim/settings/read-modes.ts';
 import { queryText } from '../text.ts';
 import { conditionsWith } from './condition-phrases.ts';
+import { LEGACY_READ_MODE_PHRASES, legacyPhrasesFor } from './legacy-phrases.ts';
 import { parseQuery } from './query-parser.ts';
 
 function restated(text: string): string | null {
@@ -17,8 +20,8 @@ function rejection(text: string): { readonly problem: string; readonly suggestio
 
 const S3_WINS = 'Can S3 still win an election?';
 const WHILE_S1_IS_DOWN = 'Can S3 still win an election while S1 is down?';
-const TWO_LEADERS = 'Can it happen that two servers are leaders at the same time?';
-const SPLIT_VOTE = 'Can it happen that a split vote occurs?';
+const TWO_LEADERS = 'Is there a run in which two servers are leaders at the same time?';
+const SPLIT_VOTE = 'Is there a run in which a split vote occurs?';
 
 const WORDINGS: Readonly<Record<string, readonly string[]>> = {
   [S3_WINS]: [
@@ -44,9 +47,9 @@ const WORDINGS: Readonly<Record<string, readonly string[]>> = {
   'Can S1 vote for S3?': ['S3 get a vote from S1', 'S1 grant its vote to S3'],
   'Can S1 vote for S3 in term 4?': ['S3 get S1’s vote in term 4'],
   [TWO_LEADERS]: ['there be two leaders at the same time', 'split brain', 'a split-brain happen', 'we have 2 leaders'],
-  'Can Election safety be broken?': ['a term has two leaders', '2 leaders be elected in the same term'],
+  'Can Election Safety be violated?': ['a term has two leaders', '2 leaders be elected in the same term'],
   [SPLIT_VOTE]: ['a split vote', 'the vote be split', 'splitVote', 'split votes occur'],
-  'Can it happen that a candidate times out?': ['a candidate starts over'],
+  'Is there a run in which a candidate times out?': ['a candidate starts over'],
   'Can entry 12 still be lost?': ['\uFEFF  ENTRY 12 gets lost\r\n', 'log entry 12 be lost', 'we lose entry #12'],
   'Can entry 2 of term 3 still be lost?': ['lose index 2 of term 3'],
   'Can entry 2 still be overwritten?': ['entry 2 be overwritten', 'entry 2 get rolled back', 'entry 2 be truncated'],
@@ -58,21 +61,21 @@ const WORDINGS: Readonly<Record<string, readonly string[]>> = {
   'Can entry 3 be committed?': ['the entry at index 3 be committed', 'commit entry 3'],
   'Can entry 3 of term 4 be committed?': ['entry 3 (term 4) get committed', 'entry 3 from term 4 be commited'],
   'Can S1, as leader, advance commitIndex to cover entry 2?': ['S1 commit entry 2', 'entry 2 be committed by S1'],
-  'Can it happen that commitIndex of a server reaches 3?': ['index 3 be committed', 'an entry at index 3 be committed'],
-  'Can it happen that commitIndex of S1 reaches 3?': ["S1's commitIndex reach 3"],
+  'Is there a run in which commitIndex of a server reaches 3?': ['index 3 be committed', 'an entry at index 3 be committed'],
+  'Is there a run in which commitIndex of S1 reaches 3?': ["S1's commitIndex reach 3"],
   'Can S2 apply entry 3?': ['entry 3 be applied on S2'],
-  'Can it happen that S2 applies index 3?': ['S2 apply index 3', 'applies S2 3'],
+  'Is there a run in which S2 applies index 3?': ['S2 apply index 3', 'applies S2 3'],
   'Can a committed entry be lost?': ['committed entries are lost', 'committed data be lost'],
   'Can a committed entry be overwritten?': ['a committed log entry get replaced'],
-  'Can a safety property be broken?': ['a safety violation', 'safety break'],
-  'Can Leader append-only be broken?': ['not leaderAppendOnly', 'the Leader Append-Only Property be violated'],
-  'Can a client read an old value?': ['a stale read', 'clients read stale data'],
-  'Can a client read an old value by ReadIndex?': ['stale read by readIndex'],
-  'Can it happen that S1 crashes?': ['S1 crash', 'node 1 go down'],
-  'Can it happen that S1 starts an election?': ['S1 become a candidate'],
-  'Can {"leader":"S3"} come true?': ['can {"leader": "S3",}?'],
-  'Can {"leader":"S3"} fail?': ['NOT {“leader”: "S3"}'],
-  'Can {"leader":"S3"} fail before S2 crashes?': ['not {"leader": "S3"} before S2 crashes'],
+  'Can a safety property be violated?': ['Can a safety property be broken?', 'a safety violation', 'safety break'],
+  'Can Leader Append-Only be violated?': ['not leaderAppendOnly', 'the Leader Append-Only Property be violated'],
+  'Can a client read a stale value?': ['Can a client read an old value?', 'a stale read', 'clients read stale data'],
+  'Can a client read a stale value using ReadIndex?': ['stale read by readIndex'],
+  'Is there a run in which S1 crashes?': ['S1 crash', 'node 1 go down'],
+  'Is there a run in which S1 starts an election?': ['S1 become a candidate'],
+  'Can the expectation {"leader":"S3"} be met?': ['can {"leader": "S3",}?', 'Can {"leader":"S3"} come true?'],
+  'Can the expectation {"leader":"S3"} fail?': ['NOT {“leader”: "S3"}'],
+  'Can the expectation {"leader":"S3"} fail before S2 crashes?': ['not {"leader": "S3"} before S2 crashes'],
 };
 
 describe.each(Object.entries(WORDINGS))('%s', (query, wordings) => {
@@ -83,6 +86,36 @@ test.each([0, 2])('accepts the sentence of every condition (server %i)', (server
   const sentences = conditionsWith({ server, number: 3 }).map(({ name, args }) => findCondition(name)!.sentence(args));
   expect(sentences.length).toBeGreaterThan(0);
   expect(sentences.filter((sentence) => restated(sentence) === null)).toEqual([]);
+});
+
+test.each<[string, NamedCondition]>([
+  ['S2 asks who would vote for it', { name: 'asksFirst', args: { server: 2 } }],
+  ['asksFirst S2', { name: 'asksFirst', args: { server: 2 } }],
+  ['startsPreVote S2', { name: 'asksFirst', args: { server: 2 } }],
+  ['Can S2 become a pre-candidate?', { name: 'asksFirst', args: { server: 2 } }],
+  ['Can it happen that a change of the members is committed?', { name: 'membersChange', args: {} }],
+  ['Can a configuration change be committed?', { name: 'membersChange', args: {} }],
+  ['a leader steps down for want of answers', { name: 'leaderResigns', args: { server: 0 } }],
+  ['a refused append arrives at S1', { name: 'messageArrives', args: { kind: 'mismatch', server: 1 } }],
+  ['messageArrives appendEntriesRejected S1', { name: 'messageArrives', args: { kind: 'mismatch', server: 1 } }],
+])('accepts both former and standard wording: %s', (text, condition) => {
+  expect(parseQuery(text)).toEqual({ ok: true, query: { kind: 'condition', condition } });
+});
+
+test.each([0, 2])('reads the current and the legacy sentence of every condition as that condition (server %i)', (server) => {
+  for (const condition of conditionsWith({ server, number: 3 })) {
+    const query = { kind: 'condition', condition } as const;
+    const legacy = legacyPhrasesFor(condition)?.[1];
+    // The grammar reads "is violated" as the equivalent query about that property.
+    const meaning = condition.name === 'violation' ? { kind: 'breaks', ...condition.args } : query;
+    for (const text of [queryText(query), ...(legacy === undefined ? [] : [legacy])])
+      expect(parseQuery(text), text).toEqual({ ok: true, query: meaning });
+  }
+});
+
+test.each(READ_MODES)('accepts every wording of the read mode $id', ({ id, label, how }) => {
+  for (const phrase of [how, `using ${label}`, LEGACY_READ_MODE_PHRASES[id]])
+    expect(parseQuery(`a stale read ${phrase}`)).toEqual({ ok: true, query: { kind: 'staleRead', way: id } });
 });
 
 test.each([
@@ -100,15 +133,15 @@ test.each([
   ['S3 win if S1 crashes', WHILE_S1_IS_DOWN],
   ['S3 win without S1', WHILE_S1_IS_DOWN],
   ['S3 win if S1 is down if S2 is down', 'Can S3 still win an election while S1 and S2 are down?'],
-  ['S3 elect a leader', 'Can it happen that a server is elected leader?'],
-  ['server A win', 'Can it happen that a server is elected leader?'],
+  ['S3 elect a leader', 'Is there a run in which a server is elected leader?'],
+  ['server A win', 'Is there a run in which a server is elected leader?'],
   ['S1 and S2 be leaders at the same time', TWO_LEADERS],
-  ['two leaders in term 4', 'Can Election safety be broken?'],
+  ['two leaders in term 4', 'Can Election Safety be violated?'],
   ['a split vote in term 4', SPLIT_VOTE],
   ['a tie', SPLIT_VOTE],
-  ['the leader crash', 'Can it happen that a server crashes?'],
-  ['S0 crash', 'Can it happen that a server crashes?'],
-  ['S1 reach term 5', 'Can it happen that a server reaches term 5?'],
+  ['the leader crash', 'Is there a run in which a server crashes?'],
+  ['S0 crash', 'Is there a run in which a server crashes?'],
+  ['S1 reach term 5', 'Is there a run in which a server reaches term 5?'],
   ['entyr 4 be lost', 'Can entry 4 still be lost?'],
   ['entry -2 be lost', 'Can entry 2 still be lost?'],
   ['entry 1 2 be lost', 'Can entry 2 still be lost?'],
@@ -118,7 +151,7 @@ test.each([
   ['the leader commit entry 2', 'Can entry 2 be committed?'],
   ['S3 win before entry 2 is committed', 'Can S3 still win an election before commitIndex of a server reaches 2?'],
   ['data be lost', 'Can a committed entry be lost?'],
-  ['a stale read from a follower', 'Can a client read an old value by follower read?'],
+  ['a stale read from a follower', 'Can a client read a stale value using a follower read?'],
   ['', 'Can S1 still win an election?'],
 ])('rejects %j and suggests “%s”', (text, closest) => {
   const { suggestions = [] } = rejection(text);
@@ -136,5 +169,5 @@ test.each([
   ['{leader: S3}', 'expectation is not valid'],
   ['{"leader": "S1", "leader": "S2"}', 'twice'],
   ['{"leader": "S1"} twice', 'Ask about one expectation'],
-  ['S3 win '.repeat(2000), 'characters at most'],
+  ['S3 win '.repeat(2000), 'too long'],
 ])('explains why it rejects question %#', (text, reason) => expect(rejection(text).problem).toContain(reason));

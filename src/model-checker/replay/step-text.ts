@@ -88,7 +88,7 @@ function reception(arrival: ModelEvent, late: string | null, flight: ModelMessag
     return late === null ? votes : `receives ${late} and ${votes}`;
   }
   const rejects = answer !== undefined && ('voteGranted' in answer || ('success' in answer && !answer.success));
-  return `${rejects ? 'rejects' : 'receives'} ${name}${effect ? ` ${rejects ? 'but' : 'and'} ${effect}` : ''}`;
+  return `${rejects ? 'rejects' : 'receives'} ${name}${effect ? ` and ${effect}` : ''}`;
 }
 
 function effectOf({ before, after, input }: ModelEvent, options: Options): string | undefined {

@@ -238,7 +238,7 @@ describe('runs', () => {
     const { seed } = state().run!;
     environment.visit('servers=none');
     await vi.waitFor(() => expect(state().notices.at(-1)).toMatchObject({ tone: 'problem' }));
-    expect(state().notices.at(-1)!.text).toContain('The present run goes on.');
+    expect(state().notices.at(-1)!.text).toContain('Your current run is unchanged.');
     expect(state()).toMatchObject({ size: 5, playing: true });
 
     environment.visit('cluster?seed=7&servers=3');

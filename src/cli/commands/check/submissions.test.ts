@@ -71,20 +71,20 @@ describe('--expect', () => {
     const empty = files.file('empty.txt', 'I am number #1.');
     const { code, out, err } = await callCli('check', empty, work.link.slice(0, -5), work.link, '--expect', task);
     expect([code, out.split('\n').length]).toEqual([2, 1]);
-    expect(err).toContain('There is no link to a run in it.');
-    expect(err).toContain('cut short');
+    expect(err).toContain('The file does not contain a link to a run.');
+    expect(err).toContain('truncated');
   });
 
   test('what the teacher expects to break may break', async () => {
     const bare = files.file('bare.json', openTask({ leader: 'S5' }));
     const breaks = files.file('breaks.json', openTask({ breaks: ['leaderCompleteness', 'stateMachineSafety'] }));
-    expect((await callCli('check', 'figure-8', '--expect', bare)).err).toContain('which was not expected');
+    expect((await callCli('check', 'figure-8', '--expect', bare)).err).toContain('Unexpected violation');
     expect(await callCli('check', 'figure-8', '--expect', breaks)).toMatchObject({ code: 0, err: '' });
   });
 
   test.each([
-    ['a scenario that expects nothing', scenario({}), 'expects nothing of the end'],
-    ['a run', JSON.stringify(defaultRun(1)), 'wants a scenario file'],
+    ['a scenario that expects nothing', scenario({}), 'has no final expectations'],
+    ['a run', JSON.stringify(defaultRun(1)), 'requires a scenario file'],
     ['what is no scenario', '{', 'task-2.json:1'],
   ])('of %s is refused', async (_, text, part) => {
     const { code, err } = await callCli('check', work.link, '--expect', files.file('task-2.json', text));
@@ -97,5 +97,5 @@ test('a run of which nothing was expected is not called ok', async () => {
   const silent = files.file('silent.json', scenario({}));
   const { code, out } = await callCli('check', work.link, silent, 'figure-8');
   expect(code).toBe(0);
-  expect(out.split('\n').map((line) => line.split(' ', 1)[0])).toEqual(['nothing', 'nothing', 'ok']);
+  expect(out.split('\n').map((line) => line.split(' ', 1)[0])).toEqual(['no', 'no', 'ok']);
 });

@@ -48,25 +48,25 @@ describe('the starting state', () => {
     expect([code, out]).toEqual([1, '']);
     expect(err).toMatch(/task\.json:1:\d+: cluster\.initial\.S1: The starting state differs/);
     expect(err).toContain(
-      'should be {currentTerm 2, votedFor S1, log [1 2]}, but is {currentTerm 0, votedFor null, log []}',
+      'expected {currentTerm 2, votedFor S1, log [1 2]}, got {currentTerm 0, votedFor null, log []}',
     );
     expect(err).not.toContain('expect.leader');
   });
 
   test.each([
-    [{ servers: 5 }, 'the number of servers should be 3, but is 5'],
-    [{ seed: 8 }, 'seed should be 7, but is 8'],
-    [{ clock: 'manual' }, 'clock should be auto, but is manual'],
-    [{ preVote: true }, 'PreVote should be off, but is on'],
-    [{ reads: 'any' }, 'reads should be readIndex, but is any'],
-    [{ maxEntries: 1 }, 'maxEntries should be 64, but is 1'],
-    [{ askWithin: 5 }, 'askWithin should be not set, but is 5'],
-    [{ dials: { latency: 9 } }, 'should be 5 ms, but is 9 ms'],
-    [{ unsafe: ['votesTwice'] }, 'rule votesTwice should be on, but is off'],
-    [{ initial: { ...initial, S2: { currentTerm: 2, log: '1 2' } } }, 'S2 should be'],
-    [{ initial: { ...initial, S2: { currentTerm: 3, log: '1' } } }, 'S2 should be'],
-    [{ initial: { ...initial, S2: { currentTerm: 2, votedFor: 'S1', log: '1' } } }, 'S2 should be'],
-    [{ initial: { ...initial, S3: { currentTerm: 1 } } }, 'S3 should be'],
+    [{ servers: 5 }, 'the number of servers: expected 3, got 5'],
+    [{ seed: 8 }, '“seed”: expected 7, got 8'],
+    [{ clock: 'manual' }, '“clock”: expected auto, got manual'],
+    [{ preVote: true }, '“PreVote”: expected off, got on'],
+    [{ reads: 'any' }, '“reads”: expected readIndex, got any'],
+    [{ maxEntries: 1 }, '“maxEntries”: expected 64, got 1'],
+    [{ askWithin: 5 }, '“requestVoteWithin”: expected not set, got 5'],
+    [{ dials: { latency: 9 } }, 'expected 5 ms, got 9 ms'],
+    [{ unsafe: ['votesTwice'] }, 'rule votesTwice: expected on, got off'],
+    [{ initial: { ...initial, S2: { currentTerm: 2, log: '1 2' } } }, 'S2: expected'],
+    [{ initial: { ...initial, S2: { currentTerm: 3, log: '1' } } }, 'S2: expected'],
+    [{ initial: { ...initial, S2: { currentTerm: 2, votedFor: 'S1', log: '1' } } }, 'S2: expected'],
+    [{ initial: { ...initial, S3: { currentTerm: 1 } } }, 'S3: expected'],
   ])('fails with %j', (change, reason) => expectFailure({ cluster }, { cluster: { ...cluster, ...change } }, reason));
 
   test('passes when the same state is written differently', () =>
@@ -101,22 +101,22 @@ describe('the opening steps', () => {
   });
 
   test.each([
-    ['is left out', [elected], 'the task has crash {"server":3} at 10 ms, but the submission ends without it'],
-    ['is changed', [{ ...crash, server: 'S2' }, elected], 'but the submission has crash {"server":2} at 10 ms'],
-    ['is moved', [{ ...crash, after: 11 }, elected], 'but the submission has crash {"server":3} at 11 ms'],
-    ['is preceded by an action', [timeout, crash, elected], 'but the submission has timeout {"server":2}'],
-    ['is interrupted by an action', [crash, timeout, { after: 2000 }], 'at 10 ms (n = 1) before that'],
+    ['is left out', [elected], 'expected crash {"server":3} at 10 ms, got no further actions'],
+    ['is changed', [{ ...crash, server: 'S2' }, elected], 'got crash {"server":2} at 10 ms'],
+    ['is moved', [{ ...crash, after: 11 }, elected], 'got crash {"server":3} at 11 ms'],
+    ['is preceded by an action', [timeout, crash, elected], 'got timeout {"server":2}'],
+    ['is interrupted by an action', [crash, timeout, { after: 2000 }], 'earlier: timeout {"server":2} at 10 ms (after 1 event at that time)'],
     ['is not waited for', [crash], 'but the submission ends at 0.010 s'],
   ])('fail when one %s', (_, steps, reason) => expectFailure(task, { cluster, steps }, reason));
 
   test('fail when the link holds them but opens before them', async () => {
     const { code, err } = await check(task, await linkTo(task, { events: 3, now: 0 }));
-    expect([code, err]).toEqual([1, expect.stringContaining('the submission ends without it')]);
+    expect([code, err]).toEqual([1, expect.stringContaining('got no further actions')]);
   });
 
   test('fix the default cluster if the task states none', async () => {
     await expectPass({ steps: [crash] }, { steps: [crash] });
-    await expectFailure({ steps: [crash] }, { cluster: { seed: 2 }, steps: [crash] }, 'seed should be 1');
+    await expectFailure({ steps: [crash] }, { cluster: { seed: 2 }, steps: [crash] }, '“seed”: expected 1');
   });
 
   test('end at the last question', async () => {
@@ -139,7 +139,7 @@ describe('the opening steps', () => {
       const file = JSON.parse(text) as { readonly expect?: object };
       if (file.expect === undefined) continue;
       const { err } = await callCli('check', await linkTo(file), '--expect', name);
-      expect(err, name).not.toMatch(/differ(s|:)/);
+      expect(err, name).not.toMatch(/differs? from the task/);
     }
   });
 });
@@ -154,14 +154,14 @@ describe('changes during the run', () => {
   };
 
   test.each([
-    [[ruleOff], 'turns rule votesTwice off'],
-    [[ruleOff, { ...ruleOff, state: 'on' }], 'turns rule votesTwice off'],
-    [[{ do: 'setRule', rule: 'commitsByCount', state: 'on' }], 'turns rule commitsByCount on'],
-    [diskLoss, 'At 0.010 s: The submission restarts S3 with persistent state lost (vote)'],
-    [[{ do: 'setOption', option: 'preVote', state: 'on' }], 'turns PreVote on'],
-    [[{ do: 'setPreset', preset: 'etcd' }], 'turns PreVote on'],
-    [[{ do: 'setReads', way: 'any' }], 'uses the read method “any” instead of “log”'],
-    [[{ do: 'read', key: 'x', way: 'any' }], 'uses the read method “any” instead of “log”'],
+    [[ruleOff], 'turns off the rule votesTwice'],
+    [[ruleOff, { ...ruleOff, state: 'on' }], 'turns off the rule votesTwice'],
+    [[{ do: 'setRule', rule: 'commitsByCount', state: 'on' }], 'turns on the rule commitsByCount'],
+    [diskLoss, 'At 0.010 s, the submission restarts S3 without some of its persistent state ("lose": "vote")'],
+    [[{ do: 'setOption', option: 'preVote', state: 'on' }], 'turns on the option “PreVote”'],
+    [[{ do: 'setPreset', preset: 'etcd' }], 'turns on the option “PreVote”'],
+    [[{ do: 'setReads', way: 'any' }], 'uses the read mode “any” instead of “log”'],
+    [[{ do: 'read', key: 'x', way: 'any' }], 'uses the read mode “any” instead of “log”'],
     [[{ do: 'setDial', dial: 'loss', value: 0 }], 'changes the setting “Loss”'],
     [[{ do: 'setClientDial', dial: 'retries', value: 0 }], 'changes the setting “Retries”'],
   ])('%j fails', (steps, reason) => expectFailure({ cluster: fixed }, { cluster: fixed, steps }, reason));
@@ -179,28 +179,37 @@ describe('changes during the run', () => {
     return expectPass({ cluster: fixed }, { cluster: fixed, steps });
   });
 
+  test.each([
+    [{ settings: { latency: 5 } }, { do: 'changeSetting', setting: 'latency', value: 9 }],
+    [{ dials: { latency: 5 } }, { do: 'changeSetting', setting: 'latency', value: 9 }],
+    [{ configurationAtApply: false }, { do: 'setOption', option: 'configurationAtApply', state: 'on' }],
+    [{ membersAtApply: false }, { do: 'setOption', option: 'configurationAtApply', state: 'on' }],
+  ])('%j is fixed under its standard and its former name', (stated, step) =>
+    expectFailure({ cluster: stated }, { cluster: stated, steps: [step] }, 'which the task does not allow'),
+  );
+
   test('a setting from the opening steps is fixed', () => {
     const lossy = { do: 'setDial', dial: 'loss', value: 100 };
     return expectFailure({ steps: [lossy] }, { steps: [lossy, { ...lossy, value: 0 }] }, 'changes the setting');
   });
 
-  test('the read method is free if the task states none, unless it switches an option that the task sets', async () => {
+  test('the read mode is free if the task states none, unless it switches an option that the task sets', async () => {
     await expectPass({ cluster }, { cluster, steps: [{ do: 'setReads', way: 'any' }] });
     const paper = { ...cluster, preset: 'paper' };
     const steps = [{ do: 'setReads', way: 'lease' }];
-    await expectFailure({ cluster: paper }, { cluster: paper, steps }, 'turns CheckQuorum on');
+    await expectFailure({ cluster: paper }, { cluster: paper, steps }, 'turns on the option “CheckQuorum”');
   });
 
   test('an option is free unless the cluster or an opening step sets it', async () => {
     const preVote = { do: 'setOption', option: 'preVote', state: 'on' };
     await expectPass({ cluster }, { cluster, steps: [preVote, { do: 'setPreset', preset: 'etcd' }] });
-    await expectFailure({ steps: [preVote] }, { steps: [preVote, { ...preVote, state: 'off' }] }, 'turns PreVote off');
+    await expectFailure({ steps: [preVote] }, { steps: [preVote, { ...preVote, state: 'off' }] }, 'turns off the option “PreVote”');
   });
 
   test('a task without a cluster still forbids turning off rules and losing state', async () => {
-    await expectFailure({}, { cluster: { unsafe: ['votesTwice'] } }, 'At the start: The submission turns rule');
-    await expectFailure({}, { steps: [ruleOff] }, 'turns rule votesTwice off');
-    await expectFailure({}, { steps: diskLoss }, 'persistent state lost');
+    await expectFailure({}, { cluster: { unsafe: ['votesTwice'] } }, 'At the start, the submission turns off the rule');
+    await expectFailure({}, { steps: [ruleOff] }, 'turns off the rule votesTwice');
+    await expectFailure({}, { steps: diskLoss }, 'without some of its persistent state');
   });
 
   test('a task that expects a violation allows lost state only if it has every rule on', async () => {
@@ -209,8 +218,8 @@ describe('changes during the run', () => {
     const steps = [{ do: 'elect', server: 'S1', via: ['S3'] }, ...diskLoss, { do: 'elect', server: 'S2', via: ['S3'] }];
     const task = { cluster: manual, expect: breaks };
     await expectPass(task, { cluster: manual, steps });
-    await expectFailure(task, { cluster: manual, steps: [ruleOff, ...steps] }, 'turns rule votesTwice off');
+    await expectFailure(task, { cluster: manual, steps: [ruleOff, ...steps] }, 'turns off the rule votesTwice');
     const unsafe = { ...manual, unsafe: ['votesTwice'] };
-    await expectFailure({ ...task, cluster: unsafe }, { cluster: unsafe, steps }, 'persistent state lost');
+    await expectFailure({ ...task, cluster: unsafe }, { cluster: unsafe, steps }, 'without some of its persistent state');
   });
 });

@@ -1,40 +1,77 @@
 import { expect, test } from 'vitest';
+import { parseQuery } from '../../../model-checker/parser/query-parser.ts';
 import { callCli } from '../../testing/session.ts';
+import { searchHelp } from './search.ts';
 
 const FIGURE_8 = ['search', '--logs', '1 2, 1 2, 1 3'];
 
 test('a run that is found is printed step by step, and its link opens where it is so', async () => {
   const { code, out } = await callCli(...FIGURE_8, '--can', '{"leader": "S3"}');
-  expect([code, out]).toEqual([0, expect.stringContaining('  2  S1 votes for S3, so S3 leads term 4.')]);
+  expect([code, out]).toEqual([0, expect.stringContaining('  2  S1 votes for S3, so S3 becomes the leader of term 4.')]);
   const again = await callCli('search', /http\S+/.exec(out)![0], '--can', '{"leader": "S3"}');
-  expect(again.out).toContain('It is so already');
+  expect(again.out).toContain('This is already true');
 });
 
 test.each([
-  [[...FIGURE_8, '--cannot', 'entry 2 be lost'], 1, 'Here is the shortest run'],
-  [[...FIGURE_8, '--can', 'entry 1 be lost', '--steps', '4'], 1, 'No, within these bounds: 4 steps, term 5'],
-  [[...FIGURE_8, '--cannot', 'entry 1 be lost', '--steps', 'any', '--term', '4'], 0, 'more steps reach no other'],
-  [[...FIGURE_8, '--cannot', 'entry 1 be lost', '--states', '100'], 3, 'Not finished'],
-  [['search', 'figure-8', '--can', 'safety break'], 0, 'It is so already'],
-  [['search', 'figure-8', '--at', '0s', '--can', 'safety break', '--steps', '2'], 1, 'No, within'],
-  [['search', '--servers', '3', '--unsafe', 'votesTwice', '--can', 'safety break'], 0, 'have both been leader'],
-  [['search', '--logs', '1; 1; -'], 0, 'of 4 steps'],
-  [['search', '--logs', '2 1, 1, 1'], 1, 'Terms never fall'],
+  [[...FIGURE_8, '--cannot', 'entry 2 be lost'], 1, 'The shortest run takes'],
+  [[...FIGURE_8, '--can', 'entry 1 be lost', '--steps', '4'], 1, 'No, not within these bounds: 4 steps, maximum term 5'],
+  [[...FIGURE_8, '--cannot', 'entry 1 be lost', '--steps', 'any', '--term', '4'], 0, 'longer runs reach no new states'],
+  [[...FIGURE_8, '--cannot', 'entry 1 be lost', '--states', '100'], 3, 'Inconclusive'],
+  [['search', 'figure-8', '--can', 'safety break'], 0, 'This is already true'],
+  [['search', 'figure-8', '--at', '0s', '--can', 'safety break', '--steps', '2'], 1, 'No, not within'],
+  [['search', '--servers', '3', '--unsafe', 'votesTwice', '--can', 'safety break'], 0, 'were both elected leader'],
+  [['search', '--logs', '1; 1; -'], 0, 'takes 4 steps'],
+  [['search', '--logs', '2 1, 1, 1'], 1, 'Terms in a log never decrease'],
   [['search', '--rule', 'forgetsVote'], 0, 'crashes and restarts'],
   [['search', '--rule', 'addsBehind'], 0, 'added-behind'],
 ])('%j ends with %i', async (args, code, text) => {
   expect(await callCli(...args)).toEqual({ code, out: expect.stringContaining(text), err: '' });
 });
 
+test('accepts every question in the help', () => {
+  const questions = searchHelp.match(/Can [^?\n]+\?/g)!;
+  expect(questions.length).toBeGreaterThan(20);
+  expect(questions.filter((question) => !parseQuery(question).ok)).toEqual([]);
+});
+
 test.each([
-  [['figure-8'], 'wants a question'],
-  [['--can', 'S1 win'], 'wants one start'],
-  [['figure-8', '--can', 'S1', 'win'], 'want quotes'],
+  [['--in-flight', '2'], ''],
+  [['--flights', '2'], ''],
+  [['--flights=2', '--in-flight', '2'], ''],
+  [['--in-flight', '1', '--flights', '2'], expect.stringContaining('Only the last value, “2”, is used.')],
+])('--flights is the former name of --in-flight: %j', async (flags, err) => {
+  const result = await callCli(...FIGURE_8, '--cannot', 'entry 1 be lost', '--steps', '1', ...flags);
+  expect(result).toEqual({ code: 0, out: expect.stringContaining('2 messages in flight'), err });
+});
+
+test.each([
+  ['skipsCatchUp', 'addsBehind'],
+  ['leasesWithoutStickiness', 'leasesWithoutLoyalty'],
+])('the rule %s is still accepted as %s', async (standard, former) => {
+  const result = await callCli('search', '--rule', standard);
+  expect(result.code).toBe(0);
+  expect(await callCli('search', '--rule', former)).toEqual(result);
+  expect(await callCli('search', '--rule', `${standard},${former}`)).toEqual(result);
+});
+
+test.each([
+  ['{"configuration": {"S1": "S1 S2 S3"}}', 0],
+  ['{"goesBy": {"S1": "S1 S2 S3"}}', 0],
+  ['{"goesBy": {"S1": "S1 S2"}}', 1],
+  ['{"goesBy": {"S1": "S1 S2 S3"}, "configuration": {"S1": "S1 S2 S3"}}', 2],
+])('an expectation may use its standard or its former name, but not both: %s', async (question, code) => {
+  expect((await callCli(...FIGURE_8, '--can', question, '--steps', '1')).code).toBe(code);
+});
+
+test.each([
+  [['figure-8'], 'requires a question'],
+  [['--can', 'S1 win'], 'exactly one starting state'],
+  [['figure-8', '--can', 'S1', 'win'], 'in quotes'],
   [['figure-8', '--can', 'S1 wni'], '  Can S1 still win an election?'],
-  [['figure-8', '--can', 'S1 win', '--steps', '0'], '--steps wants a whole number'],
-  [['figure-8', '--can', 'the network is partitioned'], 'cuts no links'],
-  [['figure-8', '--rule', 'votesTwice'], 'brings its own start'],
-  [['--logs', '1, 1 x'], 'Entry 2 of S2, “x”, is not a term'],
+  [['figure-8', '--can', 'S1 win', '--steps', '0'], '--steps must be a whole number'],
+  [['figure-8', '--can', 'the network is partitioned'], 'does not model partitions'],
+  [['figure-8', '--rule', 'votesTwice'], 'defines its own starting state'],
+  [['--logs', '1, 1 x'], 'S2’s entry 2, “x”, is not a valid term'],
 ])('%j is refused', async (args, text) => {
   expect(await callCli('search', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(text) });
 });
@@ -45,11 +82,11 @@ test.each([
   ['node 3 win', 'Can S3 still win an election?'],
   ['S3 win the next election', 'Can S3 be the next server to win an election?'],
   ['S3 be elected as leader in term 4', 'Can S3 still win an election in term 4?'],
-  ['there be two leaders at the same time', 'Can it happen that two servers are leaders at the same time?'],
+  ['there be two leaders at the same time', 'Is there a run in which two servers are leaders at the same time?'],
   ['split brain', 'Election Safety only rules out two leaders in the same term.'],
   ['S1 vote for S3', 'Can S1 vote for S3?'],
   ['S3 win if S1 is down', 'Can S3 still win an election while S1 is down?'],
-  ['a stale read', 'Can a client read an old value by ReadIndex?', 1],
+  ['a stale read', 'Can a client read a stale value using ReadIndex?', 1],
 ])('restates and answers “%s”', async (text, restated, code = 0) => {
   const result = await callCli(...FIGURE_8, '--can', text, '--steps', '6');
   expect(result).toEqual({ code, out: expect.stringContaining(restated), err: '' });

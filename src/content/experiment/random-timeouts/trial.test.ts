@@ -54,7 +54,7 @@ test('a trial can be opened at its crash, and ends where it was measured to end'
   expect(result.end.now - from.now).toBe(measureTrial(setting, 7));
   expect(result.story.map(({ note }) => note)).toEqual([
     expect.stringMatching(/^S1 crashes\./),
-    expect.stringMatching(/^All three have heard the new leader, \d+ ms after the crash\.$/),
+    expect.stringMatching(/^All three followers have heard from the new leader, \d+ ms after the crash\.$/),
   ]);
 });
 

@@ -56,14 +56,14 @@ describe('a link that ends on `_` and holds `--`, as older ones may', () => {
     expect(await readLink(hash)).toMatchObject({ kind: 'run', shared: { title: 'One vote' } });
   });
 
-  test('and lacks more is cut short', async () => {
-    expect(await problemOf(older.slice(0, -2))).toContain(`${older.length - 2} of ${older.length} characters arrived`);
+  test('and lacks more is truncated', async () => {
+    expect(await problemOf(older.slice(0, -2))).toContain(`expected ${older.length} characters, got ${older.length - 2}.`);
   });
 });
 
-test('wherever it is cut short, it is said how much arrived', async () => {
+test('wherever it is truncated, it is said how much arrived', async () => {
   for (let length = 11; length < LINK.length; length++) {
-    expect(await problemOf(LINK.slice(0, length))).toContain(`${length} of ${LINK.length} characters arrived`);
+    expect(await problemOf(LINK.slice(0, length))).toContain(`expected ${LINK.length} characters, got ${length}.`);
   }
   expect(await problemOf(LINK.slice(0, 5))).toContain('only its first 5 characters');
   // As a program shows a long link.
@@ -73,28 +73,28 @@ test('wherever it is cut short, it is said how much arrived', async () => {
 test('whichever character is changed, it is noticed', async () => {
   for (let at = 2; at < LINK.length; at++) {
     const changed = LINK[at] === 'A' ? 'B' : 'A';
-    expect(await problemOf(LINK.slice(0, at) + changed + LINK.slice(at + 1))).toMatch(/changed on its way|cut short/);
+    expect(await problemOf(LINK.slice(0, at) + changed + LINK.slice(at + 1))).toMatch(/corrupted|truncated/);
   }
 });
 
 test('of a link in small letters it is said that it was changed, not how much of it is missing', async () => {
   const problem = await problemOf(LINK.toLowerCase());
-  expect(problem).toMatch(/changed on its way.*Capitals/);
+  expect(problem).toMatch(/corrupted.*case-sensitive/);
   expect(problem).not.toContain('arrived');
 });
 
 test('what unfolds to gigabytes is not unfolded', async () => {
   const bomb = await wrapPayload(' '.repeat(20 * MAX_INFLATED_BYTES));
   expect(bomb.length).toBeLessThan(200_000);
-  expect(await problemOf(bomb)).toContain('unfolds to more');
+  expect(await problemOf(bomb)).toContain('decompressed contents exceed');
 });
 
 describe('what is well sealed and no run', () => {
   const cases: readonly (readonly [text: string, part: string])[] = [
-    ['', 'does not hold a run'],
-    ['{}', 'does not hold a run'],
-    ['[', 'does not hold a run'],
-    ['['.repeat(1_000_000), 'does not hold a run'],
+    ['', 'does not contain a valid run'],
+    ['{}', 'does not contain a valid run'],
+    ['[', 'does not contain a valid run'],
+    ['['.repeat(1_000_000), 'does not contain a valid run'],
     ['[]', 'simulator version'],
     ['[1]', 'servers'],
     ['["1",1,5]', 'a number'],
@@ -108,27 +108,27 @@ describe('what is well sealed and no run', () => {
     ['[1,1,5,0,0,[8,-5]]', 'Latency'],
     ['[1,1,5,0,0,0,[[6,1,0]]]', 'S1 to S5'],
     ['[1,1,5,0,0,0,[[1,1,0,2]]]', 'term'],
-    ['[1,1,5,0,0,0,0,{}]', 'commands'],
-    ['[1,1,5,0,0,0,0,"a"]', 'commands'],
+    ['[1,1,5,0,0,0,0,{}]', 'list of actions'],
+    ['[1,1,5,0,0,0,0,"a"]', 'list of actions'],
     ['[1,1,5,0,0,0,0,"a0"]', 'number of a server'],
     ['[1,1,5,0,0,0,0,"Z"]', 'newer version'],
-    ['[1,1,5,0,0,0,0,"h~99,x"]', 'commands'],
-    ['[1,1,5,0,0,0,0,"h~-9,x"]', 'commands'],
-    ['[1,1,5,0,0,0,0,"m"]', 'commands'],
+    ['[1,1,5,0,0,0,0,"h~99,x"]', 'list of actions'],
+    ['[1,1,5,0,0,0,0,"h~-9,x"]', 'list of actions'],
+    ['[1,1,5,0,0,0,0,"m"]', 'list of actions'],
     ['[1,1,5,0,0,0,0,"m12/23,"]', 'two places'],
-    ['[1,1,5,0,0,0,0,"99999999999999999999n"]', 'commands'],
+    ['[1,1,5,0,0,0,0,"99999999999999999999n"]', 'list of actions'],
     [`[1,1,5,0,0,0,0,"${'n'.repeat(200_000)}"]`, '100000'],
-    ['[1,1,5,0,0,0,0,0,[0,-1]]', 'moment'],
-    ['[1,1,5,0,0,0,0,0,[5,5,-1,0]]', 'moment'],
+    ['[1,1,5,0,0,0,0,0,[0,-1]]', 'invalid time'],
+    ['[1,1,5,0,0,0,0,0,[5,5,-1,0]]', 'after the end'],
     ['[1,1,5,0,0,0,0,0,[1e400]]', 'a number'],
     ['[1,1,5,0,0,0,0,0,0,0,0,[1]]', 'branch'],
     ['[1,1,5,0,0,0,0,0,0,0,0,[1,2,[1,0,1,0,0,0,0,0,0,""]]]', 'itself'],
-    [`[1,1,5,0,0,0,0,0,0,0,0,[1,2${',0'.repeat(40)}]]`, 'at most 32'],
+    [`[1,1,5,0,0,0,0,0,0,0,0,[1,2${',0'.repeat(40)}]]`, 'more than 32'],
     ['[1,1,5,0,0,0,0,0,0,0,0,0,0,"more"]', 'newer version'],
-    ['[1,1,5,0,0,0,0,0,0,0,0,0,1]', 'does not hold a run'],
-    ['[1,1,5,0,0,0,0,0,0,0,0,0,[[5,0,1]]]', 'where words belong'],
-    ['[1,1,5,0,0,0,0,0,0,0,0,0,[[-5,0,"a"]]]', 'outside of every run'],
-    ['[1,1,5,0,0,0,0,0,0,0,0,0,[[5,0,"a","b",0,"c"]]]', 'without answers'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,0,1]', 'does not contain a valid run'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,0,[[5,0,1]]]', 'is not text'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,0,[[-5,0,"a"]]]', 'invalid time'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,0,[[5,0,"a","b",0,"c"]]]', 'fewer than two answer choices'],
   ];
   test.each(cases.map(([text, part]) => [text.slice(0, 60), text, part]))('%s', async (_, text, part) => {
     const problem = await problemOf(await wrapPayload(text));

@@ -20,5 +20,5 @@ test('a command that no letter stands for travels by its name, with all that it 
 test('one that this version does not know says so', () => {
   const delay: RunCommand = { at: 1, after: 0, name: 'delay', args: { message: 7, by: 2000 } };
   const unknown = encodeCommands([delay], 0, shapes).replace('delay', 'relay');
-  expect(() => decodeCommands(unknown, 0)).toThrow(/command that this one does not know/);
+  expect(() => decodeCommands(unknown, 0)).toThrow(/an unknown action/);
 });

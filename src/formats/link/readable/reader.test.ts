@@ -40,7 +40,7 @@ describe('a fresh cluster', () => {
     expect(await readLink('#cluster?options=hashicorp/raft')).toEqual(asNamed);
     expect(await readLink('#cluster?options=hashicorp%2FRaft')).toEqual(asNamed);
     for (const part of ['option=etcd', 'preset=etcd', 'preVote=on'])
-      expect(await problemOf(`#cluster?${part}`)).toContain(`“${part}” is not known here`);
+      expect(await problemOf(`#cluster?${part}`)).toContain(`“${part}” is not a valid parameter`);
   });
 
   test('every seed and every size', async () => {
@@ -72,7 +72,7 @@ describe('a lesson', () => {
   test.each(['#lesson', '#lesson/', '#lesson/a/b/c', '#lesson/a?step=b', `#lesson/${'a'.repeat(65)}`])(
     '%s is none',
     async (hash) => {
-      expect(await problemOf(hash)).toMatch(/is no lesson. Right ones look like #lesson\/losing-a-leader /);
+      expect(await problemOf(hash)).toMatch(/is not a valid lesson link. Valid links look like #lesson\/losing-a-leader /);
     },
   );
 
@@ -205,16 +205,16 @@ const wrong: readonly (readonly [hash: string, part: string])[] = [
   ['#figure-8?at=soon', 'seconds'],
   ['#figure-8?at=1.2.3.4', 'seconds'],
   ['#figure-8?view=upside-down', 'space-time or logs'],
-  ['#figure-8?as=52', 'number of a server from 1 to 51'],
+  ['#figure-8?as=52', 'server number from 1 to 51'],
   ['#figure-8?rule=RV-99', 'RV-3'],
-  ['#figure-8?select=<b>', 'S3, m7'],
-  ['#figure-8?tab=<b>', 'panel'],
-  ['#figure-8?speed=5', 'at, view, tab, select, as, rule'],
-  ['#<script>alert(1)</script>', 'neither a run nor the name'],
-  ['#figure_8', 'neither'],
+  ['#figure-8?select=<b>', 'a server (S3), a message (m7)'],
+  ['#figure-8?tab=<b>', 'name of a tab'],
+  ['#figure-8?speed=5', 'at, view, tab, select, as and rule'],
+  ['#<script>alert(1)</script>', 'not a run or a scenario name'],
+  ['#figure_8', 'not a run or a scenario name'],
   ['#2AAAA', 'newer version'],
-  [`#${'x'.repeat(100_000)}`, 'neither'],
-  [`#cluster?${'7'.repeat(100_000)}`, 'not known'],
+  [`#${'x'.repeat(100_000)}`, 'not a run or a scenario name'],
+  [`#cluster?${'7'.repeat(100_000)}`, 'not a valid parameter'],
   ['#cluster?7', 'seed, servers'],
   ['#cluster?sead=7', 'seed, servers'],
   ['#cluster?seed:17', 'seed, servers'],
@@ -223,9 +223,9 @@ const wrong: readonly (readonly [hash: string, part: string])[] = [
   ['#cluster?server=7', 'seed, servers'],
   ['#figure-8?veiw=logs', 'at, view'],
   ['#figure-8?step=3', 'at, view'],
-  [`#${'%25'.repeat(100_000)}`, 'neither'],
-  [`#x${'.'.repeat(400_000)}x`, 'neither'],
-  [`x${'.'.repeat(400_000)}x`, 'neither'],
+  [`#${'%25'.repeat(100_000)}`, 'not a run or a scenario name'],
+  [`#x${'.'.repeat(400_000)}x`, 'not a run or a scenario name'],
+  [`x${'.'.repeat(400_000)}x`, 'not a run or a scenario name'],
 ];
 test.each(wrong.map(([hash, part]) => [hash.slice(0, 40), hash, part]))(
   '%s is answered with a sentence that says what is wrong',

@@ -4,25 +4,29 @@ import { readEmbedAttributes } from './attributes.ts';
 
 const NONE = { autoplay: false, view: null, from: null, to: null, theme: null };
 
-test('nothing but the name asks for nothing', () => {
+test('uses the defaults when there are no parameters', () => {
   expect(readEmbedAttributes('?embed')).toEqual({ attributes: NONE, problems: [] });
 });
 
-test('every attribute; times are seconds outside and microseconds inside', () => {
+test('reads every parameter, and converts seconds to microseconds', () => {
   const { attributes, problems } = readEmbedAttributes('?embed&autoplay&view=space-time&from=1.25&to=3&theme=dark');
   expect(problems).toEqual([]);
   expect(attributes).toEqual({ autoplay: true, view: 'space-time', from: 1_250_000, to: 3_000_000, theme: 'dark' });
 });
 
+test.each(['cluster', 'stage'])('view=%s shows the cluster', (view) => {
+  expect(readEmbedAttributes(`?embed&view=${view}`)).toEqual({ attributes: { ...NONE, view: 'cluster' }, problems: [] });
+});
+
 test.each(['autoplay=1', 'autoplay=true', 'autoplay='])('%s plays', (text) =>
   expect(readEmbedAttributes(`?embed&${text}`).attributes.autoplay).toBe(true),
 );
-test.each(['autoplay=0', 'autoplay=false'])('%s does not', (text) =>
+test.each(['autoplay=0', 'autoplay=false'])('%s does not play', (text) =>
   expect(readEmbedAttributes(`?embed&${text}`).attributes.autoplay).toBe(false),
 );
 
 test.each([
-  ['view=logz', /view=logz.*stage, logs or space-time/],
+  ['view=logz', /view=logz.*cluster, logs or space-time/],
   ['theme=red', /theme=red.*light or dark/],
   ['from=soon', /from=soon.*seconds/],
   ['from=-1', /from=-1/],
@@ -30,18 +34,18 @@ test.each([
   ['to=99999999', /seconds/],
   ['from=2&to=1', /later than/],
   ['to=0', /later than/],
-])('%s is told and left out', (text, sentence) => {
+])('%s is reported and ignored', (text, sentence) => {
   const { attributes, problems } = readEmbedAttributes(`?embed&${text}`);
   expect(problems).toHaveLength(1);
   expect(problems[0]).toMatch(sentence);
   expect({ ...attributes, from: null }).toEqual(NONE);
 });
 
-test("what is not an embed's is somebody else's", () => {
+test('ignores query parameters that are not embed options', () => {
   expect(readEmbedAttributes('?embed&utm_source=x&constructor=1').problems).toEqual([]);
 });
 
-test('any text is read, and a span that is left is one', () => {
+test('accepts any text, and never returns an empty time span', () => {
   const part = fc.oneof(
     fc.constantFrom('from=1', 'to=2', 'view=', 'theme', 'autoplay', 'to=0.5', 'from=3'),
     fc.string(),

@@ -219,7 +219,7 @@ test('when the worker dies, every branch is kept, with its bookmarks and the pla
   expect(state().servers[2]!.status).toBe('down');
   expect(state().bookmarks).toMatchObject([{ branch: 2, note: 'kept' }]);
   expect(state().branches.map(({ id, fork }) => [id, fork])).toEqual(branches.map(({ id, fork }) => [id, fork]));
-  expect(state().notices.at(-1)!.text).toMatch(/Your run is kept/);
+  expect(state().notices.at(-1)!.text).toMatch(/Your run was restored/);
   actions.showBranch(1);
   await flushPromises();
   expect(state().servers[2]!.status).toBe('up');

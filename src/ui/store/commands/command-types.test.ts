@@ -8,7 +8,7 @@ import { startTestStore } from '../testing/test-store.ts';
 test('a misspelled command name is a type error', async () => {
   const { actions } = await startTestStore();
   // @ts-expect-error The command is called `partition`.
-  expect(await actions.command('partiton', { side: [[1]] })).toMatch(/no command “partiton”/);
+  expect(await actions.command('partiton', { side: [[1]] })).toMatch(/Unknown command “partiton”/);
   expect(await actions.command('partition', { sides: [[1]] })).toBe('');
 });
 
@@ -23,7 +23,7 @@ test('an unknown, missing or mistyped argument is a type error', async () => {
   // @ts-expect-error A server is a number.
   expect(await actions.command('crash', { server: 'S1' })).toMatch(/Server must be/);
   // @ts-expect-error `crash` has no such argument.
-  expect(await actions.command('crash', { server: 1, force: true })).toMatch(/no argument “force”/);
+  expect(await actions.command('crash', { server: 1, force: true })).toMatch(/unknown argument “force”/);
   // @ts-expect-error `healAll` takes no arguments.
   expect(await actions.command('healAll', { server: 1 })).toMatch(/no argument “server”/);
 });

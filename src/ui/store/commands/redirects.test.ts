@@ -17,7 +17,7 @@ test('a write that its server does not take is followed to the leader, and that 
   const follower = (leader % 5) + 1;
   expect(await scene.actions.command('write', { ...write, target: follower })).toBe('');
   await scene.until(({ clients }) => clients.at(-1)?.outcome === 'done');
-  expect(said(scene)).toEqual([`S${follower} does not take the write. The client asks S${leader} now.`]);
+  expect(said(scene)).toEqual([`S${follower} did not accept the write, so the client is trying S${leader}.`]);
 });
 
 test('of one that goes to the leader nothing is told', async () => {

@@ -126,7 +126,7 @@ describe('an experiment', () => {
     const { fetchTrial, leave, benches } = begin();
     const fetched = fetchTrial('150-200', 3);
     await benches[0]!.answer(1);
-    expect((await fetched)?.text).toContain('Timeouts 150–200 ms, trial 3');
+    expect((await fetched)?.text).toContain('Election timeouts of 150–200 ms, trial 3');
     const lost = fetchTrial('150-200', 4);
     leave();
     expect(await lost).toBeNull();

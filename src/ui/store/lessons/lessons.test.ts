@@ -202,7 +202,7 @@ test('a worker that dies is followed by one that holds the run just the same', a
   const { events, hold, end } = state();
   environment.worker.crash();
   await until(() => expect(environment.workers).toHaveLength(2));
-  await until(() => expect(state().notices.at(-1)?.text).toContain('started again'));
+  await until(() => expect(state().notices.at(-1)?.text).toContain('was restarted'));
   await until(() => expect(state()).toMatchObject({ phase: 'ready', events, hold, end }));
   expect(currentLessonPosition(scene).phase).toBe('asking');
 });

@@ -145,7 +145,7 @@ describe('a worker that dies', () => {
     await flushPromises();
     expect(environment.workers).toHaveLength(2);
     expect(state().phase).toBe('ready');
-    expect(state().notices.at(-1)!.text).toContain('started again');
+    expect(state().notices.at(-1)!.text).toContain('was restarted');
     expect(Math.abs(state().clock - clock)).toBeLessThan(20_000);
     expect(state().servers[3]).toMatchObject({ status: 'down' });
 

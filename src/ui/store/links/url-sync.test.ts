@@ -59,7 +59,7 @@ describe('a link', () => {
     expect(await picture(receiver)).toEqual(await picture(sender));
     expect(receiver.state()).toMatchObject({ playing: false, undoLabel: expect.stringMatching(/^Undo/) as string });
     const [notice] = receiver.state().notices;
-    expect(notice!.text).toMatch(/^Shared run, 2 steps, paused at [\d.]+ s\.$/);
+    expect(notice!.text).toMatch(/^Shared run with 2 actions, paused at [\d.]+ s\.$/);
   });
 
   test('opens at the start, or as the cluster before anything was done', async () => {
@@ -96,14 +96,14 @@ describe('a link', () => {
     const hash = await writeRunLink({ run, branches: null, moment, end: moment, look: {}, title: '' });
     const { state } = await open(hash);
     expect(state()).toMatchObject({ playing: false, run: { seed: 7 } });
-    expect(state().notices[0]!.text).toMatch(/version 2 .* may play differently/);
+    expect(state().notices[0]!.text).toMatch(/version 2, .* may play differently/);
   });
 
   test('that cannot be read can be copied', async () => {
     const { state, environment } = await open('1AAAA');
     state().notices.at(-1)!.button!.run();
     expect(environment.copied).toBe('https://example.org/raft/#1AAAA');
-    await until(() => expect(state().notices.at(-1)!.text).toBe('The address is copied.'));
+    await until(() => expect(state().notices.at(-1)!.text).toBe('Link copied.'));
   });
 
   test.each([
@@ -124,8 +124,8 @@ describe('a link', () => {
 });
 
 test.each([
-  ['figure8', /no scenario “figure8” .* did you mean “figure-8”\?/],
-  ['nothing-of-the-kind', /no scenario “nothing-of-the-kind” in the library\. The default/],
+  ['figure8', /no built-in scenario named “figure8”\. Did you mean “figure-8”\?/],
+  ['nothing-of-the-kind', /no built-in scenario named “nothing-of-the-kind”\. The default/],
 ])('a scenario that is misspelt, %s, is answered with the name that comes near', async (hash, said) => {
   const { state } = await open(hash);
   expect(state().notices.at(-1)!.text).toMatch(said);
@@ -254,7 +254,7 @@ describe('an address that cannot be read', () => {
     expect(environment.copied).toBe(`https://example.org/raft/#${BAD}`);
   });
 
-  test('stands in the address bar again where the browser does not copy', async () => {
+  test('Copy the link from the address bar again where the browser does not copy', async () => {
     const scene = await startTestStore((s) => {
       s.hash = BAD;
       s.reducedMotion = true;
@@ -265,7 +265,7 @@ describe('an address that cannot be read', () => {
     await environment.pass(2000);
     await until(() => expect(environment.hash).toMatch(/^1/));
     problems(scene)[0]!.button!.run();
-    await until(() => expect(problems(scene)[0]!.text).toContain('stands in the address bar'));
+    await until(() => expect(problems(scene)[0]!.text).toContain('Copy the link from the address bar'));
     await environment.pass(2000);
     expect(environment.hash).toBe(BAD);
     expect(problems(scene)[0]!.button).toBeDefined();
@@ -369,7 +369,7 @@ describe('a place that is not there', () => {
     const { clock, end, events, notices } = state();
     expect({ events, now: clock }).toEqual(end);
     expect(notices).toHaveLength(1);
-    expect(notices[0]!.text).toMatch(/paused at its end, 0\.\d+ s: (1\.288|99999) s lies after it\.$/);
+    expect(notices[0]!.text).toMatch(/paused at its end \(0\.\d+ s\), because the time in the link \((1\.288|99999) s\) is past the end\.$/);
   });
 
   test('among the events of an instant is after the last of them, and that is said', async () => {
@@ -377,7 +377,7 @@ describe('a place that is not there', () => {
     const { clock, takenNow, notices } = state();
     expect(clock).toBe(50_000);
     expect(takenNow).toBeLessThan(900);
-    expect(notices[0]!.text).toMatch(/paused at 0\.05 s, after (none|\d+) of the 900 events/);
+    expect(notices[0]!.text).toMatch(/paused at 0\.05 s\. The link points to event 900 at that time, but (no|only \d+) events? occur/);
   });
 
   test('a clock that runs by itself goes on behind the last step', async () => {

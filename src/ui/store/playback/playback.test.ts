@@ -160,7 +160,7 @@ describe('searching', () => {
     expect((await actions.fetchEvent(stops[0]! - 1))!.marks & 1).toBe(1);
     actions.previousKeyEvent();
     await flushPromises();
-    expect(state().notices.at(-1)!.text).toMatch(/happened before/);
+    expect(state().notices.at(-1)!.text).toMatch(/no earlier key events/);
     expect(state().events).toBe(stops[0]);
   });
 
@@ -236,7 +236,7 @@ describe('searching', () => {
     actions.setInterests(['violation']);
     actions.nextKeyEvent();
     await flushPromises();
-    expect(state().notices.at(-1)!.text).toMatch(/^Within 60 s of simulated time nothing/);
+    expect(state().notices.at(-1)!.text).toMatch(/^No key events occur in the next 60 s/);
     expect(state()).toMatchObject({ search: null, clock, events, end, selection: { kind: 'none' } });
     expect(await actions.command('crash', { server: 1 })).toBe('');
     expect(state()).toMatchObject({ branch: 1, clock });
@@ -297,7 +297,7 @@ describe('the manual clock', () => {
       const { notices } = state();
       search();
       await vi.waitFor(() => expect(state().notices).not.toBe(notices));
-      expect(state().notices.at(-1)!.text).toMatch(/^Nothing happens by itself on the manual clock/);
+      expect(state().notices.at(-1)!.text).toMatch(/^The clock is in manual mode/);
     }
   });
 

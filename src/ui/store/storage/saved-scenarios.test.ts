@@ -22,7 +22,7 @@ test('scenarios are kept by name, and changed by name', async () => {
     { name: 'A', text: 'a' },
     { name: 'B', text: 'b2' },
   ]);
-  expect(await renameSavedScenario('A', 'B')).toBe('There is a saved scenario “B” already.');
+  expect(await renameSavedScenario('A', 'B')).toBe('A saved scenario named “B” already exists.');
   expect(await renameSavedScenario('A', 'C')).toBe('');
   expect(await renameSavedScenario('A', 'D')).toBe('There is no saved scenario “A” any more.');
   expect(await removeSavedScenario('B')).toBe('');
@@ -40,7 +40,7 @@ test('a scenario that is added takes the place of none', async () => {
     `${'x'.repeat(76)} (2)`,
     long,
   ]);
-  expect((await forbidden.addScenario('A', 'a')).problem).toMatch(/Download the file/);
+  expect((await forbidden.addScenario('A', 'a')).problem).toMatch(/Download the scenario file/);
 });
 
 test('what another tab has saved under a name since stays beside it', async () => {
@@ -59,7 +59,7 @@ test('what another tab has saved under a name since stays beside it', async () =
 });
 
 test('a name is neither empty nor endless', async () => {
-  expect(await saving().saveScenario('  ', 'x')).toBe('A saved scenario needs a name.');
+  expect(await saving().saveScenario('  ', 'x')).toBe('Enter a name for the scenario.');
   expect(await saving().saveScenario('x'.repeat(81), 'x')).toBe('A name has at most 80 letters.');
 });
 
@@ -72,7 +72,7 @@ test('a draft lasts until it is empty', async () => {
 });
 
 test('storage that fails is said, and nothing is thrown', async () => {
-  const sentence = 'This browser keeps nothing more for the page. Download the file to keep it.';
+  const sentence = 'Browser storage is full or unavailable. Download the scenario file to keep your work.';
   expect(await forbidden.saveScenario('A', 'a')).toBe(sentence);
   expect(await forbidden.saveDraft('a')).toBe(sentence);
   expect(await forbidden.fetchSavedScenarios()).toEqual([]);

@@ -68,12 +68,12 @@ describe('the members', () => {
       size: 3,
       members: { ...scene.members, now: { voters: [1, 2], outgoing: [], learners: [3] } },
     });
-    const chosen = { S1: 'Voter', S2: 'Voter', S3: 'Learner', 'S4, new': 'No member', 'S5, new': 'No member' };
+    const chosen = { S1: 'Voter', S2: 'Voter', S3: 'Learner', 'S4 (new)': 'Not a member', 'S5 (new)': 'Not a member' };
     expect(screen.getAllByRole('radiogroup')).toHaveLength(5);
     for (const [server, name] of Object.entries(chosen))
       expect(within(screen.getByRole('radiogroup', { name: server })).getByRole('radio', { name })).toBeChecked();
     expect(screen.getByRole('status')).toHaveTextContent('These are the members already.');
-    expect(screen.getByRole('button', { name: 'Change' })).toHaveAttribute('aria-disabled', 'true');
+    expect(screen.getByRole('button', { name: 'Apply' })).toHaveAttribute('aria-disabled', 'true');
   });
 
   const before = { voters: [1, 2, 3], learners: [] };

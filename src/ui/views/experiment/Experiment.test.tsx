@@ -15,7 +15,7 @@ test('times as people read them', () => {
 
 test('nothing of what comes out is told with the question', () => {
   const asked = textOf(renderView(<Prediction />));
-  expect(asked).toContain('Which range has the shortest median?');
+  expect(asked).toContain('Which timeout range gives the shortest median downtime?');
   expect(asked).not.toMatch(/paper|\d ms/);
 });
 
@@ -43,9 +43,9 @@ function showResults(): void {
 test('the table says what the curves show, says the cap, and opens trials', () => {
   showResults();
   const table = textOf(renderView(<ResultTable />));
-  expect(table).toContain('150–150 ms 10 of 100 cap of 200 s hit 10 times');
-  expect(table).toContain('> 200.0 s paper 41.1 s');
-  expect(screen.getByRole('button', { name: 'Open the run of 150–175 ms at its median, 144 ms' })).toBeVisible();
+  expect(table).toContain('150–150 ms 10 of 100 10 trials hit the 200 s limit');
+  expect(table).toContain('> 200.0 s paper: 41.1 s');
+  expect(screen.getByRole('button', { name: 'Open the median trial for 150–175 ms, which took 144 ms' })).toBeVisible();
   expect(screen.getAllByRole('button')).toHaveLength(18);
 });
 
@@ -60,6 +60,6 @@ test('each curve that has an end has its range there', () => {
 test('what was expected stands beside what came', () => {
   showResults();
   const said = textOf(renderView(<PredictionOutcome />));
-  expect(said).toContain('Shortest median You said 150–300 ms, 174 ms . Here: 150–175 ms, 144 ms');
-  expect(said).toContain('Longest tail You said 150–151 ms, 1,009 ms . Here: 150–150 ms, > 200.0 s');
+  expect(said).toContain('Shortest median You predicted 150–300 ms (174 ms) . Measured: 150–175 ms (144 ms)');
+  expect(said).toContain('Longest tail You predicted 150–151 ms (1,009 ms) . Measured: 150–150 ms (> 200.0 s)');
 });

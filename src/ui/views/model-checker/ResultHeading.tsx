@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import styles from './model-checker.module.css';
 
 /** What was asked, the answer in large letters, and beside them what can be done now. */
@@ -11,11 +12,11 @@ export function ResultHeading(props: {
   return (
     <div className={styles.heading}>
       <hgroup>
-        {props.kicker && <p>{props.kicker}</p>}
+        {props.kicker && <p><SubscriptText text={props.kicker} /></p>}
         <h2>{props.title}</h2>
       </hgroup>
       {props.children}
-      {props.detail && <p className={styles.detail}>{props.detail}</p>}
+      {props.detail && <p className={styles.detail}><SubscriptText text={props.detail} /></p>}
     </div>
   );
 }

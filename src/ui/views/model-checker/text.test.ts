@@ -24,20 +24,20 @@ test.each([
   ['ended', { kind: 'unfinished' }],
 ] as const)('a search that is %s early says no "no", and names the last step that it has checked', (phase, ending) => {
   const { title, detail } = describeOutcome(search(phase, ending));
-  expect(title).toBe('Not finished.');
-  expect(detail).toContain('up to 8 steps are checked, longer ones are not');
+  expect(title).toBe('Inconclusive.');
+  expect(detail).toContain('all runs of up to 8 steps, but not longer ones');
 });
 
 test('a "no" says whether longer runs could change it', () => {
   expect(describeOutcome(search('ended', { kind: 'none', exhausted: false })).detail).toMatch(
-    /12 steps.*no proof for longer runs/,
+    /12 steps.*could be different for longer runs/,
   );
   expect(describeOutcome(search('ended', { kind: 'none', exhausted: true })).detail).toMatch(
-    /no proof for wider bounds/,
+    /could be different with larger bounds/,
   );
 });
 
 test('while it runs: the step, the count and the rate', () => {
   expect(describeOutcome(search('searching', null)).title).toBe('Searching: step 9 of 12');
-  expect(countsText(search('searching', null))).toBe('40,671 states in 0.9 s, 45,000 a second');
+  expect(countsText(search('searching', null))).toBe('40,671 states in 0.9 s, 45,000 per second');
 });

@@ -27,9 +27,9 @@ const linkPart = (link: ShareLink | null, waits = false) =>
   renderView(<LinkSection opensAt="moment" onOpensAt={nothing} linked={{ link, waits, renew: nothing }} title="" />);
 
 test('what is in the link is counted', () => {
-  expect(linkPart(shared(linkOf(412)))).toHaveTextContent('5 servers, 14 actions, 412 characters.');
-  expect(linkPart(shared(linkOf(412), { commands: 1, branches: 2 }))).toHaveTextContent('1 action, 2 more branches');
-  expect(linkPart(shared('https://example.org/#figure-8?at=1.288'))).toHaveTextContent('a scenario of the library');
+  expect(linkPart(shared(linkOf(412)))).toHaveTextContent('5 servers, 14 actions, 412 characters).');
+  expect(linkPart(shared(linkOf(412), { commands: 1, branches: 2 }))).toHaveTextContent('1 action, 2 other branches');
+  expect(linkPart(shared('https://example.org/#figure-8?at=1.288'))).toHaveTextContent('a built-in scenario');
 });
 
 test('of a lesson its step comes first, and the bare moment second', () => {

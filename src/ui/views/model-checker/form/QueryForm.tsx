@@ -1,5 +1,6 @@
 import type { FormEvent } from 'react';
 import { Button } from '../../../kit/controls/index.ts';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { rulesByBox } from '../../../../narration/index.ts';
 import { brokenRulesSummary, mutantsOfRule } from '../../../../narration/rules/broken-rules.ts';
 import { queryFormActions, type ModelCheckForm, toModelCheckQuery } from '../../../store/model-checker/index.ts';
@@ -42,7 +43,7 @@ export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; re
               <ClusterLogs cluster={cluster} columns={runLogColumns(cluster.longest, ROOM_FOR_LOGS)} />
             )}
           </div>
-          {unsafe.length > 0 && <p className={styles.problem}>{brokenRulesSummary(unsafe)}</p>}
+          {unsafe.length > 0 && <p className={styles.problem}><SubscriptText text={brokenRulesSummary(unsafe)} /></p>}
         </div>
         <CommonQueries form={form} />
         <BoundsFields bounds={toModelCheckQuery(form).bounds} />

@@ -1,6 +1,5 @@
 import { useEffect } from 'react';
 import { OverlayPage, PageLoadStatus } from '../../../components/page/OverlayPage.tsx';
-import { brokenRuleText } from '../../../../narration/rules/broken-rules.ts';
 import { game, useGame } from '../../../store/model-checker/index.ts';
 import { GameRoundView } from './GameRoundView.tsx';
 import { gameText } from './text.ts';
@@ -22,8 +21,7 @@ export function Game() {
         <div className={frame.page}>
           <ol className={styles.levels} aria-label={gameText.levels}>
             {levels.map((level, i) => {
-              const { rule, short } = brokenRuleText(level.rule);
-              const score = scores[level.rule];
+                            const score = scores[level.rule];
               return (
                 <li key={level.rule}>
                   <button
@@ -34,7 +32,7 @@ export function Game() {
                   >
                     <b>{i + 1}</b>{' '}
                     <span>
-                      {rule}, {short}
+                      {gameText.level(level)}
                     </span>{' '}
                     <small>
                       {gameText.par(level)}

@@ -24,6 +24,7 @@ export const gameText = {
   sentence: 'One rule is turned off. Control the network and the servers to make Raft fail.',
   loading: 'Loading the levels…',
   levels: 'Levels',
+  level: ({ rule }: GameLevel) => `No ${ruleName(rule)}`,
   par: ({ par }: GameLevel) => `Par ${par}`,
   score: (score: GameScore) => `Solved in ${stepCountText(score.steps)}${hinted(score.hints)}`,
   round: 'Current level',

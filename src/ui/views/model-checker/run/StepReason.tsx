@@ -25,7 +25,7 @@ export function StepReason({ step, number, decisive }: ReasonProps) {
     <p aria-live="polite" aria-atomic="true">
       <b>
         {runPictureText.step(number, decisive !== null)}: {step.description}
-        {told && ` · ${told.fired.rule} (${ruleText(told.fired.rule)!.section})`}
+        {told && ` · ${ruleText(told.fired.rule)!.name} (${ruleText(told.fired.rule)!.section})`}
       </b>{' '}
       {told && <NarrationText parts={ruleSentence(told.fired, told.row)} bullets />}
     </p>
