@@ -59,16 +59,16 @@ describe('a run says which rules are off', () => {
   });
 
   test.each([
-    ['commitsByCount', /^The option unsafe must be a list of rules that are off\.$/],
+    ['commitsByCount', /^The option “unsafe” must be a list of broken rules\.$/],
     [
       ['commitsByCount', 'commitsByCont'],
-      /^The option unsafe does not know “commitsByCont”. It may list commitsByCount, .* others\.$/,
+      /^The option “unsafe” lists an unknown broken rule, “commitsByCont”. Expected commitsByCount, .* others\.$/,
     ],
     [
       ['losesTail', 'forgetsVote'],
-      /^The option unsafe may not list both losesTail and forgetsVote: they change the same decision\.$/,
+      /^The option “unsafe” cannot list both losesTail and forgetsVote, because they change the same decision\.$/,
     ],
-  ])('%j is refused in a sentence', (unsafe, sentence) => {
+  ])('%j is rejected with a message', (unsafe, sentence) => {
     expect(problem(unsafe)).toMatch(sentence);
   });
 
@@ -101,9 +101,9 @@ describe('a rule is switched during the run', () => {
       const { refusal, marks } = executeCommand(world, 'setRule', args);
       return refusal === null ? marks & (EventMark.act | EventMark.fault) : commandRejectionText(refusal);
     };
-    expect(said(on)).toBe('Rule CM-1 is on already.');
+    expect(said(on)).toBe('The rule “own term only” (CM-1) is already on.');
     expect(said(off)).toBe(EventMark.act | EventMark.fault);
-    expect(said(off)).toBe('Rule CM-1 is off already.');
+    expect(said(off)).toBe('The rule “own term only” (CM-1) is already off.');
     expect(world.options.rules).toEqual(rulesWith(['commitsByCount']));
     expect(said(on)).toBe(EventMark.act);
     expect(world.options.rules).toBe(rules);
@@ -114,7 +114,7 @@ describe('a rule is switched during the run', () => {
     executeCommand(world, 'setRule', { rule: 'comparesTerm', state: 'off' });
     const { refusal } = executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
     expect(commandRejectionText(refusal!)).toBe(
-      'Rule RV-3 is off (compares term) and concerns the same decision. Switch it on first.',
+      'The rule “length on equal terms” (RV-3) is off, and the two rules can’t be off at the same time. Turn that rule back on first.',
     );
     expect(world.unsafe).toEqual(['comparesTerm']);
   });

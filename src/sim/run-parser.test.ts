@@ -22,42 +22,45 @@ test('what was stored comes back', () => {
 
 describe('what is wrong is said in a sentence', () => {
   test.each([
-    [null, 'This is not a run: it must be an object.'],
-    [{}, 'The run names no simulator version.'],
-    [changed({ simulatorVersion: 99 }), /^The run was made with simulator version 99; this is version 1\./],
+    [null, 'A run must be an object.'],
+    [{}, 'The run must have a simulatorVersion that is a positive whole number.'],
+    [changed({ simulatorVersion: 99 }), /^The run was created with simulator version 99, but this is version 1\./],
     [changed({ seed: -1 }), 'The seed must be a whole number from 0 to 4294967295.'],
-    [changed({ clock: 'atomic' }), 'The clock “atomic” is not known. It may be auto or manual.'],
-    [withOptions({ servers: 0 }), 'A cluster has 1 to 51 servers, not “0”.'],
-    [withOptions({ servers: 52 }), 'A cluster has 1 to 51 servers, not “52”.'],
-    [withOptions({ noop: 'yes' }), 'The option noop must be true or false.'],
-    [withOptions({ preVote: 1 }), 'The option preVote must be true or false.'],
-    [withOptions({ snapshotParts: 0 }), 'The option snapshotParts must be a whole number from 1 to 100.'],
-    [withOptions({ dials: { latency: -5 } }), 'Latency must lie between 0 ms and 1000 ms.'],
+    [changed({ clock: 'atomic' }), 'The clock must be auto or manual, not “atomic”.'],
+    [withOptions({ servers: 0 }), 'The number of servers must be from 1 to 51, not “0”.'],
+    [withOptions({ servers: 52 }), 'The number of servers must be from 1 to 51, not “52”.'],
+    [withOptions({ noop: 'yes' }), 'The option “noop” must be true or false.'],
+    [withOptions({ preVote: 1 }), 'The option “preVote” must be true or false.'],
+    [withOptions({ snapshotParts: 0 }), 'The option “snapshotParts” must be a whole number from 1 to 100.'],
+    [withOptions({ dials: { latency: -5 } }), 'Latency must be between 0 ms and 1000 ms.'],
     [
       withOptions({ dials: { electionTimeoutMin: 400_000 } }),
-      'The shortest election timeout (400 ms) must not be longer than the longest one (300 ms).',
+      'The minimum election timeout (400 ms) must not be longer than the maximum election timeout (300 ms).',
     ],
-    [changed({ commands: 'none' }), 'The commands of the run must be a list.'],
-    [changed({ commands: [{ at: 1.5, after: 0, name: 'healAll', args: {} }] }), /^Command 1: its time must be/],
+    [changed({ commands: 'none' }), 'The run’s commands must be a list.'],
+    [
+      changed({ commands: [{ at: 1.5, after: 0, name: 'healAll', args: {} }] }),
+      /^Command 1: the time \(“at”\) must be/,
+    ],
     [
       changed({ commands: [{ at: 5, after: 0, name: 'crash', args: {} }] }),
-      'Command 1: Crash: Server must be the number of a server, such as 3.',
+      'Command 1: Crash: Server must be a server number, such as 3.',
     ],
     [
       changed({ commands: [5, 4].map((at) => ({ at, after: 0, name: 'healAll', args: {} })) }),
-      'Command 2 stands before the one ahead of it in time.',
+      'Command 2 has an earlier time than the previous command. Commands must be in chronological order.',
     ],
     [
       changed({ initial: [{ id: 9, currentTerm: 1, votedFor: 0, log: [] }] }),
-      'There is no S9 to start with a history: the run has S1 to S5.',
+      'The run has an initial state for S9, but server numbers must be from 1 to 5.',
     ],
     [
       changed({ initial: [{ id: 1, currentTerm: 1, votedFor: 0, log: [1, 2] }] }),
-      /^S1: entry 2 must be of a term from 1 to 1,/,
+      /^S1’s entry 2 must have a term from 1 to 1,/,
     ],
     [
       changed({ initial: [1, 2].map((id) => ({ id, currentTerm: 3, votedFor: 0, log: id === 1 ? [1, 3] : [2, 3] })) }),
-      'The logs of S1 and S2 agree at index 2 but not at index 1, which no run of Raft can bring about.',
+      'The logs of S1 and S2 agree at index 2 but not at index 1, which violates Log Matching.',
     ],
   ])('%j', (raw, sentence) => {
     if (typeof sentence === 'string') expect(problem(raw)).toBe(sentence);

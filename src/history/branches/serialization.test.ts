@@ -138,18 +138,21 @@ describe('stored branches that are none', () => {
   };
 
   test.each([
-    [{ id: 0 }, 'A branch has no number.'],
-    [{ id: 1 }, 'There are two branches 1.'],
+    [{ id: 0 }, 'A saved branch has no valid number.'],
+    [{ id: 1 }, 'Two saved branches have the number 1.'],
     [{ name: 7 }, 'Branch 2: its name'],
-    [{ parent: 2 }, 'Branch 2 comes from itself.'],
-    [{ parent: 9 }, 'Branch 2 comes from one that is not there.'],
-    [{ parent: 0, acted: false, shared: 0 }, 'Branch 2 shares nothing with the first.'],
-    [{ fork: { events: 5, now: -1 } }, 'Branch 2: it does not end'],
-    [{ end: { events: 0, now: 0 } }, 'Branch 2: it does not end'],
-    [{ commands: [] }, 'Branch 2: its commands do not fit'],
-    [{ commands: [{ at: 0, after: 0, name: 'crash', args: { server: 1 } }] }, 'Branch 2: its commands do not fit'],
-    [{ commands: [{ at: 0, after: 0, name: 'explode', args: {} }] }, 'Branch 2: Command 1: There is no command'],
-  ])('%j costs this branch alone, with a sentence', (changes, problem) => {
+    [{ parent: 2 }, 'Branch 2 has a cycle among its parent branches.'],
+    [{ parent: 9 }, 'Branch 2 descends from a branch that is missing.'],
+    [{ parent: 0, acted: false, shared: 0 }, 'Branch 2 does not descend from the original run.'],
+    [{ fork: { events: 5, now: -1 } }, 'Branch 2: its fork point and end point must be valid times'],
+    [{ end: { events: 0, now: 0 } }, 'Branch 2: its fork point and end point must be valid times'],
+    [{ commands: [] }, 'Branch 2: its commands are inconsistent with its fork point'],
+    [
+      { commands: [{ at: 0, after: 0, name: 'crash', args: { server: 1 } }] },
+      'Branch 2: its commands are inconsistent with its fork point',
+    ],
+    [{ commands: [{ at: 0, after: 0, name: 'explode', args: {} }] }, 'Branch 2: Command 1: Unknown command'],
+  ])('%j drops only that branch, with a message', (changes, problem) => {
     const { kept, problems } = parseBranches(changed(changes), defaultRun(1));
     expect(kept?.list.map(({ id }) => id)).toEqual([1]);
     expect(problems).toHaveLength(1);

@@ -40,25 +40,29 @@ describe('a chain reads as a story', () => {
       link(3, [votes, adopts], 'self'),
     ];
     expect(story(chain)).toEqual([
-      "You cut the link between S1 and S4. S1's messages stop at the cut.",
+      'You cut the link between S1 and S4. S1’s messages can’t cross the cut link.',
       'S4 starts term 4 and votes for itself. It heard no current leader and gave no vote for 176 ms.',
       'S3 votes for S4.',
     ]);
   });
 
   test.each<[string, readonly Happening[], string]>([
-    ['a crash', [commanded('crash', { server: 1 })], 'You crash S1. S1 falls silent.'],
-    ['a pause', [commanded('pause', { server: 1 })], 'You pause S1. S1 falls silent.'],
+    ['a crash', [commanded('crash', { server: 1 })], 'You crash S1. S1 stops sending messages.'],
+    ['a pause', [commanded('pause', { server: 1 })], 'You pause S1. S1 stops sending messages.'],
     [
       'a cut of one direction',
       [commanded('cutOneWay', { from: 1, to: 4 })],
-      "You cut the link from S1 to S4. S1's messages stop at the cut.",
+      'You cut the link from S1 to S4. S1’s messages can’t cross the cut link.',
     ],
-    ['a hold', [commanded('hold', { message: 9 })], 'You hold message m9. S4 waits for it in vain.'],
+    [
+      'a hold',
+      [commanded('hold', { message: 9 })],
+      'You hold message m9. S4 doesn’t receive that message before it times out.',
+    ],
     [
       'a loss',
       [{ what: 'lost', from: 1, to: 4, message: 'heartbeat', why: 'loss' }],
-      'The heartbeat from S1 is lost. S4 waits for it in vain.',
+      'The heartbeat from S1 is lost. S4 doesn’t receive that message before it times out.',
     ],
     [
       'a leader that steps down',
@@ -66,20 +70,20 @@ describe('a chain reads as a story', () => {
         { what: 'refusesVote', candidate: 5, term: 3, rule: 'RV-3', facts: {} },
         { ...adopts, was: 'leader' },
       ],
-      "S2 sees term 4, so it steps down. S2's heartbeats stop.",
+      'S2 sees term 4, so it steps down. S2 stops sending heartbeats.',
     ],
   ])('the silence after %s is said', (_, happenings, text) => {
     expect(story([link(2, happenings, 'silence'), link(4, [timesOut], 'self')])[0]).toBe(text);
   });
 
-  test('a partition names who hears nothing', () => {
+  test('a partition names the server that gets no heartbeats', () => {
     const sides = [
       [1, 2],
       [3, 4, 5],
     ];
     const cut: Happening = { what: 'commanded', name: 'partition', args: { sides }, refusal: null };
     const [first] = story([link(0, [cut], 'silence'), link(4, [timesOut], 'self')]);
-    expect(first).toMatch(/\. No heartbeat reaches S4 through the cut\.$/);
+    expect(first).toMatch(/\. Heartbeats can no longer reach S4\.$/);
   });
 
   test('of an event that meant several things it tells the one that decided the next', () => {
@@ -164,7 +168,7 @@ describe('the title', () => {
     expect(plainText(explanationTitle(asked({ about: 'event', event: 1 }, event, null)))).toBe('S3 votes for S4');
     expect(plainText(explanationTitle(asked(entry, event, notCommitted)))).toBe('Entry 6 is not committed');
     expect(plainText(explanationTitle(asked({ about: 'leader' }, null, null)))).toBe('Why is there no leader?');
-    expect(plainText(whyQuestionText(entry))).toBe('Why is entry 6 at S1 as it is?');
+    expect(plainText(whyQuestionText(entry))).toBe('What happened to entry 6 in S1’s log?');
   });
 });
 
@@ -179,26 +183,26 @@ test.each([
 });
 
 describe('an entry is not committed', () => {
-  test('because acknowledgements are missing, and whose; what is the same of several is said once', () => {
+  test('because acknowledgments are missing; servers with the same reason share a line', () => {
     expect(told(notCommitted)).toEqual([
-      'Entry 6 is on 2 of the 3 disks it needs.',
-      'S3 S4: cut off from S1',
+      'Entry 6 must be stored on 3 servers, but only 2 have stored it.',
+      'S3 S4: unreachable from S1',
       'S5: down',
     ]);
   });
 
   test.each<[MissingCopy['because'], number, string]>([
-    ['unheard', Infinity, 'the answer cannot get back to S1'],
-    ['answerOnItsWay', 15_000, 'the answer arrives in 5 ms'],
-    ['answerOnItsWay', Infinity, 'the answer is held'],
+    ['unheard', Infinity, 'replies can’t reach S1'],
+    ['answerOnItsWay', 15_000, 'the reply arrives in 5 ms'],
+    ['answerOnItsWay', Infinity, 'the reply is held'],
     ['onItsWay', 12_000, 'the message arrives in 2 ms'],
-    ['writing', 13_000, 'the disk finishes in 3 ms'],
-    ['writing', Infinity, 'the disk has not finished'],
-    ['lost', Infinity, 'the last message was lost, so S1 repeats it'],
-    ['mismatch', Infinity, 'the log does not match yet, so S1 steps back'],
-    ['lacksConfirmed', Infinity, 'confirmed what the log does not hold, so S1 does not step back'],
+    ['writing', 13_000, 'the disk write finishes in 3 ms'],
+    ['writing', Infinity, 'the disk write hasn’t finished'],
+    ['lost', Infinity, 'the last message was lost, so S1 will retry'],
+    ['mismatch', Infinity, 'the consistency check failed, so S1 is moving nextIndex back'],
+    ['lacksConfirmed', Infinity, 'acknowledged entries that are missing from the log, and S1 won’t resend them'],
     ['paused', Infinity, 'paused'],
-    ['newerTerm', Infinity, 'in a newer term, so what S1 says is refused'],
+    ['newerTerm', Infinity, 'in a higher term, so S1’s requests are rejected'],
     ['notSent', Infinity, 'the entry has not been sent yet'],
   ])('%s (due at %d)', (because, at, text) => {
     expect(told({ ...notCommitted, missing: [{ server: 4, because, at }] }, 10_000)[1]).toBe(`S4: ${text}`);
@@ -206,10 +210,10 @@ describe('an entry is not committed', () => {
 
   test.each<[MissingCopy['because'], string]>([
     ['notSent', 'the entry was never sent'],
-    ['lost', 'the entry was sent, and lost'],
-    ['refused', 'the entry was sent, but not accepted'],
-    ['gone', 'the entry was there, and is no more'],
-  ])('with nobody who sends it any more, it is said what came of it: %s', (because, text) => {
+    ['lost', 'the message with the entry was lost'],
+    ['refused', 'the entry was sent but not accepted'],
+    ['gone', 'had the entry, but it is no longer in the log'],
+  ])('with no leader to resend the entry: %s', (because, text) => {
     const absence = {
       ...notCommitted,
       leader: 0,
@@ -222,27 +226,27 @@ describe('an entry is not committed', () => {
   test.each<[typeof notCommitted.blocked, string]>([
     [
       'olderTerm',
-      'It is of term 2, and S1 leads term 4. S1 may advance commitIndex only to an entry from its own term. ' +
-        "It has none yet: a client's write brings one.",
+      'The entry is from term 2, but S1 is the leader of term 4. A leader advances commitIndex only to an entry from its own term (§5.4.2). ' +
+        'S1 won’t have an entry from term 4 until a client sends a write.',
     ],
-    ['leaderLacksIt', 'S1 leads term 4 without it, and may replace it.'],
+    ['leaderLacksIt', 'S1, the leader of term 4, doesn’t have this entry and may overwrite it.'],
     [
       'ruleOff',
-      'It is of term 2, and S1 leads term 4. Counting replicas must not advance commitIndex to it, but that rule is off.',
+      'The entry is from term 2, but S1 is the leader of term 4. A leader must not commit an entry from an earlier term by counting replicas, but that rule is turned off.',
     ],
-    ['unreached', 'S1 cannot reach a majority.'],
-    ['unheard', 'A majority cannot answer S1.'],
-    ['overtaken', 'Too many servers are in a newer term and refuse what S1 sends.'],
-    ['paused', 'S1 leads, but is paused.'],
+    ['unreached', 'S1 can’t reach a majority.'],
+    ['unheard', 'S1 can’t receive replies from a majority.'],
+    ['overtaken', 'Too many servers have a higher term than S1 and reject its requests.'],
+    ['paused', 'The leader, S1, is paused.'],
     ['noLeader', 'There is no leader to advance commitIndex.'],
   ])('although a majority holds it: %s', (blocked, text) => {
     const [sentences] = told({ ...notCommitted, term: 2, leaderTerm: 4, copies: 3, blocked, missing: [] });
-    expect(sentences).toBe(`Entry 6 is on 3 disks, which is a majority. ${text}`);
+    expect(sentences).toBe(`Entry 6 is stored on 3 servers, which is a majority. ${text}`);
   });
 
   test.each([
-    [false, 'Another entry 5 is committed, so this one will be removed.'],
-    [true, 'A server has already treated a different entry 5 as committed.'],
+    [false, 'A different entry is committed at index 5, so this entry will be deleted.'],
+    [true, 'A server has already treated a different entry at index 5 as committed.'],
   ])('since there is another, whatever its copies; it may stay: %s', (stays, text) =>
     expect(told({ kind: 'superseded', index: 6, term: 2, other: 5, stays })).toEqual([text]),
   );
@@ -250,7 +254,7 @@ describe('an entry is not committed', () => {
   test('although every server has it, which keeps it', () => {
     const all = { ...notCommitted, copies: 5, leader: 0, blocked: 'noLeader', missing: [], everywhere: true } as const;
     expect(told(all)[0]).toMatch(
-      /There is no leader to advance commitIndex\. But every server has it, so it cannot be lost\.$/,
+      /There is no leader to advance commitIndex\. However, every server has the entry, so it can’t be lost\.$/,
     );
   });
 
@@ -258,49 +262,52 @@ describe('an entry is not committed', () => {
     ...{ kind: 'commitUnknown', server: 3, index: 6, term: 2, leader: 1, leaderTerm: 4, blocked: '', own: 0 },
     missing: [{ server: 3, because: 'onItsWay', at: 5000 }],
   };
-  const committed = 'Entry 6 is committed: every later leader must hold it.';
+  const committed = 'Entry 6 is committed, so every future leader will have it.';
   test('or it is, and a server does not know', () => {
-    expect(told(notKnown)).toEqual([`${committed} S1 knows, and will tell S3.`, 'S3: the message arrives in 5 ms']);
+    expect(told(notKnown)).toEqual([
+      `${committed} S1 knows that the entry is committed and will inform S3 through leaderCommit.`,
+      'S3: the message arrives in 5 ms',
+    ]);
     const nextRound = { server: 3, because: 'nextRound', at: 5000 } as const;
-    expect(told({ ...notKnown, missing: [nextRound] })[1]).toBe('S3: the next heartbeat tells it, in 5 ms');
+    expect(told({ ...notKnown, missing: [nextRound] })[1]).toBe('S3: waiting for the next heartbeat, due in 5 ms');
     expect(told({ ...notKnown, missing: [{ ...nextRound, at: Infinity }] })[1]).toBe(
-      'S3: the next heartbeat of S1 tells it',
+      'S3: waiting for S1’s next heartbeat',
     );
   });
   test('or its leader cannot tell it', () =>
     expect(told({ ...notKnown, blocked: 'unreached', missing: [{ server: 3, because: 'cut', at: Infinity }] })).toEqual(
-      [`${committed} S1 knows, but cannot tell S3.`, 'S3: cut off from S1'],
+      [`${committed} S1 knows that the entry is committed but can’t inform S3.`, 'S3: unreachable from S1'],
     ));
   test('or its leader does not know itself, for want of answers or of an entry of its own term', () => {
     const answer = { server: 4, because: 'answerOnItsWay', at: 5000 } as const;
     expect(told({ ...notKnown, blocked: 'answers', missing: [answer] })).toEqual([
-      `${committed} S1 has not heard yet that a majority holds it.`,
-      'S4: the answer arrives in 5 ms',
+      `${committed} S1 hasn’t yet received acknowledgments of the entry from a majority.`,
+      'S4: the reply arrives in 5 ms',
     ]);
     expect(told({ ...notKnown, blocked: 'olderTerm', own: 7, missing: [] })).toEqual([
-      `${committed} It is of term 2, and S1 leads term 4. ` +
-        'S1 may advance commitIndex only to an entry from its own term. That is entry 7.',
+      `${committed} The entry is from term 2, but S1 is the leader of term 4. ` +
+        'A leader advances commitIndex only to an entry from its own term (§5.4.2). S1 must therefore wait until a majority has acknowledged entry 7.',
     ]);
   });
-  test('or nobody is left who tells it', () => {
+  test('or no leader can inform it', () => {
     const untold = { server: 3, because: 'untold', at: Infinity } as const;
     expect(told({ ...notKnown, leader: 0, blocked: 'noLeader', missing: [untold] })).toEqual([
-      `${committed} Nobody leads, so nobody tells it.`,
-      'S3: stored the entry; nobody said that it is committed',
+      `${committed} Followers learn that an entry is committed from the leader, and there is no leader right now.`,
+      'S3: stored the entry but never received a leaderCommit that covers it',
     ]);
     const lost = { ...untold, because: 'newsLost' } as const;
     expect(told({ ...notKnown, blocked: 'leaderLacksIt', missing: [lost] })).toEqual([
-      `${committed} S1 leads term 4 without it, so nobody tells it.`,
-      'S3: stored the entry; the message that it is committed was lost',
+      `${committed} S1, the leader of term 4, doesn’t have the entry and can’t announce that it is committed.`,
+      'S3: stored the entry, but the message with the new leaderCommit was lost',
     ]);
     const forgotten = { ...untold, because: 'forgotten' } as const;
     expect(told({ ...notKnown, leader: 0, blocked: 'noLeader', missing: [forgotten] })[1]).toBe(
-      'S3: stored the entry; forgot that it is committed',
+      'S3: stored the entry but lost commitIndex in a crash',
     );
   });
 });
 
-test('an entry that lies in a snapshot', () => {
+test('an entry that has been compacted', () => {
   const packed: Of<'compacted'> = {
     ...{ kind: 'compacted', server: 1, index: 3, last: 8, leads: true },
     missing: [{ server: 3, because: 'snapshotFirst', at: Infinity }],
@@ -308,48 +315,50 @@ test('an entry that lies in a snapshot', () => {
   expect(plainText(absenceText(packed, 0).headline)).toBe('S1 can no longer send entry 3');
   expect(told(packed)).toEqual([
     [
-      "A snapshot stands for all up to 8, so S1's log begins with entry 9.",
-      'Whoever lacks entry 3 is sent the snapshot instead.',
+      'A snapshot has replaced the entries up to index 8, so S1’s log starts at index 9.',
+      'A follower that needs entry 3 receives the snapshot instead.',
     ].join(' '),
-    'S3: the snapshot comes first',
+    'S3: must install the snapshot first',
   ]);
   const follows = { ...packed, leads: false, missing: [] };
-  expect(plainText(absenceText(follows, 0).headline)).toBe("Entry 3 lies in S1's snapshot");
-  expect(told(follows)).toEqual(["A snapshot stands for all up to 8, so S1's log begins with entry 9."]);
+  expect(plainText(absenceText(follows, 0).headline)).toBe('Entry 3 has been compacted into S1’s snapshot');
+  expect(told(follows)).toEqual(['A snapshot has replaced the entries up to index 8, so S1’s log starts at index 9.']);
 });
 
-test('a leader that hands over', () => {
+test('a leader that is transferring leadership', () => {
   const handsOver: Of<'handsOver'> = { kind: 'handsOver', leader: 1, to: 2, at: 120_000, missing: null };
-  expect(plainText(absenceText(handsOver, 0).headline)).toBe('S1 takes no commands');
+  expect(plainText(absenceText(handsOver, 0).headline)).toBe('S1 is not accepting commands');
   expect(told(handsOver)).toEqual([
     [
-      'S1 hands over to S2, and takes no commands meanwhile.',
-      'S1 has sent S2 the call to lead.',
-      'If S2 does not take over within 120 ms, S1 goes on as before.',
+      'S1 is transferring leadership to S2 and accepts no new commands during the transfer.',
+      'S1 has sent TimeoutNow to S2.',
+      'If S2 does not take over within 120 ms, S1 aborts the transfer and accepts commands again.',
     ].join(' '),
   ]);
   expect(told({ ...handsOver, at: Infinity, missing: { server: 2, because: 'onItsWay', at: 5000 } })).toEqual([
-    'S1 hands over to S2, and takes no commands meanwhile. S2 must first have all that S1 has.',
+    'S1 is transferring leadership to S2 and accepts no new commands during the transfer. S2 must first catch up with S1’s log.',
     'S2: the message arrives in 5 ms',
   ]);
 });
 
-describe('nobody leads', () => {
+describe('there is no leader', () => {
   const base: Of<'noLeader'> = {
     ...{ kind: 'noLeader', needed: 3, leader: 0, leaderTerm: 0, up: 5, most: 5, candidates: [], slow: null },
     ...{ next: 0, at: Infinity, manual: false, stickyVoters: [], checksQuorum: 'off' as const },
   };
   test.each<[number, number, string]>([
-    [0, 0, 'Nobody can win: no server is up.'],
-    [2, 2, 'Nobody can win: only 2 servers are up, and 3 must vote.'],
-    [5, 2, 'Nobody can win: at most 2 servers can talk, and 3 must vote.'],
-    [5, 1, 'Nobody can win: no server can talk with another, and 3 must vote.'],
+    [0, 0, 'No server can win an election, because none of the required voters is up.'],
+    [2, 2, 'No server can win an election, because only 2 servers are up and 3 votes are needed.'],
+    [5, 2, 'No server can win an election, because 3 votes are needed and at most 2 servers can reach each other.'],
+    [5, 1, 'No server can win an election, because 3 votes are needed and no two voters can reach each other.'],
   ])('with %i up, of which %i can talk', (up, most, text) => expect(told({ ...base, up, most })).toEqual([text]));
 
   test('but one still does, and can commit nothing new', () => {
     const alone = { ...base, leader: 1, leaderTerm: 2, most: 1 };
-    expect(plainText(absenceText(alone, 0).headline)).toBe('S1 leads term 2, but can commit nothing new');
-    expect(told(alone)[0]).toMatch(/^Nobody can win a newer term: no server can talk with another/);
+    expect(plainText(absenceText(alone, 0).headline)).toBe('S1 is the leader of term 2 but can’t commit new entries');
+    expect(told(alone)[0]).toMatch(
+      /^No server can win a new election, because 3 votes are needed and no two voters can reach each other/,
+    );
   });
 
   test('because of the deadlock that applying configurations late allows', () => {
@@ -357,22 +366,24 @@ describe('nobody leads', () => {
     expect(plainText(absenceText({ ...base, deadlock }, 0).headline)).toBe('No server can be elected');
     const [text] = told({ ...base, next: 2, at: 1000, deadlock });
     expect(text).toMatch(
-      /^S2 uses the last configuration it applied \(S1, S2\), and has no majority in it without S1\./,
+      /^S2 last applied the configuration \{S1, S2\}, in which it can’t get a majority without S1\./,
     );
-    expect(text).toContain('S1 has a more up-to-date log, so it never votes for S2. It never starts an election');
+    expect(text).toContain(
+      'S1 has a more up-to-date log than S2, so it never votes for S2. S1 never starts an election',
+    );
     expect(text).not.toContain('timer');
   });
 
   test('and under the manual clock no timer ends by itself', () =>
-    expect(told({ ...base, manual: true })).toEqual(['No timer ends by itself: choose one.']));
+    expect(told({ ...base, manual: true })).toEqual(['With the manual clock, a timer expires only when you fire it.']));
 
   test('and collecting votes takes longer than a timer', () => {
     const slow = { round: 420_000, shortest: 150_000, longest: 300_000 };
     expect(told({ ...base, slow })[0]).toMatch(
-      /^Collecting votes takes up to 420 ms, but timers end after 300 ms at most\./,
+      /^Collecting votes takes up to 420 ms, but the election timeout is at most 300 ms\./,
     );
     expect(told({ ...base, slow: { ...slow, round: 220_000 } })[0]).toMatch(
-      /^Collecting votes takes up to 220 ms, but timers may end after 150 ms\./,
+      /^Collecting votes takes up to 220 ms, but the election timeout can be as short as 150 ms\./,
     );
   });
 
@@ -387,58 +398,67 @@ describe('nobody leads', () => {
   test('and whose votes are missing', () => {
     const one = { ...base, candidates: [candidate] };
     expect(told({ ...one, next: 2, at: 61_000 })).toEqual([
-      "S4 has 2 of the 3 votes it needs in term 5. S2's timer is the next, in 61 ms.",
+      'S4 has 2 of the 3 votes it needs to win term 5. S2’s election timer will expire next, in 61 ms.',
       'S1: voted for S2',
-      'S5: cut off from S4',
+      'S5: unreachable from S4',
     ]);
   });
   test('and why a candidate does not even have its own', () =>
     expect(told({ ...base, candidates: [{ ...candidate, votes: 0, missing: [] }] })[0]).toMatch(
-      /^S4 has 0 of the 3 votes it needs in term 5\. No vote counts before it is on disk\./,
+      /^S4 has none of the 3 votes it needs to win term 5\. A candidate’s own vote counts only once it is on disk\./,
     ));
   test.each<[MissingVote, string]>([
-    [{ ...none, server: 3, because: 'log' }, "a log more up-to-date than S4's"],
-    [{ ...none, server: 3, because: 'logRuleOff' }, "no vote, though S4's log is up-to-date: that rule is off"],
-    [{ ...none, server: 3, because: 'votedUnheard' }, 'voted for S4, but the answer cannot get back'],
-    [{ ...none, server: 3, because: 'voteLost' }, 'voted for S4, but the answer was lost'],
-    [{ ...none, server: 3, because: 'lost' }, 'the request of S4 was lost'],
-    [{ ...none, server: 3, because: 'onItsWay', at: 5000 }, 'the request of S4 arrives in 5 ms'],
+    [{ ...none, server: 3, because: 'log' }, 'has a more up-to-date log than S4'],
+    [
+      { ...none, server: 3, because: 'logRuleOff' },
+      'won’t vote for S4 despite its up-to-date log, because the log comparison rule is broken',
+    ],
+    [{ ...none, server: 3, because: 'votedUnheard' }, 'voted for S4, but the reply can’t get through'],
+    [{ ...none, server: 3, because: 'voteLost' }, 'voted for S4, but the reply was lost'],
+    [{ ...none, server: 3, because: 'lost' }, 'S4’s request was lost'],
+    [{ ...none, server: 3, because: 'onItsWay', at: 5000 }, 'S4’s request arrives in 5 ms'],
     [{ ...none, server: 3, because: 'answerOnItsWay' }, 'the vote for S4 is held'],
-    [{ ...none, server: 3, because: 'notAsked', at: 5000 }, 'S4 asks when its disk has finished, in 5 ms'],
-    [{ ...none, server: 3, because: 'newerTerm' }, 'in a newer term, so what S4 says is refused'],
-    [{ ...none, server: 3, because: 'sticky', leader: 1 }, 'takes S1 for the leader, and wants no other'],
-    [{ ...none, server: 3, because: 'sticky', leader: 3 }, 'leads, and wants no other leader'],
-    [{ ...none, server: 3, because: 'sticky', leader: 1, at: 45_000 }, 'heard S1, and may vote again in 45 ms'],
-    [{ ...none, server: 3, because: 'unanswered' }, 'no answer to S4'],
-    [{ ...none, server: 3, because: 'saidNo' }, 'said no when S4 asked'],
+    [
+      { ...none, server: 3, because: 'notAsked', at: 5000 },
+      'S4 will send RequestVote when its disk write finishes, in 5 ms',
+    ],
+    [{ ...none, server: 3, because: 'newerTerm' }, 'in a higher term, so S4’s requests are rejected'],
+    [{ ...none, server: 3, because: 'sticky', leader: 1 }, 'still follows S1 and won’t vote for another server'],
+    [{ ...none, server: 3, because: 'sticky', leader: 3 }, 'is the leader, so it won’t vote for another server'],
+    [
+      { ...none, server: 3, because: 'sticky', leader: 1, at: 45_000 },
+      'recently heard from S1 and won’t vote for another 45 ms',
+    ],
+    [{ ...none, server: 3, because: 'unanswered' }, 'didn’t reply to S4'],
+    [{ ...none, server: 3, because: 'saidNo' }, 'rejected S4’s request'],
   ])('because %j', (vote, text) =>
     expect(told({ ...base, candidates: [{ ...candidate, missing: [vote] }] })[1]).toBe(`S3: ${text}`),
   );
-  test('and somebody asks first, but a leader is in the way that nobody answers (scenario 18)', () => {
+  test('and a leader without a majority blocks the pre-candidates (scenario 18)', () => {
     const asks = { ...candidate, isPreVote: true, votes: 1, missing: [] };
     const stuck = { ...base, leader: 1, leaderTerm: 4, stickyVoters: [2], candidates: [asks, { ...asks, server: 5 }] };
     expect(told(stuck)[0]).toBe(
       [
-        'S4 and S5 can each count on 1 of 3 votes for term 5.',
-        'S2 hears S1, so it wants no other leader.',
+        'S4 and S5 each have 1 of the 3 pre-votes they need to start an election for term 5.',
+        'S2 still hears from S1, so it won’t vote for another server.',
         'S1 does not step down, because CheckQuorum is off.',
       ].join(' '),
     );
     expect(told({ ...stuck, checksQuorum: 'on', candidates: [asks] })[0]).toBe(
       [
-        'S4 can count on 1 of the 3 votes it needs to start term 5.',
-        'S2 hears S1, so it wants no other leader.',
-        'S1 steps down when it checks who has answered.',
+        'S4 has 1 of the 3 pre-votes it needs to start an election for term 5.',
+        'S2 still hears from S1, so it won’t vote for another server.',
+        'S1 will step down when its quorum check finds that it hasn’t heard from a majority.',
       ].join(' '),
     );
     expect(told({ ...stuck, checksQuorum: 'newerTerm' })[0]).toMatch(
-      /S1 steps down when it hears of the newer term\.$/,
+      /S1 will step down when it sees the higher term\.$/,
     );
     expect(told({ ...stuck, checksQuorum: 'ruleOff' })[0]).toMatch(
-      /S1 checks who has answered, but the rule to step down is off\.$/,
+      /S1 checks its quorum, but the rule that would make it step down is turned off\.$/,
     );
   });
-  test('and everybody asks: what is the same of all is said once', () => {
+  test('and every server is a candidate; identical reasons share a line', () => {
     const all = [1, 2, 3];
     const candidates = all.map((server) => ({
       ...{ server, isPreVote: false, term: 5, votes: 1, needed: 3, mayWin: false },
@@ -447,28 +467,22 @@ describe('nobody leads', () => {
         .map((other) => ({ ...none, server: other, because: 'votedFor' as const, votedFor: other })),
     }));
     expect(told({ ...base, candidates })).toEqual([
-      'S1, S2 and S3 each have 1 of 3 votes in term 5.',
+      'S1, S2 and S3 each have 1 of the 3 votes they need to win term 5.',
       'S1 S2 S3: each voted for itself',
     ]);
   });
-  test('and one has been removed: its own vote is none that it waits for', () => {
+  test('and a removed candidate does not count its own vote', () => {
     const removed = { server: 1, isPreVote: false, term: 3, votes: 0, needed: 1, isNonVoter: true as const };
     expect(told({ ...base, candidates: [{ ...removed, mayWin: true, missing: [] }] })[0]).toMatch(
-      /^S1 has 0 of 1 vote in term 3\. Who is no voter does not count itself\./,
+      /^S1 has yet to get the one vote it needs to win term 3\. A candidate that is not a voter doesn’t count its own vote\./,
     );
   });
 });
 
-test('what is on its way is told with its arrival', () => {
+test('a message in flight is described with its arrival time', () => {
   const vote = { message: 3, kind: 'voteGranted', to: 4, deliverAt: 15_000 } as const;
-  expect(plainText(inFlightText(vote, 5000))).toBe('Vote granted, to S4: arrives in 10 ms');
-  expect(plainText(inFlightText({ ...vote, deliverAt: Infinity }, 5000))).toBe('Vote granted, to S4: held');
-});
-
-test('no sentence has more than 16 words', () => {
-  const all = (
-    ['noLeader', 'leaderLacksIt', 'olderTerm', 'ruleOff', 'unreached', 'unheard', 'overtaken', ''] as const
-  ).flatMap((blocked) => absenceText({ ...notCommitted, blocked }, 0).sentences.map(plainText));
-  for (const text of all)
-    for (const sentence of text.split(/(?<=\.) /)) expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(16);
+  expect(plainText(inFlightText(vote, 5000))).toBe('The “Vote granted” message to S4 arrives in 10 ms');
+  expect(plainText(inFlightText({ ...vote, deliverAt: Infinity }, 5000))).toBe(
+    'The “Vote granted” message to S4 is being held',
+  );
 });

@@ -10,17 +10,25 @@ import {
 } from '../../history/testing/scripted-runs.ts';
 import { conflictHeadline, conflictDetail } from './conflict-headline.ts';
 
-const DEPOSED = 'S1 answered from its own store. It did not know that S3 was elected.';
+const DEPOSED = 'S1 read from its local state and did not know that S3 had been elected.';
 
 test.each<[string, string, readonly ScriptStep[]]>([
-  ['Stale read: C1 gets x=1, but x is 2', DEPOSED, readAtOldLeader('leader')],
-  ['Stale read: C1 gets x=1 after x=2', DEPOSED, [...readAtOldLeader('leader'), set('1', 3), 60]],
+  ['Stale read: C1 got x=1, but x was already 2', DEPOSED, readAtOldLeader('leader')],
   [
-    'Stale read: C1 gets no value for x, but x is 1',
-    'S5 answered from its own store. It had not applied entry 2.',
+    'Stale read: C1 got x=1 after the write x=2 had completed',
+    DEPOSED,
+    [...readAtOldLeader('leader'), set('1', 3), 60],
+  ],
+  [
+    'Stale read: C1 got no value for x, but x was already 1',
+    'S5 read from its local state and had not applied entry 2.',
     [['partition', { sides: [[5]] }], set('1', 1), 50, get('any', 5), 30],
   ],
-  ['Executed twice: C1’s x+1', 'It arrived twice, and became entries 3 and 4.', INCREMENT_AGAIN],
+  [
+    'C1’s write x+1 was executed twice',
+    'The request arrived twice and was appended as entries 3 and 4.',
+    INCREMENT_AGAIN,
+  ],
 ])('%s', (headline, support, steps) => {
   const finding = checkLinearizability(scriptedHistory(steps));
   const told = finding.kind === 'notLinearizable' && [

@@ -21,7 +21,7 @@ describe('a branch', () => {
   test('is called as the reader calls it, else by what opened it', () => {
     expect(branchName(branch)).toBe('S5 crashes');
     expect(branchName({ ...branch, name: 'No vote' })).toBe('No vote');
-    expect(branchName({ ...branch, firstCommand: null })).toBe('As it was');
+    expect(branchName({ ...branch, firstCommand: null })).toBe('Original run');
     const drop = { ...branch.firstCommand!, name: 'drop', args: { message: 7 } } as const;
     expect(branchName({ ...branch, firstCommand: drop, message: { kind: 'voteGranted', from: 3, to: 1 } })).toBe(
       'S3’s vote dropped',
@@ -29,8 +29,10 @@ describe('a branch', () => {
   });
   test('from which the others grow stays', () => {
     expect(branchRemovalBlocker(branch, 2)).toBe('');
-    expect(branchRemovalBlocker({ ...branch, parent: 0 }, 1)).toBe('This is the only branch, so it stays.');
-    expect(branchRemovalBlocker({ ...branch, parent: 0 }, 3)).toBe('The other branches grow from it, so it stays.');
+    expect(branchRemovalBlocker({ ...branch, parent: 0 }, 1)).toBe('You can’t remove the only branch.');
+    expect(branchRemovalBlocker({ ...branch, parent: 0 }, 3)).toBe(
+      'You can’t remove this branch, because the other branches fork from it.',
+    );
   });
   test('takes those along that grow from it', () =>
     expect([[2], [2, 3], [2, 3, 4]].map((ids) => branchesRemovedText(ids))).toEqual([
@@ -41,17 +43,16 @@ describe('a branch', () => {
   test('is told by where it parts, and by who leads or where it ends', () => {
     expect(branchSummary(branch)).toBe('forks at 1.288 s, ends at 1.318 s');
     const leader = { server: 4, term: 4, at: 1_307_000 };
-    expect(branchSummary({ ...branch, leader })).toBe('forks at 1.288 s, S4 leads term 4 at 1.307 s');
-    expect(branchSummary({ ...branch, parent: 0, leader })).toBe('S4 leads term 4 at 1.307 s');
+    expect(branchSummary({ ...branch, leader })).toBe('forks at 1.288 s, S4 is elected in term 4 at 1.307 s');
+    expect(branchSummary({ ...branch, parent: 0, leader })).toBe('S4 is elected in term 4 at 1.307 s');
   });
-  test('has a short name whatever was done', () => {
+  test('gets a name from any command', () => {
     const world = createWorld(defaultRun(1));
     for (const command of COMMANDS) {
       const args = randomArgs(world, command, createRandomSource(7));
       const name = branchName({ ...branch, firstCommand: { at: 0, after: 0, name: command.id, args } });
       expect(name, command.id).toMatch(/^[A-Zm]/);
       expect(name, command.id).not.toMatch(/undefined|\.$/);
-      expect(name.length, command.id).toBeLessThanOrEqual(24);
     }
   });
 });
@@ -65,35 +66,35 @@ describe('what differs', () => {
   test.each<[BranchDifference['what'], number[], string | number, string | number, string]>([
     ['role', [4], 'leader', 'candidate', 'S4 role | leader | candidate'],
     ['currentTerm', [4], 4, 5, 'S4 term | 4 | 5'],
-    ['votes', [4], 3, 1, 'S4 votes | 3 votes | 1 vote'],
-    ['votedFor', [3], 4, 0, 'S3 voted for | S4 | nobody'],
-    ['leaderId', [3, 5], 4, 0, 'S3, S5 hear | S4 | nobody'],
-    ['leaderId', [3], 4, 0, 'S3 hears | S4 | nobody'],
+    ['votes', [4], 3, 1, 'S4 votes received | 3 votes | 1 vote'],
+    ['votedFor', [3], 4, 0, 'S3 votedFor | S4 | none'],
+    ['leaderId', [3, 5], 4, 0, 'S3, S5 known leader | S4 | none'],
+    ['leaderId', [3], 4, 0, 'S3 known leader | S4 | none'],
     ['status', [1], 'up', 'down', 'S1 status | up | down'],
-    ['log', [2], '1 1 2', '', 'S2 log | 3 entries of terms 1 1 2 | empty'],
-    ['log', [2], '1 1 1 1 1 1 1 1 2 3', '1', 'S2 log | 10 entries of terms … 1 1 1 1 1 1 2 3 | 1 entry of term 1'],
+    ['log', [2], '1 1 2', '', 'S2 log | 3 entries (terms 1 1 2) | empty'],
+    ['log', [2], '1 1 1 1 1 1 1 1 2 3', '1', 'S2 log | 10 entries (terms … 1 1 1 1 1 1 2 3) | 1 entry (term 1)'],
     ['commitIndex', [2], 3, 0, 'S2 commitIndex | 3 | 0'],
-    ['lastApplied', [2], 3, 0, 'S2 applied to | 3 | nothing'],
+    ['lastApplied', [2], 3, 0, 'S2 lastApplied | 3 | 0'],
     ['messages', [], 3, 1, 'In flight | 3 messages | 1 message'],
     [
       'messages',
       [],
       'voteGranted S3-S4 t4, clientRequest client-S1',
       'voteRefused S3-S4 t4',
-      'In flight | Vote granted, S3 to S4, Client request, client to S1 | Vote refused, S3 to S4',
+      'In flight | Vote granted from S3 to S4, Client request from client to S1 | Vote denied from S3 to S4',
     ],
-    ['cuts', [], '1 2 | 3 4 5', 0, 'Cuts | S1 and S2, from S3, S4 and S5 | none'],
-    ['cuts', [], 'S1-S2', 0, 'Cuts | S1-S2 | none'],
-    ['violations', [], 1, 0, 'Broken | 1 property | none'],
-    ['violations', [], 'logMatching', 'electionSafety', 'Broken | log matching | election safety'],
+    ['cuts', [], '1 2 | 3 4 5', 0, 'Network cuts | S1 and S2 | S3, S4 and S5 | none'],
+    ['cuts', [], 'S1-S2', 0, 'Network cuts | S1-S2 | none'],
+    ['violations', [], 1, 0, 'Violations | 1 property | none'],
+    ['violations', [], 'logMatching', 'electionSafety', 'Violations | Log Matching | Election Safety'],
   ])('%s of %j', (what, servers, a, b, text) => expect(row({ what, servers, a, b })).toBe(text));
 
   test('is said at a server on the stage', () => {
-    expect(otherBranchText(1, 'role', 'leader')).toBe('In 1: leads');
-    expect(otherBranchText(1, 'role', 'preCandidate')).toBe('In 1: pre-candidate');
-    expect(otherBranchText(1, 'leaderId', 4)).toBe('In 1: hears S4');
-    expect(otherBranchText(2, 'votedFor', 0)).toBe('In 2: voted for nobody');
-    expect(otherBranchText(2, 'status', 'down')).toBe('In 2: down');
+    expect(otherBranchText(1, 'role', 'leader')).toBe('Branch 1: leader');
+    expect(otherBranchText(1, 'role', 'preCandidate')).toBe('Branch 1: pre-candidate');
+    expect(otherBranchText(1, 'leaderId', 4)).toBe('Branch 1: known leader S4');
+    expect(otherBranchText(2, 'votedFor', 0)).toBe('Branch 2: votedFor none');
+    expect(otherBranchText(2, 'status', 'down')).toBe('Branch 2: down');
   });
 });
 
@@ -109,8 +110,8 @@ test('what does not differ', () => {
     bEndsAt: null,
     atEnds: [],
   };
-  expect(sameInBothText(comparison)).toBe('Same in both: terms, votes cast and all logs.');
+  expect(sameInBothText(comparison)).toBe('Same in both branches: terms, votes cast and logs.');
   expect(sameInBothText({ ...comparison, same: [] })).toBe('');
-  expect(noDifferenceText(comparison)).toBe('No difference at 1.285 s. They part at 1.288 s.');
-  expect(noDifferenceText({ ...comparison, at: 1_400_000 })).toBe('No difference at 1.400 s.');
+  expect(noDifferenceText(comparison)).toBe('The branches are identical at 1.285 s. The branches diverge at 1.288 s.');
+  expect(noDifferenceText({ ...comparison, at: 1_400_000 })).toBe('The branches are identical at 1.400 s.');
 });

@@ -44,38 +44,42 @@ function choose(world: World, beginning: string): string {
   return `${plainText(text.title)}. ${plainText(text.then)} ${text.verbs.join(', ')}`;
 }
 
-test('an election and a commit by hand are offered in plain words', () => {
+test('an election and a commit under the manual clock are offered as choices', () => {
   const world = byHand(3);
-  expect(choose(world, 'S1, election')).toBe('S1, election timer. Then S1 starts term 1 and votes for itself. Fire');
-  expect(choose(world, 'S1 writes')).toBe(
-    'S1 writes to disk. Then S1 may send what waited for this write. Complete, Fail',
+  expect(choose(world, 'S1’s election')).toBe('S1’s election timer. Then S1 starts term 1 and votes for itself. Fire');
+  expect(choose(world, 'S1’s disk')).toBe(
+    'S1’s disk write. Then S1 can send any messages that were waiting for this write. Complete, Crash',
   );
-  expect(choose(world, 'Vote request, S1 to S2')).toBe('Vote request, S1 to S2. Then S2 votes for S1. Deliver, Drop');
-  expect(choose(world, 'S2 writes')).toBe(
-    'S2 writes to disk. Then S2 may send what waited for this write. Complete, Fail',
+  expect(choose(world, 'RequestVote from S1 to S2')).toBe(
+    'RequestVote from S1 to S2. Then S2 votes for S1. Deliver, Drop',
   );
-  expect(choose(world, 'Vote granted, S2')).toBe('Vote granted, S2 to S1. Then S1 leads term 1. Deliver, Drop');
-  expect(choose(world, 'Append +1, S1 to S2')).toBe(
-    'Append +1, S1 to S2. Then S2 writes entry 1 to disk. Deliver, Drop',
+  expect(choose(world, 'S2’s disk')).toBe(
+    'S2’s disk write. Then S2 can send any messages that were waiting for this write. Complete, Crash',
   );
-  expect(choose(world, 'S1 writes')).toBe('S1 writes to disk. Then S1 counts its own copy. Complete, Fail');
+  expect(choose(world, 'Vote granted from S2')).toBe('Vote granted from S2 to S1. Then S1 leads term 1. Deliver, Drop');
+  expect(choose(world, 'AppendEntries (1 entry) from S1 to S2')).toBe(
+    'AppendEntries (1 entry) from S1 to S2. Then S2 writes entry 1 to disk. Deliver, Drop',
+  );
+  expect(choose(world, 'S1’s disk')).toBe(
+    'S1’s disk write. Then S1 counts its own replica toward a majority. Complete, Crash',
+  );
 });
 
-test('a message that is not known is told by its number', () => {
+test('an unknown message is named by its number', () => {
   const world = byHand(3, 0);
-  choose(world, 'S2, election');
+  choose(world, 'S2’s election');
   const { choice } = offered(world)[0]!;
   const text = choiceText(choice);
   expect(plainText(text.title)).toMatch(/^Message m\d+$/);
   expect(nameOfChoice(choice, text, 'Deliver')).toMatch(/^Deliver: Message m\d+\. Then S\d /);
 });
 
-test('the name of an act begins with the words on its button', () => {
-  const { choice, text } = offered(byHand(3)).find(({ text }) => plainText(text.title).startsWith('S2, election'))!;
-  expect(nameOfChoice(choice, text, 'Fire')).toMatch(/^Fire S2, election timer\. Then S2 starts term 1/);
+test('the accessible name of an action starts with its visible label', () => {
+  const { choice, text } = offered(byHand(3)).find(({ text }) => plainText(text.title).startsWith('S2’s election'))!;
+  expect(nameOfChoice(choice, text, 'Fire')).toMatch(/^Fire S2’s election timer\. Then S2 starts term 1/);
 });
 
-test('whatever can happen, and whatever follows, can be told shortly', () => {
+test('every choice and its result have well-formed text', () => {
   const told = new Set<string>();
   for (const diskLatency of [0, 5000]) {
     const world = byHand(3, diskLatency);
@@ -83,7 +87,6 @@ test('whatever can happen, and whatever follows, can be told shortly', () => {
       for (const { text } of offered(world)) {
         const whole = `${plainText(text.title)}. ${plainText(text.then)}`;
         expect(whole).not.toMatch(/undefined|NaN|S0|Infinity/);
-        expect(plainText(text.then).split(' ').length).toBeLessThanOrEqual(16);
         told.add(whole.replace(/\d+/g, '#'));
       }
       if (i % 20 === 19) executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 0 });

@@ -29,11 +29,11 @@ test('two majorities that do not meet', () => {
   const text = disjointQuorumsText(
     clash([election(2, members([1, 2, 3]), [2, 3]), election(4, members([1, 2, 3, 4, 5]), [1, 4, 5])]),
   );
-  expect(text.title).toBe('Two majorities that do not meet');
+  expect(text.title).toBe('Two disjoint majorities');
   expect(text.sentences).toEqual([
-    'A majority of S1–3 elected S2.',
-    'A majority of S1–5 elected S4.',
-    'No server is in both.',
+    'A majority of {S1, S2, S3} elected S2.',
+    'A majority of {S1, S2, S3, S4, S5} elected S4.',
+    'No server is in both quorums.',
   ]);
   expect(text.servers).toEqual([1, 2, 3, 4, 5]);
   expect(text.decisions.map(({ name, rows }) => [name, rows.map(({ agreed, needed }) => [agreed, needed])])).toEqual([
@@ -46,14 +46,14 @@ test('who is in both, and what it did', () => {
   const same = members([1, 2, 3]);
   const both = [{ server: 3, because: 'votedTwice' }] as const;
   const text = disjointQuorumsText(clash([election(1, same, [1, 3]), election(2, same, [2, 3])], both));
-  expect(text.title).toBe('Two majorities that meet in vain');
-  expect(text.sentences.at(-1)).toBe('S3 is in both: it voted twice.');
+  expect(text.title).toBe('Overlapping majorities made conflicting decisions');
+  expect(text.sentences.at(-1)).toBe('S3 is in both quorums, but it voted twice.');
 });
 
 test('a decision that lacks a majority: of the old members too', () => {
   const commit = { ...election(1, members([3, 4, 5], [1, 2, 3]), [3, 4, 5]), kind: 'commit' as const, index: 8 };
   const text = disjointQuorumsText(clash([commit]));
-  expect(text.title).toBe('Decided without a majority');
-  expect(text.sentences).toEqual(["Only 1 of S1–3 stored S1's entry 7, and 2 must."]);
+  expect(text.title).toBe('A decision without a majority');
+  expect(text.sentences).toEqual(['Only 1 server in {S1, S2, S3} stored S1’s entry 7, but a majority requires 2.']);
   expect(text.decisions[0]!.rows.map(({ group }) => group)).toEqual(['old', 'new']);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { defaultRun, type Run } from '../../sim/index.ts';
 import { impossibleStartWarning } from './impossible-logs.ts';
 
-const WARNING = 'No run of Raft leads to these starting logs and terms. ';
+const WARNING = 'Raft can’t produce these starting logs and terms. ';
 
 const start = (...logs: readonly (readonly number[])[]) => ({
   ...defaultRun(1, 3),
@@ -13,17 +13,17 @@ const reasonFor = (run: Run) => impossibleStartWarning(run).replace(WARNING, '')
 
 test('each reason is one sentence that names servers and entry', () => {
   expect(reasonFor(start([2, 1], []))).toBe(
-    'Terms never fall along a log, but entry 2 of S1, of term 1, follows one of a later term.',
+    'Terms in a log never decrease, but S1’s entry 2 has term 1 and follows an entry with a higher term.',
   );
-  expect(reasonFor(start([1, 3], []))).toBe('S1 has not reached term 3, so it cannot hold entry 2 of that term.');
+  expect(reasonFor(start([1, 3], []))).toBe('S1 has not reached term 3, so its entry 2 can’t be from that term.');
   expect(reasonFor(start([1, 2, 2], [1, 1, 2]))).toBe(
-    'S1 and S2 share entry 3 of term 2, so all before it must be equal, but entry 2 differs.',
+    'S1 and S2 both have entry 3 from term 2, so all their earlier entries must match, but their logs differ at index 2.',
   );
   expect(reasonFor(start([1, 2], [2]))).toBe(
-    'Term 2 would need two leaders: it begins at entry 2 of S1 and at entry 1 of S2.',
+    'Term 2 would need two leaders, because its first entry is at index 2 on S1 but at index 1 on S2.',
   );
   expect(reasonFor(start([1, 1], [1, 1], [2]))).toBe(
-    'With these logs and terms no majority can have elected a leader in term 2, but S3 holds entry 1 of it.',
+    'S3’s entry 1 is from term 2, but with these logs and terms, no majority could have elected a leader in that term.',
   );
 });
 
@@ -33,12 +33,12 @@ test('the warning lists every problem', () => {
   );
 });
 
-test('servers that are not named are new, and count', () => {
+test('servers without a starting log count as new servers', () => {
   expect(impossibleStartWarning(start([1]))).toContain('no majority');
   expect(impossibleStartWarning(start([1], []))).toBe('');
 });
 
-test('nothing is said of a run without logs, nor where rules are off', () => {
+test('there is no warning for a run without starting logs or with a rule turned off', () => {
   expect(impossibleStartWarning(defaultRun(1, 3))).toBe('');
   const run = start([1, 2], [2]);
   expect(impossibleStartWarning({ ...run, options: { ...run.options, unsafe: ['votesTwice'] } })).toBe('');

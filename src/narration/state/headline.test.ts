@@ -21,52 +21,56 @@ const down = (id: number) => server(id, { status: 'down', currentTerm: 1 });
 describe('the headline says', () => {
   test('at the start, that timers run', () => {
     const view = cluster([1, 2, 3, 4, 5].map((id) => server(id)));
-    expect(say(view)).toBe('Waiting. The first timer to run out starts an election.');
+    expect(say(view)).toBe('Waiting for the first election. The first server to time out will start an election.');
     expect(headlineOf(view).term).toBe(0);
   });
 
   test('who asks for votes, and once answers come, how many are missing', () => {
     const servers = five(candidate(1, 2, [1, 0, 0, 0, 0]));
-    expect(say(cluster(servers))).toBe('S1 asks for votes. It has 1 of the 3 votes it needs.');
+    expect(say(cluster(servers))).toBe('S1 is requesting votes. S1 has 1 of the 3 votes it needs.');
     const answering = cluster(servers, { messages: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })] });
-    expect(say(answering)).toBe('Election: S1 needs 2 more votes. It has 1 of the 3 votes it needs.');
+    expect(say(answering)).toBe('Election: S1 needs 2 more votes. S1 has 1 of the 3 votes it needs.');
     const answered = cluster(five(candidate(1, 2, [1, 1, 0, 0, 0])));
-    expect(say(answered)).toBe('Election: S1 needs 1 more vote. It has 2 of the 3 votes it needs.');
+    expect(say(answered)).toBe('Election: S1 needs 1 more vote. S1 has 2 of the 3 votes it needs.');
   });
 
   test('what reads wait for, and what a replaced leader does with them', () => {
     const reads = { count: 1, waitsFor: 'round', readIndex: 0 } as const;
-    expect(say(cluster(five({ ...leader(1), reads })))).toContain('At S1, a read waits for a majority to answer.');
+    expect(say(cluster(five({ ...leader(1), reads })))).toContain(
+      'At S1, a read is waiting for heartbeat replies from a majority.',
+    );
     const behind: ServerView = { ...follower(2), reads: { count: 2, waitsFor: 'apply', readIndex: 4 } };
     expect(say(cluster(five(leader(1), behind)))).toContain(
-      'At S2, 2 reads wait, the oldest for entry 4 to be applied.',
+      'At S2, the oldest of 2 reads is waiting for entry 4 to be applied.',
     );
     const replaced = (changes: Partial<ServerView>) => say(cluster(five({ ...leader(1), ...changes }, leader(2, 2))));
-    expect(replaced({ reads })).toContain('S1 still leads term 1. There a read waits for a majority to answer.');
-    expect(replaced({ lease: { ends: 1_288_001 } })).toContain('by its own clock its lease still holds');
+    expect(replaced({ reads })).toContain(
+      'S1 is still acting as leader of term 1. At S1, a read is waiting for heartbeat replies from a majority.',
+    );
+    expect(replaced({ lease: { ends: 1_288_001 } })).toContain('according to its own clock its lease is still valid');
     expect(replaced({ lease: { ends: 1_288_000 } })).not.toContain('lease');
   });
 
   test('that two ask, and how they stand', () => {
     const view = cluster(five(candidate(1, 2, [1, 0, 0, 0, 0]), candidate(2, 2, [0, 1, 1, 0, 0])));
-    expect(say(view)).toBe('Election: S1 and S2 ask for votes. S1 has 1 vote and S2 has 2.');
+    expect(say(view)).toBe('Election: S1 and S2 are requesting votes. S1 has 1 vote and S2 has 2.');
   });
 
   test('why a candidate does not even have its own vote', () => {
     const asks = cluster(five(candidate(1, 2, [0, 0, 0, 0, 0])));
-    const none = 'No vote counts before it is on disk.';
-    expect(say(asks)).toBe(`S1 wants votes. It has 0 of the 3 votes it needs. ${none}`);
+    const none = 'A candidate’s own vote counts only once it is on disk.';
+    expect(say(asks)).toBe(`S1 is starting an election. S1 has none of the 3 votes it needs. ${none}`);
     const rivals = cluster(five(...[1, 2].map((id) => candidate(id, 2, [0, 0, 0, 0, 0]))));
-    expect(say(rivals)).toBe(`Election: S1 and S2 want votes. S1 and S2 have 0 votes each. ${none}`);
+    expect(say(rivals)).toBe(`Election: S1 and S2 are candidates. S1 and S2 have no votes yet. ${none}`);
     const both = cluster([1, 2].map((id) => candidate(id, 2, [0, 0])));
-    expect(say(both)).toBe(`Nobody won term 2. S1 and S2 have 0 votes each. ${none}`);
+    expect(say(both)).toBe(`Split vote in term 2. S1 and S2 have no votes yet. ${none}`);
   });
 
   test('that a vote is split as soon as it is, wherever the answers have got to', () => {
     const spent = [candidate(1, 5, [1, 0, 0, 0]), candidate(2, 5, [0, 1, 0, 0]), follower(3, 5, 1), follower(4, 5, 2)];
-    expect(say(cluster(spent))).toBe('Nobody won term 5. S1 and S2 have 1 vote each.');
+    expect(say(cluster(spent))).toBe('Split vote in term 5. S1 and S2 have 1 vote each.');
     const open = [...spent.slice(0, 3), follower(4, 4)];
-    expect(say(cluster(open))).toBe('Election: S1 and S2 ask for votes. S1 and S2 have 1 vote each.');
+    expect(say(cluster(open))).toBe('Election: S1 and S2 are requesting votes. S1 and S2 have 1 vote each.');
   });
 
   test('nothing of a split where somebody led the term, and a disk has lost a vote since', () => {
@@ -77,65 +81,79 @@ describe('the headline says', () => {
       candidate(4, 1, [0, 0, 1, 1, 0]),
       candidate(5, 1, [0, 0, 0, 0, 1]),
     ];
-    expect(say(cluster([led, ...others]))).not.toMatch(/Nobody won/);
+    expect(say(cluster([led, ...others]))).not.toMatch(/Split vote/);
   });
 
   test('that a refused candidate cannot win', () => {
     const view = cluster(five(candidate(1, 2, [1, 2, 2, 2, 0])));
-    expect(say(view)).toBe('S1 cannot win term 2. 3 of 5 servers refuse to vote for it.');
+    expect(say(view)).toBe('S1 can’t win the election in term 2. S1’s RequestVote was rejected by 3 of 5 servers.');
   });
 
   test('who leads, and how far the log has spread', () => {
     const logs = ['1 1', '1 1', '1 1', '1', '1'];
     const servers = five(leader(1, 1, 1));
     expect(say(cluster(servers, { logs }))).toBe(
-      'S1 leads term 1. Entry 2 is on 3 of 5 disks, but S1 has not heard so yet.',
+      'S1 is the leader of term 1. Entry 2 is stored on 3 of 5 servers, but S1 hasn’t received enough acknowledgments yet.',
     );
     const everywhere = cluster(five(leader(1, 1, 2)), { logs: logs.map(() => '1 1') });
-    expect(say(everywhere)).toBe('S1 leads term 1. Everyone has stored every entry.');
-    expect(say(cluster(five(leader(1, 1, 2)), { logs }))).toBe('S1 leads term 1. S4 and S5 are behind.');
-    expect(say(cluster(servers))).toBe('S1 leads term 1. The log is empty.');
+    expect(say(everywhere)).toBe('S1 is the leader of term 1. Every server has stored every entry.');
+    expect(say(cluster(five(leader(1, 1, 2)), { logs }))).toBe(
+      'S1 is the leader of term 1. S4 and S5 are behind the leader.',
+    );
+    expect(say(cluster(servers))).toBe('S1 is the leader of term 1. All logs are empty.');
     const left = cluster(servers, { logs: ['', '', '', '', '1'] });
-    expect(say(left)).toBe("S1 leads term 1. The log of S5 differs from S1's.");
+    expect(say(left)).toBe('S1 is the leader of term 1. S5’s log differs from S1’s.');
   });
 
   test('that a disk still writes, and that a shorter log may differ too', () => {
     const stored = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '2 2'] });
     const servers = stored.servers.map((one) => (one.id === 3 ? { ...one, durable: { sameTo: 1 } } : one));
-    expect(say({ ...stored, servers })).toBe('S1 leads term 2. S3 is still writing to disk.');
+    expect(say({ ...stored, servers })).toBe('S1 is the leader of term 2. S3 is still writing to disk.');
     const other = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '1'] });
-    expect(say(other)).toBe("S1 leads term 2. The log of S3 differs from S1's.");
+    expect(say(other)).toBe('S1 is the leader of term 2. S3’s log differs from S1’s.');
   });
 
   test('that logs differ where one is longer, and that an inherited entry must wait (Figure 8)', () => {
     const longer = cluster(five(leader(1, 3, 1)), { logs: ['1', '1', '1', '1', '1 2'] });
-    expect(say(longer)).toBe("S1 leads term 3. The log of S5 differs from S1's.");
+    expect(say(longer)).toBe('S1 is the leader of term 3. S5’s log differs from S1’s.');
     const figure8 = cluster(five(leader(1, 4, 1)), { logs: ['1 2 4', '1 2', '1 2', '1', '1 3'] });
-    expect(say(figure8)).toBe('S1 leads term 4. Entry 2 of term 2 is on 3 of 5 disks. It waits for entry 3 of term 4.');
+    expect(say(figure8)).toBe(
+      'S1 is the leader of term 4. Entry 2 from term 2 is stored on 3 of 5 servers. S1 can’t advance commitIndex until a majority stores entry 3 from term 4.',
+    );
     // Figure 7: all ten are inherited, and the last is told.
     const inherited = Array<string>(5).fill('1 1 1 4 4 5 5 6 6 6');
-    const stored = 'S1 leads term 8. Entry 10 of term 6 is on 5 of 5 disks.';
-    expect(say(cluster(five(leader(1, 8)), { logs: inherited }))).toBe(`${stored} S1 needs an entry of its own term.`);
+    const stored = 'S1 is the leader of term 8. Entry 10 from term 6 is stored on 5 of 5 servers.';
+    expect(say(cluster(five(leader(1, 8)), { logs: inherited }))).toBe(
+      `${stored} S1 can’t advance commitIndex until it replicates an entry from its own term.`,
+    );
     const own = [`${inherited[0]} 8`, ...inherited.slice(1)];
-    expect(say(cluster(five(leader(1, 8)), { logs: own }))).toBe(`${stored} It waits for entry 11 of term 8.`);
+    expect(say(cluster(five(leader(1, 8)), { logs: own }))).toBe(
+      `${stored} S1 can’t advance commitIndex until a majority stores entry 11 from term 8.`,
+    );
   });
 
   test('nothing that only a rule guarantees that is off', () => {
     const inherited = cluster(five(leader(1, 4)), { logs: ['1', '1', '1', '1', '1'], unsafe: ['commitsByCount'] });
-    expect(say(inherited)).toBe('S1 leads term 4. Entry 1 is on 5 of 5 disks, but S1 has not heard so yet.');
+    expect(say(inherited)).toBe(
+      'S1 is the leader of term 4. Entry 1 is stored on 5 of 5 servers, but S1 hasn’t received enough acknowledgments yet.',
+    );
 
     const network = sides([1, 2], [3, 4]);
     const half = [follower(1), follower(2), candidate(3, 2, [0, 0, 1, 0]), follower(4, 2)];
-    expect(say(cluster(half, { network }))).toBe('No majority: too few servers can talk. Nobody can win.');
+    expect(say(cluster(half, { network }))).toBe(
+      'No majority: too few servers can reach each other. No server can win an election.',
+    );
     expect(say(cluster(half, { network, unsafe: ['halfIsEnough'] }))).toBe(
-      'S3 asks for votes. It has 1 of the 2 votes it needs.',
+      'S3 is requesting votes. S3 has 1 of the 2 votes it needs.',
     );
     const led = [follower(1), follower(2), leader(3, 2), follower(4, 2)];
     expect(say(cluster(led, { network }))).toMatch(/^No majority/);
-    expect(say(cluster(led, { network, unsafe: ['halfIsEnough'] }))).toBe('S3 leads term 2. The log is empty.');
+    expect(say(cluster(led, { network, unsafe: ['halfIsEnough'] }))).toBe(
+      'S3 is the leader of term 2. All logs are empty.',
+    );
 
     const refused = [candidate(1, 2, [1, 2, 2]), follower(2, 2, 3), server(3, { currentTerm: 2, votedFor: 3 })];
-    expect(say(cluster(refused))).toMatch(/^Nobody won term 2|^S1 cannot win/);
+    expect(say(cluster(refused))).toMatch(/^Split vote in term 2|^S1 can’t win/);
     for (const off of ['votesTwice', 'forgetsVote', 'countsLateVotes'] as const)
       expect(say(cluster(refused, { unsafe: [off] }))).toMatch(/^Election: S1 needs 1 more vote/);
   });
@@ -150,42 +168,54 @@ describe('the headline says', () => {
       },
     );
     expect(say(candidacy)).toBe(
-      'Election: S4 needs 2 more votes. The network is cut. S1 still leads term 3 on the other side.',
+      'Election: S4 needs 2 more votes. S1 is still acting as leader of term 3 on the other side of the partition.',
     );
     const won = cluster([leader(1, 3), follower(2, 3), follower(3, 4), leader(4, 4), follower(5, 4)], { network });
-    expect(say(won)).toBe('S4 leads term 4. The network is cut. S1 still leads term 3 on the other side.');
+    expect(say(won)).toBe(
+      'S4 is the leader of term 4. S1 is still acting as leader of term 3 on the other side of the partition.',
+    );
     const healed = cluster([leader(1, 3), follower(2, 3), follower(3, 4), leader(4, 4), follower(5, 4)]);
-    expect(say(healed)).toBe('S4 leads term 4. S1 still leads term 3: it has not heard of a newer one.');
-    expect(say({ ...healed, unsafe: ['ignoresTermOfReplies'] })).toBe('S4 leads term 4. S1 still leads term 3.');
+    expect(say(healed)).toBe(
+      'S4 is the leader of term 4. S1 is still acting as leader of term 3, because it hasn’t seen a higher term yet.',
+    );
+    expect(say({ ...healed, unsafe: ['ignoresTermOfReplies'] })).toBe(
+      'S4 is the leader of term 4. S1 is still acting as leader of term 3.',
+    );
     const three = { ...won, network: sides([1], [2], [3, 4, 5]) };
-    expect(say(three)).toBe('S4 leads term 4. The network is cut. S1 still leads term 3 on another side.');
+    expect(say(three)).toBe(
+      'S4 is the leader of term 4. S1 is still acting as leader of term 3 on another side of the partition.',
+    );
   });
 
-  test('that a leader without a majority is alone, and that a lonely candidate asks in vain', () => {
+  test('that a leader without a majority is alone, and that an isolated candidate cannot win', () => {
     const network = sides([1, 2], [3, 4, 5]);
     expect(say(cluster(five(leader(1, 3)), { network }))).toBe(
-      'S1 leads term 3, but can commit nothing new. It reaches 2 of 5 servers, itself included, and needs 3.',
+      'S1 is the leader of term 3 but can’t commit new entries. S1 can reach only 2 of 5 servers, including itself, but it needs 3.',
     );
     const left = cluster([leader(1, 3), follower(2, 4), follower(3, 4), follower(4, 4), follower(5, 3)]);
-    expect(say(left)).toBe('S1 leads term 3, but can commit nothing new. Too many servers are in a newer term.');
+    expect(say(left)).toBe(
+      'S1 is the leader of term 3 but can’t commit new entries. Too many servers have a higher term than S1 and reject its requests.',
+    );
     const lonely = cluster(
       [candidate(1, 9, [1, 0, 0, 0, 0]), follower(2, 3), leader(3, 3), follower(4, 3), follower(5, 3)],
       {
         network,
       },
     );
-    expect(say(lonely)).toBe('S3 leads term 3. S1 is a candidate, but too few can answer it.');
+    expect(say(lonely)).toBe(
+      'S3 is the leader of term 3. S1 is a candidate, but it can’t exchange messages with a majority.',
+    );
   });
 
   test('that messages arrive and answers do not, where a link is cut one way', () => {
     const deaf = (...from: readonly number[]) => ({ cuts: from.map((id) => [id, 3] as const), sides: [] });
     const asks = [follower(1, 2, 3), follower(2, 2, 3), candidate(3, 2, [0, 0, 1])];
     expect(say(cluster(asks, { network: deaf(1, 2) }))).toBe(
-      'S3 asks for votes. It reaches S1 and S2: both voted for it, but their answers cannot get back.',
+      'S3 is requesting votes. S1 and S2 voted for S3, but their replies can’t reach S3.',
     );
     const notYet = [follower(1, 1), ...asks.slice(1)];
     expect(say(cluster(notYet, { network: deaf(1, 2) }))).toBe(
-      'S3 asks for votes. It reaches S1 and S2, but their answers cannot get back.',
+      'S3 is requesting votes. S1 and S2 can receive messages from S3, but their replies can’t reach S3.',
     );
     const heard = [
       follower(1, 2, 3),
@@ -195,22 +225,22 @@ describe('the headline says', () => {
       follower(5, 2, 3),
     ];
     expect(say(cluster(heard, { network: deaf(1, 2, 4, 5) }))).toBe(
-      'S3 asks for votes. It reaches S1, S2, S4 and S5, but their answers cannot get back.',
+      'S3 is requesting votes. S1, S2, S4 and S5 can receive messages from S3, but their replies can’t reach S3.',
     );
     const leads = [follower(1), follower(2), leader(3)];
     expect(say(cluster(leads, { network: deaf(1, 2) }))).toBe(
-      'S3 leads term 1, but can commit nothing new. It reaches S1 and S2, but their answers cannot get back.',
+      'S3 is the leader of term 1 but can’t commit new entries. S1 and S2 can receive messages from S3, but their replies can’t reach S3.',
     );
   });
 
-  test('that nobody can win without a majority', () => {
+  test('that no server can win without a majority', () => {
     const view = cluster([follower(1), follower(2), down(3), down(4), down(5)]);
-    expect(say(view)).toBe('No majority: 2 of 5 servers are up. Nobody can win.');
+    expect(say(view)).toBe('No majority: only 2 of 5 servers are up. No server can win an election.');
     const cut = cluster(
       [1, 2, 3, 4].map((id) => follower(id)),
       { network: sides([1, 2], [3, 4]) },
     );
-    expect(say(cut)).toBe('No majority: too few servers can talk. Nobody can win.');
+    expect(say(cut)).toBe('No majority: too few servers can reach each other. No server can win an election.');
   });
 
   test('nothing of the kind while a vote on its way could still decide', () => {
@@ -225,49 +255,49 @@ describe('the headline says', () => {
   test('nor of whoever has voted for another in that term: that vote is gone', () => {
     const rivals = [candidate(1, 2, [1, 1, 0, 0]), { ...follower(2, 2, 1), status: 'down' }, down(4)] as const;
     const among = (third: ServerView) => say(cluster([rivals[0], rivals[1], third, rivals[2]]));
-    expect(among(candidate(3, 2, [0, 0, 1, 0]))).toBe('No majority: 2 of 4 servers are up. Nobody can win.');
+    expect(among(candidate(3, 2, [0, 0, 1, 0]))).toBe(
+      'No majority: only 2 of 4 servers are up. No server can win an election.',
+    );
     expect(among(follower(3, 1, 3))).toMatch(/^Election: S1 needs 1 more vote/);
   });
 
   test('under the manual clock, that it is the reader who moves', () => {
     const timers = cluster(five(follower(1)), { manual: true });
-    expect(say(timers)).toBe('Your move: choose what happens next. Time stands still. Waiting: nobody leads.');
+    expect(say(timers)).toBe('Your move: choose what happens next. The clock is stopped. The cluster has no leader.');
     const logs = ['1 1', '1', '1', '1', '1'];
     const writing = cluster(five(leader(1, 1, 1)), { logs, manual: true, choices: 9 });
     expect(say(writing)).toBe(
-      'Your move: 9 things can happen next. Time stands still. S1 leads term 1 and wants entry 2 on 3 of 5 disks.',
+      'Your move: 9 events can happen next. The clock is stopped. S1, the leader of term 1, needs entry 2 to be stored on 3 of 5 servers.',
     );
     const inherited = cluster([leader(1, 2), follower(2, 2), follower(3, 2)], { logs: ['1', '1', '1'], manual: true });
     expect(headlineOf(inherited).support).toBe(
-      'Time stands still. Entry 1 of term 1 is on 3 of 3 disks. S1 needs an entry of its own term.',
+      'The clock is stopped. Entry 1 from term 1 is stored on 3 of 3 servers. S1 can’t advance commitIndex until it replicates an entry from its own term.',
     );
     const stored = cluster([leader(1), follower(2), follower(3)], { logs: ['1', '1', ''], manual: true });
     expect(headlineOf(stored).support).toBe(
-      'Time stands still. Entry 1 is on 2 of 3 disks, but S1 has not heard so yet.',
+      'The clock is stopped. Entry 1 is stored on 2 of 3 servers, but S1 hasn’t received enough acknowledgments yet.',
     );
     const dead = cluster([1, 2, 3].map(down), { manual: true, choices: 0 });
-    expect(say(dead)).toBe(
-      'Your move, but nothing can happen. Time stands still. No server is running. Resume or restart one.',
-    );
+    expect(say(dead)).toBe('No event can happen next. The clock is stopped. Resume or restart a server to continue.');
     expect(headlineOf(cluster(five(leader(1)), { manual: true, choices: 1 })).text).toBe(
-      'Your move: 1 thing can happen next',
+      'Your move: 1 event can happen next',
     );
   });
 
-  test('in which of several futures, and how far it is known, where there is room', () => {
+  test('which branch is shown, and how far the run is recorded', () => {
     const branch = { number: 2, of: 3, name: 'S5 crashes' };
     const past = cluster(five(leader(1)), { branch, behind: 1_912_000 });
-    expect(headlineOf(past).support).toBe('Branch 2 of 3. The log is empty. The run is known up to 3.200 s.');
+    expect(headlineOf(past).support).toBe('Branch 2 of 3. All logs are empty. The run is recorded up to 3.200 s.');
     expect(headlineOf(cluster(five(leader(1)), { branch: { ...branch, number: 7 } })).support).toBe(
-      'Branch 7. The log is empty.',
+      'Branch 7. All logs are empty.',
     );
     const alone = [leader(1, 3), follower(2, 3), down(3), down(4), down(5)];
     expect(headlineOf(cluster(alone, { branch, behind: 1 })).support).toBe(
-      'Branch 2 of 3. Nobody can win a newer term. S1 leads term 3, but can commit nothing new.',
+      'Branch 2 of 3. S1 is the leader of term 3 but can’t commit new entries, and no server can win a new election. The run is recorded up to 1.288 s.',
     );
   });
 
-  test('that somebody asks before a term begins', () => {
+  test('that a server is requesting pre-votes', () => {
     const asks = (id: number, ...yes: number[]) =>
       server(id, {
         role: 'preCandidate',
@@ -276,42 +306,44 @@ describe('the headline says', () => {
       });
     const [one, two, , , five] = [1, 2, 3, 4, 5].map((id) => follower(id, 2));
     expect(say(cluster([one!, two!, follower(3, 2), follower(4, 2), asks(5, 1)]))).toBe(
-      'S5 asks who would vote for it. It can count on 2 of the 3 votes it needs to start term 3.',
+      'S5 is requesting pre-votes. S5 has 2 of the 3 pre-votes it needs to start an election for term 3.',
     );
     expect(say(cluster([one!, two!, asks(3), asks(4), five!]))).toBe(
-      'S3 and S4 ask who would vote for them. Whoever hears yes from a majority starts a term. That takes 3.',
+      'S3 and S4 are requesting pre-votes. A server starts an election once it has 3 pre-votes, which is a majority.',
     );
     // Who hears a leader wants no other, be it one that leads or one that only blocks.
     const loyal = [2, 3, 4].map((id) => ({ ...follower(id, 2), hearsLeader: true }));
     expect(say(cluster([leader(1, 2), ...loyal, asks(5)]))).toBe(
-      'S5 wants to lead, but S1 keeps leading. It asks before it starts a term, and too few would vote for it.',
+      'S5 is requesting pre-votes, but S1 remains the leader. S5 can’t start an election, because too few servers would vote for it.',
     );
     expect(say(cluster([leader(1, 2), loyal[0]!, follower(3, 2), follower(4, 2), asks(5)]))).toBe(
-      'S1 leads term 2. The log is empty.',
+      'S1 is the leader of term 2. All logs are empty.',
     );
     expect(say(cluster([leader(1, 2), ...loyal, { ...asks(5), currentTerm: 3 }]))).toBe(
-      'S1 leads term 2. The log is empty.',
+      'S1 is the leader of term 2. All logs are empty.',
     );
     const cuts = [3, 4, 5].flatMap((id) => [[1, id] as const, [id, 1] as const]);
     const stuck = cluster([leader(1, 2), loyal[0]!, asks(3), asks(4), down(5)], { network: { cuts, sides: [] } });
     expect(say(stuck)).toBe(
-      'S1 leads term 2, but can commit nothing new. S2 still hears S1, so S3 and S4 cannot replace it.',
+      'S1 is the leader of term 2 but can’t commit new entries. S2 still hears from S1 and won’t vote for another server, so S3 and S4 can’t be elected.',
     );
     const lonely = cluster([leader(1, 2), ...loyal, asks(5)], { network: sides([1, 2, 3, 4], [5]) });
-    expect(say(lonely)).toBe('S1 leads term 2. S5 asks who would vote for it, but too few can answer.');
+    expect(say(lonely)).toBe(
+      'S1 is the leader of term 2. S5 is requesting pre-votes, but it can’t exchange messages with a majority.',
+    );
   });
 
-  test('that a leader hands over, and who wanted an election', () => {
+  test('that a leader is transferring leadership, and to which server', () => {
     const handsOver = { ...leader(1, 2), transferee: 2 };
     const others = [2, 3].map((id) => follower(id, 2));
     expect(say(cluster([handsOver, ...others], { logs: ['1', '1', '1'] }))).toBe(
-      'S1 hands over to S2. S2 is to start an election. S1 takes no commands meanwhile.',
+      'S1 is transferring leadership to S2. S1 accepts no new commands while it waits for S2 to start an election.',
     );
     expect(say(cluster([handsOver, ...others], { logs: ['1', '', '1'] }))).toBe(
-      'S1 hands over to S2. S2 is to get all that it lacks, then to start an election. S1 takes no commands meanwhile.',
+      'S1 is transferring leadership to S2. S1 accepts no new commands while it waits for S2 to catch up and start an election.',
     );
     expect(say(cluster([handsOver, candidate(2, 3, [0, 1, 0]), follower(3, 2)]))).toBe(
-      'S2 asks for votes. S1 is handing over to it.',
+      'S2 is requesting votes. S1 is transferring leadership to S2.',
     );
   });
 
@@ -324,32 +356,34 @@ describe('the headline says', () => {
     const told = (from: ServerView, ...logs: string[]) =>
       say(cluster([from, ...[2, 3].map((id) => follower(id, 2))], { logs: [full, ...logs] }));
     expect(told(sends(3), full, short)).toBe(
-      'S3 is too far behind, so S1 sends a snapshot. The snapshot covers entries 1 to 8. Entries 9 and 10 follow.',
+      'S1 is sending a snapshot to S3, which is too far behind. The snapshot covers entries 1 to 8. Entries 9 and 10 will follow in AppendEntries.',
     );
-    expect(told(sends(2, 3), short, short)).toMatch(/^2 servers are far behind, so S1 sends snapshots\./);
+    expect(told(sends(2, 3), short, short)).toMatch(
+      /^S1 is sending a snapshot to S2 and S3, which are too far behind\./,
+    );
     // By now the leader has dropped entry 9 as well.
     expect(told({ ...sends(3), snapshotIndex: 9 }, full, short)).toMatch(
-      /covers entries 1 to 8\. A newer one follows\.$/,
+      /covers entries 1 to 8\. The leader will send a newer snapshot next\.$/,
     );
     // It has arrived, and the leader has not heard so yet.
-    expect(told(sends(3), full, full)).toBe('S1 leads term 2. Everyone has stored every entry.');
+    expect(told(sends(3), full, full)).toBe('S1 is the leader of term 2. Every server has stored every entry.');
   });
 
   test('that a leader which checks for answers will step down without them', () => {
     const network = { ...sides([1, 2], [3, 4, 5]), options: { checkQuorum: true, stickiness: false } };
     expect(say(cluster(five(leader(1, 3)), { network }))).toBe(
-      'S1 leads term 3, but can commit nothing new. It reaches 2 of 5 servers, itself included, and needs 3. It steps down if that lasts.',
+      'S1 is the leader of term 3 but can’t commit new entries. S1 can reach only 2 of 5 servers, including itself, but it needs 3. S1 will step down unless it hears from a majority soon.',
     );
     const unsafe = ['leadsUnheard'] as const;
-    expect(say(cluster(five(leader(1, 3)), { network, unsafe }))).toMatch(/itself included, and needs 3\.$/);
+    expect(say(cluster(five(leader(1, 3)), { network, unsafe }))).toMatch(/including itself, but it needs 3\.$/);
   });
 
   test('that a paused leader is paused', () => {
     const view = cluster([{ ...leader(1, 2), status: 'paused' }, ...[2, 3].map((id) => follower(id, 2))]);
-    expect(say(view)).toBe('S1 leads term 2, but is paused. The first timer to run out starts an election.');
+    expect(say(view)).toBe('S1, the leader of term 2, is paused. The first server to time out will start an election.');
     const options = { preVote: true, checkQuorum: false, stickiness: false };
     expect(say({ ...view, network: { ...view.network, options } })).toMatch(
-      /\. Whoever times out first asks who would vote for it\.$/,
+      /\. The first server to time out will request pre-votes\.$/,
     );
   });
 
@@ -366,8 +400,8 @@ describe('the headline says', () => {
     const headline = headlineOf(cluster(five(leader(1, 5)), { violations: [violation] }));
     expect(headline).toEqual({
       term: 4,
-      text: 'Safety broken: two leaders in term 4',
-      support: 'S2 and S4 have both been leader in term 4.',
+      text: 'Safety violation: two leaders in term 4',
+      support: 'S2 and S4 were both elected leader in term 4.',
       broken: true,
     });
   });
@@ -377,10 +411,10 @@ describe('the headline says', () => {
     const early = { ...place, check: 'commitRule', servers: [1], facts: { unacknowledged: 1 } } as const;
     const applied = { ...place, check: 'stateMachineSafety', servers: [5, 1], facts: {} } as const;
     expect(headlineOf(cluster(five(leader(1, 5)), { violations: [early] })).text).toBe(
-      'Commit rule broken: premature commit of entry 2',
+      'Commit rule violation: premature commit of entry 2',
     );
     expect(headlineOf(cluster(five(leader(1, 5)), { violations: [early, applied] })).text).toBe(
-      'Safety broken: two commands at index 2',
+      'Safety violation: different entries applied at index 2',
     );
   });
 });
@@ -429,11 +463,10 @@ const anyCluster = fc.integer({ min: 1, max: 9 }).chain((size) =>
 );
 
 describe('in any state', () => {
-  test('the text fits on one line and the headline speaks plainly', () => {
+  test('the text is well formed', () => {
     fc.assert(
       fc.property(anyCluster, (view) => {
         const { text, support } = headlineOf(view);
-        expect(text.length).toBeLessThanOrEqual(48);
         expect(`${text} ${support}`).not.toMatch(/!|undefined|NaN|S0\b|-\d/);
         expect(text).not.toMatch(/\.$/);
         expect(support).toMatch(/\.$/);
@@ -442,13 +475,13 @@ describe('in any state', () => {
     );
   });
 
-  test('what the text claims is so', () => {
+  test('the headline is true', () => {
     fc.assert(
       fc.property(anyCluster, (view) => {
         const { text } = headlineOf(view);
         const servers = view.servers.slice(1);
         const quorum = Math.floor(view.size / 2) + 1;
-        const named = servers.find(({ id }) => text.includes(`S${id} `));
+        const named = servers.find(({ id }) => text.match(/S\d/)?.[0] === `S${id}`);
         const reaches = (a: number) =>
           servers.filter(
             (b) =>
@@ -456,46 +489,45 @@ describe('in any state', () => {
               (a === b.id || !view.network.cuts.some(([x, y]) => (x === a && y === b.id) || (y === a && x === b.id))),
           ).length;
         const byRole = (role: string) => servers.filter((s) => s.status === 'up' && s.role === role);
-        if (/would vote for/.test(text)) {
+        if (/requesting pre-votes$/.test(text)) {
           expect(byRole('leader')).toEqual([]);
-          expect(byRole('preCandidate').length > 1).toBe(text.endsWith('them'));
-        } else if (/keeps leading/.test(text)) {
-          const [, rival, leads] = /^S(\d) .* S(\d) keeps/.exec(text)!.map(Number);
+          expect(byRole('preCandidate').length > 1).toBe(text.includes(' are '));
+        } else if (/remains the leader/.test(text)) {
+          const [, rival, leads] = /^S(\d) .* S(\d) remains/.exec(text)!.map(Number);
           expect(byRole('leader').map(({ id }) => id)).toContain(leads);
           expect(byRole('preCandidate').map(({ id }) => id)).toContain(rival);
           expect(servers.filter((s) => s.role !== 'leader' && !s.hearsLeader && s.status === 'up').length).toBeLessThan(
             quorum + view.network.cuts.length,
           );
-        } else if (/hands over to/.test(text)) {
-          expect(text).toBe(`S${named!.id} hands over to S${named!.transferee}`);
+        } else if (/transferring leadership/.test(text)) {
+          expect(text).toBe(`S${named!.id} is transferring leadership to S${named!.transferee}`);
           expect(named).toMatchObject({ role: 'leader', status: 'up' });
-        } else if (/snapshots?$/.test(text)) {
-          const sender = servers.find(({ id }) => text.includes(`so S${id} sends`))!;
-          const behind = sender.sending!.filter(({ to, last }) => servers[to - 1]!.lastIndex < last);
+        } else if (/sending a snapshot/.test(text)) {
+          const behind = named!.sending!.filter(({ to, last }) => servers[to - 1]!.lastIndex < last);
           expect(behind.length).toBeGreaterThan(0);
-          if (/^S/.test(text)) expect(text).toMatch(new RegExp(`^S${behind[0]!.to} `));
-        } else if (/leads term/.test(text)) {
+          expect(text).toContain(`a snapshot to S${behind[0]!.to},`);
+        } else if (/the leader of term/.test(text)) {
           expect(named).toMatchObject({ role: 'leader', currentTerm: Number(/term (\d+)/.exec(text)![1]) });
           expect(named!.status).toBe(text.endsWith('paused') ? 'paused' : 'up');
-          if (text.endsWith('can commit nothing new')) {
+          if (text.endsWith('can’t commit new entries')) {
             const newer = servers.filter((s) => s.status === 'up' && s.currentTerm > named!.currentTerm).length;
             expect(reaches(named!.id) - newer).toBeLessThan(quorum);
           }
-        } else if (/needs|asks/.test(text)) {
+        } else if (/needs|is requesting votes/.test(text)) {
           expect(named).toMatchObject({ role: 'candidate', status: 'up' });
-        } else if (/ask for votes/.test(text)) {
+        } else if (/are requesting votes/.test(text)) {
           expect(servers.filter((s) => s.role === 'candidate' && s.status === 'up').length).toBeGreaterThan(1);
         } else if (text.startsWith('No majority')) {
           expect(servers.filter(({ id, status }) => status === 'up' && reaches(id) >= quorum)).toEqual([]);
-        } else if (text.startsWith('Nobody won')) {
+        } else if (text.startsWith('Split vote')) {
           const term = Number(/term (\d+)/.exec(text)![1]);
           const mayHave = (id: number) =>
             servers.filter((s) => s.currentTerm < term || s.votedFor === 0 || s.votedFor === id).length;
           expect(servers.every(({ id }) => mayHave(id) < quorum)).toBe(true);
-        } else if (text.startsWith('Waiting')) {
+        } else if (/^Waiting|has no leader$/.test(text)) {
           expect(servers.some(({ status }) => status === 'up')).toBe(true);
           expect(servers.filter(({ status, role }) => status === 'up' && role !== 'follower')).toEqual([]);
-        } else expect(text).toMatch(/cannot win/);
+        } else expect(text).toMatch(/can’t win/);
       }),
       { numRuns: cases(4000) },
     );

@@ -8,26 +8,34 @@ const heard: LastHeard = { server: 1, event: 7, at: 1_276_000, term: 3, role: 'l
 const now = 1_288_000;
 
 test.each<[Partial<LastHeard>, string, string]>([
-  [{}, 'Last heard from S1 12 ms ago: leads term 3, log to 5 at least.', 'leads term 3'],
-  [{ lastIndex: 0 }, 'Last heard from S1 12 ms ago: leads term 3.', 'leads term 3'],
+  [{}, 'The last message from S1 arrived 12 ms ago (leader of term 3, last log index at least 5).', 'leader of term 3'],
+  [{ lastIndex: 0 }, 'The last message from S1 arrived 12 ms ago (leader of term 3).', 'leader of term 3'],
   [
     { at: now, role: 'candidate' },
-    'Last heard from S1 just now: asks for votes in term 3, log to 5.',
-    'asks for votes in term 3',
+    'The last message from S1 arrived just now (candidate in term 3, last log index 5).',
+    'candidate in term 3',
   ],
-  [{ role: 'follower' }, 'Last heard from S1 12 ms ago: follows in term 3, log to 5 at least.', 'follows in term 3'],
+  [
+    { role: 'follower' },
+    'The last message from S1 arrived 12 ms ago (follower in term 3, last log index at least 5).',
+    'follower in term 3',
+  ],
   [
     { role: 'preCandidate' },
-    'Last heard from S1 12 ms ago: asks who would vote for it after term 3, log to 5.',
-    'asks who would vote for it after term 3',
+    'The last message from S1 arrived 12 ms ago (pre-candidate in term 3, last log index 5).',
+    'pre-candidate in term 3',
   ],
   [
     { role: 'supporter', lastIndex: 0 },
-    'Last heard from S1 12 ms ago: would say yes in term 3.',
-    'would say yes in term 3',
+    'The last message from S1 arrived 12 ms ago (granted a pre-vote for term 3).',
+    'granted a pre-vote for term 3',
   ],
-  [{ role: 'unknown' }, 'Last heard from S1 12 ms ago: is in term 3, log to 5 at least.', 'is in term 3'],
-  [{ event: NO_EVENT }, 'Has heard nothing from S1.', 'never heard'],
+  [
+    { role: 'unknown' },
+    'The last message from S1 arrived 12 ms ago (in term 3, last log index at least 5).',
+    'in term 3',
+  ],
+  [{ event: NO_EVENT }, 'No message has arrived from S1.', 'no messages received'],
 ])('what was last heard: %j', (changes, sentence, short) => {
   expect(plainText(lastHeardText({ ...heard, ...changes }, now))).toBe(sentence);
   expect(plainText(believedText({ ...heard, ...changes }))).toBe(short);

@@ -33,43 +33,45 @@ const say = (view: ClusterView) => {
   return `${text}. ${support}`;
 };
 
-const BOTH = 'While the members change, the old and the new ones must both agree.';
+const BOTH = 'During joint consensus, every decision needs a majority of C_old and a majority of C_new.';
 
-test('an entry needs two majorities, and the one that it lacks is named', () => {
+test('an entry needs two majorities, and the missing one is named', () => {
   const now = members([3, 4, 5], { outgoing: [1, 2, 3] });
   const told = (...logs: readonly string[]) =>
     say(cluster([leader(1, 1), ...followers(2, 3, 4, 5)], { members: goBy(now, 5, 2), logs }));
-  expect(told('2 2', '2 2', '2 2', '2', '2')).toBe(`Entry 2 waits for a majority of the new members. ${BOTH}`);
-  expect(told('2 2', '2', '2', '2 2', '2 2')).toBe(`Entry 2 waits for a majority of the old members. ${BOTH}`);
-  expect(told('2 2', '2', '2', '2', '2')).toBe(`Entry 2 waits for two majorities. ${BOTH}`);
+  expect(told('2 2', '2 2', '2 2', '2', '2')).toBe(`Entry 2 still needs a majority of C_new. ${BOTH}`);
+  expect(told('2 2', '2', '2', '2 2', '2 2')).toBe(`Entry 2 still needs a majority of C_old. ${BOTH}`);
+  expect(told('2 2', '2', '2', '2', '2')).toBe(`Entry 2 still needs majorities of both C_old and C_new. ${BOTH}`);
   expect(told('2 2', '2 2', '2 2', '2 2', '2')).toBe(
-    'S1 leads term 2. Enough old and new members have entry 2, but S1 has not heard so yet.',
+    'S1 is the leader of term 2. Entry 2 is stored on majorities of both C_old and C_new, but S1 hasn’t received enough acknowledgments yet.',
   );
 });
 
-test('learners and removed servers count for nothing', () => {
+test('learners and removed servers do not count toward a majority', () => {
   const now = members([1, 2, 3], { learners: [4] });
   const servers = [leader(1), ...followers(2, 3, 4, 5)];
   const logs = ['2', '2', '', '2', '2'];
   expect(say(cluster(servers, { members: goBy(now, 5), logs: ['2', '', '', '2', '2'] }))).toBe(
-    'S1 leads term 2. Entry 1 is on the disks of 1 of 3 members.',
+    'S1 is the leader of term 2. Entry 1 is stored on 1 of 3 voters.',
   );
-  expect(say(cluster(servers, { members: goBy(now, 5), logs }))).toMatch(/on the disks of 2 of 3 members, but S1/);
+  expect(say(cluster(servers, { members: goBy(now, 5), logs }))).toMatch(/stored on 2 of 3 voters, but S1/);
   const alone = [leader(1), ...[2, 3].map((id) => server(id, { status: 'down' })), ...followers(4, 5)];
-  expect(say(cluster(alone, { members: goBy(now, 5) }))).toMatch(/^No majority: 1 of 3 members is up\./);
+  expect(say(cluster(alone, { members: goBy(now, 5) }))).toMatch(/^No majority: only 1 of 3 voters is up\./);
 });
 
-test('a leader that has been removed leads on, and says until when', () => {
+test('a removed leader remains leader until the change is committed', () => {
   const servers = [leader(1, 3), ...followers(2, 3, 4)];
   const logs = Array<string>(4).fill('2 2 2 2');
   expect(say(cluster(servers, { members: goBy(members([2, 3, 4]), 4, 4), logs }))).toBe(
-    'S1 leads, and is no member any more. It steps down when its commitIndex reaches entry 4.',
+    'S1 is still the leader but is not in the new configuration. S1 will step down when its commitIndex reaches configuration entry 4.',
   );
   const demoted = goBy(members([2, 3, 4], { learners: [1] }), 4, 4);
-  expect(say(cluster(servers, { members: demoted, logs }))).toMatch(/^S1 leads, and is only a learner now\./);
+  expect(say(cluster(servers, { members: demoted, logs }))).toMatch(
+    /^S1 is still the leader but is only a learner in the new configuration\./,
+  );
 });
 
-test('whom a leader brings up to date, and what a change waits for', () => {
+test('names the servers that are catching up, and what a change is waiting for', () => {
   const now = members([1, 2, 3]);
   const wanted = [members([1, 2, 3, 4])];
   const told = (change: Partial<NonNullable<MembershipView['change']>>) => {
@@ -77,17 +79,17 @@ test('whom a leader brings up to date, and what a change waits for', () => {
     return say(cluster([leader(1), ...followers(2, 3, 4)], { members: goBy(now, 4, 5, asked), logs: ['2', '2', '2'] }));
   };
   expect(told({ catchUp: { servers: [4], round: 2, upTo: 7 }, waitsFor: 'MC-7' })).toBe(
-    'S4 catches up before it votes. Round 2: S1 sends all up to entry 7.',
+    'S4 is catching up before becoming a voter. In catch-up round 2, S1 is replicating its log up to index 7.',
   );
   expect(told({ waitsFor: 'MC-4' })).toBe(
-    "The next change of the members waits. The leader's commitIndex must first reach configuration entry 5.",
+    'The next membership change can’t start yet. The leader’s commitIndex must first reach configuration entry 5.',
   );
-  expect(told({ waitsFor: 'MC-5' })).toMatch(/S1's commitIndex must first reach an entry from its own term\.$/);
+  expect(told({ waitsFor: 'MC-5' })).toMatch(/S1’s commitIndex must first reach an entry from its own term\.$/);
 });
 
-test('a removed server that asks for votes needs those of others', () => {
+test('a removed candidate cannot count its own vote', () => {
   const servers = [candidate(1, 3, [1, 1, 0]), ...followers(2, 3)];
   expect(say(cluster(servers, { members: goBy(members([2, 3]), 3) }))).toBe(
-    'Election: S1 needs 1 more vote. It has 1 of 2 votes. It is no voter, so its own does not count.',
+    'Election: S1 needs 1 more vote. S1 has 1 of the 2 votes it needs. S1 is not a voter, so its own vote doesn’t count.',
   );
 });

@@ -11,22 +11,24 @@ const self = { id: 3, role: 'follower', status: 'up', currentTerm: 1, leaderId: 
 
 test('a follower knows the leader that it hears', () => {
   const { term, text, support } = perspectiveHeadline(self, [heard({})], 1000);
-  expect([term, text]).toEqual([1, 'Seen by S3: S1 leads term 1']);
+  expect([term, text]).toEqual([1, 'S3’s view: S1 is the leader of term 1']);
   expect(support).toContain('S1');
 });
 
 test('its leader stays its leader when an older request for votes comes late', () =>
-  expect(perspectiveHeadline(self, [heard({ role: 'candidate' })], 1000).text).toBe('Seen by S3: S1 leads term 1'));
+  expect(perspectiveHeadline(self, [heard({ role: 'candidate' })], 1000).text).toBe(
+    'S3’s view: S1 is the leader of term 1',
+  ));
 
 test('a leader of an older term is none', () =>
   expect(perspectiveHeadline({ ...self, currentTerm: 2, leaderId: 0 }, [heard({})], 1000).text).toBe(
-    'Seen by S3: it knows no leader in term 2',
+    'S3’s view: it doesn’t know of a leader in term 2',
   ));
 
 test('who has heard nothing knows nothing but itself', () => {
   const nothing = [heard({ event: NO_EVENT })];
   expect(perspectiveHeadline({ ...self, leaderId: 0 }, nothing, 1000)).toMatchObject({
-    text: 'S3 has heard nothing',
+    text: 'S3 hasn’t received any messages',
     support: '',
   });
   expect(perspectiveHeadline({ ...self, role: 'candidate' }, nothing, 1000).text).toContain(
@@ -36,5 +38,5 @@ test('who has heard nothing knows nothing but itself', () => {
 
 test('a server that is down hears nothing', () =>
   expect(perspectiveHeadline({ ...self, status: 'down' }, [heard({})], 1000).text).toBe(
-    'S3 is down and hears nothing',
+    'S3 is down and isn’t processing messages',
   ));

@@ -16,11 +16,11 @@ import { runWith, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 
 describe.each(CHECKS)('the check $id', ({ id, label, statement, sentence }) => {
-  test('has words', () => {
-    expect(label).toMatch(/^[A-Z][a-z -]+$/);
+  test('has text', () => {
+    expect(label).toMatch(/^[A-Z][A-Za-z -]+$/);
     expect(statement).toMatch(/^[A-Z].*\.$/);
     const violation = { check: id, event: 5, against: 3, servers: [1, 2], index: 4, term: 2, facts: {} };
-    expect(sentence(violation)).toMatch(/^(S1|The log of S1)\b.*\.$/);
+    expect(sentence(violation)).toMatch(/^S1\b.*\.$/);
   });
 });
 
@@ -85,7 +85,7 @@ test('two leaders of one term are reported with both elections', () => {
     term: 1,
     facts: {},
   });
-  expect(violationSentence(violation!)).toBe('S1 and S3 have both been leader in term 1.');
+  expect(violationSentence(violation!)).toBe('S1 and S3 were both elected leader in term 1.');
 });
 
 test('the second leader of a term commits by what was acknowledged to it', () => {
@@ -110,7 +110,7 @@ test('two entries of one index and term are found when the second is made, where
   const violation = toArray(world.violations)[1]!;
   expect(violation).toMatchObject({ check: 'logMatching', event: second, against: first, servers: [1, 2], index: 4 });
   expect(violationSentence(violation)).toBe(
-    'The log of S1 holds an entry 4 of term 2 that does not fit the one that S2 made.',
+    'S1 has an entry with index 4 and term 2, but its log up to that index differs from the log in which S2 created that entry.',
   );
 });
 

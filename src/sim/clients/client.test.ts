@@ -71,7 +71,9 @@ describe('a client', () => {
     expect(leaderOf(world)).not.toBe(former);
     const { command } = executeCommand(world, 'write', { op: 'set', key: 'x', value: '2' });
     expect(world.clients.open[0]!.asked).toBe(former);
-    expect(commandSentence('write', command!.args)).toBe('A client sends x=2 to whoever it thinks leads.');
+    expect(commandSentence('write', command!.args)).toBe(
+      'A client sends x=2 to the server that it believes is the leader.',
+    );
   });
 
   test('tries another server when the one it asked is down', () => {

@@ -121,25 +121,25 @@ describe('what cannot be done says why, and what to do instead', () => {
   const follower = another(world);
 
   test.each<[CommandName, CommandArgs, string]>([
-    ['changeMembers', {}, 'Change the members: Voters must be server numbers, such as [1, 2, 3].'],
-    ['changeMembers', { voters: [] }, 'Change the members: Voters must be server numbers, such as [1, 2, 3].'],
-    ['changeMembers', { voters: [1, 1, 2] }, 'Change the members: Voters: S1 is named twice.'],
+    ['changeMembers', {}, 'Change membership: Voters must be a list of server numbers, such as [1, 2, 3].'],
+    ['changeMembers', { voters: [] }, 'Change membership: Voters must be a list of server numbers, such as [1, 2, 3].'],
+    ['changeMembers', { voters: [1, 1, 2] }, 'Change membership: Voters: S1 is listed twice.'],
     [
       'changeMembers',
       { voters: [1, 52] },
-      'Change the members: Voters must be server numbers, such as [1, 2, 3]. A cluster has at most 51 servers, S1 to S51.',
+      'Change membership: Voters must be a list of server numbers, such as [1, 2, 3]. A cluster has at most 51 servers, S1 to S51.',
     ],
-    ['changeMembers', { voters: [1, 2], learners: [2] }, 'S2 cannot be a voter and a learner.'],
-    ['changeMembers', { voters: [1, 2, 9] }, 'There is no S9 yet. The next new server is S4.'],
-    ['changeMembers', { voters: [3, 1, 2] }, 'These are the members already, or are about to be.'],
-    ['addServer', { as: 'witness' }, 'Add a server: As “witness” is not known. It may be voter or learner.'],
+    ['changeMembers', { voters: [1, 2], learners: [2] }, 'S2 cannot be both a voter and a learner.'],
+    ['changeMembers', { voters: [1, 2, 9] }, 'There is no S9 yet. The next server to be added will be S4.'],
+    ['changeMembers', { voters: [3, 1, 2] }, 'The cluster already has this configuration or is about to change to it.'],
+    ['addServer', { as: 'witness' }, 'Add a server: Member type must be voter or learner, not “witness”.'],
     ['addServer', { leader: 9 }, 'There is no S9: this cluster has S1 to S3.'],
     ['removeServer', { server: 4 }, 'There is no S4: this cluster has S1 to S3.'],
-    ['promote', { server: follower }, `S${follower} is a voter already, or is about to be one.`],
+    ['promote', { server: follower }, `S${follower} is already a voter or is about to become one.`],
     [
       'removeServer',
       { server: leader, leader: follower },
-      `S${follower} does not lead, so it cannot change the members. Ask whoever leads.`,
+      `S${follower} is not a leader, so it can’t change the membership. Send the request to the leader.`,
     ],
   ])('%s %j', (name, args, problem) => {
     expect(ask(world, name, args)).toBe(problem);
@@ -148,7 +148,7 @@ describe('what cannot be done says why, and what to do instead', () => {
   test('nobody leads', () => {
     const young = createWorld(defaultRun(1, 3));
     advanceTo(young, 0);
-    const problem = 'Nobody leads now, so nobody can change the members. Wait for a leader.';
+    const problem = 'A membership change needs a leader. Wait until one is elected.';
     expect(ask(young, 'addServer')).toBe(problem);
     expect(ask(young, 'removeServer', { server: 1 })).toBe(problem);
   });
@@ -161,14 +161,14 @@ describe('what cannot be done says why, and what to do instead', () => {
     for (const args of all) expect(executeCommand(stuck, name, args).refusal).toBeNull();
     advanceTo(stuck, stuck.now + 2_000_000);
     for (const problem of [ask(stuck, 'addServer'), ask(stuck, 'removeServer', { server: 3 })]) {
-      expect(problem).toMatch(/^A membership change needs a majority.*outside Raft and can lose committed data\.$/);
+      expect(problem).toMatch(/^A membership change needs a majority.*not part of Raft and can lose committed data\.$/);
     }
   });
 
   test('the only voter stays, be there learners or not', () => {
     const lonely = settledWorld(defaultRun(1, 1));
     ask(lonely, 'addServer', { as: 'learner' });
-    const problem = 'S1 is the only voter. Add another one first.';
+    const problem = 'S1 is the only voter. Add another voter first.';
     expect([ask(lonely, 'removeServer', { server: 1 }), ask(lonely, 'demote', { server: 1 })]).toEqual([
       problem,
       problem,
@@ -176,14 +176,14 @@ describe('what cannot be done says why, and what to do instead', () => {
     // What was asked before counts: S1 goes, so S2 is the last one.
     const two = settledWorld(defaultRun(1, 2));
     expect(ask(two, 'removeServer', { server: 1 })).toBe('');
-    expect(ask(two, 'removeServer', { server: 2 })).toBe('S2 is the only voter. Add another one first.');
+    expect(ask(two, 'removeServer', { server: 2 })).toBe('S2 is the only voter. Add another voter first.');
   });
 
   test('a run has 51 servers at most', () => {
     const large = settledWorld(defaultRun(1, 50));
     expect(ask(large, 'addServer')).toBe('');
     for (const name of ['addServer', 'replaceServer'] as const)
-      expect(ask(large, name, name === 'addServer' ? {} : { server: 1 })).toBe('A run has at most 51 servers.');
+      expect(ask(large, name, name === 'addServer' ? {} : { server: 1 })).toBe('A run can have at most 51 servers.');
   });
 
   test('who is no voter cannot take over', () => {
@@ -191,7 +191,7 @@ describe('what cannot be done says why, and what to do instead', () => {
     ask(wider, 'addServer', { as: 'learner' });
     pass(wider, 500);
     expect(ask(wider, 'transfer', { server: leaderOf(wider), to: 4 })).toBe(
-      'S4 is no voter, so it cannot lead. Make it a voter first.',
+      'S4 is not a voter, so it can’t become leader. Promote it to voter first.',
     );
   });
 });

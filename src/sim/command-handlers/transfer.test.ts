@@ -11,10 +11,12 @@ test('a transfer that comes to nothing is refused in a sentence that says why', 
     return refusal === null ? '' : commandRejectionText(refusal);
   };
   expect(said({ server: leader, to: 9 })).toBe('There is no S9: this cluster has S1 to S5.');
-  expect(said({ server: to, to: leader })).toBe(`S${to} does not lead, so it has nothing to hand over.`);
-  expect(said({ server: leader, to: leader })).toBe(`S${leader} leads already. Name another server to hand over to.`);
+  expect(said({ server: to, to: leader })).toBe(`S${to} is not a leader, so it can’t transfer leadership.`);
+  expect(said({ server: leader, to: leader })).toBe(
+    `S${leader} is already the leader. Choose a different server as the target.`,
+  );
   expect(said({ server: leader, to })).toBe('');
-  expect(said({ server: leader, to })).toBe(`S${leader} is handing over to S${to} already.`);
+  expect(said({ server: leader, to })).toBe(`S${leader} is already transferring leadership to S${to}.`);
   // Only CheckQuorum gives a leader a quorum to check, though its timer runs during a transfer as well.
   expect(executeCommand(world, 'checkQuorum', { server: leader }).refusal?.reason).toBe('checksNothing');
 });

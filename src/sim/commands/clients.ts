@@ -38,7 +38,12 @@ export const CLIENT_COMMANDS = [
         alphabet: 'line',
         default: '',
       },
-      { name: 'target', type: 'target', label: 'Send to', zero: 'the server that the client believes is the leader' },
+      {
+        name: 'target',
+        type: 'target',
+        label: 'Target server',
+        zero: 'the server that the client believes is the leader',
+      },
       CLIENT_PARAM,
     ],
     help: 'A client sends a command that changes the key-value store. Unless you choose a server, the client uses its last response to find the leader, or guesses.',
@@ -59,7 +64,7 @@ export const CLIENT_COMMANDS = [
       KEY_PARAM,
       // `usual` is the current read mode of all clients (`setReads`).
       { name: 'way', type: 'choice', label: 'Read mode', choices: ['usual', ...READ_MODE_IDS], default: 'usual' },
-      { name: 'target', type: 'target', label: 'Send to', zero: 'a server that the client chooses' },
+      { name: 'target', type: 'target', label: 'Target server', zero: 'a server that the client chooses' },
       CLIENT_PARAM,
     ],
     help: 'A client requests the value of a key. The read mode determines whether the result can be stale.',
@@ -75,7 +80,7 @@ export const CLIENT_COMMANDS = [
     subject: 'client',
     key: '',
     fault: true,
-    params: [CLIENT_PARAM, { name: 'servers', type: 'servers', label: 'Disconnect from', mayBeEmpty: true }],
+    params: [CLIENT_PARAM, { name: 'servers', type: 'servers', label: 'Servers', mayBeEmpty: true }],
     heals: ({ servers }) => servers.length === 0,
     help: 'Blocks all messages between the client and the servers that you choose. The client can still reach every other server.',
     sentence: ({ client = FIRST_CLIENT, servers }) =>

@@ -27,7 +27,7 @@ import { MS } from '../util/time.ts';
 describe.each<CommandDefinition<CommandName>>(COMMANDS)('the command $id', (definition) => {
   const dice = createRandomSource(7);
 
-  test('has words, and parameters that forms can show', () => {
+  test('has text, and parameters that forms can show', () => {
     const { id, label } = definition;
     expect(label).toMatch(/^[A-Z][a-z ]+$/);
     expect(definition.help).toMatch(/^[A-Z].*\.$/);
@@ -48,7 +48,7 @@ describe.each<CommandDefinition<CommandName>>(COMMANDS)('the command $id', (defi
     }
   });
 
-  test('refuses everything else in a sentence', () => {
+  test('rejects invalid arguments with a sentence', () => {
     for (const args of [7, [], { nonsense: 1 }, ...definition.params.map(({ name }) => ({ [name]: { a: 1 } }))]) {
       const parsed = parseCommand({ name: definition.id, args });
       if (parsed.ok) throw new Error(`${definition.id} took ${JSON.stringify(args)}`);
@@ -86,17 +86,17 @@ test('PS-4 tells of a crash: a first start has nothing to forget, a restart has'
   expect(executeCommand(world, 'restart', { server: 2 }).fired.map(({ rule }) => rule)).toEqual(['PS-4', 'RO-1']);
 });
 
-test('a message is called by what it is where something is done to it', () => {
+test('a command names its message by type, sender and recipient', () => {
   const sort = { kind: 'voteRequest', from: 1, to: 4 } as const;
-  expect(commandSentence('deliver', { message: 7 }, messageName(sort))).toBe('You deliver S1’s vote request to S4.');
+  expect(commandSentence('deliver', { message: 7 }, messageName(sort))).toBe('You deliver S1’s RequestVote to S4.');
   expect(commandSentence('delay', { message: 7, by: 80_000 }, messageName(sort))).toBe(
-    'You delay S1’s vote request to S4 by 80 ms.',
+    'You delay S1’s RequestVote to S4 by 80 ms.',
   );
   expect(commandSentence('drop', { message: 7 })).toBe('You drop message m7.');
   expect(messageName({ kind: 'voteGranted', from: 3, to: 1 })).toBe('S3’s vote for S1');
   expect(messageName({ kind: 'clientRequest', from: 0, to: 1 })).toBe('C1’s request to S1');
-  expect(messageName({ kind: 'clientAnswer', from: 1, to: 0, client: 2 })).toBe('S1’s answer to C2');
-  expect(shortMessageName(sort)).toBe('S1’s request');
+  expect(messageName({ kind: 'clientAnswer', from: 1, to: 0, client: 2 })).toBe('S1’s response to C2');
+  expect(shortMessageName(sort)).toBe('S1’s RequestVote');
 });
 
 describe('bad arguments', () => {
@@ -106,17 +106,21 @@ describe('bad arguments', () => {
   };
 
   test.each([
-    ['crash', {}, 'Crash: Server must be the number of a server, such as 3.'],
-    ['crash', { server: 1.5 }, 'Crash: Server must be the number of a server, such as 3.'],
-    ['crash', { server: 1, force: true }, 'Crash: it has no argument “force”.'],
-    ['write', { key: 'a very long key' }, 'Write: Key may have at most 8 characters, and this has 15.'],
+    ['crash', {}, 'Crash: Server must be a server number, such as 3.'],
+    ['crash', { server: 1.5 }, 'Crash: Server must be a server number, such as 3.'],
+    ['crash', { server: 1, force: true }, 'Crash: unknown argument “force”. Expected server.'],
+    ['write', { key: 'a very long key' }, 'Write: Key must have at most 8 characters, but it has 15.'],
     ['write', { key: '' }, 'Write: Key must not be empty.'],
-    ['write', { key: 'ä' }, 'Write: Key may contain letters a to z, digits, “_”, “-” and “.” only.'],
+    [
+      'write',
+      { key: 'ä' },
+      'Write: Key can contain only the letters a to z, digits, underscores, hyphens and periods.',
+    ],
     ['write', { key: 7 }, 'Write: Key must be text.'],
-    ['write', { value: 'x'.repeat(1e6) }, 'Write: Value may have at most 16 characters, and this has 1000000.'],
-    ['write', { value: 'a\nb' }, 'Write: Value must fit on one line, without control characters.'],
-    ['write', { op: 'append' }, 'Write: Operation “append” is not known. It may be set, delete or increment.'],
-    ['delay', { message: 1, by: 5 }, 'Delay: By must lie between 1 ms and 60000 ms.'],
+    ['write', { value: 'x'.repeat(1e6) }, 'Write: Value must have at most 16 characters, but it has 1000000.'],
+    ['write', { value: 'a\nb' }, 'Write: Value must be a single line without control characters.'],
+    ['write', { op: 'append' }, 'Write: Operation must be set, delete or increment, not “append”.'],
+    ['delay', { message: 1, by: 5 }, 'Delay: Duration must be between 1 ms and 60000 ms.'],
     [
       'partition',
       {
@@ -125,27 +129,27 @@ describe('bad arguments', () => {
           [2, 3],
         ],
       },
-      'Partition: Sides: S2 stands in two places; a server is on one side.',
+      'Partition: Sides: S2 is listed twice, but each server can be on only one side.',
     ],
     ['partition', { sides: [] }, 'Partition: Sides must be groups of server numbers, such as [[1, 2], [3, 4, 5]].'],
-    ['setDial', { dial: 'latency', value: 2_000_000 }, 'Latency must lie between 0 ms and 1000 ms.'],
+    ['setDial', { dial: 'latency', value: 2_000_000 }, 'Latency must be between 0 ms and 1000 ms.'],
   ])('%s %j', (name, args, sentence) => {
     expect(problem(name, args)).toBe(sentence);
   });
 
-  test('an unknown command names those there are', () => {
-    expect(problem('explode', {})).toMatch(/^There is no command “explode”. It may be .* or one of \d+ others\.$/);
-    expect(problem({ toString: 1 } as never, {})).toMatch(/^There is no command “an object”/);
+  test('an unknown command gets suggestions', () => {
+    expect(problem('explode', {})).toMatch(/^Unknown command “explode”. Expected .* or one of \d+ others\.$/);
+    expect(problem({ toString: 1 } as never, {})).toMatch(/^Unknown command “an object”/);
   });
 
   test('a form asks about one field', () => {
     const [, key] = COMMANDS.find(({ id }) => id === 'write')!.params;
     expect(paramProblem(key!, 'x')).toBeNull();
-    expect(paramProblem(key!, 'x y')).toMatch(/^Key may contain/);
+    expect(paramProblem(key!, 'x y')).toMatch(/^Key can contain/);
   });
 });
 
-describe('what cannot be done is an event that says why', () => {
+describe('a rejected command is an event with a reason', () => {
   const said = (name: CommandName, args: Record<string, number | string>): string => {
     const { refusal } = executeCommand(settledWorld(), name, args);
     return refusal === null ? '' : commandRejectionText(refusal);
@@ -153,17 +157,17 @@ describe('what cannot be done is an event that says why', () => {
 
   test.each<[CommandName, Record<string, number | string>, string]>([
     ['crash', { server: 7 }, 'There is no S7: this cluster has S1 to S5.'],
-    ['restart', { server: 1 }, 'S1 is running already.'],
+    ['restart', { server: 1 }, 'S1 is already running.'],
     ['resume', { server: 1 }, 'S1 is not paused.'],
-    ['cut', { a: 2, b: 2 }, 'A link needs two servers, and both are S2.'],
-    ['healAll', {}, 'No link is cut.'],
-    ['drop', { message: 1 }, 'Message m1 is no longer on its way.'],
-    ['drop', { message: 100_000 }, 'No message m100000 has been sent yet.'],
-    ['setDial', { dial: 'latency', value: 5000 }, 'Latency stands at 5 ms already.'],
+    ['cut', { a: 2, b: 2 }, 'A link connects two different servers, but both ends are S2.'],
+    ['healAll', {}, 'There are no links to heal.'],
+    ['drop', { message: 1 }, 'Message m1 is no longer in flight.'],
+    ['drop', { message: 100_000 }, 'Message m100000 has not been sent yet.'],
+    ['setDial', { dial: 'latency', value: 5000 }, 'The latency is already 5 ms.'],
     [
       'setDial',
       { dial: 'electionTimeoutMin', value: 400_000 },
-      'The shortest election timeout (400 ms) must not be longer than the longest one (300 ms).',
+      'The minimum election timeout (400 ms) must not be longer than the maximum election timeout (300 ms).',
     ],
   ])('%s %j', (name, args, sentence) => {
     expect(said(name, args)).toBe(sentence);

@@ -9,8 +9,8 @@ const BOTH_WAYS = [
 ] as const;
 
 const ONE_WAY = [
-  { name: 'from', type: 'server', label: 'From' },
-  { name: 'to', type: 'server', label: 'To' },
+  { name: 'from', type: 'server', label: 'Source' },
+  { name: 'to', type: 'server', label: 'Destination' },
 ] as const;
 
 export const LINK_COMMANDS = [

@@ -64,7 +64,7 @@ export const MEMBERSHIP_COMMANDS = [
     subject: 'members',
     key: '',
     params: [
-      { name: 'as', type: 'choice', label: 'Add as', choices: ['voter', 'learner'], default: 'voter' },
+      { name: 'as', type: 'choice', label: 'Member type', choices: ['voter', 'learner'], default: 'voter' },
       LEADER_PARAM,
     ],
     help: 'Starts a new server with an empty log. A voter joins the configuration after it catches up with the leader’s log, and a learner joins without catching up first.',

@@ -34,7 +34,10 @@ export const MESSAGE_COMMANDS = [
     subject: 'message',
     key: 'D',
     fault: true,
-    params: [MESSAGE_PARAM, { name: 'by', type: 'duration', label: 'By', min: 1000, max: 60_000_000, default: 80_000 }],
+    params: [
+      MESSAGE_PARAM,
+      { name: 'by', type: 'duration', label: 'Duration', min: 1000, max: 60_000_000, default: 80_000 },
+    ],
     help: 'The message arrives later, so other messages may overtake it.',
     sentence: ({ by }, message) => `You delay ${message} by ${by / 1000} ms.`,
     summary: (_, message) => `${message} delayed`,

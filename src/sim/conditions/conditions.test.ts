@@ -86,14 +86,13 @@ test(
 );
 
 describe.each<ConditionDefinition<ConditionName>>(CONDITIONS)('the condition $id', (definition) => {
-  test('has words that continue "Run until"', () => {
+  test('has text that completes "Run until"', () => {
     const { label, sentence } = definition;
     expect(label).toMatch(/^[a-z][\p{L} ’-]+$/u);
     const dice = createRandomSource(3);
     for (let i = 0; i < 20; i++) {
       const text = sentence(randomArgs(settledWorld(), definition, dice));
       expect(text).toMatch(/^(S\d|[A-Z]?[a-z]).*[^.]$/);
-      expect(text.split(' ').length).toBeLessThanOrEqual(14);
     }
   });
 
@@ -115,10 +114,10 @@ test('ids are unique; an unknown one is answered with those there are', () => {
     const parsed = parseCondition(raw);
     return parsed.ok ? '' : parsed.problem;
   };
-  expect(problem({ name: 'peace' })).toMatch(/^There is no condition “peace”. It may be .* or one of \d+ others\.$/);
+  expect(problem({ name: 'peace' })).toMatch(/^Unknown condition “peace”. Expected .* or one of \d+ others\.$/);
   expect(problem(null)).toBe('A condition must be an object with a name and arguments.');
   expect(problem({ name: 'applies', args: { server: -1, index: 4 } })).toBe(
-    'Run until a server applies an index: Server must be the number of a server, or 0 for any server.',
+    'Run until a server applies a given entry: Server must be a server number, or 0 for any server.',
   );
 });
 

@@ -125,7 +125,7 @@ export const CONDITIONS = [
   defineCondition({
     id: 'leaderResigns',
     params: [SERVER],
-    label: 'CheckQuorum makes a leader step down',
+    label: 'a leader steps down because of CheckQuorum',
     sentence: ({ server }) => `${serverOrAny(server, 'a leader')} steps down because of CheckQuorum`,
   }),
   defineCondition({

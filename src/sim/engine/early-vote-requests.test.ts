@@ -96,6 +96,6 @@ test('a stored run keeps them, and says what is wrong with them', () => {
   expect(parseRun(slow(1, {}))).toEqual({ ok: true, run: slow(1, {}) });
   expect(parseRun(slow(1, { askWithin: -1 }))).toEqual({
     ok: false,
-    problem: 'The option askWithin must be a whole number from 0 to 1000000.',
+    problem: 'The option “askWithin” must be a whole number from 0 to 1000000.',
   });
 });

@@ -157,9 +157,9 @@ describe('the clock runs again', () => {
 
 test('it is as it is: refused in a sentence', () => {
   const world = settledWorld();
-  expect(commandRejectionText(letRun(world).refusal!)).toBe('The clock runs already.');
+  expect(commandRejectionText(letRun(world).refusal!)).toBe('The clock is already automatic.');
   take(world);
-  expect(commandRejectionText(take(world).refusal!)).toBe('The clock is in your hands already.');
+  expect(commandRejectionText(take(world).refusal!)).toBe('The clock is already manual.');
 });
 
 test('who holds the clock belongs to the state: forks have it, and the digest tells', () => {

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_SETTINGS, findSetting, formatSetting, SETTINGS } from '../index.ts';
 import { settingProblem, settingsProblem } from './settings.ts';
 
-describe.each(SETTINGS)('the dial $id', (dial) => {
-  test('has words, a range, and a default within it', () => {
+describe.each(SETTINGS)('the setting $id', (dial) => {
+  test('has text, a range, and a default within it', () => {
     expect(dial.label).toMatch(/^[A-Z][a-z, ]+$/);
     expect(dial.words).toMatch(/^[A-Z].*\.$/);
     for (const value of [dial.min, dial.default, dial.max]) expect(settingProblem(dial, value)).toBeNull();
@@ -12,21 +12,21 @@ describe.each(SETTINGS)('the dial $id', (dial) => {
     expect(findSetting(dial.id)).toBe(dial);
   });
 
-  test('says what is out of its range', () => {
+  test('rejects values outside its range', () => {
     for (const value of [dial.min - 1, dial.max + 1, dial.default + 0.5, NaN, '5', null]) {
-      expect(settingProblem(dial, value)).toMatch(new RegExp(`^${dial.label} must lie between .* and .*\\.$`));
+      expect(settingProblem(dial, value)).toMatch(new RegExp(`^${dial.label} must be between .* and .*\\.$`));
     }
   });
 });
 
-test('values as people read them', () => {
+test('values are formatted with their units', () => {
   expect(formatSetting(findSetting('latency')!, 5500)).toBe('5.5 ms');
-  expect(formatSetting(findSetting('loss')!, 25)).toBe('2.5 %');
+  expect(formatSetting(findSetting('loss')!, 25)).toBe('2.5%');
 });
 
-test('the shortest election timeout is not longer than the longest', () => {
+test('the minimum election timeout is not longer than the maximum', () => {
   expect(settingsProblem(DEFAULT_SETTINGS)).toBeNull();
   expect(settingsProblem({ ...DEFAULT_SETTINGS, electionTimeoutMax: 100_000 })).toMatch(
-    /^The shortest election timeout \(150 ms\)/,
+    /^The minimum election timeout \(150 ms\)/,
   );
 });

@@ -30,8 +30,8 @@ test.each([
   ['9 12 99', [9, 12, 99], ''],
   ['1 1, 2', [1, 1, 2], 'The text mixes separators. It is read as one log with 3 entries.'],
   ['1\t1 2', [1, 1, 2], 'The text mixes separators. It is read as one log with 3 entries.'],
-  ['S2 (term 3): 1', [1], '“S2 (term 3)” is read only as a label.'],
-  ['(a) 1 2', [1, 2], '“(a)” is read only as a label.'],
+  ['S2 (term 3): 1', [1], '“S2 (term 3)” is treated as a label and has no effect on the server’s state.'],
+  ['(a) 1 2', [1, 2], '“(a)” is treated as a label and has no effect on the server’s state.'],
 ])('%j is read as %j, with a note only if it is ambiguous', (text, log, note) => {
   expect(parseAsS2(text)).toEqual({ log, problem: '', note });
 });
@@ -44,27 +44,27 @@ test('two digits are one term if the current term or another log shows that term
 });
 
 test.each([
-  ['1 1 x', 'Entry 3 of S2, “x”, is not a term. Terms are whole numbers from 1 to 99.'],
-  ['1 0', 'Entry 2 of S2, “0”, is not a term'],
-  ['102', 'Entry 1 of S2, “102”, is not a term'],
-  ['1 100', 'Entry 2 of S2, “100”, is not a term'],
-  ['-1', 'Entry 1 of S2, “-1”, is not a term'],
-  ['1.5', 'Entry 1 of S2, “1.5”, is not a term'],
-  ['1*3', 'Entry 1 of S2, “1*3”, is not a term'],
-  ['1:1 2:1', 'Entry 1 of S2, “1:1”, is not a term'],
-  ['1,,2', 'Entry 2 of S2 is missing. A log has no gaps.'],
-  ['1 - 2', 'Entry 2 of S2 is missing'],
-  ['\t1', 'Entry 1 of S2 is missing'],
-  ['1111111111111', 'The log of S2 has 13 entries. The limit is 12.'],
+  ['1 1 x', 'S2’s entry 3, “x”, is not a valid term. Terms are whole numbers from 1 to 99.'],
+  ['1 0', 'S2’s entry 2, “0”, is not a valid term'],
+  ['102', 'S2’s entry 1, “102”, is not a valid term'],
+  ['1 100', 'S2’s entry 2, “100”, is not a valid term'],
+  ['-1', 'S2’s entry 1, “-1”, is not a valid term'],
+  ['1.5', 'S2’s entry 1, “1.5”, is not a valid term'],
+  ['1*3', 'S2’s entry 1, “1*3”, is not a valid term'],
+  ['1:1 2:1', 'S2’s entry 1, “1:1”, is not a valid term'],
+  ['1,,2', 'S2’s entry 2 is missing, but a log can’t have gaps.'],
+  ['1 - 2', 'S2’s entry 2 is missing'],
+  ['\t1', 'S2’s entry 1 is missing'],
+  ['1111111111111', 'S2’s log has 13 entries, but the limit is 12.'],
   ['1,1,2; 1,1,2; 1', 'looks like several logs'],
   ['[1 2] [1 3]', 'looks like several logs'],
-  ['S3: 1 1', 'The log of S2 is labeled as server 3.'],
+  ['S3: 1 1', 'S2’s log is labeled as server 3.'],
 ])('%j is rejected with the cause and the place', (text, problem) => expect(read(text)).toContain(problem));
 
 test('entries before the first index are filled in, and messages use the real indexes', () => {
   const [first, second] = parseLogs(['2 3', '2 x'], { maxEntries: 2, firstIndex: 4 });
   expect(first).toEqual({ log: [1, 1, 1, 2, 3], problem: '', note: '' });
-  expect(second!.problem).toContain('Entry 5 of S2');
+  expect(second!.problem).toContain('S2’s entry 5');
   expect(omittedEntriesText(4)).toContain('entries 1 to 3, with term 1');
 });
 

@@ -71,7 +71,7 @@ test.each([
   ['Logs:\n\n1 1 2\n1 1\n1', 'Line 1, “Logs:”, is read as a heading.'],
   ['## Figure 7\n,,\nS1,1,1,2\n,,,\nS2,1,1\nS3,1', 'Line 1, “## Figure 7”, is read as a heading.'],
   ['A cluster after a crash\n1 1 2\n1 1\n1', 'is read as a heading.'],
-  ['S1: 1 1 2\nS2: 1 1\nS3 (down): 1', '“S3 (down)” is read only as a label.'],
+  ['S1: 1 1 2\nS2: 1 1\nS3 (down): 1', '“S3 (down)” is treated as a label'],
   ['1 1 2, 1 1\n1', 'Line 1 is read as 2 logs.'],
 ])('%j is three logs, with a note on how it was read', (text, note) => {
   expect(read(text)).toMatchObject({ logs: LOGS, notes: [expect.stringContaining(note)] });
@@ -124,18 +124,18 @@ test.each([
   ['index 1 2 4\n1 1 1', 'Line 1 is an index row, so its numbers must count up by one'],
   ['  0 1 2\nS1 1 1 1', 'The index row starts at 0'],
   ['index 201 202\n1 1', 'must be from 1 to 200'],
-  ['Server,Term,Log\nS1,3,1', 'Line 1 names more than two columns'],
+  ['Server,Term,Log\nS1,3,1', 'Line 1 has more than two column headings'],
   ['Server,1,2,3\n1,1,1\n2,1,1', 'line 2 must start with a label'],
   ['Server,,2,3\nS1,1,1,2', 'Line 2 has more entries than the index row'],
-  ['1 '.repeat(5001), 'The limit is 10000'],
+  ['1 '.repeat(5001), 'the limit is 10000'],
 ])('table %# is rejected with the cause', (text, problem) => expect(read(text).problem).toContain(problem));
 
 test.each([
   ['S1 | 3 | 1 1 2', 'looks like several logs or columns'],
-  ['S1: 3, 1 1 2 x', 'is not a term'],
-  ['S1\t1\t\t2', 'Entry 2 of S1 is missing'],
-  ['S1\t\t1\t2', 'Entry 1 of S1 is missing'],
-  ['| S1 | | 1 | 2 |', 'Entry 1 of S1 is missing'],
+  ['S1: 3, 1 1 2 x', 'is not a valid term'],
+  ['S1\t1\t\t2', 'S1’s entry 2 is missing'],
+  ['S1\t\t1\t2', 'S1’s entry 1 is missing'],
+  ['| S1 | | 1 | 2 |', 'S1’s entry 1 is missing'],
 ])('the row %j is not read as a log', (text, problem) => {
   expect(read(text)).toMatchObject({ logs: [expect.stringContaining(problem)] });
 });

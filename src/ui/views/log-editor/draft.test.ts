@@ -16,31 +16,33 @@ test('Figure 8 (c): who can win, and what may be lost, in one breath', () => {
   expect(analysisSummary(analyzeDraft(exampleDrafts.figure8))).toBe(
     [
       'S1, S2, S3 and S5 can win an election now.',
-      'In term 5, where every server has a new vote.',
-      'S1 with the votes of S1, S2, S3, S4 and S5. S2 with the votes of S2, S3 and S4.',
-      'S3 with the votes of S2, S3 and S4. S5 with the votes of S2, S3, S4 and S5.',
-      'Safe: entry 1 of term 1. Every later leader has it.',
-      'May be lost: entry 2 of term 2, on S1, S2 and S3. That is a majority, but S5 lacks it and ends in a later term.',
-      'May be lost: entry 2 of term 3, on S5.',
-      'May be lost: entry 3 of term 4, on S1.',
+      'The election would be in term 5, in which no server has voted yet.',
+      'S1 can get votes from S1, S2, S3, S4 and S5. S2 can get votes from S2, S3 and S4.',
+      'S3 can get votes from S2, S3 and S4. S5 can get votes from S2, S3, S4 and S5.',
+      'Safe: entry 1 from term 1. Every future leader will have this entry.',
+      'May be lost: entry 2 from term 2, stored on S1, S2 and S3. Those servers are a majority, but S5 is missing the entry and has a log that ends in a later term.',
+      'May be lost: entry 2 from term 3, stored on S5.',
+      'May be lost: entry 3 from term 4, stored on S1.',
     ].join(' '),
   );
 });
 
-test('Figure 7: entries 1 to 9 of its leader are safe, and what differs goes', () => {
+test('Figure 7: entries 1 to 9 of its leader are safe, and conflicting entries will be deleted', () => {
   const spoken = analysisSummary(analyzeDraft(exampleDrafts.figure7));
   expect(spoken).toContain('S1, S2, S4 and S5 can win');
-  expect(spoken).toContain('Safe: entries 1 to 9. Every later leader has them.');
-  expect(spoken).toContain('Will be removed: entries 4 to 11, on S7. Another entry 4 is safe.');
+  expect(spoken).toContain('Safe: entries 1 to 9. Every future leader will have these entries.');
+  expect(spoken).toContain('Will be deleted: entries 4 to 11, stored on S7. A different entry at index 4 is safe.');
 });
 
-test('whoever is down neither asks nor votes', () => {
+test('a server that is down is neither a candidate nor a voter', () => {
   const down = (...ids: readonly number[]) =>
     analysisSummary(analyzeDraft(exampleDrafts.figure8.map((row, i) => ({ ...row, down: ids.includes(i + 1) }))));
   expect(down(1, 4)).toMatch(
-    /^Only S5 can win an election now\. In term 5, .* S5 with the votes of S2, S3 and S5\. Safe/,
+    /^Only S5 can win an election now\. The election would be in term 5, .* S5 can get votes from S2, S3 and S5\. Safe/,
   );
-  expect(down(1, 2, 3)).toContain('Nobody can win an election now. 2 servers are up, and 3 votes are needed.');
+  expect(down(1, 2, 3)).toContain(
+    'No server can win an election now. 2 servers are up, and a candidate needs 3 votes.',
+  );
 });
 
 test('a current term follows the logs until it is set', () => {
@@ -48,7 +50,7 @@ test('a current term follows the logs until it is set', () => {
   expect(analyzeDraft(draft).holders.map(({ currentTerm }) => currentTerm)).toEqual([3, 3, 3]);
   const [first, ...others] = draft;
   expect(analyzeDraft([{ ...first!, term: 2 }, ...others]).problems).toEqual([
-    { kind: 'ahead', server: 1, index: 2, text: 'S1 has not reached term 3, so it cannot hold entry 2 of that term.' },
+    { kind: 'ahead', server: 1, index: 2, text: 'S1 has not reached term 3, so its entry 2 can’t be from that term.' },
   ]);
 });
 
@@ -75,7 +77,7 @@ test('given the leader in the first row, exactly the impossible follower logs ar
     { kind: 'mismatch', server: 3, index: 3 },
     { kind: 'falls', server: 5, index: 5 },
   ]);
-  expect(analysisSummary(judgement)).toMatch(/S1 and S2 .* S1 and S3 .* of S5/);
+  expect(analysisSummary(judgement)).toMatch(/S1 and S2 .* S1 and S3 .* S5’s entry/);
 });
 
 test('an entry is called safe, with no claim about whether it is committed', () => {

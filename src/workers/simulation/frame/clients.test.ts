@@ -28,7 +28,7 @@ test('a read is told at each stop: on its way, waiting for its heartbeats, answe
   expect(await client.request({ type: 'getMessageFields', message: messages.at(-1)!.id })).toMatchObject({
     value: [
       ['command', 'get x'],
-      ['way', 'ReadIndex'],
+      ['readMode', 'ReadIndex'],
     ],
   });
   const waiting = await until(506);

@@ -177,9 +177,11 @@ describe('a rule that is off', () => {
     expect(replayed.epoch).toBe(before.epoch + 1);
     expect(replayed.branches).toMatchObject([{ id: 1 }, { id: 2, parent: 1, fork: { events: 3, now: 0 } }]);
     const again = await client.request({ type: 'replayWith', on: 'forgetsVote', view: TEST_VIEWPORT });
-    expect(again).toMatchObject({ error: { message: 'It is on throughout, so there is nothing to replay.' } });
+    expect(again).toMatchObject({
+      error: { message: 'That rule or option is already on for the whole run, so a replay would change nothing.' },
+    });
     const unknown = await client.request({ type: 'replayWith', on: 'gravity' as never, view: TEST_VIEWPORT });
-    expect(unknown).toMatchObject({ error: { message: 'There is no rule or option “gravity” to switch.' } });
+    expect(unknown).toMatchObject({ error: { message: '“gravity” is not a rule, an option or a read mode.' } });
   });
 });
 

@@ -38,7 +38,9 @@ describe('scenarios', () => {
     const text = '{\n"raftarium": 1,\n"title": "T",\n"steps": [\n{ "do": "snapshot", "server": "S1", "upto": 8 }\n]\n}';
     const answer = await client.value({ type: 'playScenario', text });
     expect(answer).toMatchObject({
-      unmet: [{ line: 5, column: 1, path: 'steps[0]', problem: expect.stringMatching(/^Step 1: S1 has applied/) }],
+      unmet: [
+        { line: 5, column: 1, path: 'steps[0]', problem: expect.stringMatching(/^Step 1: S1 can’t take a snapshot/) },
+      ],
     });
   });
 
@@ -51,7 +53,7 @@ describe('scenarios', () => {
     assert('result' in answer);
     const { end, failures } = answer.result;
     expect(failures.map(({ path, problem }) => [path, problem])).toEqual([
-      [['steps', 0], expect.stringMatching(/after \d+ events: to play more of it would take too long/)],
+      [['steps', 0], expect.stringMatching(/after \d+ events because it was taking too long to run/)],
     ]);
     expect(end.now).toBeLessThan(600_000_000);
   });

@@ -135,7 +135,7 @@ describe('branches', () => {
       change: { op: 'remove', branch: 1 },
       view: TEST_VIEWPORT,
     });
-    expect(last).toMatchObject({ error: { message: 'This is the only branch, so it stays.' } });
+    expect(last).toMatchObject({ error: { message: 'You can’t remove the only branch.' } });
   });
 
   test('there are at most 32, then acting in the past says what to do', async () => {
@@ -154,7 +154,7 @@ describe('branches', () => {
       view: TEST_VIEWPORT,
     });
     expect(answer).toMatchObject({
-      error: { kind: 'tooManyBranches', message: expect.stringMatching(/Remove one/) },
+      error: { kind: 'tooManyBranches', message: expect.stringMatching(/Remove a branch/) },
     });
     expect((await until(SECOND / 2)).branch).toBe(1);
   });

@@ -66,7 +66,7 @@ test('what is no condition is told, and with none nothing comes', async () => {
     condition: { name: 'peace', args: {} },
     view: TEST_VIEWPORT,
   });
-  expect(answer).toMatchObject({ error: { message: expect.stringMatching(/no condition “peace”/) } });
+  expect(answer).toMatchObject({ error: { message: expect.stringMatching(/Unknown condition “peace”/) } });
   expect(await command('crash', { server: 3 })).toMatchObject({ conditionMet: false });
   await client.frame({ type: 'watchCondition', condition: null, view: TEST_VIEWPORT });
   expect(await command('crash', { server: 4 })).toMatchObject({ conditionMet: false });

@@ -59,7 +59,7 @@ test('a replay with ReadIndex has a verdict of its own, and differs in the answe
   expect((await client.frame({ type: 'replayWith', on: 'readIndex', view })).verdict?.kind).toBe('linearizable');
   const compared = await client.value({ type: 'compareBranches', with: 1 });
   expect(compared?.differences.find(({ what }) => what === 'answers')).toMatchObject({
-    a: 'C1 get x: waits',
+    a: 'C1 get x: pending',
     b: 'C1 get x: 1',
   });
   expect((await client.frame({ type: 'undo', view })).verdict?.kind).toBe('notLinearizable');

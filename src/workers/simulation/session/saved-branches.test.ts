@@ -62,7 +62,7 @@ describe('a worker that is given the branches of another', () => {
     expect(await restore(shown, { ...branches, list: [first, second, third] })).toMatchObject({
       branch: 2,
       branches: [{ id: 1 }, { id: 2 }],
-      lost: ['Branch 3 comes from one that is not there.'],
+      lost: ['Branch 3 descends from a branch that is missing.'],
     });
   });
 
