@@ -348,8 +348,8 @@ describe('there is no leader', () => {
   };
   test.each<[number, number, string]>([
     [0, 0, 'No server can win an election, because none of the required voters is up.'],
-    [2, 2, 'No server can win an election, because only 2 servers are up and 3 votes are needed.'],
-    [5, 2, 'No server can win an election, because 3 votes are needed and at most 2 servers can reach each other.'],
+    [2, 2, 'No server can win an election, because only 2 voters are up and 3 votes are needed.'],
+    [5, 2, 'No server can win an election, because 3 votes are needed and at most 2 voters can reach each other.'],
     [5, 1, 'No server can win an election, because 3 votes are needed and no two voters can reach each other.'],
   ])('with %i up, of which %i can talk', (up, most, text) => expect(told({ ...base, up, most })).toEqual([text]));
 

@@ -223,7 +223,7 @@ export const EXPLANATION_TEXT = {
   /** MC-12. */
   disturbs: {
     deposes: (server: ServerId): readonly RichText[] => [
-      say`${S(server)} may not know that it was removed. It receives no heartbeats, so it keeps starting elections.`,
+      say`${S(server)} may not know that it was removed, and it keeps starting elections because it receives no heartbeats.`,
       say`Each of ${S(server)}’s elections raises the term, which forces the leader to step down when it sees that term.`,
       say`Leader stickiness with CheckQuorum prevents a removed server from disrupting the cluster (dissertation §4.2.3).`,
     ],
@@ -242,7 +242,7 @@ export const EXPLANATION_TEXT = {
     diverged: (server: ServerId, leader: ServerId): RichText =>
       say`The configuration entry that ${S(server)} uses is not in ${S(leader)}’s log.`,
     removed: (server: ServerId, leader: ServerId): RichText =>
-      say`${S(leader)} doesn’t replicate to ${S(server)}, because ${S(server)} is not a member.`,
+      say`${S(leader)} doesn’t send entries to ${S(server)}, because ${S(server)} is not a member.`,
     notApplied: (server: ServerId): RichText =>
       say`${S(server)} has the new configuration entry, but the entry takes effect only when ${S(server)} applies it.`,
   },
@@ -272,14 +272,14 @@ export const EXPLANATION_TEXT = {
   /** `up`: the number of running voters. `most`: the largest number of them that one server reaches, including itself. */
   fewUp: (up: number, needed: number, group?: 'old' | 'new'): RichText =>
     group === undefined
-      ? say`only ${up} ${up === 1 ? 'server is' : 'servers are'} up and ${needed} votes are needed`
+      ? say`only ${up} ${up === 1 ? 'voter is' : 'voters are'} up and ${needed} votes are needed`
       : say`only ${up} of the voters in C_${group} ${up === 1 ? 'is' : 'are'} up and ${needed} votes are needed`,
   fewTogether: (most: number, needed: number, group?: 'old' | 'new'): RichText =>
     group !== undefined
       ? say`no server can reach majorities of both C_old and C_new`
       : most === 1
         ? say`${needed} votes are needed and no two voters can reach each other`
-        : say`${needed} votes are needed and at most ${most} servers can reach each other`,
+        : say`${needed} votes are needed and at most ${most} voters can reach each other`,
   /** The servers that still hear from a leader that can't commit new entries. */
   loyal: (ids: readonly ServerId[], leader: ServerId): RichText =>
     ids.length === 1
@@ -302,7 +302,7 @@ export const EXPLANATION_TEXT = {
       isPreVote ? 'pre-vote' : 'vote',
       many,
     );
-    const tally = say`${servers(same.map(({ server }) => server))} ${many ? 'each have' : 'has'} ${count}`;
+    const tally = say`${servers(same.map(({ server }) => server))} ${!many ? 'has' : votes === 0 ? 'have' : 'each have'} ${count}`;
     if (isPreVote) return say`${tally} to start an election for term ${T(term)}.`;
     const note = isNonVoter
       ? ' A candidate that is not a voter doesn’t count its own vote.'

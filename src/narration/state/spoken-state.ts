@@ -28,7 +28,7 @@ export const SPOKEN_TEXT = {
   asksFirst: (id: ServerId, votes: QuorumStatus): string =>
     `S${id} is a pre-candidate and has ${votesOf(votes, 'pre-vote')}.`,
   heard: (id: ServerId, { agreed, of, needed, group }: QuorumStatus): string =>
-    `S${id} has recently heard from ${agreed} of ${of} ${plural(of, 'voter', 'voters')}${ofGroup(group)} and needs ${needed}.`,
+    `S${id} has recently heard from ${agreed} of ${of} ${plural(of, 'voter', 'voters')}${ofGroup(group)} and needs ${needed} for a quorum.`,
   handsOver: (id: ServerId, to: ServerId): string => `S${id} is transferring leadership to S${to}.`,
   sends: (id: ServerId, to: ServerId, part: number, of: number): string =>
     `S${id} is sending snapshot chunk ${part} of ${of} to S${to}.`,

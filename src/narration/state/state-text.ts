@@ -51,11 +51,15 @@ const among = ({ of, group }: Pick<QuorumStatus, 'of' | 'group'>, size: number, 
   group === undefined && of === size
     ? plural(count, 'server', 'servers')
     : `${plural(count, 'voter', 'voters')}${group === undefined ? '' : ` in C_${group}`}`;
-/** "2 of 5 servers", "1 of 3 voters in C_old" */
+/** "2 of 5 servers", "1 of 3 voters in C_old", "the only server" */
 const share = (count: Pick<QuorumStatus, 'agreed' | 'of' | 'group'>, size: number): string =>
-  `${count.agreed} of ${count.of} ${among(count, size)}`;
+  `${count.agreed === 1 && count.of === 1 ? 'the only' : `${count.agreed} of ${count.of}`} ${among(count, size)}`;
+const storedOn = (entry: EntryReplication, size: number): string =>
+  entry.agreed === 0
+    ? `hasn’t been written to disk by any ${among(entry, size, 1)} yet`
+    : `is stored on ${share(entry, size)}`;
 const inheritedOn = (entry: EntryReplication, size: number): RichText =>
-  say`Entry ${entry.index} from term ${T(entry.term)} is stored on ${share(entry, size)}`;
+  say`Entry ${entry.index} from term ${T(entry.term)} ${storedOn(entry, size)}`;
 const bothAgree = say`During joint consensus, every decision needs a majority of C_old and a majority of C_new.`;
 
 interface Tally {
@@ -128,9 +132,11 @@ export const STATE_TEXT = {
   reaches: (id: ServerId, reach: QuorumStatus, size: number): RichText =>
     reach.group === undefined && reach.of === size
       ? reach.agreed === 1
-        ? say`${S(id)} can’t reach any other server, but it needs ${reach.needed} of the ${size} servers for a majority.`
+        ? say`${S(id)} can’t reach any other server, and a majority requires ${reach.needed} of the ${size} servers.`
         : say`${S(id)} can reach only ${share(reach, size)}, including itself, but it needs ${reach.needed}.`
-      : say`${S(id)} can reach ${reach.agreed === 0 ? '' : 'only '}${share(reach, size)}, but it needs ${reach.needed}.`,
+      : reach.agreed === 0
+        ? say`${S(id)} can’t reach any ${among(reach, size, 1)}.`
+        : say`${S(id)} can reach only ${share(reach, size)}, but it needs ${reach.needed}.`,
   /** Its messages arrive at `ids`, but the links back are cut. `voted`: all of them have voted for it. */
   unheard: (id: ServerId, ids: readonly ServerId[], voted: boolean): RichText =>
     say`${named(ids)} ${voted ? 'voted for' : 'can receive messages from'} ${S(id)}, but ${plural(ids.length, 'its', 'their')} ${voted && ids.length === 1 ? 'reply' : 'replies'} can’t reach ${S(id)}.`,
@@ -193,14 +199,13 @@ export const STATE_TEXT = {
   trustsLease: (id: ServerId, term: Term): RichText =>
     say`${stillLeads(id, term)}, and according to its own clock its lease is still valid.`,
   noEntries: say`All logs are empty.`,
-  copies: (entry: EntryReplication, size: number): RichText =>
-    say`Entry ${entry.index} is stored on ${share(entry, size)}.`,
+  copies: (entry: EntryReplication, size: number): RichText => say`Entry ${entry.index} ${storedOn(entry, size)}.`,
   needsOwnEntry: (leader: ServerId, inherited: EntryReplication, size: number): RichText =>
     say`${inheritedOn(inherited, size)}. ${S(leader)} can’t advance commitIndex until it replicates an entry from its own term.`,
   waitsFor: (leader: ServerId, inherited: EntryReplication, size: number, next: EntryReplication): RichText =>
     say`${inheritedOn(inherited, size)}. ${S(leader)} can’t advance commitIndex until a majority stores entry ${next.index} from term ${T(next.term)}.`,
   storedUnheard: (entry: EntryReplication, size: number, leader: ServerId): RichText =>
-    say`Entry ${entry.index} is stored on ${entry.group === undefined ? share(entry, size) : 'majorities of both C_old and C_new'}, but ${S(leader)} hasn’t received enough acknowledgments yet.`,
+    say`Entry ${entry.index} is stored on ${entry.group === undefined ? share(entry, size) : 'majorities of both C_old and C_new'}, but ${S(leader)} hasn’t ${entry.of === 1 && entry.group === undefined ? 'advanced commitIndex' : 'received enough acknowledgments'} yet.`,
   uncommitted: (count: number): RichText =>
     say`${count} ${plural(count, 'entry is', 'entries are')} not yet known to be committed.`,
   writing: (ids: readonly ServerId[]): RichText => say`${servers(ids)} ${isOrAre(ids)} still writing to disk.`,
