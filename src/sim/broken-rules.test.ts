@@ -114,7 +114,7 @@ describe('a rule is switched during the run', () => {
     executeCommand(world, 'setRule', { rule: 'comparesTerm', state: 'off' });
     const { refusal } = executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
     expect(commandRejectionText(refusal!)).toBe(
-      'The rule “length on equal terms” (RV-3) is off, and the two rules can’t be off at the same time. Turn that rule back on first.',
+      'The rule “length on equal terms” (RV-3) is already off and affects the same decision. Turn that rule back on first.',
     );
     expect(world.unsafe).toEqual(['comparesTerm']);
   });

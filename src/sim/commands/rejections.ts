@@ -13,7 +13,7 @@ const SENTENCES = {
   serverIsNotDown: ({ server }) => `S${server} is already running.`,
   serverIsPaused: ({ server }) => `S${server} is paused. Resume it first.`,
   serverIsNotPaused: ({ server }) => `S${server} is not paused.`,
-  leaderHasNoTimer: ({ server }) => `S${server} is a leader, so it has no election timeout.`,
+  leaderHasNoTimer: ({ server }) => `S${server} is already a leader, so it can’t time out and start an election.`,
   noHeartbeat: ({ server }) => `S${server} is not a leader, so it doesn’t send heartbeats.`,
   nothingToWrite: ({ server }) => `S${server} has no pending disk write.`,
   sameServer: ({ server }) => `A link connects two different servers, but both ends are S${server}.`,
@@ -35,7 +35,7 @@ const SENTENCES = {
   clockIsSo: ({ clock }) => `The clock is already ${clock === 'manual' ? 'manual' : 'automatic'}.`,
   ruleIsSo: ({ rule, state }) => `The rule ${rule} is already ${state}.`,
   ruleHasRival: ({ rule }) =>
-    `The rule ${rule} is off, and the two rules can’t be off at the same time. Turn that rule back on first.`,
+    `The rule ${rule} is already off and affects the same decision. Turn that rule back on first.`,
   optionIsSo: ({ option, state }) => `The ${option} option is already ${state}.`,
   presetIsSo: ({ preset }) => `The options already match the ${preset} preset.`,
   notApplied: ({ server, index, applied }) =>
