@@ -78,7 +78,9 @@ describe('run', () => {
       const all = `preVote,checkQuorum,stickiness,noop,fastBacktrack,${last}`;
       expect(await callCli('run', fresh, '--options', all)).toEqual(named);
     }
-    expect((await callCli('run', fresh, '--options', 'preVote')).out).toContain('Options enabled at the start: PreVote\n');
+    expect((await callCli('run', fresh, '--options', 'preVote')).out).toContain(
+      'Options enabled at the start: PreVote\n',
+    );
     expect(await callCli('run', fresh, '--options', 'paper')).toEqual(await callCli('run', fresh));
     const wrong = await callCli('run', fresh, '--options', 'prevote');
     expect(wrong.code).toBe(2);

@@ -59,5 +59,8 @@ test.each([
 
 test('a history that cannot be written is bad input', async () => {
   const answer = await callCli('run', 'stale-read', '--history', files.path('nowhere/out.jsonl'));
-  expect(answer).toMatchObject({ code: 2, err: expect.stringContaining(`Cannot write ${files.path('nowhere/out.jsonl')}`) });
+  expect(answer).toMatchObject({
+    code: 2,
+    err: expect.stringContaining(`Cannot write ${files.path('nowhere/out.jsonl')}`),
+  });
 });

@@ -38,8 +38,15 @@ export function clientLines(world: World): string[] {
   const head = `Clients: ${VERDICT_LABELS[verdict.kind]} (${size})`;
   if (verdict.kind !== 'notLinearizable') return [head];
   const conflict = verdict.conflict.operations.flatMap((i) => operations[i] ?? []);
-  const which = conflict.length > MAX_SHOWN ? `these ${conflict.length} operations (only the last ${MAX_SHOWN} are shown)` : plural(conflict.length, 'this operation', 'these operations');
-  return [head, `  No sequential order explains ${which}:`, ...conflict.slice(-MAX_SHOWN).map((one) => `  ${operationText(one)}`)];
+  const which =
+    conflict.length > MAX_SHOWN
+      ? `these ${conflict.length} operations (only the last ${MAX_SHOWN} are shown)`
+      : plural(conflict.length, 'this operation', 'these operations');
+  return [
+    head,
+    `  No sequential order explains ${which}:`,
+    ...conflict.slice(-MAX_SHOWN).map((one) => `  ${operationText(one)}`),
+  ];
 }
 
 function operationText(operation: SimOperation): string {

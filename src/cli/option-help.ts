@@ -13,7 +13,9 @@ export function optionsFlagHelp(width: number, description: string): string {
   );
   const lines: string[] = [];
   let line = FLAG;
-  for (const word of `${description} Valid values: ${OPTION_IDS.map(standardName).join(', ')}, or a preset (${presetList}).`.split(' ')) {
+  for (const word of `${description} Valid values: ${OPTION_IDS.map(standardName).join(', ')}, or a preset (${presetList}).`.split(
+    ' ',
+  )) {
     if (line.length + 1 + word.length > width) {
       lines.push(line);
       line = ' '.repeat(FLAG.length);

@@ -106,7 +106,9 @@ export function readDuration(option: string, text: string): Micros {
   const [, number, unit] = /^(\d{1,9}(?:\.\d{1,6})?)(ms|s|min|h)$/.exec(text) ?? [];
   const duration = Math.round(Number(number) * (UNITS[unit ?? ''] ?? NaN));
   if (duration <= MAX_RUN_TIME) return duration;
-  throw new UsageError(`${option} must be a duration of at most one year, such as 60s, 1500ms, 2min or 1h, not “${text}”.`);
+  throw new UsageError(
+    `${option} must be a duration of at most one year, such as 60s, 1500ms, 2min or 1h, not “${text}”.`,
+  );
 }
 
 /** `1-1000`, or one number. */
@@ -127,7 +129,10 @@ export function readSwitches(option: string, text: string): readonly OptionId[] 
     const id = formerName(name) ?? name;
     if (isOptionId(id)) return [id];
     throw new UsageError(
-      unknownNameMessage(`${option}: Unknown protocol option`, name, [...ids.map(standardName), ...PRESETS.map(({ id }) => id)]),
+      unknownNameMessage(`${option}: Unknown protocol option`, name, [
+        ...ids.map(standardName),
+        ...PRESETS.map(({ id }) => id),
+      ]),
     );
   });
 }

@@ -17,7 +17,8 @@ const MAX_ENTRIES = 50;
 
 const AMBIGUITY_NOTES = {
   indexRow: 'The first row was interpreted as S1’s log. If that row lists the indexes, start it with “index:”.',
-  singleLog: 'Each item was interpreted as a separate server’s log. To enter a single log, separate its entries with spaces.',
+  singleLog:
+    'Each item was interpreted as a separate server’s log. To enter a single log, separate its entries with spaces.',
 } as const;
 
 export const logsError = (problems: readonly string[]): UsageError =>
@@ -30,7 +31,9 @@ export function readLogs(text: string, terminal: Terminal): readonly (readonly T
   const { rows, firstServer, ambiguity } = parsed.table;
   if (firstServer > 1) throw logsError([missingRowText(1)]);
   if (rows.length > MAX_SEARCH_SERVERS)
-    throw logsError([`The model checker supports up to ${MAX_SEARCH_SERVERS} servers, but ${rows.length} logs were given.`]);
+    throw logsError([
+      `The model checker supports up to ${MAX_SEARCH_SERVERS} servers, but ${rows.length} logs were given.`,
+    ]);
   const firstIndex = parsed.table.firstIndex ?? 1;
   const logs = parseLogs(rows, { maxEntries: MAX_ENTRIES, firstIndex });
   const problems = logs.map(({ problem }) => problem).filter((problem) => problem !== '');

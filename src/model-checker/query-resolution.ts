@@ -26,7 +26,8 @@ export function resolveQuery(world: World, query: ModelCheckQuery): ResolvedQuer
       return { query: { way: world.clients.reads, ...query }, notes: [] };
     case 'committedLost':
     case 'committedOverwritten': {
-      const note = 'Because a rule is turned off, an uncommitted entry is treated as committed once any server’s commitIndex has covered it.';
+      const note =
+        'Because a rule is turned off, an uncommitted entry is treated as committed once any server’s commitIndex has covered it.';
       return { query, notes: world.guaranteesVoid ? [note] : [] };
     }
     default:

@@ -49,10 +49,14 @@ function notSearchable(kind: 'progress' | 'beyond', why: string, shown: string):
   return () => (shown.endsWith('.ts') ? { kind, why, scenario: null, file: shown } : { kind, why, scenario: shown });
 }
 
-const IN_ONE_CHUNK: RuleStart = { description: `${NEW_CLUSTER} that sends each snapshot in one chunk`, snapshotParts: 1 };
+const IN_ONE_CHUNK: RuleStart = {
+  description: `${NEW_CLUSTER} that sends each snapshot in one chunk`,
+  snapshotParts: 1,
+};
 const AVAILABILITY_COUNTEREXAMPLES = 'raft/testing/availability-counterexamples.ts';
 const TRAPS = 'raft/paper/traps.test.ts';
-const STALE_LEASE_READ = 'A lease read can return a stale value. The model checker cannot show this, because it does not model time.';
+const STALE_LEASE_READ =
+  'A lease read can return a stale value. The model checker cannot show this, because it does not model time.';
 
 const ROWS: Readonly<Record<MutantId, Row>> = {
   forgetsVote: breaks('electionSafety', 5, { term: 1, crashes: 1 }),
@@ -64,7 +68,8 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     7,
     { term: 3, writes: 1 },
     {
-      description: 'a five-server cluster in which S2 has replaced S1 as leader, with an AppendEntries reply to S1 still in flight',
+      description:
+        'a five-server cluster in which S2 has replaced S1 as leader, with an AppendEntries reply to S1 still in flight',
       servers: 5,
       after: [
         ...campaign(1, 2, 3),
@@ -141,8 +146,16 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     'raft/paper/mutants.test.ts',
   ),
   wantsLongerLog: notSearchable('progress', 'If all logs are identical, no candidate can win an election.', TRAPS),
-  timerHearsRefusals: notSearchable('progress', 'A candidate that cannot win keeps resetting the other servers’ election timers, so they never start an election.', TRAPS),
-  fixedTimeouts: notSearchable('progress', 'Split votes can repeat indefinitely.', 'model-checker/rule-necessity.test.ts'),
+  timerHearsRefusals: notSearchable(
+    'progress',
+    'A candidate that cannot win keeps resetting the other servers’ election timers, so they never start an election.',
+    TRAPS,
+  ),
+  fixedTimeouts: notSearchable(
+    'progress',
+    'Split votes can repeat indefinitely.',
+    'model-checker/rule-necessity.test.ts',
+  ),
   lowersCommitIndex: notSearchable(
     'progress',
     'A follower’s commitIndex can drop below an entry that the follower has already applied.',
@@ -168,13 +181,21 @@ const ROWS: Readonly<Record<MutantId, Row>> = {
     'A leader that receives no replies keeps sending heartbeats, which prevents the other servers from electing a new leader.',
     AVAILABILITY_COUNTEREXAMPLES,
   ),
-  ignoresSuccessor: notSearchable('progress', 'A leadership transfer causes as much downtime as a leader crash.', 'transfer-ignored'),
+  ignoresSuccessor: notSearchable(
+    'progress',
+    'A leadership transfer causes as much downtime as a leader crash.',
+    'transfer-ignored',
+  ),
   resignsEarly: notSearchable(
     'progress',
     'A leader that is being removed can be reelected repeatedly, and it steps down each time.',
     'remove-leader-too-early',
   ),
-  addsBehind: notSearchable('progress', 'A new voter can block all commits until its log has caught up.', 'added-behind'),
+  addsBehind: notSearchable(
+    'progress',
+    'A new voter can block all commits until its log has caught up.',
+    'added-behind',
+  ),
 };
 
 export const getRuleNecessity = (rule: MutantId): RuleNecessity => ROWS[rule](rule);

@@ -221,7 +221,10 @@ test('what could come next is grouped by what differs, and can be played', () =>
   const world = withLogs('1', '1', '');
   const next = listNextOutcomes(world);
   const leading = next.ok ? next.prospects.filter(({ about }) => about === 'leader') : [];
-  expect(leading.map(({ change, runs }) => `${change}: ${runs}`)).toEqual(['S1 becomes the leader of term 2: 2', 'S2 becomes the leader of term 2: 2']);
+  expect(leading.map(({ change, runs }) => `${change}: ${runs}`)).toEqual([
+    'S1 becomes the leader of term 2: 2',
+    'S2 becomes the leader of term 2: 2',
+  ]);
   const choices = leading[1]!.steps.map(({ choice }) => choice);
   expect(newestLeader(replayFromStart(playSteps(world, choices)))?.id).toBe(2);
 });

@@ -67,8 +67,7 @@ function whyGoalUnsupported(query: ModelCheckQuery): string | null {
       return `The model checker cannot check ${what}. It supports only expectations that describe a state: ${formatList(SUPPORTED_EXPECTATIONS, 'and')}.`;
     }
     case 'staleRead':
-      if (query.way === 'lease')
-        return `${NO_CLOCKS} Choose another read mode.`;
+      if (query.way === 'lease') return `${NO_CLOCKS} Choose another read mode.`;
       return query.way === 'log'
         ? 'A read through the log is an ordinary log entry, so ask whether a safety property can be violated instead.'
         : null;

@@ -59,7 +59,8 @@ const MAX_SHOWN = 20;
 export async function historyCommand(args: readonly string[], terminal: Terminal): Promise<number> {
   const { names, values, flags } = readOptions(args, ['initial', 'budget'], terminal, ['order']);
   const [name] = names;
-  if (name === undefined || names.length > 1) throw new UsageError('The history command requires exactly one file, or - for standard input.');
+  if (name === undefined || names.length > 1)
+    throw new UsageError('The history command requires exactly one file, or - for standard input.');
   const millions = values['budget'] === undefined ? null : readNumber('--budget', values['budget'], 1, MAX_BUDGET);
   const initial = values['initial'] ?? null;
   const file = readHistory(await readTextFile(name), initial);

@@ -156,7 +156,8 @@ function findingIn(outcome: RandomRun): Finding | null {
   const [violation] = outcome.violations;
   if (violation !== undefined) return { event: violation.event, sentence: namedViolationSentence(violation) };
   const paused = 'pausedActivity' in outcome ? outcome.pausedActivity : null;
-  if (paused !== null) return { event: paused.event, sentence: `S${paused.server} took an action while it was paused.` };
+  if (paused !== null)
+    return { event: paused.event, sentence: `S${paused.server} took an action while it was paused.` };
   return linearizabilityFinding(outcome);
 }
 

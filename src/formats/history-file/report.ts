@@ -30,7 +30,9 @@ export function describeSize({ operations }: HistoryFile): string {
 export function explainConflict(file: HistoryFile, conflict: HistoryConflict): string[] {
   const sentences = conflict.kind === 'other' ? [] : [describeAnomaly(file, conflict)];
   if (!conflict.minimal)
-    sentences.push('A smaller set of operations may show the same conflict, but the checker ran out of steps while looking for one.');
+    sentences.push(
+      'A smaller set of operations may show the same conflict, but the checker ran out of steps while looking for one.',
+    );
   const readsNil = conflict.operations.some((index) => {
     const operation = file.operations[index]!;
     return operation.op === 'get' && operation.result === null;

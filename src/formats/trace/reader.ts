@@ -15,8 +15,7 @@ export function readTraceHeader(line: string): ParseResult<{ head: TraceHeader }
     return wrong('Line 1 is not valid JSON.');
   }
   if (raw?.raftarium !== 'trace') return wrong('Line 1 must begin with {"raftarium":"trace".');
-  if (raw.version !== 1)
-    return wrong(`Line 1: expected trace version 1, got ${String(raw.version)}.`);
+  if (raw.version !== 1) return wrong(`Line 1: expected trace version 1, got ${String(raw.version)}.`);
   const parsed = parseRun(raw.run);
   if (!parsed.ok) return wrong(`Line 1: ${parsed.problem}`);
   const end = parseMoment(raw.end);

@@ -49,7 +49,8 @@ export const COMMIT_CLAIMS = {
       after.servers.some(({ persistent }, i) => persistent.log.length > before.servers[i]!.persistent.log.length),
   },
   'commits-older-entries-with-its-own': {
-    statement: 'When an entry from the leader’s current term is committed, the entries from earlier terms that precede it are committed too.',
+    statement:
+      'When an entry from the leader’s current term is committed, the entries from earlier terms that precede it are committed too.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 2 },
@@ -148,7 +149,8 @@ export const COMMIT_CLAIMS = {
       after.servers.some((server) => isLeading(server) && termAt(server.persistent.log, 1) !== 1),
   },
   'a-write-can-outlive-its-leader': {
-    statement: 'If a leader crashes before one of its entries is committed, that entry can still be committed under a later leader.',
+    statement:
+      'If a leader crashes before one of its entries is committed, that entry can still be committed under a later leader.',
     kind: 'can',
     start: { servers: 3 },
     after: [...campaign(1, 2, 3), ...clientWrite(1)],
@@ -189,7 +191,8 @@ export const COMMIT_CLAIMS = {
     },
   },
   'what-follows-a-conflict-goes-too': {
-    statement: 'When a follower deletes a conflicting entry, it also deletes all the entries after it, even those beyond the end of the leader’s log.',
+    statement:
+      'When a follower deletes a conflicting entry, it also deletes all the entries after it, even those beyond the end of the leader’s log.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 2 },

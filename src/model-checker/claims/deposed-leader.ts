@@ -30,7 +30,8 @@ export const DEPOSED_LEADER_CLAIMS = {
     named: true,
   },
   'nothing-new-in-the-old-term': {
-    statement: 'An entry that a leader appends after a majority has moved to a later term is never committed in that leader’s term.',
+    statement:
+      'An entry that a leader appends after a majority has moved to a later term is never committed in that leader’s term.',
     kind: 'never',
     start: { servers: 5 },
     after: [...REPLACED, ...clientWrite(1)],
@@ -43,7 +44,8 @@ export const DEPOSED_LEADER_CLAIMS = {
     named: true,
   },
   'a-later-leader-can-commit-it': {
-    statement: 'An entry that a stale leader appends can still be committed under a later leader that has the entry in its log.',
+    statement:
+      'An entry that a stale leader appends can still be committed under a later leader that has the entry in its log.',
     kind: 'can',
     start: { servers: 5 },
     after: [...REPLACED, ...clientWrite(1), ...replicate(1, 3)],

@@ -15,7 +15,8 @@ export const ELECTION_CLAIMS = {
     matchesStep: (taken) => electedIn(taken).length > 0 || taken.after.ghost.committed.length > 0,
   },
   'majority-goes-on': {
-    statement: 'If two of five servers fail, including the leader, the other three can elect a new leader and commit entries.',
+    statement:
+      'If two of five servers fail, including the leader, the other three can elect a new leader and commit entries.',
     kind: 'can',
     start: { servers: 5 },
     after: campaign(1, 2, 3),
@@ -66,7 +67,8 @@ export const ELECTION_CLAIMS = {
       }),
   },
   'a-late-yes-elects-a-server-behind': {
-    statement: 'Delayed votes can elect a leader for an old term, even though that leader is missing entries that were committed in a later term.',
+    statement:
+      'Delayed votes can elect a leader for an old term, even though that leader is missing entries that were committed in a later term.',
     kind: 'can',
     start: { servers: 3 },
     bounds: { term: 2, entries: 1, flights: 1 },
@@ -93,7 +95,8 @@ export const ELECTION_CLAIMS = {
       }),
   },
   'a-shorter-voter-is-enough': {
-    statement: 'Given three servers with the logs [1 1 2], [1 1 1 1 1] and [1 1], the second server can win an election with the third server’s vote.',
+    statement:
+      'Given three servers with the logs [1 1 2], [1 1 1 1 1] and [1 1], the second server can win an election with the third server’s vote.',
     kind: 'can',
     start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
     bounds: { term: 3, entries: 0 },
@@ -101,7 +104,8 @@ export const ELECTION_CLAIMS = {
     named: true,
   },
   'the-last-log-cannot-win': {
-    statement: 'Given three servers with the logs [1 1 2], [1 1 1 1 1] and [1 1], the third server cannot be the first to win an election.',
+    statement:
+      'Given three servers with the logs [1 1 2], [1 1 1 1 1] and [1 1], the third server cannot be the first to win an election.',
     kind: 'never',
     start: { servers: 3, logs: ['1 1 2', '1 1 1 1 1', '1 1'] },
     bounds: { term: 4, entries: 0 },

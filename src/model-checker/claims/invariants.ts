@@ -125,7 +125,8 @@ export const INVARIANT_CLAIMS = {
       }),
   },
   'same-entry-same-log': {
-    statement: 'If two logs contain an entry with the same index and term, the logs are identical up to and including that entry.',
+    statement:
+      'If two logs contain an entry with the same index and term, the logs are identical up to and including that entry.',
     isViolatedBy: ({ after }) =>
       after.servers.some(({ persistent: { log: a } }, i) =>
         after.servers.slice(i + 1).some(({ persistent: { log: b } }) => {

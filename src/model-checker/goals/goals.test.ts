@@ -133,7 +133,12 @@ test.each([
   ['entry 2 be lost', 'Can entry 2 of term 2 still be lost?', 'of term 2, not term 3', FIGURE_8],
   ['S3 lose entry 2', 'Can entry 2 of term 3 still be overwritten on S3?', 'of term 3, not term 2', FIGURE_8],
   ['S3 win without entry 2', 'Can S3 still win an election without entry 2 of term 2?', 'logs differ', FIGURE_8],
-  ['entry 1 be committed', 'Is there a run in which commitIndex of a server reaches 1?', 'any entry at that index', EMPTY],
+  [
+    'entry 1 be committed',
+    'Is there a run in which commitIndex of a server reaches 1?',
+    'any entry at that index',
+    EMPTY,
+  ],
   ['S3 win', 'Can S3 still win an election?', 'keeps S3 from getting a majority', S3_BEHIND],
   ['S3 vote for S1', 'Can S3 vote for S1?', 'keeps S3 from voting for S1', FIGURE_8],
   ['S1 be leader', 'Can S1 still win an election?', 'Only a new election counts', withCommittedEntry()],

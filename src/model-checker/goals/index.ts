@@ -71,7 +71,9 @@ function targetForGoal(world: World, sought: QueryGoal, bounds: ModelCheckBounds
       return violationTarget(world, sought.property);
     case 'staleRead':
       if (bounds.reads === 0)
-        throw new UnsupportedQueryError('Finding a stale read requires a client read, but the bounds allow none. Set the bound on client reads to 1.');
+        throw new UnsupportedQueryError(
+          'Finding a stale read requires a client read, but the bounds allow none. Set the bound on client reads to 1.',
+        );
       return staleReadTarget(world, sought.way as ReadMode);
     case 'condition': {
       const condition = valid(world, sought.condition, bounds);

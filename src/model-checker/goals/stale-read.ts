@@ -19,7 +19,9 @@ interface Reading {
 
 export function staleReadTarget(world: World, way: ReadMode): SearchTarget<Reading> {
   if (world.options.monotonicReads === true && world.clients.all.length === MAX_CLIENTS) {
-    throw new UnsupportedQueryError(`The model checker needs a new client for its read, but this run already has the maximum of ${MAX_CLIENTS}.`);
+    throw new UnsupportedQueryError(
+      `The model checker needs a new client for its read, but this run already has the maximum of ${MAX_CLIENTS}.`,
+    );
   }
   const toldIn = ({ before, input }: ModelEvent) => stepServer(before.server, input, world.options).clientResponses;
 

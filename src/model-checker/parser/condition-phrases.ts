@@ -69,9 +69,13 @@ function currentPhrasesFor({ name, args }: NamedCondition): ConditionPhrases {
 function phrasesFor({ name, args }: NamedCondition, phrases: ConditionPhrases | undefined): readonly string[] {
   if (phrases === undefined) return [];
   const [label, sentence] = phrases;
-  const values = Object.entries(args)
-    .map(([param, value]) => (param === 'server' ? (value ? `S${value}` : '') : value === 'any' ? '' : String(value)));
-  const named = [[name, ...values], [label, ...values]];
+  const values = Object.entries(args).map(([param, value]) =>
+    param === 'server' ? (value ? `S${value}` : '') : value === 'any' ? '' : String(value),
+  );
+  const named = [
+    [name, ...values],
+    [label, ...values],
+  ];
   return [sentence, ...named.flatMap((words) => [words.join(' '), words.map(standardName).join(' ')])];
 }
 

@@ -61,7 +61,10 @@ const WORDINGS: Readonly<Record<string, readonly string[]>> = {
   'Can entry 3 be committed?': ['the entry at index 3 be committed', 'commit entry 3'],
   'Can entry 3 of term 4 be committed?': ['entry 3 (term 4) get committed', 'entry 3 from term 4 be commited'],
   'Can S1, as leader, advance commitIndex to cover entry 2?': ['S1 commit entry 2', 'entry 2 be committed by S1'],
-  'Is there a run in which commitIndex of a server reaches 3?': ['index 3 be committed', 'an entry at index 3 be committed'],
+  'Is there a run in which commitIndex of a server reaches 3?': [
+    'index 3 be committed',
+    'an entry at index 3 be committed',
+  ],
   'Is there a run in which commitIndex of S1 reaches 3?': ["S1's commitIndex reach 3"],
   'Can S2 apply entry 3?': ['entry 3 be applied on S2'],
   'Is there a run in which S2 applies index 3?': ['S2 apply index 3', 'applies S2 3'],
@@ -102,16 +105,19 @@ test.each<[string, NamedCondition]>([
   expect(parseQuery(text)).toEqual({ ok: true, query: { kind: 'condition', condition } });
 });
 
-test.each([0, 2])('reads the current and the legacy sentence of every condition as that condition (server %i)', (server) => {
-  for (const condition of conditionsWith({ server, number: 3 })) {
-    const query = { kind: 'condition', condition } as const;
-    const legacy = legacyPhrasesFor(condition)?.[1];
-    // The grammar reads "is violated" as the equivalent query about that property.
-    const meaning = condition.name === 'violation' ? { kind: 'breaks', ...condition.args } : query;
-    for (const text of [queryText(query), ...(legacy === undefined ? [] : [legacy])])
-      expect(parseQuery(text), text).toEqual({ ok: true, query: meaning });
-  }
-});
+test.each([0, 2])(
+  'reads the current and the legacy sentence of every condition as that condition (server %i)',
+  (server) => {
+    for (const condition of conditionsWith({ server, number: 3 })) {
+      const query = { kind: 'condition', condition } as const;
+      const legacy = legacyPhrasesFor(condition)?.[1];
+      // The grammar reads "is violated" as the equivalent query about that property.
+      const meaning = condition.name === 'violation' ? { kind: 'breaks', ...condition.args } : query;
+      for (const text of [queryText(query), ...(legacy === undefined ? [] : [legacy])])
+        expect(parseQuery(text), text).toEqual({ ok: true, query: meaning });
+    }
+  },
+);
 
 test.each(READ_MODES)('accepts every wording of the read mode $id', ({ id, label, how }) => {
   for (const phrase of [how, `using ${label}`, LEGACY_READ_MODE_PHRASES[id]])

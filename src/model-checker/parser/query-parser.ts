@@ -37,7 +37,8 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
 ];
 
 export function parseQuery(typed: string): ParsedQuery {
-  if (typed.length > MAX_LENGTH) return { ok: false, problem: `The question is too long. The limit is ${MAX_LENGTH} characters.` };
+  if (typed.length > MAX_LENGTH)
+    return { ok: false, problem: `The question is too long. The limit is ${MAX_LENGTH} characters.` };
   if (typed.includes('{')) return readExpectation(typed);
   const normalized = normalize(typed);
   const query = matchQuery(normalized);
@@ -64,8 +65,11 @@ function readExpectation(typed: string): ParsedQuery {
   }
   const expect = { ...(json.value as Record<string, unknown>) };
   function matchMain(main: string): QueryGoal | null {
-    if (/^(?:expectation )?\{ \}(?: come true| holds?| be (?:met|true))?$/.test(main)) return { kind: 'expect', expect, not: false };
-    return /^(?:not \{ \}|(?:expectation )?\{ \} (?:fails?|be false))$/.test(main) ? { kind: 'expect', expect, not: true } : null;
+    if (/^(?:expectation )?\{ \}(?: come true| holds?| be (?:met|true))?$/.test(main))
+      return { kind: 'expect', expect, not: false };
+    return /^(?:not \{ \}|(?:expectation )?\{ \} (?:fails?|be false))$/.test(main)
+      ? { kind: 'expect', expect, not: true }
+      : null;
   }
   const query = matchQuery(normalize(`${typed.slice(0, start)} {} ${typed.slice(end)}`), matchMain);
   if (query !== null) return { ok: true, query };

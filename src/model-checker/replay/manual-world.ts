@@ -61,7 +61,9 @@ export function prepareWorld(present: World, down: readonly ServerId[] = []): Pr
   if (!world.options.noop) assumptions.push('New leaders do not append a no-op entry.');
   if (world.dials.compactAfter > 0) {
     applyManualCommand(world, 'setDial', { dial: 'compactAfter', value: 0 });
-    assumptions.push('Automatic log compaction is turned off, so servers take only the snapshots that the bounds allow.');
+    assumptions.push(
+      'Automatic log compaction is turned off, so servers take only the snapshots that the bounds allow.',
+    );
   }
   if (world.dials.diskLatency > 0 || world.nodes.some(({ writes }) => writes.length > 0)) {
     if (world.dials.diskLatency > 0) applyManualCommand(world, 'setDial', { dial: 'diskLatency', value: 0 });
@@ -73,7 +75,9 @@ export function prepareWorld(present: World, down: readonly ServerId[] = []): Pr
   const behind = paused.filter(({ inbox }) => inbox.length > 0).map(({ id }) => id);
   for (const { id } of paused) applyManualCommand(world, 'resume', { server: id });
   if (behind.length > 0)
-    assumptions.push(`Events that were queued at ${serverNames(behind)} during the pause are processed before the first step.`);
+    assumptions.push(
+      `Events that were queued at ${serverNames(behind)} during the pause are processed before the first step.`,
+    );
   for (const server of down)
     if (nodeOf(world, server).status !== 'down') applyManualCommand(world, 'crash', { server });
   if (world.options.sessions === true) {

@@ -53,7 +53,8 @@ export function createMessageMap(world: World): MessageMap {
     deliver(flight, later) {
       const label = labelOf(flight);
       const [message, ...others] = copiesOf(label).reverse();
-      if (message === undefined) throw new Error(`The model checker sent a message that the simulator did not send: ${label}`);
+      if (message === undefined)
+        throw new Error(`The model checker sent a message that the simulator did not send: ${label}`);
       if (others.length === 0 && later.find((use) => labelOf(use.flight) === label)?.arrives) {
         labels.set(applyManualCommand(world, 'duplicate', { message }).firstSent, label);
       }

@@ -72,7 +72,8 @@ function play(world: World, post: MessageMap, event: ModelEvent, later: readonly
   const played = commandFor(world, post, event, later);
   post.note(played, sent);
   const [found, simulated] = [after.server, nodeOf(world, after.server.id).server].map(outline);
-  if (found !== simulated) throw new Error(`The model checker reached ${found}, but the simulator reached ${simulated}.`);
+  if (found !== simulated)
+    throw new Error(`The model checker reached ${found}, but the simulator reached ${simulated}.`);
   const reads = clientResponses.some(({ answer }) => answer.status === 'read');
   for (const { id, sentBy, body } of world.held.slice()) {
     const status = sentBy === played.id && body.type === 'ClientAnswer' ? body.answer.status : null;

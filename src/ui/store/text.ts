@@ -5,12 +5,14 @@ export const storeText = {
     `Some saved data could not be read and was ignored. A copy is in browser storage under “${key}”.`,
   sizeOutOfRange: (size: number) => `${size} is not a valid cluster size. Choose 1 to 9 servers.`,
   seedOutOfRange: (seed: number) => `${seed} is not a valid seed. Choose a whole number from 0 to 4294967295.`,
-  sizeStartsAnew: 'Changing the cluster size starts a new run, because it is unsafe to change the configuration without going through the log.',
+  sizeStartsAnew:
+    'Changing the cluster size starts a new run, because it is unsafe to change the configuration without going through the log.',
   runRefused: (problem: string) => `This run cannot be opened. ${problem} Your current run is unchanged.`,
   waitsForAnswer: 'The run is paused until you answer the question.',
   waitsForLesson: 'The run is paused until you continue the lesson.',
   nothingHappensNext: 'All servers are down. Restart a server to continue.',
-  nothingByItself: 'The clock is in manual mode, so nothing happens automatically. Choose the next event, or let the clock run.',
+  nothingByItself:
+    'The clock is in manual mode, so nothing happens automatically. Choose the next event, or let the clock run.',
   nothingBefore: 'You are already at the start of the run.',
   runningOn: (clock: string) => `Running until ${clock} s`,
   lookingForKey: 'Searching for a key event',
@@ -27,8 +29,7 @@ export const storeText = {
   workerGone: 'The simulation has stopped. Restart it to continue.',
   restarted: (time: string, isWhole: boolean) =>
     `The simulation stopped unexpectedly and was restarted at ${time} s. ${isWhole ? 'Your run was restored.' : 'Only the current branch of your run was restored.'}`,
-  branchesLost: (problems: readonly string[]) =>
-    `Some saved branches could not be restored. ${problems.join(' ')}`,
+  branchesLost: (problems: readonly string[]) => `Some saved branches could not be restored. ${problems.join(' ')}`,
   openedEarlier: (now: string, at: string) =>
     `Replaying this run up to ${at} s would take too long, so it was opened at ${now} s. Press Play to continue from there.`,
   redirected: (asked: number, now: number, what: 'read' | 'write') =>

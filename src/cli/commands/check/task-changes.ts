@@ -96,7 +96,9 @@ function optionChange(
     run.commands.some(({ args }) => args['option'] === id) ||
     options[id] !== optionValuesOf(scenario.start)[id];
   const changed = OPTIONS.find(({ id }) => id in switches && switches[id] !== options[id] && isFixed(id));
-  return changed === undefined ? null : `turns ${switches[changed.id] === true ? 'on' : 'off'} the option “${changed.label}”`;
+  return changed === undefined
+    ? null
+    : `turns ${switches[changed.id] === true ? 'on' : 'off'} the option “${changed.label}”`;
 }
 
 function settingChange(id: string, value: number, { stated }: HomeworkTask, { run, dials }: World): string | null {

@@ -54,9 +54,21 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, count: number):
   const onOff = (isOn: boolean): string => (isOn ? 'on' : 'off');
   return [
     { path: ['servers'], label: 'the number of servers', value: String(servers) },
-    ...Object.entries(fields).map(([id, value = 'not set']) => ({ path: [id], label: `“${standardName(id)}”`, value: String(value) })),
-    ...OPTIONS.map(({ id, label }) => ({ path: [id], label: `the option “${label}”`, value: onOff(options[id] === true) })),
-    ...MUTANT_IDS.map((id) => ({ path: ['unsafe'], label: `the rule ${standardName(id)}`, value: onOff(!unsafe.includes(id)) })),
+    ...Object.entries(fields).map(([id, value = 'not set']) => ({
+      path: [id],
+      label: `“${standardName(id)}”`,
+      value: String(value),
+    })),
+    ...OPTIONS.map(({ id, label }) => ({
+      path: [id],
+      label: `the option “${label}”`,
+      value: onOff(options[id] === true),
+    })),
+    ...MUTANT_IDS.map((id) => ({
+      path: ['unsafe'],
+      label: `the rule ${standardName(id)}`,
+      value: onOff(!unsafe.includes(id)),
+    })),
     ...SETTINGS.map((dial) => ({
       path: ['dials', dial.id],
       label: `the setting “${dial.label}”`,

@@ -105,7 +105,11 @@ describe('the opening steps', () => {
     ['is changed', [{ ...crash, server: 'S2' }, elected], 'got crash {"server":2} at 10 ms'],
     ['is moved', [{ ...crash, after: 11 }, elected], 'got crash {"server":3} at 11 ms'],
     ['is preceded by an action', [timeout, crash, elected], 'got timeout {"server":2}'],
-    ['is interrupted by an action', [crash, timeout, { after: 2000 }], 'earlier: timeout {"server":2} at 10 ms (after 1 event at that time)'],
+    [
+      'is interrupted by an action',
+      [crash, timeout, { after: 2000 }],
+      'earlier: timeout {"server":2} at 10 ms (after 1 event at that time)',
+    ],
     ['is not waited for', [crash], 'but the submission ends at 0.010 s'],
   ])('fail when one %s', (_, steps, reason) => expectFailure(task, { cluster, steps }, reason));
 
@@ -203,7 +207,11 @@ describe('changes during the run', () => {
   test('an option is free unless the cluster or an opening step sets it', async () => {
     const preVote = { do: 'setOption', option: 'preVote', state: 'on' };
     await expectPass({ cluster }, { cluster, steps: [preVote, { do: 'setPreset', preset: 'etcd' }] });
-    await expectFailure({ steps: [preVote] }, { steps: [preVote, { ...preVote, state: 'off' }] }, 'turns off the option “PreVote”');
+    await expectFailure(
+      { steps: [preVote] },
+      { steps: [preVote, { ...preVote, state: 'off' }] },
+      'turns off the option “PreVote”',
+    );
   });
 
   test('a task without a cluster still forbids turning off rules and losing state', async () => {
@@ -220,6 +228,10 @@ describe('changes during the run', () => {
     await expectPass(task, { cluster: manual, steps });
     await expectFailure(task, { cluster: manual, steps: [ruleOff, ...steps] }, 'turns off the rule votesTwice');
     const unsafe = { ...manual, unsafe: ['votesTwice'] };
-    await expectFailure({ ...task, cluster: unsafe }, { cluster: unsafe, steps }, 'without some of its persistent state');
+    await expectFailure(
+      { ...task, cluster: unsafe },
+      { cluster: unsafe, steps },
+      'without some of its persistent state',
+    );
   });
 });

@@ -24,15 +24,20 @@ export type TaskFailure = Pick<ScenarioFailure, 'path' | 'problem'>;
 /** Throws `UsageError`. */
 export async function readTask(name: string): Promise<HomeworkTask> {
   const source = await readSource(name);
-  if (source.kind !== 'scenario') throw new UsageError(`--expect requires a scenario file, but “${name}” is a recorded run.`);
+  if (source.kind !== 'scenario')
+    throw new UsageError(`--expect requires a scenario file, but “${name}” is a recorded run.`);
   const { scenario, text } = source;
   if (scenario.expect.length === 0)
-    throw new UsageError(`${name} has no final expectations to grade against. Add a top-level "expect" field next to "steps".`);
+    throw new UsageError(
+      `${name} has no final expectations to grade against. Add a top-level "expect" field next to "steps".`,
+    );
   const cluster = statedCluster(text);
   const steps = openingSteps(scenario.steps);
   const opening = steps.length === 0 ? null : runScenarioWithHistory({ ...scenario, steps, expect: [] }).history.end;
   const { settings, ...fields } = withStandardKeys(cluster ?? {});
-  const stated = new Set(Object.keys({ ...fields, ...(settings as object) }).map((field) => formerName(field) ?? field));
+  const stated = new Set(
+    Object.keys({ ...fields, ...(settings as object) }).map((field) => formerName(field) ?? field),
+  );
   return { ...source, stated, definesStart: cluster !== undefined || opening !== null, opening };
 }
 

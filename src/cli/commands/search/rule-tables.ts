@@ -24,8 +24,20 @@ const TITLES = {
 } as const;
 
 export function* printRuleTables(terminal: Terminal): Generator<string> {
-  const needs = MUTANT_IDS.map((id) => ({ rule: `${RULES[MUTANT_RULES[id]].name} (${MUTANT_RULES[id]}): \`${standardName(id)}\``, need: getRuleNecessity(id) }));
-  yield* head('Violations found by the model checker', 'Disabled rule', 'Violates', 'Steps', 'States', 'Seconds', 'Starting state', 'Bounds');
+  const needs = MUTANT_IDS.map((id) => ({
+    rule: `${RULES[MUTANT_RULES[id]].name} (${MUTANT_RULES[id]}): \`${standardName(id)}\``,
+    need: getRuleNecessity(id),
+  }));
+  yield* head(
+    'Violations found by the model checker',
+    'Disabled rule',
+    'Violates',
+    'Steps',
+    'States',
+    'Seconds',
+    'Starting state',
+    'Bounds',
+  );
   for (const { rule, need } of needs) {
     if (need.kind !== 'search') continue;
     const { run, query, bounds } = need.problem;

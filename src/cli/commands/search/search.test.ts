@@ -7,14 +7,21 @@ const FIGURE_8 = ['search', '--logs', '1 2, 1 2, 1 3'];
 
 test('a run that is found is printed step by step, and its link opens where it is so', async () => {
   const { code, out } = await callCli(...FIGURE_8, '--can', '{"leader": "S3"}');
-  expect([code, out]).toEqual([0, expect.stringContaining('  2  S1 votes for S3, so S3 becomes the leader of term 4.')]);
+  expect([code, out]).toEqual([
+    0,
+    expect.stringContaining('  2  S1 votes for S3, so S3 becomes the leader of term 4.'),
+  ]);
   const again = await callCli('search', /http\S+/.exec(out)![0], '--can', '{"leader": "S3"}');
   expect(again.out).toContain('This is already true');
 });
 
 test.each([
   [[...FIGURE_8, '--cannot', 'entry 2 be lost'], 1, 'The shortest run takes'],
-  [[...FIGURE_8, '--can', 'entry 1 be lost', '--steps', '4'], 1, 'No, not within these bounds: 4 steps, maximum term 5'],
+  [
+    [...FIGURE_8, '--can', 'entry 1 be lost', '--steps', '4'],
+    1,
+    'No, not within these bounds: 4 steps, maximum term 5',
+  ],
   [[...FIGURE_8, '--cannot', 'entry 1 be lost', '--steps', 'any', '--term', '4'], 0, 'longer runs reach no new states'],
   [[...FIGURE_8, '--cannot', 'entry 1 be lost', '--states', '100'], 3, 'Inconclusive'],
   [['search', 'figure-8', '--can', 'safety break'], 0, 'This is already true'],

@@ -134,7 +134,9 @@ export async function searchCommand(args: readonly string[], terminal: Terminal)
   const text = can ?? cannot;
   if (text === undefined && logs !== undefined) return searchForLogs(logs, given, terminal);
   if (text === undefined)
-    throw new UsageError('The search command requires a question, such as --can "Can entry 2 be lost?". Run “raftarium search --help” for more examples.');
+    throw new UsageError(
+      'The search command requires a question, such as --can "Can entry 2 be lost?". Run “raftarium search --help” for more examples.',
+    );
   const world = await readSearchStart(given, terminal);
   const query = readQuery(text);
   return runModelCheck(world, query, defaultBoundsFor(world, query), given, terminal);
@@ -189,7 +191,8 @@ function searchForLogs(text: string, given: ParsedArguments, terminal: Terminal)
 function rejectOtherOptions(what: string, { names, values }: ParsedArguments, others: readonly string[]): void {
   const options = ['at', 'servers', 'unsafe', ...others].filter((option) => option in values);
   const [extra] = [...names.map((name) => `“${name}”`), ...options.map((option) => `--${option}`)];
-  if (extra !== undefined) throw new UsageError(`${what} defines its own starting state and goal, so it cannot be combined with ${extra}.`);
+  if (extra !== undefined)
+    throw new UsageError(`${what} defines its own starting state and goal, so it cannot be combined with ${extra}.`);
 }
 
 async function runModelCheck(
@@ -210,7 +213,8 @@ async function runModelCheck(
   if (result?.kind === 'found') await printResult(result.witness, query, values['page'] ?? DEFAULT_PAGE_URL, terminal);
   else {
     for (const sentence of assumptions) terminal.out(sentence);
-    if (bounds.flights === 0) terminal.out('This search delivered one message at a time. To include delayed messages, add --in-flight 1.');
+    if (bounds.flights === 0)
+      terminal.out('This search delivered one message at a time. To include delayed messages, add --in-flight 1.');
   }
   terminal.out(`Explored ${statesText(states)} in ${seconds.toFixed(1)} s.`);
   if (result?.kind === 'unfinished') return 3;

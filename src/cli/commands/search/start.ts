@@ -51,7 +51,8 @@ async function worldAtMoment(name: string, at: string | undefined, terminal: Ter
   if (notice !== '') terminal.out(notice);
   // From another state than its author meant, any answer would mislead.
   const failed = failures.find(({ path }) => path[0] === 'steps');
-  if (failed !== undefined) throw new UsageError(`Cannot start from ${name}, because one of its steps failed: ${failed.problem}`);
+  if (failed !== undefined)
+    throw new UsageError(`Cannot start from ${name}, because one of its steps failed: ${failed.problem}`);
   if (until !== undefined) seekTime(history, until);
   return forkWorld(history.world);
 }

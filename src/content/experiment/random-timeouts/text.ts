@@ -6,7 +6,8 @@ const ms = (time: Micros): string => `${Math.round(time / 1000)} ms`;
 
 export const trialText = {
   title: (label: string, seed: number) => `Election timeouts of ${label}, trial ${seed}`,
-  crash: 'S1 crashes. Its last heartbeat reset all four followers’ election timers at the same time. Only S4 and S5 have logs that are up-to-date enough to win an election.',
+  crash:
+    'S1 crashes. Its last heartbeat reset all four followers’ election timers at the same time. Only S4 and S5 have logs that are up-to-date enough to win an election.',
   heard: (took: Micros) => `All three followers have heard from the new leader, ${ms(took)} after the crash.`,
   gaveUp: (cap: Micros) => `No leader was established within ${cap / SECOND} s, so the trial ends here.`,
 } as const;

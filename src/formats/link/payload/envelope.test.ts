@@ -57,7 +57,9 @@ describe('a link that ends on `_` and holds `--`, as older ones may', () => {
   });
 
   test('and lacks more is truncated', async () => {
-    expect(await problemOf(older.slice(0, -2))).toContain(`expected ${older.length} characters, got ${older.length - 2}.`);
+    expect(await problemOf(older.slice(0, -2))).toContain(
+      `expected ${older.length} characters, got ${older.length - 2}.`,
+    );
   });
 });
 

@@ -72,7 +72,9 @@ describe('a lesson', () => {
   test.each(['#lesson', '#lesson/', '#lesson/a/b/c', '#lesson/a?step=b', `#lesson/${'a'.repeat(65)}`])(
     '%s is none',
     async (hash) => {
-      expect(await problemOf(hash)).toMatch(/is not a valid lesson link. Valid links look like #lesson\/losing-a-leader /);
+      expect(await problemOf(hash)).toMatch(
+        /is not a valid lesson link. Valid links look like #lesson\/losing-a-leader /,
+      );
     },
   );
 

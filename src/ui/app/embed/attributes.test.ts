@@ -15,7 +15,10 @@ test('reads every parameter, and converts seconds to microseconds', () => {
 });
 
 test.each(['cluster', 'stage'])('view=%s shows the cluster', (view) => {
-  expect(readEmbedAttributes(`?embed&view=${view}`)).toEqual({ attributes: { ...NONE, view: 'cluster' }, problems: [] });
+  expect(readEmbedAttributes(`?embed&view=${view}`)).toEqual({
+    attributes: { ...NONE, view: 'cluster' },
+    problems: [],
+  });
 });
 
 test.each(['autoplay=1', 'autoplay=true', 'autoplay='])('%s plays', (text) =>

@@ -369,7 +369,9 @@ describe('a place that is not there', () => {
     const { clock, end, events, notices } = state();
     expect({ events, now: clock }).toEqual(end);
     expect(notices).toHaveLength(1);
-    expect(notices[0]!.text).toMatch(/paused at its end \(0\.\d+ s\), because the time in the link \((1\.288|99999) s\) is past the end\.$/);
+    expect(notices[0]!.text).toMatch(
+      /paused at its end \(0\.\d+ s\), because the time in the link \((1\.288|99999) s\) is past the end\.$/,
+    );
   });
 
   test('among the events of an instant is after the last of them, and that is said', async () => {
@@ -377,7 +379,9 @@ describe('a place that is not there', () => {
     const { clock, takenNow, notices } = state();
     expect(clock).toBe(50_000);
     expect(takenNow).toBeLessThan(900);
-    expect(notices[0]!.text).toMatch(/paused at 0\.05 s\. The link points to event 900 at that time, but (no|only \d+) events? occur/);
+    expect(notices[0]!.text).toMatch(
+      /paused at 0\.05 s\. The link points to event 900 at that time, but (no|only \d+) events? occur/,
+    );
   });
 
   test('a clock that runs by itself goes on behind the last step', async () => {

@@ -12,7 +12,8 @@ const labels = {
   title: 'Compare read modes',
   waiting: 'Replaying the run with each read mode…',
   tooLong: 'This run is too long to replay in all six read modes. Go to an earlier time and try again.',
-  how: (until: number) => `Each row replays this run up to ${formatClock(until)} s with the same actions, but with a different read mode.`,
+  how: (until: number) =>
+    `Each row replays this run up to ${formatClock(until)} s with the same actions, but with a different read mode.`,
   readMode: 'Read mode',
   read: ({ client, key, from }: OperationBar) => `C${client} reads ${key} at ${formatClock(from)} s`,
   reads: 'All reads',

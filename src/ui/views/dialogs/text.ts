@@ -14,7 +14,8 @@ export const dialogText = {
   newRun: {
     title: 'New run',
     servers: 'Servers',
-    serversNote: 'A new run starts with a new cluster. To add or remove servers in the current cluster, use the Membership tab.',
+    serversNote:
+      'A new run starts with a new cluster. To add or remove servers in the current cluster, use the Membership tab.',
     seed: 'Seed',
     seedNote: 'The same seed always produces the same run.',
     badSeed: 'The seed must be a whole number from 0 to 4294967295.',

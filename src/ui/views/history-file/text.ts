@@ -7,7 +7,8 @@ export const historyFileText = {
   checking: (name: string): string => `Checking ${name}…`,
   verdicts: { linearizable: 'Linearizable', notLinearizable: 'Not linearizable', undecided: 'Undecided' },
   file: (name: string, size: string): string => `${name}, ${size}`,
-  linearizable: 'In the order below, each operation takes effect at a single point between its request and its response.',
+  linearizable:
+    'In the order below, each operation takes effect at a single point between its request and its response.',
   empty: 'The file contains no operations.',
   conflict: (size: number): string =>
     size === 1

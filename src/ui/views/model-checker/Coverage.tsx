@@ -28,7 +28,10 @@ export function DepthProgress({ search }: { readonly search: ModelCheckState }) 
 /** What a search looks at and what it does not: without this a "no" would say too much. */
 export function Coverage({ search: { query, assumes } }: { readonly search: ModelCheckState }) {
   const lists = {
-    [modelCheckerText.covered]: [`Runs that start from ${startText(query.start)}, within these bounds: ${boundsText(query.bounds)}.`, ...assumes],
+    [modelCheckerText.covered]: [
+      `Runs that start from ${startText(query.start)}, within these bounds: ${boundsText(query.bounds)}.`,
+      ...assumes,
+    ],
     [modelCheckerText.notCovered]: [modelCheckerText.delivery(query.bounds), modelCheckerText.beyond],
   };
   return (

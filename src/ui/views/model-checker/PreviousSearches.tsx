@@ -36,7 +36,9 @@ function Card({ answer }: { readonly answer: ModelCheckEntry }) {
   const [offer] = followUpsFor(answer);
   return (
     <li>
-      <h4><SubscriptText text={requestText(query)} /></h4>
+      <h4>
+        <SubscriptText text={requestText(query)} />
+      </h4>
       <b>
         <svg width="20" height="20" viewBox="-10 -10 20 20" aria-hidden="true">
           <rect x="-9" y="-9" width="18" height="18" rx="4" />

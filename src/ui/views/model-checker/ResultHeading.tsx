@@ -12,11 +12,19 @@ export function ResultHeading(props: {
   return (
     <div className={styles.heading}>
       <hgroup>
-        {props.kicker && <p><SubscriptText text={props.kicker} /></p>}
+        {props.kicker && (
+          <p>
+            <SubscriptText text={props.kicker} />
+          </p>
+        )}
         <h2>{props.title}</h2>
       </hgroup>
       {props.children}
-      {props.detail && <p className={styles.detail}><SubscriptText text={props.detail} /></p>}
+      {props.detail && (
+        <p className={styles.detail}>
+          <SubscriptText text={props.detail} />
+        </p>
+      )}
     </div>
   );
 }

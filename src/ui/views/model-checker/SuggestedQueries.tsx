@@ -14,7 +14,10 @@ const SUGGESTIONS = [
     label: 'Is the commit rule from Figure 8 needed?',
     act: () => queryFormActions.ask({ start: { kind: 'rule', rule: 'commitsByCount' } }),
   },
-  { label: 'Check the safety of a three-server cluster', act: () => queryFormActions.ask({ start: { kind: 'small' } }) },
+  {
+    label: 'Check the safety of a three-server cluster',
+    act: () => queryFormActions.ask({ start: { kind: 'small' } }),
+  },
   { label: 'Play “Break it”', act: () => actions.setPage('game') },
 ];
 

@@ -24,7 +24,8 @@ export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[]
     Math.max(bounds[name], Math.min(bounds[name] + by, BOUNDS.find((bound) => bound.id === name)!.max));
   const lower = progress.depth > 0 ? [within(modelCheckerText.lower, { steps: progress.depth })] : [];
   if (phase === 'searching') return [{ label: modelCheckerText.stop, act: () => modelCheckResults.stop(id) }];
-  if (phase === 'stopped') return [{ label: modelCheckerText.resume, act: () => modelCheckResults.resume(id) }, ...lower];
+  if (phase === 'stopped')
+    return [{ label: modelCheckerText.resume, act: () => modelCheckResults.resume(id) }, ...lower];
   if (phase === 'released') return [within(modelCheckerText.startOver, {}), ...lower];
   if (progress.result?.kind === 'found') return [];
   if (progress.result?.kind !== 'none') return lower;

@@ -67,7 +67,9 @@ export function startText(start: ModelCheckStart): string {
     case 'claim':
       return 'the claim’s starting state';
     case 'rule':
-      return start.on ? 'a cluster with all rules turned on' : `a cluster without the ${brokenRuleText(start.rule).short}`;
+      return start.on
+        ? 'a cluster with all rules turned on'
+        : `a cluster without the ${brokenRuleText(start.rule).short}`;
   }
 }
 
@@ -99,7 +101,8 @@ export function describeOutcome({ phase, progress, query, problem, found }: Mode
     return progress.states > 0
       ? unfinished(problem)
       : { kind: 'unfinished', title: modelCheckerText.noSearch, detail: problem };
-  if (phase === 'searching') return { kind: 'searching', title: `Searching: ${step}`, detail: 'No matching run has been found yet.' };
+  if (phase === 'searching')
+    return { kind: 'searching', title: `Searching: ${step}`, detail: 'No matching run has been found yet.' };
   if (result === null) return unfinished(`The search was stopped at ${step}.`);
   switch (result.kind) {
     case 'unfinished':
@@ -115,7 +118,10 @@ export function describeOutcome({ phase, progress, query, problem, found }: Mode
       const run = result.shortest ? 'The shortest run' : 'This run';
       return {
         kind: 'found',
-        title: length === 0 ? 'Yes. This is already true in the starting state.' : `Yes. ${run} takes ${stepCountText(length)}.`,
+        title:
+          length === 0
+            ? 'Yes. This is already true in the starting state.'
+            : `Yes. ${run} takes ${stepCountText(length)}.`,
         detail: found?.broken || (result.shortest ? definitionFor(query.question) : 'There may be a shorter run.'),
       };
     }

@@ -32,7 +32,8 @@ export const shareText = {
   /** Describes what the link contains. */
   inLink: ({ link, hash, servers, commands, branches, tooLong }: ShareLink, opensAt: LinkStart) => {
     const length = counted(link.length, 'character', 'characters');
-    if (tooLong) return `This link has ${length}, which is too long for some chat apps. Send the scenario file instead.`;
+    if (tooLong)
+      return `This link has ${length}, which is too long for some chat apps. Send the scenario file instead.`;
     if (opensAt === 'question')
       return `Students’ answers stay on their own devices. The link (${length}) does not contain the correct answer or the rest of the run.`;
     if (opensAt === 'step') return `The link opens a lesson step (${length}). ${NO_UPLOAD}`;
@@ -70,7 +71,8 @@ export const shareText = {
 
   code: 'QR code for the link',
   project: 'Show full screen',
-  dense: 'This QR code is too dense to scan from across a room. For a simpler code, link to the start of the run or to a run with fewer actions.',
+  dense:
+    'This QR code is too dense to scan from across a room. For a simpler code, link to the start of the run or to a run with fewer actions.',
   noCode: 'The link is too long for a QR code. Share the scenario file instead.',
   codeTitle: 'Scan to open',
   codeOpens: {

@@ -43,7 +43,11 @@ export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; re
               <ClusterLogs cluster={cluster} columns={runLogColumns(cluster.longest, ROOM_FOR_LOGS)} />
             )}
           </div>
-          {unsafe.length > 0 && <p className={styles.problem}><SubscriptText text={brokenRulesSummary(unsafe)} /></p>}
+          {unsafe.length > 0 && (
+            <p className={styles.problem}>
+              <SubscriptText text={brokenRulesSummary(unsafe)} />
+            </p>
+          )}
         </div>
         <CommonQueries form={form} />
         <BoundsFields bounds={toModelCheckQuery(form).bounds} />

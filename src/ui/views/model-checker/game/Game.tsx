@@ -21,7 +21,7 @@ export function Game() {
         <div className={frame.page}>
           <ol className={styles.levels} aria-label={gameText.levels}>
             {levels.map((level, i) => {
-                            const score = scores[level.rule];
+              const score = scores[level.rule];
               return (
                 <li key={level.rule}>
                   <button
@@ -30,10 +30,7 @@ export function Game() {
                     data-solved={score && ''}
                     onClick={() => void game.begin(level)}
                   >
-                    <b>{i + 1}</b>{' '}
-                    <span>
-                      {gameText.level(level)}
-                    </span>{' '}
+                    <b>{i + 1}</b> <span>{gameText.level(level)}</span>{' '}
                     <small>
                       {gameText.par(level)}
                       {score && ` · ${gameText.score(score)}`}

@@ -76,7 +76,8 @@ export function describeRound(round: GameRound): { readonly title: string; reado
 export function hintText(search: ModelCheckState): string {
   const { kind, title, detail } = describeOutcome(search);
   const ahead = search.found?.steps.slice(search.query.after?.length) ?? [];
-  if (ahead[0]) return `Hint: ${ahead[0].description}. The shortest solution from here takes ${stepCountText(ahead.length)}.`;
+  if (ahead[0])
+    return `Hint: ${ahead[0].description}. The shortest solution from here takes ${stepCountText(ahead.length)}.`;
   if (kind === 'searching') return 'Searching for a solution…';
   return kind === 'none'
     ? `There is no solution from here within ${stepCountText(search.query.bounds.steps)}. Undo a step.`

@@ -18,7 +18,8 @@ export const runPictureText = {
   after: (step: number) => (step === 0 ? 'At the start' : `After step ${step}`),
   step: (step: number, decides: boolean) => `Step ${step}${decides ? ' (key step)' : ''}`,
   par: 'par',
-  noStep: 'You have not taken any steps yet. Each step that you choose appears in the diagram above, and the rule behind it is explained here.',
+  noStep:
+    'You have not taken any steps yet. Each step that you choose appears in the diagram above, and the rule behind it is explained here.',
   /** Keeps a number on the same line as the word before it. */
   caption: (says: string) => says.replaceAll(/ (?=\d)/g, '\u00a0'),
   leavesLesson: 'Playing this run exits the lesson. Use your browser’s Back button to return.',
