@@ -3,14 +3,14 @@ import { Cluster } from '../support/cluster.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
 import { expect, test } from '../support/test.ts';
 
-// The address bar: what it says of a run, and what whoever opens it sees.
+// The URL in the address bar, and what the recipient of a link sees.
 
 const notices = (page: Page) => page.getByRole('list', { name: 'Notices' });
 
 /** The link that Share gives, and the hash of the state that is shown. */
 async function shared(page: Page): Promise<{ readonly link: string; readonly hash: string }> {
   await page.keyboard.press('s');
-  const dialog = page.getByRole('dialog', { name: 'Share this moment' });
+  const dialog = page.getByRole('dialog', { name: 'Share this run' });
   const field = dialog.getByRole('textbox', { name: 'Link', exact: true });
   await expect(field).toHaveValue(/#/);
   const hash = await dialog.getByText(/^State hash/).innerText();
@@ -22,15 +22,15 @@ async function shared(page: Page): Promise<{ readonly link: string; readonly has
 
 /** What is said of the moment, of every server and of every future. */
 async function told({ page, clock, headline }: Cluster): Promise<Record<string, unknown>> {
-  const futures = page.getByRole('region', { name: /^Branches/ }).getByRole('button', { name: /^Branch \d/ });
-  const names = await futures.evaluateAll((buttons) =>
+  const branches = page.getByRole('region', { name: /^Branches/ }).getByRole('button', { name: /^Branch \d/ });
+  const names = await branches.evaluateAll((buttons) =>
     buttons.map((button) => button.getAttribute('aria-label') ?? ''),
   );
   return {
     clock: await clock.innerText(),
     headline: await headline.innerText(),
     // How far a future is known is told where it is shown; its name says it as of its last change.
-    futures: names.map((name) => name.replace(/, ends at [\d.]+ s/, '')),
+    branches: names.map((name) => name.replace(/, ends at [\d.]+ s/, '')),
     address: new URL(page.url()).hash,
     selected: await page.locator('[aria-pressed=true], [aria-selected=true]').allInnerTexts(),
   };
@@ -41,7 +41,7 @@ async function elsewhere(browser: Browser): Promise<Page> {
   return context.newPage();
 }
 
-test('a run made by hand opens from its link elsewhere: same state, same moment, same futures, same view', async ({
+test('a link restores the state, time, branches and view in another browser', async ({
   page,
   browser,
 }) => {
@@ -79,7 +79,7 @@ test('a run made by hand opens from its link elsewhere: same state, same moment,
   const there = await elsewhere(browser);
   const copy = new Cluster(there);
   await there.goto(link);
-  await expect(notices(there)).toContainText(/^Shared run, \d steps?, paused at [\d.]+ s\./);
+  await expect(notices(there)).toContainText(/^Shared run with \d actions?, paused at [\d.]+ s\./);
   expect(await copy.states()).toBe(await cluster.states());
   expect(await copy.events()).toBe(await cluster.events());
   expect(await told(copy)).toEqual(await told(cluster));
@@ -87,7 +87,7 @@ test('a run made by hand opens from its link elsewhere: same state, same moment,
   await there.context().close();
 });
 
-test('the address follows what is done while the run is paused, and a reload shows it again', async ({ page }) => {
+test('the URL is updated while the run is paused, and a reload restores the run', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 11 });
   await cluster.goUntil(/^S\d leads term 1/);
@@ -102,10 +102,10 @@ test('the address follows what is done while the run is paused, and a reload sho
   await expect(cluster.button('Play')).toBeVisible();
 });
 
-test('Back and Forward lead between scenarios that were opened', async ({ page }) => {
+test('Back and Forward move between opened scenarios', async ({ page }) => {
   const cluster = new Cluster(page);
   await page.goto('./#figure-8');
-  await expect(notices(page)).toContainText('paused at its start');
+  await expect(notices(page)).toContainText('paused at the start');
   await expect(cluster.clock).toHaveText('0.000 s');
   for (let i = 0; i < 5; i++) await page.keyboard.press('ArrowRight');
   await expect.poll(() => page.url()).toMatch(/#figure-8\?at=/);
@@ -120,7 +120,7 @@ test('Back and Forward lead between scenarios that were opened', async ({ page }
   await expect.poll(() => page.url()).toMatch(/#normal-election/);
 });
 
-test('Back leads from a link to what was looked at before, and past one that cannot be read', async ({ page }) => {
+test('Back restores the previous view, and skips an invalid link', async ({ page }) => {
   const cluster = new Cluster(page);
   await page.goto('./#figure-8?at=0.05&tab=rules&select=S3');
   const rules = page.getByRole('tab', { name: 'Rules' });
@@ -128,10 +128,10 @@ test('Back leads from a link to what was looked at before, and past one that can
   await expect.poll(() => page.url()).toMatch(/at=0\.050\.\d+&tab=rules&select=S3$/);
   const [left, clock] = [page.url(), await cluster.clock.innerText()];
   await page.goto('./#figure-8?at=99999&select=S4');
-  await expect(notices(page)).toContainText(/paused at its end, .* 99999 s lies after it/);
+  await expect(notices(page)).toContainText(/paused at its end .* \(99999 s\) is past the end/);
   await expect(rules).toHaveAttribute('aria-selected', 'false');
   await page.goto('./#nothing-of-the-kind');
-  await expect(notices(page)).toContainText('The present run goes on.');
+  await expect(notices(page)).toContainText('Your current run is unchanged.');
   await page.goBack();
   await expect(cluster.server(4)).toHaveAttribute('aria-pressed', 'true');
   await page.goBack();
@@ -141,7 +141,7 @@ test('Back leads from a link to what was looked at before, and past one that can
   await expect.poll(() => page.url()).toBe(left);
 });
 
-test('a link that arrives damaged is explained, kept to copy, and the default run plays', async ({ page, context }) => {
+test('a truncated link shows an error, can be copied, and falls back to the default run', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await speedUpClock(page);
   const cluster = new Cluster(page);
@@ -151,9 +151,9 @@ test('a link that arrives damaged is explained, kept to copy, and the default ru
   const damaged = link.slice(0, -9);
   await page.goto('about:blank');
   await page.goto(damaged);
-  await expect(notices(page)).toContainText('The default run is shown.');
-  await notices(page).getByRole('button', { name: 'Copy the address' }).click();
-  await expect(notices(page)).toContainText('The address is copied.');
+  await expect(notices(page)).toContainText('The default run is shown instead.');
+  await notices(page).getByRole('button', { name: 'Copy link' }).click();
+  await expect(notices(page)).toContainText('Link copied.');
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(damaged);
   await expect(cluster.headline).toHaveText(/leads term 1/);
 });

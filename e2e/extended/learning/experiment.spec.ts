@@ -10,7 +10,7 @@ class Experiment {
 
   constructor(page: Page) {
     this.page = page;
-    this.over = page.getByRole('dialog', { name: 'Why random timeouts?' });
+    this.over = page.getByRole('dialog', { name: 'Why randomize election timeouts?' });
   }
 
   async open(): Promise<void> {
@@ -20,10 +20,10 @@ class Experiment {
   }
 
   /** By keyboard: the shortest median, the longest tail, a hundred trials. */
-  async lockIn(fastest: string, longestTail: string): Promise<void> {
+  async predict(fastest: string, longestTail: string): Promise<void> {
     for (const [question, range] of [
-      ['Which range has the shortest median?', fastest],
-      ['Which range has the longest tail?', longestTail],
+      ['Which timeout range gives the shortest median downtime?', fastest],
+      ['Which timeout range gives the longest tail?', longestTail],
     ] as const) {
       const choice = this.over.getByRole('radiogroup', { name: question }).getByRole('radio', { name: range });
       await choice.focus();
@@ -31,56 +31,56 @@ class Experiment {
       await expect(choice).toBeChecked();
     }
     await this.over.getByRole('radio', { name: '100 trials' }).check({ force: true });
-    await this.over.getByRole('button', { name: 'Lock in and start' }).focus();
+    await this.over.getByRole('button', { name: 'Submit and start' }).focus();
     await this.page.keyboard.press('Enter');
   }
 
   async done(): Promise<void> {
-    await expect(this.over.getByText('Done: 600 trials, each a run of the simulator.', { exact: true })).toBeVisible({
+    await expect(this.over.getByText('Finished 600 trials. Each trial is a separate run of the simulator.', { exact: true })).toBeVisible({
       timeout: 60_000,
     });
   }
 }
 
-test('says nothing before the reader has; by keyboard: predicts, runs, opens a trial at its crash, and comes back', async ({
+test('hides the results until a prediction is made; by keyboard: predicts, runs, opens a trial at its crash, and comes back', async ({
   page,
 }) => {
   const experiment = new Experiment(page);
   const { over } = experiment;
   await experiment.open();
 
-  await test.step('shows nothing before the reader has said what he expects', async () => {
+  await test.step('shows no results before the prediction', async () => {
     await expect(over.getByRole('table')).toBeHidden();
     await expect(over.getByText('Answer both questions first.')).toBeVisible();
-    await over.getByRole('button', { name: 'Lock in and start' }).focus();
+    await over.getByRole('button', { name: 'Submit and start' }).focus();
     await page.keyboard.press('Enter');
     await expect(over.getByText('Answer both questions first.')).toBeVisible();
     await expect(over.getByRole('table')).toBeHidden();
     await expectAccessible(page);
   });
 
-  await test.step('predicts, runs, and says what came', async () => {
-    await experiment.lockIn('150–300, milliseconds', '150–150, milliseconds');
+  await test.step('predicts, runs, and shows the results', async () => {
+    await experiment.predict('150–300 milliseconds', '150–150 milliseconds');
     await experiment.done();
-    await expect(over.getByRole('status').filter({ hasText: 'median' })).toHaveText(/Done: 600 trials/);
+    await expect(over.getByRole('status').filter({ hasText: 'median' })).toHaveText(/Finished 600 trials/);
     await expect(over.getByRole('row', { name: /^150–200 ms 100 / })).toBeVisible();
-    await expect(over.getByText(/You said 150–300 ms, \d+ ms\. Here: 150–(175|200) ms, \d+ ms\./)).toBeVisible();
+    await expect(over.getByText(/You predicted 150–300 ms \(\d+ ms\)\. Measured: 150–(175|200) ms \(\d+ ms\)\./)).toBeVisible();
     await expectAccessible(page);
   });
 
   await test.step('opens a trial at its crash, and comes back', async () => {
-    await over.getByRole('button', { name: /^Open the run of 150–155 ms at its p99/ }).focus();
+    await over.getByRole('button', { name: /^Open the p99 trial for 150–155 ms/ }).focus();
     await page.keyboard.press('Enter');
     await expect(over).toBeHidden();
-    await expect(page.getByText(/^Timeouts 150–155 ms, trial \d+$/)).toBeVisible();
+    await expect(page.getByText(/^Election timeouts of 150–155 ms, trial \d+$/)).toBeVisible();
     await expect(page.getByRole('heading', { level: 1, name: 'S1 leads term 2' })).toBeVisible();
     await new Cluster(page).step(1);
     await expect(page.getByRole('heading', { level: 1, name: 'S1 leads term 2' })).toBeHidden();
 
     await page.getByRole('button', { name: 'Back to the experiment' }).click();
     await expect(over.getByRole('row', { name: /^150–200 ms 100 / })).toBeVisible();
-    await over.getByRole('button', { name: 'Predict anew' }).click();
-    await expect(over.getByRole('heading', { name: 'First, what do you expect?' })).toBeFocused();
+    await over.getByRole('button', { name: 'Start over' }).click();
+    await expect(over.getByRole('heading', { name: 'First, make a prediction' })).toBeFocused();
     await page.keyboard.press('Escape');
     await expect(over).toBeHidden();
   });
@@ -94,24 +94,24 @@ test('on a phone all of it can be reached, and nothing is wider than the screen;
   const experiment = new Experiment(page);
   const { over } = experiment;
   await experiment.open();
-  await experiment.lockIn('150–175, milliseconds', '150–151, milliseconds');
+  await experiment.predict('150–175 milliseconds', '150–151 milliseconds');
   await experiment.done();
   await expectAccessible(page);
   const wide = await over.evaluate((dialog) => dialog.scrollWidth > dialog.clientWidth);
   expect(wide).toBe(false);
-  await over.getByText('What this leaves out').scrollIntoViewIfNeeded();
-  await expect(over.getByText('What this leaves out')).toBeInViewport();
+  await over.getByText('Limitations').scrollIntoViewIfNeeded();
+  await expect(over.getByText('Limitations')).toBeInViewport();
 
   await test.step('a point of a curve opens its trial', async () => {
     await page.setViewportSize(desk);
-    const plot = over.getByRole('img', { name: /^Share of elections/ });
+    const plot = over.getByRole('img', { name: /^Percentage of trials/ });
     await plot.scrollIntoViewIfNeeded();
     // As wide as the window lets it be.
     await expect.poll(async () => (await plot.boundingBox())!.width).toBeGreaterThan(390);
     const box = (await plot.boundingBox())!;
     // The line of 150–151 ms is alone there, a second after the crash.
     const x = box.x + box.width * 0.37;
-    const point = over.getByText(/^150–151 ms: trial \d+ of 100 by length/);
+    const point = over.getByText(/^150–151 ms: this trial took .* and ranks \d+ of 100/);
     for (let y = box.y + box.height * 0.2; y < box.y + box.height * 0.9; y += 8) {
       await page.mouse.move(x, y);
       if (await point.isVisible()) break;
@@ -119,6 +119,6 @@ test('on a phone all of it can be reached, and nothing is wider than the screen;
     await expect(point).toBeVisible();
     await page.mouse.down();
     await page.mouse.up();
-    await expect(page.getByText(/^Timeouts 150–151 ms, trial \d+$/)).toBeVisible();
+    await expect(page.getByText(/^Election timeouts of 150–151 ms, trial \d+$/)).toBeVisible();
   });
 });

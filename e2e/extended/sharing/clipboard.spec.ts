@@ -11,12 +11,12 @@ async function openShare(page: Page) {
   });
   await new Cluster(page).open({ seed: 3 });
   await page.keyboard.press('s');
-  const dialog = page.getByRole('dialog', { name: 'Share this moment' });
+  const dialog = page.getByRole('dialog', { name: 'Share this run' });
   await expect(dialog.getByRole('textbox', { name: 'Link', exact: true })).toHaveValue(/#/);
   return dialog;
 }
 
-test('a link and a code for other pages are copied all the same', async ({ page, context }) => {
+test('links can be copied without the Clipboard API', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const clipboard = () => page.evaluate(() => (window as unknown as { kept: Clipboard }).kept.readText());
   const dialog = await openShare(page);
@@ -29,7 +29,7 @@ test('a link and a code for other pages are copied all the same', async ({ page,
 
 test.describe('on a phone', () => {
   test.use({ isMobile: true, hasTouch: true, viewport: { width: 390, height: 844 } });
-  test('that refuses even that, the text is to be held', async ({ page }) => {
+  test('explains how to copy by hand if copying fails', async ({ page }) => {
     await page.addInitScript(() => void (document.execCommand = () => false));
     const dialog = await openShare(page);
     await dialog.getByRole('button', { name: 'Copy link' }).click();

@@ -49,10 +49,10 @@ async function embed(page: Page, rest: string, { width = 720, height = 420 } = {
 }
 
 const clockOf = (picture: FrameLocator) =>
-  picture.getByRole('region', { name: 'Transport' }).getByText(/^\d+\.\d{3} s$/);
+  picture.getByRole('region', { name: 'Playback controls' }).getByText(/^\d+\.\d{3} s$/);
 const secondsOf = async (picture: FrameLocator) => parseFloat(await clockOf(picture).innerText());
 
-test('it waits, plays, is broken and mended by keys, keeps nothing, and opens as the whole page', async ({
+test('an embed starts paused, plays, accepts shortcuts, stores nothing, and links to the full app', async ({
   page,
   context,
 }) => {
@@ -63,7 +63,7 @@ test('it waits, plays, is broken and mended by keys, keeps nothing, and opens as
   const picture = await embed(page, '#cluster?seed=1&servers=5');
   const address = page.frames()[1]!.url();
   await expect(clockOf(picture)).toHaveText('0.000 s');
-  await picture.getByRole('button', { name: 'One event forward' }).click();
+  await picture.getByRole('button', { name: 'Step forward' }).click();
   await expect(clockOf(picture)).not.toHaveText('0.000 s');
   await picture.getByRole('button', { name: 'Play' }).click();
   await expect(picture.getByRole('heading', { level: 1 })).toHaveText(/^S\d leads term 1/, { timeout: 45_000 });
@@ -99,16 +99,16 @@ test('it waits, plays, is broken and mended by keys, keeps nothing, and opens as
     expect(clock).not.toBe('0.000 s');
     const headline = await picture.getByRole('heading', { level: 1 }).innerText();
     const opened = context.waitForEvent('page');
-    await picture.getByRole('link', { name: `Open in Raftarium, at ${clock}, in a new tab` }).click();
+    await picture.getByRole('link', { name: `Open in Raftarium at ${clock} (new tab)` }).click();
     const whole = await opened;
-    await expect(whole.getByRole('region', { name: 'Transport' }).getByText(clock)).toBeVisible();
+    await expect(whole.getByRole('region', { name: 'Playback controls' }).getByText(clock)).toBeVisible();
     await expect(whole.getByRole('heading', { level: 1 })).toHaveText(headline);
     expect(whole.url()).toMatch(/^http:\/\/localhost:\d+\/raft\/#1/);
     expect(await whole.evaluate(() => window.opener === null)).toBe(true);
   });
 });
 
-test('storage that the browser forbids is not missed', async ({ page, context }) => {
+test('an embed works when storage is blocked', async ({ page, context }) => {
   await context.addInitScript(() => {
     if (window.self === window.top) return;
     for (const name of ['localStorage', 'sessionStorage', 'caches', 'indexedDB'])
@@ -121,7 +121,7 @@ test('storage that the browser forbids is not missed', async ({ page, context })
   await speedUpClock(page);
   const picture = await embed(page, '&autoplay#cluster?seed=1&servers=3');
   await expect.poll(() => secondsOf(picture)).toBeGreaterThan(0.05);
-  await expect(picture.getByText(/keeps nothing/)).toHaveCount(0);
+  await expect(picture.getByText(/Browser storage/)).toHaveCount(0);
 });
 
 test('the attributes: a span that plays by itself and stops at its end, a theme, a view', async ({ page }) => {
@@ -145,41 +145,41 @@ test('the attributes: a span that plays by itself and stops at its end, a theme,
   await expect(clockOf(picture)).toHaveText('0.300 s', { timeout: 45_000 });
 });
 
-test('a scenario by its name, in space-time and on the stage, plays what is known and begins anew', async ({
+test('a scenario by its name, in the space-time and cluster views, plays to its end and restarts', async ({
   page,
 }) => {
   const picture = await embed(page, '&view=round#figure-8?at=0.05&view=space-time');
   await expect(picture.getByText('Figure 8, without the current-term rule')).toBeVisible();
   await expect(clockOf(picture)).toHaveText('0.050 s');
 
-  await test.step('an attribute that is none is told', async () => {
-    await expect(picture.getByText(/view is stage, logs or space-time/)).toBeVisible();
+  await test.step('an invalid parameter is reported', async () => {
+    await expect(picture.getByText(/expected cluster, logs or space-time/)).toBeVisible();
   });
 
   await test.step('the space-time diagram without tools, and back from it by its key', async () => {
     await expect(picture.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
     await expect(picture.getByRole('button', { name: /Collapse heartbeats|Fit causes|Back to stage/ })).toHaveCount(0);
-    await picture.getByRole('button', { name: 'One event forward' }).focus();
+    await picture.getByRole('button', { name: 'Step forward' }).focus();
     await page.keyboard.press('e');
     await expect(picture.getByRole('button', { name: /^S1, / }).first()).toBeVisible();
   });
 
   await test.step('a run by hand plays what is known of it, and at its end from its beginning', async () => {
-    const forward = picture.getByRole('button', { name: 'One event forward: the run ends here' });
+    const forward = picture.getByRole('button', { name: 'Step forward (unavailable: this is the end of the run)' });
     await expect(forward).toHaveCount(0);
     // The strip is a slider through all that is known.
-    await picture.getByRole('slider', { name: 'Whole run' }).press('End');
+    await picture.getByRole('slider', { name: 'Playback position' }).press('End');
     await expect(forward).toHaveAttribute('aria-disabled', 'true');
     const end = await secondsOf(picture);
     expect(end).toBeGreaterThan(0.05);
     await forward.focus();
     await page.keyboard.press('Shift+ArrowRight');
-    await expect(picture.getByText('The run ends here. Play begins it again.')).toBeVisible();
+    await expect(picture.getByText('This is the end of the run. Press Play to watch it again.')).toBeVisible();
     await picture.getByRole('button', { name: 'Play' }).click();
     await expect(picture.getByRole('button', { name: 'Pause' })).toBeVisible();
     expect(await secondsOf(picture)).toBeLessThan(end);
     await expect(forward).toHaveCount(0);
-    await expect(picture.getByText(/manual clock/)).toHaveCount(0);
+    await expect(picture.getByText(/manual mode/)).toHaveCount(0);
   });
 });
 
@@ -187,7 +187,7 @@ test('a run by hand plays by itself from its beginning when its link leads to it
   const picture = await embed(page, '&autoplay&from=0.05#figure-8?at=99');
   await expect(picture.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect.poll(() => secondsOf(picture)).toBeGreaterThan(0.05);
-  await expect(picture.getByText(/manual clock/)).toHaveCount(0);
+  await expect(picture.getByText(/manual mode/)).toHaveCount(0);
 });
 
 test('a frame of any size holds all of it, and axe finds nothing', async ({ page }) => {
@@ -205,7 +205,7 @@ test('a frame of any size holds all of it, and axe finds nothing', async ({ page
       await expect(page.getByRole('grid')).toHaveCount(logs ? 1 : 0);
       // A window of another size is laid out in the next frame, and what is measured there in the one after it.
       await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
-      for (const name of [/^S1, /, 'Play', 'One event back', 'One event forward', /^Open/]) {
+      for (const name of [/^S1, /, 'Play', 'Step back', 'Step forward', /^Open/]) {
         const box = (await page
           .getByRole(String(name).includes('Open') ? 'link' : 'button', { name })
           .first()

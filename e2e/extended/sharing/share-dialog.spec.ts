@@ -24,9 +24,9 @@ class Share {
 
   constructor(page: Page) {
     this.page = page;
-    this.dialog = page.getByRole('dialog', { name: 'Share this moment' });
+    this.dialog = page.getByRole('dialog', { name: 'Share this run' });
     this.link = this.dialog.getByRole('textbox', { name: 'Link', exact: true });
-    this.address = this.dialog.getByRole('textbox', { name: 'Address for others' });
+    this.address = this.dialog.getByRole('textbox', { name: 'Base URL' });
   }
 
   async open(): Promise<this> {
@@ -60,9 +60,9 @@ async function scan(code: Locator): Promise<string | undefined> {
   return jsQR(new Uint8ClampedArray(data), width, height)?.data;
 }
 
-const codeIn = (dialog: Locator) => dialog.getByRole('img', { name: 'QR code of the link' });
+const codeIn = (dialog: Locator) => dialog.getByRole('img', { name: 'QR code for the link' });
 
-test('the link is copied, changes with where it opens, and shows the same state to whoever opens it', async ({
+test('the link is copied, depends on where it opens, and shows the same state to the recipient', async ({
   page,
   context,
 }) => {
@@ -70,7 +70,7 @@ test('the link is copied, changes with where it opens, and shows the same state 
   const share = await openShare(page);
   const link = await share.link.inputValue();
 
-  await test.step('the focus stays on the way to copy while the link is made', async () => {
+  await test.step('the copy button keeps the focus while the link is created', async () => {
     await expect(share.button('Copy link')).toBeFocused();
     await share.button('Copy link').click();
     await expect(share.button('Copied')).toBeVisible();
@@ -84,13 +84,13 @@ test('the link is copied, changes with where it opens, and shows the same state 
     await expect(share.link).not.toHaveValue(link);
     await expect(share.link).toHaveValue(/#/);
     await expect(dialog.getByRole('radio', { name: 'The start' })).toBeFocused();
-    await dialog.getByRole('radio', { name: 'Blank cluster' }).check();
+    await dialog.getByRole('radio', { name: 'A new cluster' }).check();
     await expect(share.link).toHaveValue(/#cluster/);
-    await dialog.getByRole('radio', { name: /^This moment/ }).check();
+    await dialog.getByRole('radio', { name: /^Current time/ }).check();
     await expect(share.link).toHaveValue(link);
   });
 
-  await test.step('whoever opens it sees the same state', async () => {
+  await test.step('the recipient sees the same state', async () => {
     const digest = await share.dialog.getByText(/^State hash/).innerText();
     const other = await context.newPage();
     await other.goto(link);
@@ -100,7 +100,7 @@ test('the link is copied, changes with where it opens, and shows the same state 
     await other.close();
   });
 
-  await test.step('the page beneath hears nothing', async () => {
+  await test.step('keys do not reach the page behind the dialog', async () => {
     // Even a focus that is nowhere gives no key to the page: `c` would crash the selected server.
     const before = await new Cluster(page).states();
     await page.evaluate(() => (document.activeElement as HTMLElement).blur());
@@ -112,7 +112,7 @@ test('the link is copied, changes with where it opens, and shows the same state 
   });
 });
 
-test('where the clipboard is refused the link lies selected in its field', async ({ page }) => {
+test('if the clipboard is blocked, the link is selected in its field', async ({ page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'clipboard', {
       value: { writeText: () => Promise.reject(new DOMException('no', 'NotAllowedError')) },
@@ -144,7 +144,7 @@ test('the code on the screen is the link, in both themes, and each of its module
 
   const room = page.getByRole('dialog', { name: 'Scan to open' });
   await test.step('a whole room can scan it', async () => {
-    await share.button('Project this for the room').click();
+    await share.button('Show full screen').click();
     await expect(codeIn(room)).toBeVisible();
     const box = await codeIn(room).boundingBox();
     expect(Math.round(box?.height ?? 0)).toBe(0.7 * 900);
@@ -168,13 +168,13 @@ test('the code on the screen is the link, in both themes, and each of its module
   });
 });
 
-test('an address for others is checked, used everywhere and remembered', async ({ page }) => {
+test('the base URL is validated, used everywhere and remembered', async ({ page }) => {
   const share = await openShare(page);
-  await expect(share.dialog.getByText(/^Other people’s phones cannot open 127\.0\.0\.1\./)).toBeVisible();
+  await expect(share.dialog.getByText(/^Other devices cannot open links to 127\.0\.0\.1\./)).toBeVisible();
 
   for (const [bad, why] of [
-    ['nonsense', 'begins with http'],
-    ['https://me:secret@example.org/', 'user name and password'],
+    ['nonsense', 'must start with http'],
+    ['https://me:secret@example.org/', 'username and password'],
     ['https://example.org/?x=1', '? or #'],
   ] as const) {
     await share.change(bad);
@@ -241,7 +241,7 @@ test('the run as files: scenario, table, trace', async ({ page }) => {
   const scenario = await share.save('Scenario file');
   expect(scenario.name).toMatch(/\.json$/);
   expect(JSON.parse(scenario.bytes.toString())).toMatchObject({ raftarium: 1 });
-  const table = (await share.save('Table (CSV)')).bytes.toString().trimEnd().split('\r\n');
+  const table = (await share.save('Events (CSV)')).bytes.toString().trimEnd().split('\r\n');
   expect(table.length).toBeGreaterThan(10);
   const trace = (await share.save('Trace (NDJSON)')).bytes.toString().trimEnd().split('\n');
   const lines = trace.map((line) => JSON.parse(line) as { readonly n?: number });

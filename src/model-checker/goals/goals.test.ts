@@ -135,7 +135,7 @@ test.each([
   ['S3 win without entry 2', 'Can S3 still win an election without entry 2 of term 2?', 'logs differ', FIGURE_8],
   [
     'entry 1 be committed',
-    'Is there a run in which commitIndex of a server reaches 1?',
+    'Is there a run in which a server’s commitIndex reaches 1?',
     'any entry at that index',
     EMPTY,
   ],

@@ -17,7 +17,7 @@ export const RUN_UNTIL_TEXT = {
 };
 export type RunUntilMessages = typeof RUN_UNTIL_TEXT;
 
-/** On the search that is under way: "Run until S3 applies entry 4". */
+/** On the search that is under way: "Run until S3 applies an entry at index 4". */
 export function runUntilText(condition: string, args: CommandArgs, words: RunUntilMessages = RUN_UNTIL_TEXT): string {
   return words.runUntil(sentenceOf(condition, args));
 }

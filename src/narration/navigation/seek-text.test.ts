@@ -21,8 +21,8 @@ test('a bookmark is called by its note, else by its time', () => {
 
 test('a search is called by its condition', () => {
   const args = { server: 3, index: 4 };
-  expect(runUntilText('applies', args)).toBe('Run until S3 applies entry 4');
+  expect(runUntilText('applies', args)).toBe('Run until S3 applies an entry at index 4');
   expect(conditionNotReachedText('applies', args, 3_600_000_000)).toBe(
-    'The condition “S3 applies entry 4” was not met within 60 min of simulated time.',
+    'The condition “S3 applies an entry at index 4” was not met within 60 min of simulated time.',
   );
 });

@@ -11,7 +11,7 @@ export interface ConditionDefinition<
   readonly params: Params;
   /** The text of its menu item: "a leader is elected". */
   readonly label: string;
-  /** Completes "Run until ...": "S3 applies entry 4". */
+  /** Completes "Run until ...": "S3 applies an entry at index 4". */
   sentence(args: Args): string;
 }
 

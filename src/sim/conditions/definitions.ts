@@ -150,7 +150,7 @@ export const CONDITIONS = [
     id: 'applies',
     params: [SERVER, INDEX],
     label: 'a server applies a given entry',
-    sentence: ({ server, index }) => `${serverOrAny(server, 'a server')} applies entry ${index}`,
+    sentence: ({ server, index }) => `${serverOrAny(server, 'a server')} applies an entry at index ${index}`,
   }),
   defineCondition({
     id: 'logsAgree',
