@@ -1,20 +1,37 @@
 /** Text for CheckQuorum (diss. §6.2). */
 import type { HappeningOf } from '../../history/describe/happening.ts';
-import { plural } from '../../sim/util/english.ts';
-import { S, say } from '../core/parts.ts';
-import { oldOrNewLabel, RULE_IS_OFF } from '../core/phrases.ts';
+import type { ServerId } from '../../raft/core/types.ts';
+import { pluralize } from '../../sim/util/english.ts';
+import { type RichText, S, say } from '../core/parts.ts';
+import { inConfiguration, oldOrNewLabel, ruleIsOff } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const CHECK_QUORUM_SENTENCES = {
-  checksQuorum: (h, me) => solidMarkSentence('CQ-1', say`${S(me)} leads on`, say`${hasHeard(h)}.`),
-  resigns: (h, me) => hollowMarkSentence('CQ-1', say`${S(me)} steps down`, say`${hasHeard(h)}, and needs ${h.needed}.`),
+  checksQuorum: (h, me) =>
+    solidMarkSentence('CQ-1', say`${S(me)} passes its quorum check and remains the leader`, say`${contactOf(me, h)}.`),
+  resigns: (h, me) =>
+    hollowMarkSentence(
+      'CQ-1',
+      say`${S(me)} fails its quorum check and steps down`,
+      say`${contactOf(me, h)}, but a majority is ${h.needed}.`,
+    ),
 } satisfies Partial<SentenceWriters>;
 
+const INCLUDING = ', including itself';
+const EXCLUDING = ', not counting itself';
+
+const hasHeard = (me: ServerId, heard: number): RichText =>
+  say`${S(me)} has recently heard from ${pluralize(heard, 'server', 'servers')}`;
+
+/** For a leader that counts itself. */
+const hasHeardWithSelf = (me: ServerId, heard: number): RichText =>
+  heard === 1 ? say`${S(me)} can count only 1 active server (itself)` : say`${hasHeard(me, heard)}${INCLUDING}`;
+
 /** `without`: the leader is no longer a voter, so it does not count itself (MC-9). */
-function hasHeard({ heard, group, without }: HappeningOf<'checksQuorum' | 'resigns'>): string {
-  const servers = group === undefined ? plural(heard, 'server', 'servers') : `of the ${group} members`;
-  return `It has heard from ${heard} ${servers} lately, ${without ? 'itself not counted' : 'itself included'}`;
+function contactOf(me: ServerId, { heard, group, without }: HappeningOf<'checksQuorum' | 'resigns'>): RichText {
+  if (group === undefined && !without) return hasHeardWithSelf(me, heard);
+  return say`${hasHeard(me, heard)}${inConfiguration(group)}${without ? EXCLUDING : INCLUDING}`;
 }
 
 export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
@@ -23,39 +40,38 @@ export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
       ...template(
         ['heard', 'needed', 'outgoing'],
         (me, heard, needed) =>
-          say`${S(me)} has heard from ${heard} of the new members, and needs ${needed}. Enough old ones answer too. So it leads on.`,
+          say`${hasHeard(me, heard)} in the new configuration, where it needs ${needed}, and from a majority of the old one, so it remains the leader.`,
       ),
       ...template(
         ['heard', 'needed', 'without'],
         (me, heard, needed) =>
-          say`${S(me)} has heard from ${heard} ${plural(heard, 'member', 'members')}, itself not counted, and needs ${needed}. So it leads on.`,
+          say`${hasHeard(me, heard)}${EXCLUDING}, and a majority is ${needed}, so it remains the leader.`,
       ),
       ...template(
         ['heard', 'needed'],
         (me, heard, needed) =>
-          say`${S(me)} has heard from ${heard} ${plural(heard, 'server', 'servers')}, itself included, and needs ${needed}. So it leads on.`,
+          say`${hasHeardWithSelf(me, heard)}, and a majority is ${needed}, so it remains the leader.`,
       ),
     ],
     refused: [
       ...template(
         ['heard', 'needed', 'outgoing'],
         (me, heard, needed, outgoing) =>
-          say`${S(me)} has heard from ${heard} of the ${oldOrNewLabel(outgoing)} members, and needs ${needed}. So it steps down.`,
+          say`${hasHeard(me, heard)}${inConfiguration(oldOrNewLabel(outgoing))} but needs ${needed}, so it steps down.`,
       ),
       ...template(
         ['heard', 'needed', 'without'],
-        (me, heard, needed) =>
-          say`${S(me)} has heard from ${heard} ${plural(heard, 'member', 'members')}, itself not counted, and needs ${needed}. So it steps down.`,
+        (me, heard, needed) => say`${hasHeard(me, heard)}${EXCLUDING}, but a majority is ${needed}, so it steps down.`,
       ),
       ...template(
         ['heard', 'needed'],
-        (me, heard, needed) =>
-          say`${S(me)} has heard from ${heard} ${plural(heard, 'server', 'servers')}, itself included, and needs ${needed}. So it steps down.`,
+        (me, heard, needed) => say`${hasHeardWithSelf(me, heard)}, but a majority is ${needed}, so it steps down.`,
       ),
     ],
     broken: template(
       ['heard', 'of'],
-      (me, heard, of) => say`${S(me)} has heard from ${heard} of ${of} servers, and leads on. ${RULE_IS_OFF}`,
+      (me, heard, of) =>
+        say`${S(me)} can count only ${heard} of ${of} servers as active, but it remains the leader. ${ruleIsOff('leadsUnheard')}`,
     ),
     decides: ['checksQuorum'],
   },

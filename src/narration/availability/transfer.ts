@@ -9,87 +9,92 @@ import { hollowMarkSentence, type Sentence, type SentenceWriters, solidMarkSente
 
 export const TRANSFER_SENTENCES = {
   handsOver: ({ to }, me) =>
-    solidMarkSentence('LT-1', say`${S(me)} hands over to ${S(to)}`, say`${S(me)} takes no commands meanwhile.`),
+    solidMarkSentence(
+      'LT-1',
+      say`${S(me)} starts transferring leadership to ${S(to)}`,
+      say`${S(me)} does not accept client commands during the transfer.`,
+    ),
   letsLead: ({ to }, me) =>
     solidMarkSentence(
       'LT-3',
-      say`${S(me)} tells ${S(to)} to start an election`,
-      say`${S(to)}'s log is level with its own.`,
+      say`${S(me)} sends TimeoutNow to ${S(to)}`,
+      say`${S(to)} has every entry in ${S(me)}'s log, so it is ready to start an election.`,
     ),
   leadsOn: ({ to }, me) =>
-    solidMarkSentence(
-      'LT-4',
-      say`${S(me)} leads on`,
-      say`${S(to)} has not taken over in time, so ${S(me)} takes commands again.`,
-    ),
+    solidMarkSentence('LT-4', say`${S(me)} aborts the leadership transfer`, transferTimedOut(me, to)),
 } satisfies Partial<SentenceWriters>;
 
-export const electionAfterTransfer = (me: ServerId, term: Term, leader: ServerId): Sentence =>
-  solidMarkSentence('LT-3', startsTerm(me, term), say`${S(leader)} has asked it to take over.`);
+const transferTimedOut = (me: ServerId, to: ServerId): RichText =>
+  say`${S(to)} did not take over in time, so ${S(me)} accepts client commands again.`;
 
-export const rejectionDuringTransfer = (headline: RichText, target: ServerId): Sentence =>
-  hollowMarkSentence('LT-1', headline, say`It is handing over to ${S(target)}, and takes no commands meanwhile.`);
+const isTransferring = (me: ServerId, to: ServerId): RichText =>
+  say`${S(me)} is transferring leadership to ${S(to)}, so it does not accept client commands.`;
+
+export const electionAfterTransfer = (me: ServerId, term: Term, leader: ServerId): Sentence =>
+  solidMarkSentence('LT-3', startsTerm(me, term), say`${S(me)} received TimeoutNow from ${S(leader)}.`);
+
+export const rejectionDuringTransfer = (headline: RichText, me: ServerId, target: ServerId): Sentence =>
+  hollowMarkSentence('LT-1', headline, isTransferring(me, target));
 
 /** A membership change waits until the transfer has ended. */
 export const TRANSFER_CHANGE_WAIT = {
   'LT-1': {
-    reason: () => say`It is handing over to another leader.`,
-    status: (leader) => `It waits until S${leader} has handed over, or has given that up (LT-1).`,
-    explanation: ({ leader }) => [say`${S(leader)} is handing over, and changes nothing meanwhile.`],
+    reason: () => say`A leadership transfer is in progress.`,
+    status: (leader) => `The change is on hold until S${leader} completes or aborts its leadership transfer.`,
+    explanation: ({ leader }) => [
+      say`${S(leader)} does not change the configuration while it is transferring leadership.`,
+    ],
   },
 } satisfies Partial<Record<RuleId, ChangeDelayText>>;
 
 export const TRANSFER_RULE_TEXT: RuleNarrations = {
   'LT-1': {
-    acted: template(
-      ['transferee'],
-      (me, to) => say`${S(me)} hands over to ${S(to)}. So it takes no commands meanwhile.`,
-    ),
+    acted: template(['transferee'], isTransferring),
     refused: [
       ...template(['transferee', 'leaderId'], (me, to, leader) =>
         leader === 0
-          ? say`${S(me)} does not lead, so it cannot hand over to ${S(to)}.`
-          : say`${S(me)} cannot hand over to ${S(to)}: the leader is ${S(leader)}.`,
+          ? say`${S(me)} is not the leader, so it cannot transfer leadership to ${S(to)}.`
+          : leader === me
+            ? say`${S(me)} does not start a new leadership transfer to ${S(to)}.`
+            : say`${S(me)} cannot transfer leadership to ${S(to)}, because ${S(leader)} is the leader.`,
       ),
-      ...template(['transferee'], (me, to) => say`${S(me)} is handing over to ${S(to)}. So it takes no command.`),
+      ...template(['transferee'], isTransferring),
     ],
   },
   'LT-2': {
-    acted: template(
-      ['transferee', 'matchIndex'],
-      (me, to, match) =>
-        say`${S(to)} has confirmed all up to ${match}, where ${S(me)}'s log ends. So it can take over.`,
+    acted: template(['transferee', 'matchIndex'], (me, to, match) =>
+      match === 0
+        ? say`${S(me)}'s log is empty, so ${S(to)} is already up to date and can take over.`
+        : say`${S(to)} has acknowledged entry ${match}, the last entry in ${S(me)}'s log, so ${S(to)} can take over.`,
     ),
   },
   'LT-3': {
     acted: [
       ...template(
         ['transferee'],
-        (me, to) => say`${S(me)} wants ${S(to)} to lead. So it asks for an election at once.`,
+        (me, to) => say`${S(me)} sends TimeoutNow so that ${S(to)} starts an election immediately.`,
       ),
       ...template(
         ['leaderId'],
-        (me, leader) => say`${S(leader)} wants ${S(me)} to lead. So ${S(me)} waits for no timer.`,
+        (me, leader) =>
+          say`${S(me)} received TimeoutNow from ${S(leader)}, so it starts an election without waiting for its election timer.`,
       ),
     ],
     refused: template(['leaderId', 'term', 'currentTerm'], (me, leader, term, now) =>
       term === now
-        ? say`${S(leader)} wants ${S(me)} to lead after term ${T(term)}, but ${S(me)} does not follow it.`
-        : say`${S(leader)} asked in term ${T(term)}, but ${S(me)} is in term ${T(now)}. So ${S(me)} does nothing.`,
+        ? say`${S(me)} is not following ${S(leader)} in term ${T(term)}, so it ignores ${S(leader)}'s TimeoutNow.`
+        : say`${S(me)} is in term ${T(now)}, so it ignores ${S(leader)}'s TimeoutNow from term ${T(term)}.`,
     ),
-    reason: template([], () => say`It does not follow the leader that wants it to take over.`),
+    reason: template([], (me) => say`${S(me)} is not following the server that sent the TimeoutNow.`),
   },
   'LT-4': {
     acted: [
       ...template(
         ['transferee', 'successor'],
         (me, to, successor) =>
-          say`${S(me)} is to hand over to ${S(successor)} now. So it no longer waits for ${S(to)}.`,
+          say`${S(me)} aborts the leadership transfer to ${S(to)}, because ${S(successor)} is the new target.`,
       ),
-      ...template(
-        ['transferee'],
-        (me, to) => say`${S(to)} has not taken over in time. So ${S(me)} takes commands again.`,
-      ),
+      ...template(['transferee'], transferTimedOut),
     ],
   },
 };

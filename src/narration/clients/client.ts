@@ -1,83 +1,100 @@
 /** Text for a client: what it sends, what it receives, and what it knows in the end. No rule of Raft applies to a client. */
 import { readModeOf } from '../../sim/settings/read-modes.ts';
+import { pluralize } from '../../sim/util/english.ts';
 import { formatSpan } from '../core/numbers.ts';
 import { S, say } from '../core/parts.ts';
+import { commandName } from '../core/phrases.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 /** "x is 2". */
 export const valueText = (key: string, value: string | null): string =>
   value === null ? `${key} has no value` : `${key} is ${value === '' ? 'empty' : value}`;
 
-const attemptText = (attempt: number): string => `This is attempt ${attempt}: it has no final answer yet.`;
+const attemptText = (attempt: number): string => `The client has no result yet, and this is attempt ${attempt}.`;
 
 const REPEATED = {
-  read: 'To read twice does no harm.',
-  numbered: 'The command keeps its number in the session.',
-  unnumbered: 'Without a session it may be executed twice.',
+  read: 'Repeating a read is harmless.',
+  numbered: 'The retry uses the same sequence number, so the command is executed at most once.',
+  unnumbered: 'Without a session, the command may be executed twice.',
 } as const;
 
 export const CLIENT_SENTENCES = {
   clientSends: ({ client, to, command, attempt }) =>
-    solidMarkSentence('', say`C${client} asks ${S(to)} for ${command}`, [
-      attempt <= 1 ? 'It now waits for an answer.' : attemptText(attempt),
+    solidMarkSentence('', say`C${client} sends ${commandName(command)} to ${S(to)}`, [
+      attempt <= 1 ? 'The client now waits for a response.' : attemptText(attempt),
     ]),
   clientReads: ({ client, to, key, way, attempt }) =>
-    solidMarkSentence('', say`C${client} asks ${S(to)} for the value of ${key}`, [
-      attempt <= 1 ? `It reads ${readModeOf(way).how}.` : attemptText(attempt),
+    solidMarkSentence('', say`C${client} sends ${S(to)} a request to read ${key}`, [
+      attempt <= 1 ? `The read mode is “${readModeOf(way).label}”.` : attemptText(attempt),
     ]),
   clientRegisters: ({ client, to, command }) =>
-    solidMarkSentence('', say`C${client} asks ${S(to)} for a session`, say`It needs one to send ${command}.`),
+    solidMarkSentence(
+      '',
+      say`C${client} requests a session from ${S(to)}`,
+      say`The client needs a session before it can send ${command}.`,
+    ),
   clientQueues: ({ client, command }) =>
-    hollowMarkSentence('', say`C${client} keeps ${command} back`, say`It still waits for its session.`),
+    hollowMarkSentence(
+      '',
+      say`C${client} queues ${command}`,
+      say`The client is still waiting for its session to open.`,
+    ),
   clientRetries: ({ client, to, command, waited, as }) =>
     solidMarkSentence(
       '',
-      say`C${client} sends ${command} again, to ${S(to)}`,
-      say`${waited === 0 ? 'The leader stepped down without a result' : `No answer came for ${formatSpan(waited)}`}. ${REPEATED[as]}`,
+      say`C${client} resends ${commandName(command)} to ${S(to)}`,
+      say`${waited === 0 ? 'The leader stepped down without returning a result' : `The client received no response within ${formatSpan(waited)}`}. ${REPEATED[as]}`,
     ),
   clientHears: ({ client, from, answer }) => {
     switch (answer) {
       case 'notLeader':
         return hollowMarkSentence(
           '',
-          say`C${client} hears no from ${S(from)}`,
-          say`${S(from)} has not taken its command.`,
+          say`C${client} receives a rejection from ${S(from)}`,
+          say`${S(from)} did not accept the client's request.`,
         );
       case 'tooLate':
         return hollowMarkSentence(
           '',
-          say`C${client} hears from ${S(from)} too late`,
-          say`It no longer waits for this answer.`,
+          say`C${client} receives a late response from ${S(from)}`,
+          say`The client is no longer waiting for this response.`,
         );
       case 'unknown':
         return hollowMarkSentence(
           '',
-          say`C${client} gets no result from ${S(from)}`,
-          say`${S(from)} has stopped leading.`,
+          say`C${client} does not get a result from ${S(from)}`,
+          say`${S(from)} is no longer the leader.`,
         );
       case 'registered':
-        return solidMarkSentence('', say`C${client} has a session`, say`It numbers its writes from now on.`);
+        return solidMarkSentence(
+          '',
+          say`C${client} now has a session`,
+          say`The client will give each write a sequence number.`,
+        );
       case 'expired':
         return hollowMarkSentence(
           '',
-          say`C${client} hears that its session has expired`,
-          say`This request was not executed.`,
+          say`C${client} learns that its session has expired`,
+          say`The state machine did not execute this request.`,
         );
     }
   },
   clientEnds: ({ client, command, outcome, result, session }) => {
     const ends = {
       done: [
-        `knows that ${command} is done`,
-        result === '' ? 'The leader has applied it.' : `The leader applied it and answered ${result}.`,
+        `learns that ${command} succeeded`,
+        `The leader applied the command${result === '' ? '' : ` and returned ${result}`}.`,
       ],
-      unknown: [`cannot know the fate of ${command}`, 'No answer says whether it took effect.'],
-      gaveUp: [`gives up on ${command}`, 'Every server that it asked refused, so it has no effect.'],
+      unknown: [`cannot tell whether ${command} took effect`, 'The client never received a definite result.'],
+      gaveUp: [
+        `gives up on ${command}`,
+        'Every server that the client contacted rejected the command, so it had no effect.',
+      ],
     } as const;
     const bySession = {
-      repeated: `It was executed once, and this is the stored answer${result === '' ? '' : `, ${result}`}.`,
-      expired: `Its session has expired, ${outcome === 'unknown' ? 'and an earlier copy may have been' : 'so it was not'} executed.`,
-      none: 'It got no session to send it in.',
+      repeated: `The command was executed only once, and the leader returned the saved response${result === '' ? '' : ` (${result})`}.`,
+      expired: `The client's session has expired, ${outcome === 'unknown' ? 'and an earlier attempt may have been' : 'so the command was not'} executed.`,
+      none: 'The client could not open a session for the command.',
     };
     const [what, why] = ends[outcome];
     return solidMarkSentence('', say`C${client} ${what}`, [session === undefined ? why : bySession[session]]);
@@ -85,9 +102,13 @@ export const CLIENT_SENTENCES = {
   clientSees: ({ client, from, key, value, index }) =>
     solidMarkSentence(
       '',
-      say`C${client} is told that ${valueText(key, value)}`,
-      say`${S(from)} had applied ${index === 0 ? 'no entry' : `the log up to ${index}`}.`,
+      say`C${client} receives the response that ${valueText(key, value)}`,
+      say`${S(from)} had ${index === 0 ? 'not applied any entries' : `applied its log through entry ${index}`} when it responded.`,
     ),
   clientStopsReading: ({ client, key, attempts }) =>
-    solidMarkSentence('', say`C${client} gives up reading ${key}`, say`${attempts} requests have brought no value.`),
+    solidMarkSentence(
+      '',
+      say`C${client} gives up on reading ${key}`,
+      say`The client did not get a value after ${pluralize(attempts, 'attempt', 'attempts')}.`,
+    ),
 } satisfies Partial<SentenceWriters>;

@@ -1,4 +1,4 @@
-// The stories that a lecture on reads, leases and sessions tells, word for word.
+// The exact explanations for the standard examples of reads, leases and sessions.
 import { describe, expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
 import { RULES } from '../../raft/catalog/index.ts';
@@ -58,35 +58,37 @@ const storyOfLast = (line: History, fits: (event: SimEvent) => boolean): string 
 
 describe('a read', () => {
   test.each([
-    ['any', 2, 'It looks in its own store and asks nobody.'],
-    ['leader', 1, 'It takes itself for the leader and asks nobody.'],
-    ['log', 1, 'The read is entry 3, which it has just applied.'],
-    ['readIndex', 1, 'A majority has confirmed it as leader since the read came.'],
-    ['lease', 1, 'By its own clock its lease still holds, so it asks nobody.'],
-    ['follower', 2, "It has applied the log as far as the leader's readIndex."],
+    ['any', 2, 'S2 reads its own state machine without contacting any other server.'],
+    ['leader', 1, 'S1 believes that it is the leader and does not check with any other server.'],
+    ['log', 1, 'S1 has just applied entry 3, which contains the read.'],
+    ['readIndex', 1, "A majority has confirmed S1's leadership since the read arrived."],
+    ['lease', 1, "S1's lease is still valid according to its own clock, so it does not contact any other server."],
+    ['follower', 2, 'S2 has applied its log through the readIndex that the leader provided.'],
   ] as const)('by %s leads back to the write that it shows', (way, server, reason) => {
     const { title, missing, story } = why(scriptedHistory([...LEASES, set('7', 1, 2), 150, get(way, server), 70]));
-    expect([title, missing]).toEqual(['C1 is told that x is 7', []]);
-    expect(story).toMatch(/^C2 sends x=7 to S1.*\nS1 takes x=7 as entry 2: C2 asked/m);
-    expect(story).toMatch(new RegExp(`S${server} tells C1 that x is 7[.:] ${reason}`, 'i'));
+    expect([title, missing]).toEqual(['C1 receives the response that x is 7', []]);
+    expect(story).toMatch(/^C2 sends x=7 to S1.*\nS1 appends x=7 as entry 2: .* accepts C2's request/m);
+    expect(story).toMatch(new RegExp(`S${server} responds to C1 that x is 7[.:] ${reason}`, 'i'));
   });
 
-  test('by lease goes by ReadIndex where there is none', () => {
-    expect(why(scriptedHistory([get('lease', 1), 60])).story).toMatch(/Leases are off.*A majority has confirmed/s);
+  test('by lease falls back to ReadIndex if there is no lease', () => {
+    expect(why(scriptedHistory([get('lease', 1), 60])).story).toMatch(
+      /Leader leases are turned off.*A majority has confirmed/s,
+    );
   });
 
   describe('by lease that waits for a round of heartbeats says why it has no lease', () => {
     const isolated: readonly ScriptStep[] = [ISOLATE_LEADER, get('lease', 1), 30];
     const off = (option: OptionId): ScriptStep => ['setOption', { option, state: 'off' }];
     test.each<[string, readonly ScriptStep[]]>([
-      ['Leases are off.', isolated],
-      ['A lease needs leader stickiness, which is off.', [...LEASES, off('stickiness'), ...isolated]],
+      ['Leader leases are turned off.', isolated],
+      ['A lease needs leader stickiness, which is turned off.', [...LEASES, off('stickiness'), ...isolated]],
       [
         "S1's lease expired before a majority renewed it.",
         [...LEASES, off('checkQuorum'), ISOLATE_LEADER, 400, get('lease', 1), 30],
       ],
       [
-        'S1 has no lease yet: a lease starts when a majority replies to a new heartbeat.',
+        'S1 has no lease yet, because a majority has not acknowledged a new round of heartbeats.',
         [ISOLATE_LEADER, ...LEASES, get('lease', 1), 30],
       ],
     ])('%s', (reason, steps) => {
@@ -101,80 +103,92 @@ describe('a read', () => {
     });
   });
 
-  test('at a deposed leader is stale, for the cut, the election and the write', () => {
+  test('at a deposed leader is stale because of the partition, the election and the write', () => {
     const { title, missing, story } = why(scriptedHistory(readAtOldLeader('leader')));
     expect(title).toBe("C1's read of x is stale");
     expect(missing).toEqual([
       'Before this read began, C2 knew from its own write that x is 2.',
-      'That is so as of entry 4, but S1 had applied only up to 2.',
-      'S1 had not heard that S3 won a newer term.',
+      'The newer value reflects the log through entry 4, but S1 had applied its log only through entry 2.',
+      'S1 had not learned that S3 was elected in a later term.',
     ]);
-    expect(story).toMatch(/S1 takes x=1.*You cut.*S3 leads term 2.*C2 knows that x=2 is done.*C1 reads x/s);
+    expect(story).toMatch(
+      /S1 appends x=1.*You cut.*S3 becomes the leader of term 2.*C2 learns that x=2 succeeded.*C1 reads x/s,
+    );
   });
 
-  test('is not stale for a write that was still under way', () => {
-    expect(why(scriptedHistory([set('1', 1, 2), get('any', 2), 60])).title).toBe('C1 is told that x has no value');
+  test('is not stale if the write was still in progress', () => {
+    expect(why(scriptedHistory([set('1', 1, 2), get('any', 2), 60])).title).toBe(
+      'C1 receives the response that x has no value',
+    );
   });
 
-  test('under a slow clock is stale for that clock', () => {
+  test('under a slow clock is stale because of that clock', () => {
     const slow: ScriptStep = ['drift', { server: 1, rate: 10 }];
     const { missing, story } = why(
       scriptedHistory([...LEASES, ISOLATE_LEADER, slow, 450, set('2', 3, 2), 70, get('lease', 1), 30]),
     );
     expect(missing.at(-1)).toMatch(/^S\d was elected while S1 still trusted its lease\.$/);
-    expect(story).toMatch(/S1's lease runs to.*clock run at 10 %/s);
+    expect(story).toMatch(/S1 now holds a lease until.*clock run at 10 %/s);
   });
 
   test.each<[string, readonly ScriptStep[], RegExp]>([
-    ['a majority', readAtOldLeader('readIndex'), /until a majority answers round 1 .* 3,4,5: cut off from S1$/],
+    [
+      'a majority',
+      readAtOldLeader('readIndex'),
+      /until a majority acknowledges heartbeat round 1\. .* 3,4,5: cut off from S1$/,
+    ],
     [
       'its leader',
       [ISOLATE_LEADER, get('follower', 2), 50],
-      /^S2 has asked S1 for a readIndex\. S1 cannot know whether/,
+      /^S2 has sent a ReadIndex request to S1\. S1 cannot be sure that/,
     ],
-    ['a first commit', NEW_LEADER, /until its commitIndex reaches an entry from its own term\. That is entry 2\./],
-    ['a stalled server', [at('stall', 1), get('readIndex', 1), 20], /^S1 stands still/],
+    [
+      'a first commit',
+      NEW_LEADER,
+      /until its commitIndex reaches an entry from its current term\. The first entry from this term is entry 2\./,
+    ],
+    ['a stalled server', [at('stall', 1), get('readIndex', 1), 20], /^S1 is paused/],
     [
       'entries',
       [on('monotonicReads'), ['cut', { a: 1, b: 2 }], set('1', 1), 45, get('any', 2), 15],
-      /^S2 must first apply the log up to 2\..* 2: cut off from S1$/,
+      /^S2 must first apply its log through entry 2\..* 2: cut off from S1$/,
     ],
   ])('waits for %s', (_, steps, reason) => {
     const { title, missing } = why(scriptedHistory(steps));
-    expect(title).toBe('C1 has no answer to get x yet');
+    expect(title).toBe('C1 has not received a response to get x yet');
     expect(missing.join(' ')).toMatch(reason);
   });
 
-  test('is what two branches differ in first', () => {
+  test('is the first difference between two branches', () => {
     const [a, b] = (['leader', 'readIndex'] as const).map((way) => scriptedHistory(readAtOldLeader(way)).world);
     expect(diffWorlds(a!, b!)[0]).toEqual({ what: 'answers', servers: [], a: 'C1 get x: 1', b: 'C1 get x: waits' });
   });
 });
 
 describe('a write', () => {
-  test('that is sent again leads back to the lost answer', () => {
+  test('that is retried leads back to the lost response', () => {
     expect(why(scriptedHistory(INCREMENT_AGAIN)).story).toMatch(
-      /S1 takes x\+1 as entry 3.*You cut C1 off.*to C1 is lost.*may be executed twice.*S1 takes x\+1 as entry 4/s,
+      /S1 appends x\+1 as entry 3.*You cut C1 off.*to C1 is lost.*may be executed twice.*S1 appends x\+1 as entry 4/s,
     );
   });
 
-  test('that a session recognises leads back to its first copy', () => {
+  test('that a session recognizes as a duplicate leads back to the first attempt', () => {
     expect(why(scriptedHistory([on('sessions'), ...INCREMENT_AGAIN])).story).toMatch(
-      /S1 takes x\+1 as entry 4.*keeps its number.*S1 does not execute x\+1 again: entry 5 repeats/s,
+      /S1 appends x\+1 as entry 4.*same sequence number.*S1 does not execute x\+1 again: entry 5 is a duplicate/s,
     );
   });
 
-  test('that has waited for the session of another has a story of its own', () => {
+  test('that waited for the session of an earlier write has its own explanation', () => {
     const both = [on('sessions'), changeSetting('clientTimeout', 100_000), at('stall', 2), set('1', 1), set('2', 2)];
     expect(why(scriptedHistory(both)).missing).toContain(
-      'It has asked for one with another write, and keeps this one back.',
+      'The client requested a session for an earlier write, and this write is queued until that session opens.',
     );
     const { title, story } = why(scriptedHistory([...both, 150]));
-    expect(title).toBe('C1 cannot know the fate of x=2');
-    expect(story).toMatch(/You stall S2.*C1's request to S2 waits at S2/s);
+    expect(title).toBe('C1 cannot tell whether x=2 took effect');
+    expect(story).toMatch(/You stall S2.*The request from C1 is queued at S2/s);
   });
 
-  test('that is refused leads back to where its session expired', () => {
+  test('that is rejected leads back to where its session expired', () => {
     const line = scriptedHistory([
       on('sessions'),
       changeSetting('mostSessions', 1),
@@ -186,7 +200,7 @@ describe('a write', () => {
       45,
     ]);
     expect(storyOfLast(line, ({ served }) => served[0]?.told.remark === 'expired')).toMatch(
-      /S1 lets session 2 expire.*S1 does not execute x=3\.$/s,
+      /S1 expires session 2.*S1 does not execute x=3\.$/s,
     );
   });
 });
@@ -198,25 +212,39 @@ test.each<[ScriptStep, (event: SimEvent) => boolean, string]>([
   [['drift', { server: 2, rate: 400 }], starts, '400 % of the right speed. Its timers go by that clock.'],
   [['slowLink', { from: 1, to: 2, by: 900_000 }], starts, "by 900 ms. S1's messages come later."],
   [['flakyLink', { from: 1, to: 2, loss: 100 }], ({ lost }) => lost !== null, 'lose 100 % of its messages'],
-])('%j is in the story of what it brings about', (fault, fits, text) => {
+])('%j appears in the explanation of the event that it causes', (fault, fits, text) => {
   expect(storyOfLast(scriptedHistory([30, fault, 310]), fits)).toContain(text);
 });
 
-test('a restarted voter is loyal to nobody that it knows', () => {
+test('a restarted voter waits out a lease although it knows of no leader', () => {
   const line = scriptedHistory([['cut', { a: 1, b: 2 }], ...RESTART, at('timeout', 3), 160]);
-  expect(eventsOf(line)).toContain('S2 does not answer S3. It knows no leader, but a lease may still rest on it.');
+  expect(eventsOf(line)).toContain(
+    "S2 ignores S3's RequestVote: S2 is waiting for any leader's lease to expire, so leader stickiness applies.",
+  );
   expect(storyOfLast(line, ({ server, timer }) => server === 2 && timer === 'silence')).toBe(
-    'You restart S2: S2 stays loyal for a while.\nS2 may vote again.',
+    'You restart S2: S2 will not vote until the minimum election timeout has passed.\nS2 is free to vote again.',
   );
 });
 
 describe('a rule that is off', () => {
   const RUNS: readonly (readonly [MutantId, readonly ScriptStep[], string])[] = [
-    ['executesRepeats', [on('sessions'), set('1', 1), 90], 'S1 does not note that this is command 1 of session 2.'],
-    ['readsBeforeCommit', NEW_LEADER, 'S2 trusts its commitIndex, which covers no entry from term 2.'],
-    ['readsUnconfirmed', [get('readIndex', 1), 50], 'S1 does not wait for a majority of 3 to confirm that it leads.'],
-    ['leasesWithoutLoyalty', [on('leases'), 100], 'S1 relies on a lease, though its voters are not loyal.'],
-    ['votesAfterRestart', RESTART, 'S2 may vote at once, though a lease may rest on it.'],
+    [
+      'executesRepeats',
+      [on('sessions'), set('1', 1), 90],
+      'S1 leaves the session ID (2) and the sequence number (1) out of the log entry.',
+    ],
+    ['readsBeforeCommit', NEW_LEADER, 'S2 relies on a commitIndex that has not reached an entry from term 2.'],
+    [
+      'readsUnconfirmed',
+      [get('readIndex', 1), 50],
+      'S1 does not wait for a majority (3 servers) to confirm that it is still the leader.',
+    ],
+    [
+      'leasesWithoutLoyalty',
+      [on('leases'), 100],
+      'S1 relies on a lease, although its followers do not use leader stickiness.',
+    ],
+    ['votesAfterRestart', RESTART, "S2 can vote immediately, although a leader's lease may still depend on it."],
   ];
 
   test('has its run', () => {
@@ -225,10 +253,10 @@ describe('a rule that is off', () => {
     );
   });
 
-  test.each(RUNS)('%s is told as such, and only then', (id, steps, text) => {
+  test.each(RUNS)('%s is mentioned only when it is off', (id, steps, text) => {
     expect(eventsOf(scriptedHistory([ruleOff(id), ...steps])).join(' ')).toContain(
-      `${text} The rule against this is off.`,
+      `${text} The ${MUTANTS[id].short} is turned off.`,
     );
-    expect(eventsOf(scriptedHistory(steps)).join(' ')).not.toContain('is off');
+    expect(eventsOf(scriptedHistory(steps)).join(' ')).not.toContain('is turned off');
   });
 });

@@ -1,4 +1,4 @@
-/** Why a client has no answer yet, and why the one that it got is stale. */
+/** Why a client has no response yet, and why a value that it read is stale. */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { OperationWait, PendingOperationDiagnosis, StaleReadDiagnosis } from '../../history/explain/types.ts';
 import type { Micros } from '../../sim/state/types.ts';
@@ -6,8 +6,9 @@ import { valueText } from './client.ts';
 import { noLeaseText } from './no-lease.ts';
 import { formatSpan } from '../core/numbers.ts';
 import { type RichText, S, say } from '../core/parts.ts';
+import { commandName } from '../core/phrases.ts';
 
-/** When something ends that is under way: Infinity where nothing comes by itself. */
+/** When a message in flight will arrive. `left` is Infinity if the message is held. */
 export const arrivalText = (what: string | RichText, left: Micros): RichText =>
   left === Infinity ? say`${what} is held` : say`${what} arrives in ${formatSpan(left)}`;
 
@@ -18,33 +19,33 @@ function waitText(wait: OperationWait, now: Micros): RichText {
       return say`${arrivalText(say`The request to ${server}`, wait.at - now)}.`;
     case 'answer':
     case 'readIndex':
-      return say`${arrivalText(say`The answer of ${server}`, wait.at - now)}.`;
+      return say`${arrivalText(say`The ${wait.for === 'answer' ? 'response' : 'ReadIndex reply'} from ${server}`, wait.at - now)}.`;
     case 'question':
-      return say`${arrivalText('The question', wait.at - now)}.`;
+      return say`${arrivalText('The ReadIndex request', wait.at - now)}.`;
     case 'session':
-      return say`It has asked for one with another write, and keeps this one back.`;
+      return say`The client requested a session for an earlier write, and this write is queued until that session opens.`;
     case 'pause':
-      return say`${server} did not take the request, and named no leader. The client tries again shortly.`;
+      return say`${server} rejected the request without naming a leader, so the client will retry shortly.`;
     case 'resume':
-      return say`${server} stands still until you resume it.`;
+      return say`${server} is paused and cannot respond until it resumes.`;
     case 'disk':
-      return say`${server} says nothing until its disk has finished.`;
+      return say`${server} cannot respond until its disk write finishes.`;
     case 'crashed':
-      return say`${server} has crashed since, and knows nothing of the client.`;
+      return say`${server} crashed after receiving the request and has no record of the waiting client.`;
     case 'cut':
       return say`The link between the client and ${server} is cut.`;
     case 'lost':
-      return say`The request or its answer is lost. The client cannot tell which.`;
+      return say`Either the request or its response was lost, and the client cannot tell which.`;
     case 'questionLost':
-      return say`${server} has asked for a readIndex, but the question or its answer is lost.`;
+      return say`${server} sent a ReadIndex request, but either the request or its reply was lost.`;
     case 'entry':
-      return say`${server} has taken it as entry ${wait.number}, and replies once it has applied that entry.`;
+      return say`${server} has appended the command as entry ${wait.number} and will respond once it has applied that entry.`;
     case 'commit':
-      return say`${server} cannot know what is committed until its commitIndex reaches an entry from its own term. ${wait.number === 0 ? "It has none yet: a client's write brings one." : `That is entry ${wait.number}.`}`;
+      return say`${server} cannot tell which entries are committed until its commitIndex reaches an entry from its current term. ${wait.number === 0 ? say`${server} has no entry from this term yet, but the next client write will create one.` : `The first entry from this term is entry ${wait.number}.`}`;
     case 'round':
-      return say`${server} cannot know whether it still leads until a majority answers round ${wait.number} of its heartbeats.`;
+      return say`${server} cannot be sure that it is still the leader until a majority acknowledges heartbeat round ${wait.number}.`;
     case 'apply':
-      return say`${server} must first apply the log up to ${wait.number}.`;
+      return say`${server} must first apply its log through entry ${wait.number}.`;
   }
 }
 
@@ -52,29 +53,29 @@ function whyBehind(server: ServerId, successor: ServerId, { by }: StaleReadDiagn
   if (successor === 0) return [];
   return by === 'lease'
     ? [say`${S(successor)} was elected while ${S(server)} still trusted its lease.`]
-    : [say`${S(server)} had not heard that ${S(successor)} won a newer term.`];
+    : [say`${S(server)} had not learned that ${S(successor)} was elected in a later term.`];
 }
 
 export const CLIENT_EXPLANATION_TEXT = {
-  nothingAsked: (client: number): RichText => say`C${client} has asked for nothing yet`,
+  nothingAsked: (client: number): RichText => say`C${client} has not sent any requests yet`,
   noAnswer: ({ client, command }: PendingOperationDiagnosis): RichText =>
-    say`C${client} has no answer to ${command} yet`,
+    say`C${client} has not received a response to ${commandName(command)} yet`,
   whyNoAnswer: (
     { client, asked, registers, wait, noLease, until }: PendingOperationDiagnosis,
     now: Micros,
   ): readonly RichText[] => [
-    ...(registers ? [say`C${client} must first get a session.`] : []),
-    ...(wait.server === asked ? [] : [say`${S(asked)} has asked ${S(wait.server)} for a readIndex.`]),
+    ...(registers ? [say`C${client} must first open a session.`] : []),
+    ...(wait.server === asked ? [] : [say`${S(asked)} has sent a ReadIndex request to ${S(wait.server)}.`]),
     ...(noLease === undefined ? [] : [noLeaseText(asked, noLease)]),
     waitText(wait, now),
     ...(until === Infinity || ('at' in wait && wait.at < until)
       ? []
-      : [say`The client's timeout ends in ${formatSpan(until - now)}.`]),
+      : [say`The client will time out in ${formatSpan(until - now)}.`]),
   ],
   stale: ({ answer: { client, key } }: StaleReadDiagnosis): RichText => say`C${client}'s read of ${key} is stale`,
   whyStale: ({ server, answer, newer, successor }: StaleReadDiagnosis): readonly RichText[] => [
     say`Before this read began, C${newer.client} knew from its own ${newer.isRead ? 'read' : 'write'} that ${valueText(answer.key, newer.value)}.`,
-    say`That is so as of entry ${newer.index}, but ${S(server)} had applied ${answer.index === 0 ? 'nothing' : `only up to ${answer.index}`}.`,
+    say`The newer value reflects the log through entry ${newer.index}, but ${S(server)} had ${answer.index === 0 ? 'not applied any entries' : `applied its log only through entry ${answer.index}`}.`,
     ...whyBehind(server, successor, answer),
   ],
 };

@@ -1,54 +1,67 @@
 /** Text for leader leases (diss. §6.4.1). */
 import { formatClock } from '../core/numbers.ts';
 import { S, say, T } from '../core/parts.ts';
-import { RULE_IS_OFF } from '../core/phrases.ts';
+import { ruleIsOff } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 import { noLeaseText } from './no-lease.ts';
+
+const time = (at: number): string => `${formatClock(at)} s`;
 
 export const LEASE_SENTENCES = {
   renewsLease: ({ round, until }, me) =>
     solidMarkSentence(
       'LL-1',
-      say`${S(me)}'s lease runs to ${formatClock(until)} s on its clock`,
-      say`A majority has answered its heartbeats of round ${round}.`,
+      say`${S(me)} now holds a lease until ${time(until)} on its own clock`,
+      say`A majority has acknowledged heartbeat round ${round}.`,
     ),
   honoursLease: (_, me) =>
-    solidMarkSentence('LL-2', say`${S(me)} stays loyal for a while`, say`A leader's lease may still rest on it.`),
+    solidMarkSentence(
+      'LL-2',
+      say`${S(me)} will not vote until the minimum election timeout has passed`,
+      say`A leader may still hold a lease that depends on ${S(me)}.`,
+    ),
 } satisfies Partial<SentenceWriters>;
 
-const FALLS_BACK = 'So the read goes by ReadIndex.';
-
-const time = (at: number): string => `${formatClock(at)} s`;
+const FALLS_BACK = 'The read falls back to ReadIndex.';
 
 export const LEASE_RULE_TEXT: RuleNarrations = {
   'LL-1': {
     acted: template(
       ['round', 'leaseUntil'],
       (me, round, until) =>
-        say`A majority has answered round ${round}. Counted from when it began, the lease runs to ${time(until)} on ${S(me)}'s clock.`,
+        say`A majority has acknowledged heartbeat round ${round}. The lease is measured from the start of that round, so it lasts until ${time(until)} on ${S(me)}'s clock.`,
     ),
     refused: [
       ...template(['sentTimeoutNow'], (me) => say`${noLeaseText(me, 'sentTimeoutNow')} ${FALLS_BACK}`),
       ...template(['now', 'leaseUntil'], (me, now, until) =>
         until === 0
           ? say`${noLeaseText(me, 'notConfirmed')} ${FALLS_BACK}`
-          : say`${S(me)}'s clock shows ${time(now)}, and its lease ended at ${time(until)}. ${FALLS_BACK}`,
+          : say`${S(me)}'s clock shows ${time(now)}, and its lease expired at ${time(until)}. ${FALLS_BACK}`,
       ),
     ],
   },
   'LL-2': {
     acted: template(
       [],
-      (me) => say`A leader's lease may still rest on ${S(me)}. So it stays loyal for the shortest election timeout.`,
+      (me) =>
+        say`A leader may still hold a lease that depends on ${S(me)}, so ${S(me)} ignores RequestVote for the minimum election timeout.`,
     ),
     refused: template(
       ['leases'],
       (me, leases) => say`${noLeaseText(me, leases === 0 ? 'leasesOff' : 'stickinessOff')} ${FALLS_BACK}`,
     ),
     broken: [
-      ...template(['restarted'], (me) => say`${S(me)} may vote at once, though a lease may rest on it. ${RULE_IS_OFF}`),
-      ...template([], (me) => say`${S(me)} relies on a lease, though its voters are not loyal. ${RULE_IS_OFF}`),
+      ...template(
+        ['restarted'],
+        (me) =>
+          say`${S(me)} can vote immediately, although a leader's lease may still depend on it. ${ruleIsOff('votesAfterRestart')}`,
+      ),
+      ...template(
+        [],
+        (me) =>
+          say`${S(me)} relies on a lease, although its followers do not use leader stickiness. ${ruleIsOff('leasesWithoutLoyalty')}`,
+      ),
     ],
     decides: ['commanded', 'answersRead', 'renewsLease'],
   },
@@ -56,7 +69,7 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
     acted: template(
       ['now', 'leaseUntil'],
       (me, now, until) =>
-        say`${S(me)}'s clock shows ${time(now)}, and its lease runs to ${time(until)}. So it asks nobody.`,
+        say`${S(me)}'s clock shows ${time(now)} and its lease lasts until ${time(until)}, so ${S(me)} serves the read without contacting any other server.`,
     ),
     refused: template(
       ['currentTerm'],
@@ -68,7 +81,7 @@ export const LEASE_RULE_TEXT: RuleNarrations = {
     acted: template(
       [],
       (me) =>
-        say`Even loyal voters may vote for a successor. So ${S(me)} does without a lease for the rest of its term.`,
+        say`Leader stickiness does not block the target of a leadership transfer, so ${S(me)} gives up its lease for the rest of its term.`,
     ),
   },
 };

@@ -1,16 +1,18 @@
 /** Text for reads at a server (diss. §6.4): ReadIndex, follower reads and monotonic reads. */
-import { plural } from '../../sim/util/english.ts';
-import { S, say, T } from '../core/parts.ts';
-import { OBSOLETE_RESPONSE_REASON, RULE_IS_OFF, clientRedirectText } from '../core/phrases.ts';
+import type { ServerId } from '../../raft/core/types.ts';
+import { plural, pluralize } from '../../sim/util/english.ts';
+import { type RichText, S, say, T } from '../core/parts.ts';
+import { clientRedirectText, OBSOLETE_RESPONSE_REASON, ruleIsOff, serverOrItself } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 import { valueText } from './client.ts';
 import { noLeaseText } from './no-lease.ts';
 import { notLeaderReasonText } from './requests.ts';
 
-const CONFIRMED = 'A majority has confirmed it as leader since the read came.';
+const confirmed = (me: ServerId): RichText =>
+  say`A majority has confirmed ${S(me)}'s leadership since the read arrived.`;
 
-/** No rule allows the first two. */
+/** No rule allows the two kinds of local read. */
 const READ_BY = {
   any: '',
   leader: '',
@@ -24,21 +26,21 @@ const READ_BY = {
 export const READ_SENTENCES = {
   answersRead: ({ client, key, value, index, by }, me) => {
     const why = {
-      any: 'It looks in its own store and asks nobody.',
-      leader: 'It takes itself for the leader and asks nobody.',
-      log: `The read is entry ${index}, which it has just applied.`,
-      readIndex: CONFIRMED,
-      lease: 'By its own clock its lease still holds, so it asks nobody.',
-      follower: "It has applied the log as far as the leader's readIndex.",
-      applying: `It has now applied the log up to ${index}, far enough for this read.`,
+      any: say`${S(me)} reads its own state machine without contacting any other server.`,
+      leader: say`${S(me)} believes that it is the leader and does not check with any other server.`,
+      log: say`${S(me)} has just applied entry ${index}, which contains the read.`,
+      readIndex: confirmed(me),
+      lease: say`${S(me)}'s lease is still valid according to its own clock, so it does not contact any other server.`,
+      follower: say`${S(me)} has applied its log through the readIndex that the leader provided.`,
+      applying: say`${S(me)} has now applied its log through entry ${index}, which is far enough for this read.`,
     };
-    return solidMarkSentence(READ_BY[by], say`${S(me)} tells C${client} that ${valueText(key, value)}`, [why[by]]);
+    return solidMarkSentence(READ_BY[by], say`${S(me)} responds to C${client} that ${valueText(key, value)}`, why[by]);
   },
   refusesRead: ({ client, leader, because }, me) => {
     const why = {
       notLeader: notLeaderReasonText(me, leader),
-      noReadIndex: say`It has got no readIndex for this read.`,
-      tooMany: say`Too many reads wait, and this is the oldest.`,
+      noReadIndex: say`${S(me)} could not get a readIndex for this read.`,
+      tooMany: say`${S(me)} has too many pending reads, and this read is the oldest.`,
     };
     return hollowMarkSentence('CL-1', clientRedirectText(me, client, leader), why[because]);
   },
@@ -46,16 +48,16 @@ export const READ_SENTENCES = {
     if (waitsFor === 'leader')
       return solidMarkSentence(
         'RI-5',
-        say`${S(me)} asks ${S(leader)} for a readIndex`,
-        say`C${client}'s read must see all that is committed.`,
+        say`${S(me)} sends a ReadIndex request to ${S(leader)}`,
+        say`C${client}'s read must reflect every committed write.`,
       );
-    const whose = follower !== 0 ? say`${S(follower)}'s` : client === 0 ? 'a' : `C${client}'s`;
+    const whose = follower !== 0 ? say`${S(follower)}'s` : client === 0 ? 'a pending' : `C${client}'s`;
     const why = {
-      commit: say`Its commitIndex has not reached an entry from its own term yet.`,
-      round: say`${noLease === null ? '' : say`${noLeaseText(me, noLease)} `}A majority must first answer its heartbeats of round ${round}.`,
-      apply: say`It must first apply the log up to ${readIndex}${client === 0 ? '' : ', which the client has seen'}.`,
+      commit: say`${S(me)}'s commitIndex has not reached an entry from its current term.`,
+      round: say`${noLease === null ? '' : say`${noLeaseText(me, noLease)} `}A majority must first acknowledge heartbeat round ${round}.`,
+      apply: say`${S(me)} must first apply its log through entry ${readIndex}${client === 0 ? '' : ', which the client has already seen'}.`,
     };
-    const headline = say`${S(me)} lets ${whose} read wait`;
+    const headline = say`${S(me)} cannot serve ${whose} read yet`;
     if (waitsFor === 'round') return solidMarkSentence('RI-2', headline, why.round);
     if (waitsFor === 'commit') return hollowMarkSentence('RI-1', headline, why.commit);
     // A read that has just arrived waits for entries only because its client has seen them.
@@ -64,40 +66,39 @@ export const READ_SENTENCES = {
   countsRound: ({ from, round, lacking, isOld }, me) =>
     hollowMarkSentence(
       'RI-3',
-      say`${S(me)} hears from ${S(from)}, but a read still waits`,
+      say`${S(me)} receives a reply from ${S(from)} but cannot serve the pending read yet`,
       isOld
-        ? say`This answers a message from before round ${round}, so it does not count.`
-        : say`Round ${round} needs at least ${lacking} more ${plural(lacking, 'answer', 'answers')}.`,
+        ? say`The reply is for a request sent before heartbeat round ${round}, so it does not count.`
+        : say`Heartbeat round ${round} needs at least ${lacking} more ${plural(lacking, 'reply', 'replies')}.`,
     ),
   answersFollower: ({ follower, readIndex }, me) =>
     readIndex === null
       ? hollowMarkSentence(
           'RI-5',
-          say`${S(me)} gives ${S(follower)} no readIndex`,
-          say`It cannot confirm that it leads the term in which ${S(follower)} asked.`,
+          say`${S(me)} rejects ${S(follower)}'s ReadIndex request`,
+          say`${S(me)} cannot confirm that it is the leader of the term in which ${S(follower)} sent the request.`,
         )
-      : solidMarkSentence('RI-3', say`${S(me)} gives ${S(follower)} the readIndex ${readIndex}`, [CONFIRMED]),
+      : solidMarkSentence('RI-3', say`${S(me)} sends readIndex ${readIndex} to ${S(follower)}`, confirmed(me)),
 } satisfies Partial<SentenceWriters>;
-
-const applied = (index: number): string => (index === 0 ? 'has applied nothing' : `has applied all up to ${index}`);
 
 export const READ_RULE_TEXT: RuleNarrations = {
   'CL-1': {
     refused: template(['leaderId'], (me, leader) =>
       leader === 0
-        ? say`${S(me)} cannot serve the read, and knows no leader to name.`
-        : say`${S(me)} cannot serve the read. It names ${leader === me ? 'itself' : S(leader)} as the leader.`,
+        ? say`${S(me)} cannot serve the read and does not know which server is the leader.`
+        : say`${S(me)} cannot serve the read, and its response names ${serverOrItself(me, leader)} as the leader.`,
     ),
   },
   'RI-1': {
     refused: template(
       ['currentTerm', 'commitIndex'],
       (me, term, index) =>
-        say`${S(me)}'s commitIndex ${index} covers no entry from term ${T(term)}, so it may be too low. The read waits.`,
+        say`${S(me)}'s commitIndex (${index}) has not reached an entry from term ${T(term)} and may be too low, so the read must wait.`,
     ),
     broken: template(
       ['currentTerm'],
-      (me, term) => say`${S(me)} trusts its commitIndex, which covers no entry from term ${T(term)}. ${RULE_IS_OFF}`,
+      (me, term) =>
+        say`${S(me)} relies on a commitIndex that has not reached an entry from term ${T(term)}. ${ruleIsOff('readsBeforeCommit')}`,
     ),
     decides: ['holdsRead', 'answersRead', 'answersFollower'],
   },
@@ -105,47 +106,52 @@ export const READ_RULE_TEXT: RuleNarrations = {
     acted: template(
       ['readIndex', 'round'],
       (me, index, round) =>
-        say`${S(me)} notes ${index} as the readIndex. Only answers to round ${round} or later count for this read.`,
+        say`${S(me)} records ${index} as the readIndex. Only replies to heartbeat round ${round} or later count for this read.`,
     ),
   },
   'RI-3': {
     acted: template(
       ['round', 'heard', 'needed'],
       (me, round, heard, needed) =>
-        say`Round ${round} has ${heard} ${plural(heard, 'voter', 'voters')} behind it, and needs ${needed}. So ${S(me)} still led when the read came.`,
+        say`Heartbeat round ${round} is confirmed by ${pluralize(heard, 'voter', 'voters')}, and a majority is ${needed}, so ${S(me)} was still the leader when the read arrived.`,
     ),
     broken: template(
       ['needed'],
-      (me, needed) => say`${S(me)} does not wait for a majority of ${needed} to confirm that it leads. ${RULE_IS_OFF}`,
+      (me, needed) =>
+        say`${S(me)} does not wait for a majority (${pluralize(needed, 'server', 'servers')}) to confirm that it is still the leader. ${ruleIsOff('readsUnconfirmed')}`,
     ),
     decides: ['answersRead', 'answersFollower'],
   },
   'RI-4': {
     acted: template(
       ['readIndex', 'lastApplied'],
-      (me, index, last) => say`The read needs entry ${index}, and ${S(me)} ${applied(last)}. So it answers.`,
+      (me, index, last) =>
+        say`The readIndex is ${index} and ${S(me)}'s lastApplied is ${last}, so ${S(me)} serves the read.`,
     ),
     refused: template(
       ['readIndex', 'lastApplied'],
-      (me, index, last) => say`The read needs entry ${index}, but ${S(me)} ${applied(last)}. So the read waits.`,
+      (me, index, last) =>
+        say`The readIndex is ${index}, but ${S(me)}'s lastApplied is only ${last}, so the read must wait.`,
     ),
   },
   'RI-5': {
     acted: template(
       ['leaderId'],
-      (me, leader) => say`${S(me)} may be behind. So it asks ${S(leader)} how far the log is committed.`,
+      (me, leader) =>
+        say`${S(me)}'s state machine may be out of date, so ${S(me)} requests a readIndex from ${S(leader)}.`,
     ),
     refused: template(['follower', 'term', 'currentTerm'], (me, follower, term, now) =>
       term === now
-        ? say`${S(me)} does not lead term ${T(term)}. So ${S(follower)} gets no readIndex.`
-        : say`${S(follower)} asked in term ${T(term)}, but ${S(me)} is in term ${T(now)}. So it gives no readIndex.`,
+        ? say`${S(me)} is not the leader of term ${T(term)}, so it rejects ${S(follower)}'s ReadIndex request.`
+        : say`${S(me)} is in term ${T(now)}, so it rejects ${S(follower)}'s ReadIndex request from term ${T(term)}.`,
     ),
     reason: template([], () => OBSOLETE_RESPONSE_REASON),
   },
   'RI-6': {
     refused: template(
       ['seen', 'lastApplied'],
-      (me, seen, last) => say`The client has seen entry ${seen}, but ${S(me)} ${applied(last)}. So the read waits.`,
+      (me, seen, last) =>
+        say`The client has already seen entry ${seen}, but ${S(me)}'s lastApplied is only ${last}, so the read must wait.`,
     ),
   },
 };

@@ -1,4 +1,4 @@
-/** Text for a client's command at a server (§5.3, §8): appended, redirected, or answered. */
+/** Text for a client's command at a server (§5.3, §8): appending it, redirecting the client, or responding. */
 import type { ServerId } from '../../raft/core/types.ts';
 import { rejectionDuringTransfer } from '../availability/transfer.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
@@ -8,21 +8,21 @@ import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../
 
 export const notLeaderReasonText = (me: ServerId, leader: ServerId): RichText =>
   leader === 0
-    ? say`It does not lead, and it knows no leader.`
-    : say`${S(me)} does not lead. It takes ${S(leader)} for the leader.`;
+    ? say`${S(me)} is not the leader and does not know which server is.`
+    : say`${S(me)} is not the leader and believes that ${S(leader)} is.`;
 
 export const REQUEST_SENTENCES = {
   takesCommand: ({ index, command, term, client }, me) =>
     command === ''
       ? solidMarkSentence(
           'EL-6',
-          say`${S(me)} adds a no-op as entry ${index}`,
-          say`A new leader begins with an entry of its own term.`,
+          say`${S(me)} appends a no-op as entry ${index}`,
+          say`A new leader starts by appending an entry from its own term.`,
         )
       : solidMarkSentence(
           'LR-1',
-          say`${S(me)} takes ${commandName(command)} as entry ${index}`,
-          say`C${client} asked, and ${S(me)} leads term ${T(term)}.`,
+          say`${S(me)} appends ${commandName(command)} as entry ${index}`,
+          say`${S(me)} is the leader of term ${T(term)}, so it accepts C${client}'s request.`,
         ),
   redirectsClient: ({ client, leader, transferee }, me) =>
     transferee === undefined
@@ -31,22 +31,17 @@ export const REQUEST_SENTENCES = {
           clientRedirectText(me, client, leader),
           notLeaderReasonText(me, leader),
         )
-      : rejectionDuringTransfer(clientRedirectText(me, client, leader), transferee),
+      : rejectionDuringTransfer(clientRedirectText(me, client, leader), me, transferee),
   answersClient: ({ client, command, status, result }, me) => {
-    if (status === 'unknown')
-      return solidMarkSentence(
-        'LR-2',
-        say`${S(me)} cannot tell C${client} the fate of ${commandName(command)}`,
-        say`It stopped leading before the entry was applied.`,
-      );
-    const answers = {
-      applied: [`${command} is done`, 'The entry is applied, so the answer can stand.'],
-      registered: [`its session is ${result}`, 'The entry that opens it is applied.'],
-      repeated: [`${command} is done`, 'It repeats the answer that the session has stored.'],
-      expired: [`${command} is refused`, 'It can no longer tell whether this is a repeat.'],
+    const responses = {
+      unknown: [`the outcome of ${commandName(command)} is unknown`, 'lost its leadership before it applied the entry'],
+      applied: [`${command} succeeded`, 'has applied the entry to its state machine'],
+      registered: [`session ${result} is open`, 'has applied the entry that registers the session'],
+      repeated: [`${command} succeeded`, 'recognizes the command as a duplicate and returns the saved response'],
+      expired: [`${command} was rejected`, 'can no longer tell whether the command is a duplicate'],
     } as const;
-    const [answer, why] = answers[status];
-    return solidMarkSentence('LR-2', say`${S(me)} answers C${client}: ${answer}`, [why]);
+    const [response, why] = responses[status];
+    return solidMarkSentence('LR-2', say`${S(me)} responds to C${client} that ${response}`, say`${S(me)} ${why}.`);
   },
 } satisfies Partial<SentenceWriters>;
 
@@ -54,25 +49,26 @@ export const REQUEST_RULE_TEXT: RuleNarrations = {
   'LR-1': {
     acted: template(
       ['index', 'term'],
-      (me, index, term) => say`${S(me)} leads term ${T(term)}. So it appends the command as entry ${index}.`,
+      (me, index, term) => say`${S(me)} is the leader of term ${T(term)}, so it appends the command as entry ${index}.`,
     ),
     refused: template(['leaderId'], (me, leader) =>
       leader === 0
-        ? say`${S(me)} does not lead and knows no leader. So it takes no command.`
-        : say`${S(me)} follows ${S(leader)} and does not lead. So it takes no command.`,
+        ? say`${S(me)} is not the leader and does not know of one, so it rejects the command.`
+        : say`${S(me)} is a follower of ${S(leader)}, so it rejects the command.`,
     ),
   },
   'LR-2': {
     acted: template(
       ['index', 'lastApplied'],
       (me, index, applied) =>
-        say`${S(me)} has applied all up to ${applied}. So the client of entry ${index} gets its answer.`,
+        say`${S(me)} has applied its log through entry ${applied}, so it responds to the client that is waiting for entry ${index}.`,
     ),
   },
   'AE-9': {
     acted: template(
       ['leaderId'],
-      (me, leader) => say`${S(me)} takes ${S(leader)} for the leader. So it sends the client there.`,
+      (me, leader) =>
+        say`${S(me)} believes that ${S(leader)} is the leader, so it redirects the client to ${S(leader)}.`,
     ),
   },
 };

@@ -7,7 +7,7 @@ export type RichText = readonly TextPart[];
 export const T = (term: Term): TextPart => ({ term });
 export const S = (server: ServerId): TextPart => ({ server });
 
-/** Template tag: text, numbers and parts become one sentence; neighbouring text is joined. */
+/** Template tag: text, numbers and parts become one sentence; neighboring text is joined. */
 export function say(texts: TemplateStringsArray, ...values: readonly (TextPart | RichText | number)[]): RichText {
   const parts: TextPart[] = [];
   const add = (part: TextPart): void => {
@@ -41,7 +41,7 @@ export function listOf(items: readonly (TextPart | RichText)[], and: string): Ri
   });
 }
 
-/** A first word that keeps its capitals: S3, C1, RV-3, AppendEntries, Raft, Figure 2. */
+/** A first word that keeps its capitals: S3, C1, RV-3, AppendEntries, C_new, Raft, Figure 2. */
 const STARTS_WITH_NAME = /^(?:[A-Z][a-z]*[A-Z\d_]|Raft\b|Figure \d)/;
 
 /** Lowercases the first letter of a sentence that follows a colon, unless the sentence starts with a name. */

@@ -1,37 +1,65 @@
 /** Phrases that the text of several features shares. */
-import type { Index, ServerId, Term } from '../../raft/core/types.ts';
-import { type RichText, S, say, T } from './parts.ts';
+import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
+import { type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
+import { plural, pluralize, serverNames, serverSet } from '../../sim/util/english.ts';
+import { type RichText, S, say, T, type TextPart } from './parts.ts';
 import { template } from './rule-templates.ts';
 
 export const entries = (from: Index, to: Index): RichText =>
   from === to ? say`entry ${from}` : to === from + 1 ? say`entries ${from} and ${to}` : say`entries ${from} to ${to}`;
 
 export const logEnd = (index: Index, term: Term): RichText =>
-  index === 0 ? say`is empty` : say`ends with ${index} of term ${T(term)}`;
+  index === 0 ? say`is empty` : say`ends with entry ${index} from term ${T(term)}`;
 
-export const rejectionConclusionText = (me: ServerId): RichText => say`So ${S(me)} refuses.`;
+/** Names a server in a sentence whose subject is `me`. */
+export const serverOrItself = (me: ServerId, server: ServerId): TextPart => (me === server ? 'itself' : S(server));
 
-export const RULE_IS_OFF = say`The rule against this is off.`;
-export const OBSOLETE_RESPONSE_REASON = say`It answers a question that is no longer asked.`;
+/** The sentence that ends the text of a broken rule: "The election restriction is turned off." */
+export const ruleIsOff = (mutant: MutantId): string => `The ${MUTANTS[mutant].short} is turned off.`;
+
+export const OBSOLETE_RESPONSE_REASON = say`The reply belongs to a request that is no longer pending.`;
 
 export const OLD_TERM_REASON = template(
   ['term', 'currentTerm'],
-  (_, term, now) => say`The request is of term ${T(term)}, and this server is in term ${T(now)}.`,
+  (me, term, now) => say`The request is from term ${T(term)}, but ${S(me)} is already in term ${T(now)}.`,
 );
 
 export const ALREADY_VOTED_REASON = template(
   ['votedFor', 'term'],
-  (me, votedFor, term) => say`It already voted for ${me === votedFor ? 'itself' : S(votedFor)} in term ${T(term)}.`,
+  (me, votedFor, term) => say`${S(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${T(term)}.`,
 );
 
 export const startsTerm = (me: ServerId, term: Term): RichText =>
-  say`${S(me)} starts term ${T(term)} and votes for itself`;
+  say`${S(me)} becomes a candidate in term ${T(term)} and votes for itself`;
 
 /** In joint consensus, the configuration that a count was about; `outgoing` is the fact of that name. */
 export const oldOrNewLabel = (outgoing: number): string => (outgoing === 1 ? 'old' : 'new');
 
+/** A count against a quorum: "2 of the 3 votes it needs", "the 3 votes it needs", "4 votes, more than the 3 it needs". */
+export function tally(count: number, needed: number, noun: string): string {
+  if (count > needed) return `${count} ${noun}s, more than the ${needed} it needs`;
+  const quorum = `the ${pluralize(needed, noun, `${noun}s`)} it needs`;
+  return count === needed ? quorum : `${count} of ${quorum}`;
+}
+
+/** " in the old configuration" during joint consensus; otherwise ''. */
+export const inConfiguration = (group: string | undefined): string =>
+  group === undefined ? '' : ` in the ${group} configuration`;
+
+/** "configuration {S1, S2, S3} with learner S4"; "the joint configuration of {S1, S2} and {S2, S3}". */
+export function configurationName({ voters, outgoing, learners }: Configuration): string {
+  const name =
+    outgoing.length === 0
+      ? `configuration ${serverSet(voters)}`
+      : `the joint configuration of ${serverSet(outgoing)} and ${serverSet(voters)}`;
+  if (learners.length === 0) return name;
+  return `${name} with ${plural(learners.length, 'learner', 'learners')} ${serverNames(learners)}`;
+}
+
 /** A command as it is named within a sentence. The log calls a new session `register`. */
-export const commandName = (command: string): string => (command === 'register' ? 'a new session' : command);
+export const commandName = (command: string): string => (command === 'register' ? 'a session registration' : command);
 
 export const clientRedirectText = (me: ServerId, client: number, leader: ServerId): RichText =>
-  leader === 0 || leader === me ? say`${S(me)} turns C${client} away` : say`${S(me)} sends C${client} to ${S(leader)}`;
+  leader === 0 || leader === me
+    ? say`${S(me)} rejects C${client}'s request`
+    : say`${S(me)} redirects C${client} to ${S(leader)}`;

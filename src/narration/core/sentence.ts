@@ -5,16 +5,16 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { RichText } from './parts.ts';
 
-/** solid: it happened; hollow: it was tested and refused; fault: someone or something broke it; act: the reader did it. */
+/** solid: something happened; hollow: a rule rejected something; fault: a failure; act: an action by the user. */
 export type SentenceMark = 'solid' | 'hollow' | 'fault' | 'act';
-/** What stands at the right of the row: the rule that acted or refused, or who else did it. */
+/** The label at the right of the row: the rule that applied, or another source of the event. */
 export type SentenceRule = RuleId | 'you' | LostRule | '';
 type LostRule = 'cut' | 'lost' | 'slow';
 
 export interface Sentence {
-  /** What happened, without a full stop: "S3 refuses S2". */
+  /** What happened, without a period: "S3 votes for S2". */
   readonly headline: RichText;
-  /** Why, as a sentence of its own; empty where there is nothing to add. */
+  /** Why it happened, as a sentence that is clear without the headline; empty if there is nothing to add. */
   readonly reason: RichText;
   readonly rule: SentenceRule;
   readonly mark: SentenceMark;
@@ -40,10 +40,7 @@ export interface SentenceContext {
   readonly reasonFor: (rejection: Pick<RuleReport, 'rule' | 'facts'>, sender: ServerId) => RichText;
 }
 
-/**
- * One function for each kind of happening; `me` is the server at which it happened. Sentences are in the present tense and
- * the active voice, state one fact each, and have at most 16 words.
- */
+/** One function for each kind of happening; `me` is the server at which it happened. Headlines are in the present tense. */
 export type SentenceWriters = {
   readonly [What in Happening['what']]: (
     happening: Happening & { readonly what: What },

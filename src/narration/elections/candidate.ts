@@ -1,10 +1,10 @@
 /** Text for an election at the candidate (§5.2): starting it, counting votes, and becoming leader. */
-import { plural } from '../../sim/util/english.ts';
+import { pluralize } from '../../sim/util/english.ts';
 import { electionAfterPreVote } from '../availability/prevote.ts';
 import { electionAfterTransfer } from '../availability/transfer.ts';
 import { formatSpan } from '../core/numbers.ts';
 import { S, say, T } from '../core/parts.ts';
-import { oldOrNewLabel, RULE_IS_OFF, startsTerm } from '../core/phrases.ts';
+import { inConfiguration, oldOrNewLabel, ruleIsOff, serverOrItself, startsTerm, tally } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
@@ -15,37 +15,35 @@ export const CANDIDATE_SENTENCES = {
     return again
       ? solidMarkSentence(
           'EL-4',
-          startsTerm(me, term),
-          say`It did not win term ${T(term - 1)} within ${formatSpan(waited)}.`,
+          say`${S(me)} starts a new election in term ${T(term)} and votes for itself`,
+          say`${S(me)} did not win the election for term ${T(term - 1)} within ${formatSpan(waited)}.`,
         )
       : solidMarkSentence(
           'EL-1',
           startsTerm(me, term),
-          say`It heard no current leader and gave no vote for ${formatSpan(waited)}.`,
+          say`${S(me)} timed out after ${formatSpan(waited)} without hearing from a current leader or granting a vote.`,
         );
   },
   countsVote: ({ from, granted, votes, needed, of, group }, me) => {
-    const fromGroup = group === undefined ? '' : ` from the ${group} members`;
-    const progress = `has ${votes} of the ${needed} votes it needs${fromGroup}`;
-    if (!granted)
-      return hollowMarkSentence('EL-3', say`${S(me)} counts a refusal from ${S(from)}`, say`It ${progress}.`);
+    const progress = say`${S(me)} has ${tally(votes, needed, 'vote')}${inConfiguration(group)}`;
+    if (!granted) return hollowMarkSentence('EL-3', say`${S(me)} does not get ${S(from)}'s vote`, say`${progress}.`);
     return votes < needed
-      ? solidMarkSentence('EL-3', say`${S(me)} ${progress}`, say`${S(from)} voted for it.`)
+      ? solidMarkSentence('EL-3', progress, say`${S(from)} voted for ${S(me)}.`)
       : solidMarkSentence(
           'EL-3',
-          say`${S(me)} counts the vote of ${S(from)}`,
-          say`It has ${votes} of ${of} votes${fromGroup}.`,
+          say`${S(me)} receives ${S(from)}'s vote`,
+          say`${S(me)} now has ${votes} of ${of} votes${inConfiguration(group)}.`,
         );
   },
   becomesLeader: ({ term, votes, of, both }, me) =>
     solidMarkSentence(
       'EL-3',
-      say`${S(me)} leads term ${T(term)}`,
+      say`${S(me)} becomes the leader of term ${T(term)}`,
       both
-        ? say`Majorities of the old and of the new members voted for it.`
+        ? say`${S(me)} has votes from a majority of both the old and the new configuration.`
         : of === 1
-          ? say`There is only one voter, so one vote is enough.`
-          : say`It has ${votes} of ${of} votes.`,
+          ? say`The cluster has only one voter, so one vote is a majority.`
+          : say`${S(me)} has ${votes} of ${of} votes.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
@@ -54,73 +52,73 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
     acted: [
       ...template(
         ['currentTerm', 'leaderId'],
-        (me, term, leader) => say`${S(leader)} asked for it. So ${S(me)} starts term ${T(term)} and votes for itself.`,
+        (me, term, leader) => say`${S(leader)} sent TimeoutNow, so ${startsTerm(me, term)}.`,
       ),
       ...template(
         ['currentTerm', 'votes'],
-        (me, term, votes) =>
-          say`${S(me)} can count on ${votes} ${plural(votes, 'vote', 'votes')}. So it starts term ${T(term)} and votes for itself.`,
+        (me, term, votes) => say`With ${pluralize(votes, 'pre-vote', 'pre-votes')}, ${startsTerm(me, term)}.`,
       ),
-      ...template(
-        ['currentTerm'],
-        (me, term) => say`${S(me)}'s election timer ended. So it starts term ${T(term)} and votes for itself.`,
-      ),
+      ...template(['currentTerm'], (me, term) => say`When its election timer expires, ${startsTerm(me, term)}.`),
     ],
   },
-  'EL-2': { acted: template([], (me) => say`${S(me)} starts its election timer anew, with a timeout from the range.`) },
+  'EL-2': {
+    acted: template([], (me) => say`${S(me)} resets its election timer with a new timeout from the configured range.`),
+  },
   'EL-3': {
     acted: [
       ...template(
         ['votes', 'needed', 'outgoing'],
         (me, votes, needed) =>
-          say`${S(me)} has ${votes} votes of the new members, and needs ${needed}. The old ones agree too. So it leads.`,
+          say`${S(me)} has ${tally(votes, needed, 'vote')} in the new configuration, as well as a majority of the old one, so it becomes the leader.`,
       ),
       ...template(
         ['votes', 'needed'],
-        (me, votes, needed) => say`${S(me)} has ${votes} of the ${needed} votes it needs. So it leads.`,
+        (me, votes, needed) => say`${S(me)} has ${tally(votes, needed, 'vote')}, so it becomes the leader.`,
       ),
     ],
     refused: [
       ...template(
         ['votes', 'needed', 'outgoing'],
         (me, votes, needed, outgoing) =>
-          say`${S(me)} has ${votes} of the ${needed} votes it needs from the ${oldOrNewLabel(outgoing)} members. Not yet.`,
+          say`${S(me)} has ${tally(votes, needed, 'vote')}${inConfiguration(oldOrNewLabel(outgoing))}, so it has not won yet.`,
       ),
       ...template(
         ['votes', 'needed'],
-        (me, votes, needed) => say`${S(me)} has ${votes} of the ${needed} votes it needs. Not yet.`,
+        (me, votes, needed) => say`${S(me)} has ${tally(votes, needed, 'vote')}, so it has not won yet.`,
       ),
     ],
     broken: template(
       ['votes', 'of'],
-      (me, votes, of) => say`${S(me)} has ${votes} of ${of} votes, which is no majority. ${RULE_IS_OFF}`,
+      (me, votes, of) =>
+        say`${S(me)} has only ${votes} of ${of} votes, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
     ),
     decides: ['countsVote', 'becomesLeader'],
   },
   'EL-4': {
     acted: template(
       ['term', 'currentTerm'],
-      (me, term, now) => say`${S(me)} did not win term ${T(term)} in time. So it starts term ${T(now)}.`,
+      (me, term, now) =>
+        say`${S(me)} timed out before winning the election for term ${T(term)}, so it starts a new election in term ${T(now)}.`,
     ),
   },
   'EL-5': {
     acted: template(
       ['currentTerm', 'nextIndex'],
       (me, term, next) =>
-        say`${S(me)} leads term ${T(term)}. For all others it sets nextIndex to ${next} and matchIndex to 0.`,
+        say`As the new leader of term ${T(term)}, ${S(me)} sets nextIndex to ${next} and matchIndex to 0 for every follower.`,
     ),
   },
   'EL-6': {
     acted: template(
       ['index', 'term'],
-      (me, index, term) => say`${S(me)} begins term ${T(term)} with a no-op as entry ${index}.`,
+      (me, index, term) => say`${S(me)} begins term ${T(term)} by appending a no-op entry at index ${index}.`,
     ),
   },
   'EL-8': {
     acted: template(
       ['leaderId', 'currentTerm'],
       (me, leader, term) =>
-        say`Term ${T(term)} is new. So ${S(me)} no longer names ${me === leader ? 'itself' : S(leader)} as its leader.`,
+        say`${S(me)} has moved to term ${T(term)}, so it no longer considers ${serverOrItself(me, leader)} the leader.`,
     ),
   },
 };

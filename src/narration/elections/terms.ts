@@ -1,41 +1,44 @@
 /** Text for terms and roles (§5.1): adopting a higher term, following a leader, and ignoring stale messages. */
 import type { RuleReport } from '../../history/describe/types.ts';
 import { S, say, T } from '../core/parts.ts';
-import { OBSOLETE_RESPONSE_REASON, RULE_IS_OFF, rejectionConclusionText } from '../core/phrases.ts';
+import { OBSOLETE_RESPONSE_REASON, ruleIsOff } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
+const LEAVES_ROLE = {
+  follower: '',
+  preCandidate: '',
+  candidate: 'abandons its election and ',
+  leader: 'steps down and ',
+} as const;
+
 export const TERM_SENTENCES = {
   boots: (_, me) =>
-    solidMarkSentence('RO-1', say`${S(me)} boots`, say`It starts as a follower and waits for a leader.`),
+    solidMarkSentence('RO-1', say`${S(me)} boots`, say`${S(me)} starts as a follower and waits to hear from a leader.`),
   adoptsTerm: ({ term, from, was }, me) =>
-    was === 'follower' || was === 'preCandidate'
-      ? solidMarkSentence(
-          'TM-1',
-          say`${S(me)} enters term ${T(term)}`,
-          say`A message from ${S(from)} carries that term.`,
-        )
-      : solidMarkSentence(
-          'TM-1',
-          say`${S(me)} sees term ${T(term)}, so it steps down`,
-          say`A message from ${S(from)} ends its ${was === 'leader' ? 'leadership' : 'election'}.`,
-        ),
+    solidMarkSentence(
+      'TM-1',
+      say`${S(me)} ${LEAVES_ROLE[was]}moves to term ${T(term)}`,
+      say`${S(me)} received a message with a higher term from ${S(from)}.`,
+    ),
   followsLeader: ({ leader, term, was }, me) =>
     solidMarkSentence(
       was === 'follower' ? 'AE-6' : 'RO-2',
-      was === 'candidate' ? say`${S(me)} gives up its election` : say`${S(me)} follows ${S(leader)}`,
+      say`${S(me)} ${LEAVES_ROLE[was]}starts following ${S(leader)}`,
       was === 'preCandidate'
-        ? say`${S(leader)} leads term ${T(term)}, so ${S(me)} no longer asks who would vote for it.`
-        : say`${S(leader)} leads term ${T(term)}.`,
+        ? say`${S(leader)} is the leader of term ${T(term)}, so ${S(me)} stops collecting pre-votes.`
+        : say`${S(leader)} is the leader of term ${T(term)}.`,
     ),
-  ignores: (h, me, { fired, reasonFor }) =>
-    hollowMarkSentence(
+  ignores: (h, me, { fired, reasonFor }) => {
+    const message = h.rule === 'TM-3' ? 'reply' : 'message';
+    return hollowMarkSentence(
       h.rule,
       fired.some(adoptsTerm)
-        ? say`${S(me)} takes only the term from ${S(h.from)}'s message`
-        : say`${S(me)} ignores a message from ${S(h.from)}`,
+        ? say`${S(me)} adopts the term in ${S(h.from)}'s ${message} but otherwise ignores it`
+        : say`${S(me)} ignores a ${message} from ${S(h.from)}`,
       reasonFor(h, h.from),
-    ),
+    );
+  },
 } satisfies Partial<SentenceWriters>;
 
 const adoptsTerm = ({ rule, verdict, off }: RuleReport): boolean => rule === 'TM-1' && verdict === 'acted' && !off;
@@ -45,30 +48,32 @@ export const TERM_RULE_TEXT: RuleNarrations = {
     acted: template(
       ['term', 'currentTerm', 'sender'],
       (me, term, was, sender) =>
-        say`${S(sender)}'s message is of term ${T(term)}, ${S(me)} is in term ${T(was)}. So ${S(me)} enters term ${T(term)} as a follower.`,
+        say`${S(sender)}'s message carries a higher term, so ${S(me)} moves from term ${T(was)} to term ${T(term)} as a follower.`,
     ),
     broken: template(
       ['sender', 'term', 'currentTerm'],
       (me, sender, term, now) =>
-        say`${S(sender)} answers from term ${T(term)}, but ${S(me)} stays in term ${T(now)}. ${RULE_IS_OFF}`,
+        say`${S(sender)}'s reply carries term ${T(term)}, but ${S(me)} stays in term ${T(now)}. ${ruleIsOff('ignoresTermOfReplies')}`,
     ),
     decides: ['countsCopy', 'stepsBack', 'ignores'],
   },
   'TM-3': {
     refused: template(['term', 'currentTerm', 'sender'], (me, term, now, sender) =>
       term < now
-        ? say`${S(sender)}'s answer is of term ${T(term)}, ${S(me)} is in term ${T(now)}. So ${S(me)} drops it.`
+        ? say`${S(me)} is already in term ${T(now)}, so it ignores ${S(sender)}'s reply from term ${T(term)}.`
         : term > now
-          ? say`${S(sender)}'s yes is for term ${T(term)}, but ${S(me)} is in term ${T(now)} and asks no more. So ${S(me)} drops it.`
-          : say`${S(sender)} answers what ${S(me)} no longer asks in term ${T(now)}. So ${S(me)} drops it.`,
+          ? say`${S(me)} is in term ${T(now)} and is no longer collecting pre-votes, so it ignores ${S(sender)}'s pre-vote for term ${T(term)}.`
+          : say`${S(me)} ignores ${S(sender)}'s reply in term ${T(now)}, because the request is no longer pending.`,
     ),
-    reason: template(['term', 'currentTerm'], (_, term, now) =>
-      term < now ? say`It is an answer from an earlier term, ${T(term)}.` : OBSOLETE_RESPONSE_REASON,
+    reason: template(['term', 'currentTerm'], (me, term, now) =>
+      term < now
+        ? say`The reply is from term ${T(term)}, but ${S(me)} is already in term ${T(now)}.`
+        : OBSOLETE_RESPONSE_REASON,
     ),
     broken: template(
       ['sender', 'term', 'currentTerm'],
       (me, sender, term, now) =>
-        say`${S(sender)}'s answer is of term ${T(term)}, but ${S(me)} counts it in term ${T(now)}. ${RULE_IS_OFF}`,
+        say`${S(sender)}'s reply is from term ${T(term)}, but ${S(me)} counts it in term ${T(now)}. The check for stale replies is turned off.`,
     ),
     decides: ['countsVote', 'becomesLeader', 'countsCopy', 'stepsBack', 'ignores', 'commits', 'mustNotCommit'],
   },
@@ -76,13 +81,13 @@ export const TERM_RULE_TEXT: RuleNarrations = {
   'RO-2': {
     acted: template(
       ['term', 'leaderId'],
-      (me, term, leader) => say`${S(leader)} leads term ${T(term)}. So ${S(me)} no longer wants to lead, and follows.`,
+      (me, term, leader) => say`${S(leader)} is the leader of term ${T(term)}, so ${S(me)} becomes a follower again.`,
     ),
     refused: template(
       ['term', 'leaderId'],
       (me, term, leader) =>
-        say`${S(leader)} says it leads term ${T(term)}, but ${S(me)} leads as well. ${rejectionConclusionText(me)}`,
+        say`${S(leader)} and ${S(me)} both claim to be the leader of term ${T(term)}, so ${S(me)} does not accept ${S(leader)}'s request.`,
     ),
-    reason: template(['term'], (_, term) => say`It leads term ${T(term)} itself.`),
+    reason: template(['term'], (me, term) => say`${S(me)} is itself the leader of term ${T(term)}.`),
   },
 };

@@ -1,12 +1,6 @@
 /** Text for RequestVote at the voter (§5.2, §5.4.1). */
 import { S, say, T } from '../core/parts.ts';
-import {
-  ALREADY_VOTED_REASON,
-  logEnd,
-  OLD_TERM_REASON,
-  RULE_IS_OFF,
-  rejectionConclusionText,
-} from '../core/phrases.ts';
+import { ALREADY_VOTED_REASON, logEnd, OLD_TERM_REASON, ruleIsOff, serverOrItself } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
@@ -16,23 +10,26 @@ export const VOTER_SENTENCES = {
       ? solidMarkSentence(
           'RV-2',
           say`${S(me)} repeats its vote for ${S(candidate)}`,
-          say`It already voted for ${S(candidate)} in term ${T(term)}.`,
+          say`${S(me)} has already voted for ${S(candidate)} in term ${T(term)}.`,
         )
       : solidMarkSentence(
           'RV-3',
           say`${S(me)} votes for ${S(candidate)}`,
-          say`It remembers no other vote, and ${S(candidate)}'s log is at least as up to date.`,
+          // A server that restarted with data loss may have voted before, so the text says only what it has on record.
+          say`${S(me)} has no other vote recorded for term ${T(term)}, and ${S(candidate)}'s log is at least as up-to-date as its own.`,
         ),
   refusesVote: (h, me, { reasonFor }) =>
-    hollowMarkSentence(h.rule, say`${S(me)} refuses ${S(h.candidate)}`, reasonFor(h, h.candidate)),
+    hollowMarkSentence(h.rule, say`${S(me)} rejects ${S(h.candidate)}'s RequestVote`, reasonFor(h, h.candidate)),
 } satisfies Partial<SentenceWriters>;
+
+const LOG_ENDS = ['candidateId', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'] as const;
 
 export const VOTER_RULE_TEXT: RuleNarrations = {
   'RV-1': {
     refused: template(
       ['term', 'currentTerm', 'candidateId'],
       (me, term, now, candidate) =>
-        say`${S(candidate)} asks for term ${T(term)}, but ${S(me)} is in term ${T(now)}. ${rejectionConclusionText(me)}`,
+        say`${S(me)} is already in term ${T(now)}, so it rejects ${S(candidate)}'s RequestVote for term ${T(term)}.`,
     ),
     reason: OLD_TERM_REASON,
     rejectedAfter: ['adoptsTerm', 'startsElection'],
@@ -41,51 +38,55 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
     acted: template(
       ['candidateId', 'term'],
       (me, candidate, term) =>
-        say`${S(me)}'s votedFor names nobody else in term ${T(term)}. So ${S(candidate)} may have its vote.`,
+        say`${S(me)} has no vote for another candidate recorded in term ${T(term)}, so it is free to vote for ${S(candidate)}.`,
     ),
     refused: template(
       ['votedFor', 'term', 'candidateId'],
       (me, votedFor, term, candidate) =>
-        say`${S(candidate)} asks for a vote in term ${T(term)}, but ${S(me)} voted for ${me === votedFor ? 'itself' : S(votedFor)}. ${rejectionConclusionText(me)}`,
+        say`${S(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, so it rejects ${S(candidate)}'s RequestVote.`,
     ),
     reason: ALREADY_VOTED_REASON,
     rejectedAfter: ['votes', 'startsElection'],
-    broken: template(['candidateId', 'votedFor', 'term'], (me, candidate, votedFor, term) =>
-      me === votedFor
-        ? say`${S(me)} voted for itself in term ${T(term)}, and now votes for ${S(candidate)}. ${RULE_IS_OFF}`
-        : say`${S(me)} voted for ${S(votedFor)} in term ${T(term)}, and now votes for ${S(candidate)}. ${RULE_IS_OFF}`,
+    broken: template(
+      ['candidateId', 'votedFor', 'term'],
+      (me, candidate, votedFor, term) =>
+        say`${S(me)} has already voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, but it also votes for ${S(candidate)}. ${ruleIsOff('votesTwice')}`,
     ),
     decides: ['votes'],
   },
   'RV-3': {
-    acted: template(
-      ['candidateId', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'],
-      (me, candidate, term, index, ownTerm, ownIndex) =>
-        say`${S(candidate)}'s log ${logEnd(index, term)}, ${S(me)}'s ${logEnd(ownIndex, ownTerm)}. That is up-to-date enough.`,
-    ),
+    acted: template(LOG_ENDS, (me, candidate, term, index, ownTerm, ownIndex) => {
+      const logs =
+        term === ownTerm && index === ownIndex
+          ? say`${S(candidate)}'s log ${logEnd(index, term)}, just like ${S(me)}'s`
+          : say`${S(candidate)}'s log ${logEnd(index, term)} and ${S(me)}'s log ${logEnd(ownIndex, ownTerm)}`;
+      return say`${logs}, so ${S(candidate)} satisfies the election restriction.`;
+    }),
     refused: template(
-      ['candidateId', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'],
+      LOG_ENDS,
       (me, candidate, term, index, ownTerm, ownIndex) =>
-        say`${S(candidate)}'s log ${logEnd(index, term)}, but ${S(me)}'s ${logEnd(ownIndex, ownTerm)}. ${rejectionConclusionText(me)}`,
+        say`${S(candidate)}'s log ${logEnd(index, term)}, but ${S(me)}'s log ${logEnd(ownIndex, ownTerm)}, so ${S(me)} will not vote for ${S(candidate)}.`,
     ),
     reason: template(
       ['sender', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'],
       (me, candidate, term, index, ownTerm, ownIndex) =>
         term === ownTerm
-          ? say`${S(candidate)}'s log ends at entry ${index}, ${S(me)}'s at entry ${ownIndex}.`
-          : say`${S(candidate)}'s log ${term === 0 ? 'is empty' : say`ends in term ${T(term)}`}, ${S(me)}'s ends in term ${T(ownTerm)}.`,
+          ? say`Both logs end in the same term, but ${S(candidate)}'s ends at index ${index} and ${S(me)}'s ends at index ${ownIndex}.`
+          : term === 0
+            ? say`${S(candidate)}'s log is empty, so it is less up-to-date than ${S(me)}'s, which ends in term ${T(ownTerm)}.`
+            : say`${S(candidate)}'s log ends in term ${T(term)}, so it is less up-to-date than ${S(me)}'s, which ends in term ${T(ownTerm)}.`,
     ),
     rejectedAfter: ['stores', 'takesCommand'],
     broken: [
       ...template(
-        ['candidateId', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'],
+        LOG_ENDS,
         (me, candidate, term, index, ownTerm, ownIndex) =>
-          say`${S(candidate)}'s log ${logEnd(index, term)}, but ${S(me)}'s ${logEnd(ownIndex, ownTerm)}. The rule against this vote is off.`,
+          say`${S(candidate)}'s log ${logEnd(index, term)}, so it is less up-to-date than ${S(me)}'s, which ${logEnd(ownIndex, ownTerm)}. The check that would prevent this vote is turned off.`,
       ),
       ...template(
         ['candidateId'],
         (me, candidate) =>
-          say`${S(candidate)}'s log is as up to date as ${S(me)}'s. The rule that this is enough is off.`,
+          say`${S(candidate)}'s log is at least as up-to-date as ${S(me)}'s. The rule that accepts such a log is turned off.`,
       ),
     ],
     decides: ['votes', 'refusesVote', 'wouldVote', 'refusesPreVote'],
@@ -94,18 +95,22 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
     acted: template(
       ['candidateId', 'term'],
       (me, candidate, term) =>
-        say`${S(me)}'s yes to ${S(candidate)} waits until its disk holds the vote of term ${T(term)}.`,
+        say`${S(me)} writes its vote for term ${T(term)} to disk before it replies to ${S(candidate)}.`,
     ),
   },
   'RV-5': {
     acted: template(
       ['candidateId'],
-      (me, candidate) => say`${S(me)} has voted for ${S(candidate)}. So its election timer starts anew.`,
+      (me, candidate) => say`${S(me)} granted its vote to ${S(candidate)}, so it resets its election timer.`,
     ),
     refused: template(
       ['candidateId'],
-      (me, candidate) => say`${S(me)} does not vote for ${S(candidate)}. That restarts no election timer.`,
+      (me, candidate) =>
+        say`${S(me)} did not vote for ${S(candidate)}, so this RequestVote does not reset its election timer.`,
     ),
-    broken: template([], (me) => say`${S(me)} refuses, but its election timer starts anew. ${RULE_IS_OFF}`),
+    broken: template(
+      [],
+      (me) => say`${S(me)} denies its vote but still resets its election timer. ${ruleIsOff('timerHearsRefusals')}`,
+    ),
   },
 };

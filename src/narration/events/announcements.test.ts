@@ -22,10 +22,10 @@ describe('numbers', () => {
     [61_000_000, '61.000 s'],
   ])('%i microseconds last %s', (span, text) => expect(formatSpan(span)).toBe(text));
   test('a clock never runs ahead', () => expect(formatClock(4_189_999)).toBe('4.189'));
-  test('thousands are set apart', () =>
+  test('thousands are separated by commas', () =>
     expect([0, 999, 1204, 1_234_567].map(formatCount)).toEqual(['0', '999', '1,204', '1,234,567']));
-  test('parts per thousand are told in percent', () =>
-    expect([0, 125, 300].map(formatPerMille)).toEqual(['0 %', '12.5 %', '30 %']));
+  test('parts per thousand are shown as a percentage', () =>
+    expect([0, 125, 300].map(formatPerMille)).toEqual(['0%', '12.5%', '30%']));
 });
 
 const main = cluster(
@@ -39,14 +39,14 @@ const main = cluster(
   { network: sides([1, 2], [3, 4, 5]), messages: [message({ id: 1 }), message({ id: 2 }), message({ id: 3 })] },
 );
 
-describe('the state aloud', () => {
-  test('in the order of the design', () => {
+describe('the spoken state', () => {
+  test('gives the time, the leader, the network and safety, in that order', () => {
     expect(speakState(main)).toBe(
       'Time 1.288 seconds, paused. Term 4 is the highest. S4 is a candidate with 1 of 3 votes. S1 still leads term 3, but can commit nothing new. ' +
         'Partition: S1 and S2, from S3, S4 and S5. 3 messages in flight. All safety properties hold.',
     );
   });
-  test('with the branch, how far it is known, and whose the clock is', () => {
+  test('includes the branch, its recorded length and the clock mode', () => {
     const view = cluster([server(1), server(2), server(3)], {
       branch: { number: 2, of: 3, name: 'S5 crashes' },
       behind: 1_912_000,
@@ -56,7 +56,7 @@ describe('the state aloud', () => {
       /^Time 1\.288 seconds, paused\. Branch 2, S5 crashes\. The run is known up to 3\.200 seconds\. Nothing happens unless you choose it\. Term 0/,
     );
   });
-  test('with who is down, what is cut and what is broken', () => {
+  test('includes failed servers, cut links and violated properties', () => {
     const view = cluster([server(1, { status: 'down' }), server(2, { status: 'paused' }), server(3)], {
       network: { cuts: [[2, 3]], sides: [] },
       playing: true,
@@ -75,15 +75,15 @@ describe('the newest events', () => {
   });
   const wins = row(1, EventMark.role, [{ what: 'becomesLeader', term: 4, votes: 3, of: 5 }]);
   const step = row(2, 0, [{ what: 'sendsHeartbeats', term: 4, entries: 0 }]);
-  test('the most interesting one is told, with a count of the rest', () => {
-    expect(announcementOf([step, wins], 8)).toBe('S4 leads term 4. 9 other events.');
-    expect(announcementOf([wins], 1)).toBe('S4 leads term 4. 1 other event.');
+  test('the most interesting one is announced, with a count of the rest', () => {
+    expect(announcementOf([step, wins], 8)).toBe('S4 becomes the leader of term 4. 9 other events.');
+    expect(announcementOf([wins], 1)).toBe('S4 becomes the leader of term 4. 1 other event.');
   });
-  test('a single one is told whole, and silence stays silence', () => {
-    expect(announcementOf([wins], 0)).toBe('S4 leads term 4: it has 3 of 5 votes.');
+  test('a single event is announced in full, and no event gives no announcement', () => {
+    expect(announcementOf([wins], 0)).toBe('S4 becomes the leader of term 4: it has 3 of 5 votes.');
     expect(announcementOf([], 0)).toBe('');
   });
-  test('a broken property interrupts', () => {
+  test('a safety violation produces an alert', () => {
     expect(
       violationAlert({ check: 'electionSafety', event: 1, against: 0, servers: [2, 4], index: 0, term: 4, facts: {} }),
     ).toBe('Two leaders in term 4. S2 and S4 have both been leader in term 4. Election safety is broken.');
@@ -103,7 +103,7 @@ describe('names', () => {
       'S3, follower, term 4, voted for S4, log to 1, commitIndex 0.',
     );
   });
-  test('of servers that ask first, count who answers, or hand over', () => {
+  test('of servers that use PreVote, CheckQuorum or leadership transfer', () => {
     const asking = server(5, { role: 'preCandidate', currentTerm: 3, votes: [0, 0, 1, 2, 0, 1] });
     expect(nameOfServer(asking, 3, null)).toContain('S5, pre-candidate, term 3, 2 of 3 would vote for it, log');
     const leader = server(1, {

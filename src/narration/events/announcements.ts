@@ -1,11 +1,11 @@
-/** What is said aloud of its own accord: the newest events, politely. */
+/** The polite screen-reader announcement of the newest events. */
 import { EventMark } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { plainText } from '../core/parts.ts';
 import { sentenceOf, spokenSentence } from './event-sentence.ts';
 import { STATE_TEXT, type StateMessages } from '../state/state-text.ts';
 
-/** How much an event deserves to be the one that is told, by its marks. */
+/** Event marks, from the most to the least worth announcing. */
 const INTEREST = [
   EventMark.violation,
   EventMark.role,

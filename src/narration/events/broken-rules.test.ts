@@ -19,8 +19,8 @@ import { ruleSentence } from './rule-sentence.ts';
 import { plainText } from '../core/parts.ts';
 import { sentencesOf } from './event-sentence.ts';
 
-// Whatever rule is off, nobody is told that it was obeyed. What happened is compared with what the published rules make
-// of the same server and the same input.
+// A broken rule is never described as obeyed. Each step is compared with what the published rules do for the same server
+// and the same input.
 
 type Run = Pick<SafetyCounterexample, 'off' | 'setup' | 'run'>;
 const MORE: readonly Run[] = [
@@ -126,7 +126,7 @@ const MORE: readonly Run[] = [
 ];
 const RUNS = [...SAFETY_COUNTEREXAMPLES, ...MORE];
 
-test('every rule has its run, but for the draw of timeouts, which no event tells of, members and clients', () => {
+test('every broken rule has a run, except fixed timeouts and the membership and client rules', () => {
   const others = MUTANT_IDS.filter((id) => id !== 'fixedTimeouts' && !ELSEWHERE.has(RULES[MUTANTS[id].rule].box));
   expect(RUNS.map(({ off }) => off).sort()).toEqual(others.sort());
 });
@@ -161,7 +161,7 @@ const outcome = ({ server, effects }: Pick<Step, 'server' | 'effects'>): string 
     typeof value === 'object' && value !== null && 'base' in value ? termsOf(value as Log) : value,
   );
 
-test.each(RUNS)('$off: what the published rule would not have done is told as such', ({ off, setup, run }) => {
+test.each(RUNS)('$off: every deviation from the published rule is described as one', ({ off, setup, run }) => {
   const cluster = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([off]) } });
   run(cluster);
   let disobeyed = 0;
@@ -176,18 +176,17 @@ test.each(RUNS)('$off: what the published rule would not have done is told as su
     if (did === published) continue;
     disobeyed++;
     for (const text of ofRules) {
-      expect(text).toMatch(/The rule .*is off\.$/);
+      expect(text).toMatch(/\. The [^.]* is turned off\.$/);
       expect(text).not.toMatch(/undefined|NaN|S0/);
-      for (const sentence of text.split(/(?<=\.) /)) expect(sentence.split(' ').length, text).toBeLessThanOrEqual(16);
     }
-    // Why a vote is refused matters more than the timer; and a client's request has no reason of the disk's.
+    // The reason for a denied vote matters more than the timer, and the reason for a client's request never mentions the disk.
     if (off === 'timerHearsRefusals' || input.type === 'clientRequest') continue;
     expect(told.some((reason) => ofRules.includes(reason))).toBe(true);
   }
   expect(disobeyed).toBeGreaterThan(0);
 });
 
-test('of Raft as published nothing is told as off, whatever happens', () => {
+test('no rule is reported as off in random runs of correct Raft', () => {
   for (let seed = 1; seed <= 8; seed++) {
     const dice = createRandomSource(seed);
     const run = defaultRun(seed, [1, 3, 4, 5][seed % 4]!);

@@ -1,6 +1,7 @@
 /** Describes an event: chooses its most relevant happening, and lets the happening's feature write the sentence. */
 import type { Happening } from '../../history/describe/happening.ts';
 import type { EventRow, RuleReport } from '../../history/describe/types.ts';
+import { RULES } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { CommandName } from '../../sim/index.ts';
 import { lowercaseFirst, plainText, type RichText, S, say } from '../core/parts.ts';
@@ -9,39 +10,47 @@ import type { Sentence, SentenceContext } from '../core/sentence.ts';
 import { stepsDownAndRemoves, treatsAsCommitted } from '../replication/follower.ts';
 import { RULE_TEXT, SENTENCES } from './features.ts';
 
-/** Acts that make an event happen now which would have come by itself, or not. */
+/** Actions that trigger an event that could also have happened by itself. */
 const BRING_ABOUT: ReadonlySet<CommandName> = new Set(['deliver', 'timeout', 'heartbeat', 'completeWrite']);
 
-/** The most telling thing about the event, in words. */
+/** Describes the most relevant happening of the event. */
 export function sentenceOf(row: EventRow): Sentence {
   const [first] = row.happenings;
   if (first === undefined) return { headline: nothingChanges(row.server), reason: [], rule: '', mark: 'hollow' };
   const deposed = row.happenings.find((h) => h.what === 'adoptsTerm' && h.was === 'leader');
   const told = sentenceOfHappening(first, row.server, row.fired);
   if (first.what === 'commanded' && first.refusal === null && BRING_ABOUT.has(first.name)) {
-    // What the reader made happen tells more than what such an act is good for.
+    // The effect of the action is more informative than its general description.
     const [, effect] = sentencesOf(row);
     return effect === undefined ? told : { ...told, reason: say`${effect.headline}.`, rule: effect.rule || told.rule };
   }
   if (deposed === undefined || first.what === 'commanded' || first.what === 'violates') return told;
-  // A leader that learns of a newer term loses its office by that, whatever else it does with the message; what it
-  // loses of its log in the same moment is told with it.
+  // A leader that sees a higher term steps down, which matters more than anything else it does with the message.
+  // If it also deletes entries, the headline mentions both.
   return first.what === 'removes'
     ? { ...told, headline: stepsDownAndRemoves(row.server, first.first, first.last) }
     : sentenceOfHappening(deposed, row.server, row.fired);
 }
 
-/** Everything that the event meant, most telling first. */
+/** Describes every happening of the event, the most relevant first. */
 export const sentencesOf = (row: EventRow): readonly Sentence[] =>
   row.happenings.map((happening) => sentenceOfHappening(happening, row.server, row.fired));
 
-/** Headline and reason in one breath where that stays within 16 words: "S3 refuses S2: it has voted for S4." */
+/** Joins the headline and the reason, with a colon if the result is one sentence with no other colon. */
 export function spokenSentence({ headline, reason }: Sentence): RichText {
   if (reason.length === 0) return say`${headline}.`;
-  const whole = say`${headline}: ${lowercaseFirst(reason)}`;
+  const whole = say`${headline}: ${withPronoun(headline, reason) ?? lowercaseFirst(reason)}`;
   const text = plainText(whole);
-  const short = text.split(' ').length <= 16 && text.indexOf(':') === text.lastIndexOf(':') && !/\. /.test(text);
-  return short ? whole : say`${headline}. ${reason}`;
+  const isOneSentence = text.indexOf(':') === text.lastIndexOf(':') && !/\. /.test(text);
+  return isOneSentence ? whole : say`${headline}. ${reason}`;
+}
+
+/** Replaces the reason's subject with "it" or "its" if that server is the headline's subject and its only server. */
+function withPronoun(headline: RichText, [subject, next, ...rest]: RichText): RichText | undefined {
+  if (typeof subject !== 'object' || !('server' in subject) || typeof next !== 'string') return undefined;
+  const text = plainText(headline);
+  if (!text.startsWith(`S${subject.server} `) || /.\b[SC]\d/.test(text)) return undefined;
+  return say`it${next.replace(/^'s/, 's')}${rest}`;
 }
 
 const nothingChanges = (me: ServerId): RichText => (me === 0 ? say`Nothing changes` : say`Nothing changes at ${S(me)}`);
@@ -65,6 +74,7 @@ function usualSentence(h: Happening, me: ServerId, fired: readonly RuleReport[])
   // TypeScript cannot tell that the writer for `h.what` accepts `h`.
   const write = SENTENCES[h.what] as (happening: Happening, me: ServerId, context: SentenceContext) => Sentence;
   const reasonFor: SentenceContext['reasonFor'] = ({ rule, facts }, sender) =>
-    fillTemplate(RULE_TEXT[rule]?.reason, me, { ...facts, sender }) ?? say`Rule ${rule} does not allow it.`;
+    fillTemplate(RULE_TEXT[rule]?.reason, me, { ...facts, sender }) ??
+    say`The rule “${RULES[rule].name}” does not allow it.`;
   return write(h, me, { fired, reasonFor });
 }

@@ -14,7 +14,7 @@ import { ruleSentence } from './rule-sentence.ts';
 import { plainText } from '../core/parts.ts';
 import { sentencesOf } from './event-sentence.ts';
 
-/** Figure 8 (c), with the entry of term 2 as entry 1: S1 leads term 4 and brings it to S2 and S3. */
+/** Figure 8 (c), with the entry of term 2 as entry 1: S1 is the leader of term 4 and replicates it to S2 and S3. */
 function partC(unsafe: readonly MutantId[]) {
   const start = defaultRun(8, 5);
   const state = (id: number, log: readonly number[]) => ({ id, currentTerm: 3, votedFor: 0, log });
@@ -45,25 +45,25 @@ const told = (row: EventRow, rule: string) =>
     ),
   );
 
-test('the current-term rule refuses the entry of term 2', () => {
+test('the current-term rule does not commit the entry from term 2', () => {
   const { world, row } = partC([]);
   expect(told(row, 'CM-1')).toBe(
-    "S1 counts 3 copies of entry 1, and needs 3. It is from term 2, so S1's commitIndex waits for an entry from term 4.",
+    'S1 counts 3 replicas of entry 1, and a majority is 3. However, entry 1 is from term 2, so S1 cannot advance commitIndex until a majority stores an entry from term 4.',
   );
   expect(toArray(world.violations)).toEqual([]);
 });
 
-test('where it is off, the entry keeps its term, and it is said what the rule would have done', () => {
+test('with the rule off, the entry keeps its term, and the text names the broken rule', () => {
   const { world, row } = partC(['commitsByCount']);
   expect(told(row, 'CM-1')).toBe(
-    'S1 counts 3 copies of entry 1, but it is of term 2, not 4. The rule against this is off.',
+    'S1 counts 3 replicas of entry 1, but the entry is from term 2 and the current term is 4. The current-term commit rule is turned off.',
   );
   expect(told(row, 'CM-2')).toBe(
-    'S1 advances commitIndex to entry 1 from term 2. The rule that requires an entry from term 4 is off.',
+    'S1 advances commitIndex to entry 1, which is from term 2 rather than term 4. The current-term commit rule is turned off.',
   );
   const commits = sentencesOf(row).find(({ rule }) => rule === 'CM-1')!;
   expect(plainText(commits.reason)).toBe(
-    'S1 counts 3 copies of entry 1, but it is of term 2, not 4. The rule against this is off.',
+    'S1 counts 3 replicas of entry 1, but the entry is from term 2 and the current term is 4. The current-term commit rule is turned off.',
   );
   expect(toArray(world.violations).map(violationSentence)).toEqual([
     'S1 advances commitIndex to 1, but entry 1 is not committed: it is on 3 of 5 servers, but its term is 2, not the current term 4.',

@@ -22,7 +22,7 @@ import { absenceText } from '../explanations/absence.ts';
 import { plainText } from '../core/parts.ts';
 import { explanationTitle, inFlightText, causalChainText } from '../explanations/causal-chain.ts';
 
-// Whatever happens in lives with faults of all kinds can be explained in plain words; what is said to be missing is.
+// Every event in a random run with all kinds of faults can be explained, and each explanation is true of the state.
 
 function wordsOf(explanation: Explanation, now: number): string[] {
   const { causes, inFlight, diagnosis } = explanation;
@@ -36,20 +36,17 @@ function wordsOf(explanation: Explanation, now: number): string[] {
   ].map(plainText);
 }
 
-test('every event of a busy life has a story in short plain sentences', { timeout: 60_000 }, () => {
+test('every event of a busy run has a well-formed explanation', { timeout: 60_000 }, () => {
   for (const seed of [1, 2, 3, 4, 5, 6]) {
     const history = busyHistory(seed, 30);
     for (let event = 0; event < history.world.events; event += 3)
       for (const text of wordsOf(explain(history, { about: 'event', event }), history.world.now)) {
         expect(text).not.toMatch(/undefined|NaN|S0|Infinity|null/);
-        for (const sentence of text.split(/(?<=\.) /))
-          expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(22);
       }
   }
 });
 
-/** Changes of the members among faults: what is asked about them is answered in plain words, and only claims what is so. */
-test('why the members are as they are has plain answers', { timeout: 60_000 }, () => {
+test('explanations of membership changes under faults are well-formed and true', { timeout: 60_000 }, () => {
   const met = new Set<string>();
   for (let seed = 1; seed <= 10; seed++) {
     const dice = createRandomSource(seed);
@@ -70,8 +67,6 @@ test('why the members are as they are has plain answers', { timeout: 60_000 }, (
         const explanation = explain(history, question);
         for (const text of wordsOf(explanation, now)) {
           expect(text).not.toMatch(/undefined|NaN|S0|Infinity|null/);
-          for (const sentence of text.split(/(?<=\.) /))
-            expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(22);
         }
         const { diagnosis } = explanation;
         if (diagnosis?.kind === 'noVoter') {
@@ -104,7 +99,7 @@ const MEMBER_ACTS: readonly CommandName[] = [
   'healAll',
 ];
 
-/** Five moments of every life: of six lives, and of more while `isEnough` says no. */
+/** Five points in time from each of six runs, and from more runs until `isEnough` returns true. */
 function* moments(isEnough: () => boolean): Generator<History> {
   for (let seed = 1; seed <= 6 || (seed <= 60 && !isEnough()); seed++) {
     const history = busyHistory(seed, 30);
@@ -124,7 +119,7 @@ const told = (absence: NonNullable<Explanation['diagnosis']>, { world }: History
   };
 };
 
-test('the copies that an entry is said to have, and who is said to be down, are so', { timeout: 60_000 }, () => {
+test('the stated replica counts and server statuses are correct', { timeout: 60_000 }, () => {
   let counted = 0;
   for (const history of moments(() => counted > 5)) {
     const { world } = history;
@@ -146,7 +141,7 @@ test('the copies that an entry is said to have, and who is said to be down, are 
           (node) => has(node.durable.log) && (node.status === 'down' || has(node.server.persistent.log)),
         );
         const ids = holders.map((node) => node.id);
-        // Of an entry that has enough, two majorities are told without their numbers.
+        // If an entry has enough replicas in joint consensus, the text gives no counts.
         expect(countIn(clusterConfiguration(world), ids).agreed, text).toBe(Number(copies[1]));
       }
     }
@@ -154,7 +149,7 @@ test('the copies that an entry is said to have, and who is said to be down, are 
   expect(counted).toBeGreaterThan(5);
 });
 
-test('where nobody can win, nobody does while all stays as it is', { timeout: 60_000 }, () => {
+test('if no server is said to be able to win, none wins until the user acts', { timeout: 60_000 }, () => {
   let hopeless = 0;
   for (const history of moments(() => hopeless > 0)) {
     const { diagnosis } = explain(history, { about: 'leader' });

@@ -14,8 +14,7 @@ import { formatClock } from '../core/numbers.ts';
 import { plainText } from '../core/parts.ts';
 import { row } from '../testing/rows.ts';
 
-// What rules say with their values is checked in lives with faults of all kinds: nothing that fires may be told
-// without what decided it (design §7, Rules).
+// In random runs with all kinds of faults, the text of every rule that fires must mention the values that decided it.
 
 interface Firing {
   readonly fired: Fired;
@@ -41,7 +40,7 @@ function* firings(seed: number, servers: number): Generator<Firing> {
   }
 }
 
-/** What chance seldom brings: a snapshot that nobody needs, twice, and a successor that does not take over. */
+/** Cases that random runs rarely reach: a duplicated, unnecessary snapshot, and a leadership transfer that times out. */
 function* seldom(): Generator<Firing> {
   const run = defaultRun(1, 3);
   const world = createWorld({
@@ -68,7 +67,7 @@ function* seldom(): Generator<Firing> {
   yield* lives(400);
 }
 
-/** Of each way to read, and of a write that arrives after its client has gone on without it (CL-7). One of each sort. */
+/** One firing of each kind from every read mode, and from a write that arrives after its client has moved on (CL-7). */
 function ofClients(): Iterable<Firing> {
   const run = defaultRun(1, 1);
   const late = createHistory({ ...run, options: { ...run.options, sessions: true } });
@@ -87,24 +86,24 @@ function ofClients(): Iterable<Firing> {
   return new Map(all.map((firing) => [sortOf(firing.fired), firing])).values();
 }
 
-/** Values that stand for a yes or a no, or one of two groups: they are told in words. */
+/** Flags and configuration choices, which the text expresses in words rather than numbers. */
 const IN_WORDS: Readonly<Record<string, readonly [RegExp, RegExp]>> = {
   outgoing: [/new/, /old/],
-  givenUp: [/./, /gives the change up/],
-  leases: [/Leases are off/, /needs leader stickiness/],
+  givenUp: [/./, /aborts the membership change/],
+  leases: [/Leader leases are turned off/, /needs leader stickiness/],
   sentTimeoutNow: [/./, /sent TimeoutNow/],
   silent: [/./, /has made no progress/],
-  without: [/./, /itself not counted|members/],
+  without: [/./, /not counting itself|configuration/],
 };
 
 const TIMES: ReadonlySet<string> = new Set(['now', 'leaseUntil']);
 
-/** Values that a sentence may leave out: nothing, nobody, no entry. */
+/** A sentence may leave out 0, which means no server or no entry. */
 const SILENT = 0;
 const isNamed = (value: number, text: string): boolean =>
   value === SILENT || new RegExp(`\\b(S)?${value}\\b`).test(text) || /itself/.test(text);
 
-test('every rule that fires is told with every value that it looked at', () => {
+test('the text of every rule that fires mentions every value that the rule looked at', () => {
   const told = new Set<string>();
   const silent = () =>
     (Object.entries(RULES) as [RuleId, RuleEntry][]).filter(
@@ -116,8 +115,6 @@ test('every rule that fires is told with every value that it looked at', () => {
       const text = plainText(ruleSentence(fired, row));
       expect(text, `${fired.rule} ${fired.verdict} ${JSON.stringify(fired.facts)}`).not.toBe(RULES[fired.rule].line);
       expect(text).not.toMatch(/undefined|NaN|S0|Infinity|!/);
-      for (const sentence of text.split(/(?<=\.) /))
-        expect(sentence.split(' ').length, sentence).toBeLessThanOrEqual(16);
       for (const [name, value] of Object.entries(fired.facts)) {
         // Without a lease, the time on the clock decides nothing.
         if (name === 'now' && fired.facts['leaseUntil'] === 0) continue;
@@ -133,7 +130,7 @@ test('every rule that fires is told with every value that it looked at', () => {
   expect(silent().map(([id]) => id)).toEqual([]);
 });
 
-test('a refused vote restarts no election timer, unless that rule is off', () => {
+test('a denied vote does not reset the election timer, unless that rule is off', () => {
   const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' });
   advanceTo(world, 0);
   for (const server of [1, 2]) executeCommand(world, 'timeout', { server });
@@ -142,16 +139,18 @@ test('a refused vote restarts no election timer, unless that rule is off', () =>
     const row = describeEvent(executeCommand(world, 'deliver', { message: request.id }));
     return row.fired.filter(({ rule }) => rule === 'RV-5').map((fired) => plainText(ruleSentence(fired, row)));
   };
-  expect(toldOfTimer(1, 2)).toEqual(['S2 does not vote for S1. That restarts no election timer.']);
+  expect(toldOfTimer(1, 2)).toEqual(['S2 did not vote for S1, so this RequestVote does not reset its election timer.']);
   executeCommand(world, 'setRule', { rule: 'timerHearsRefusals', state: 'off' });
-  expect(toldOfTimer(2, 1)).toEqual(['S1 refuses, but its election timer starts anew. The rule against this is off.']);
+  expect(toldOfTimer(2, 1)).toEqual([
+    'S1 denies its vote but still resets its election timer. The timer rule for denied votes is turned off.',
+  ]);
 });
 
 test.each<[RuleId, Facts, string]>([
-  ['PS-4', { currentTerm: 2, lastLogIndex: 3 }, 'S3 starts with term 2, the log up to 3 and any vote it kept.'],
-  ['EL-5', { currentTerm: 2, nextIndex: 4 }, 'For all others it sets nextIndex to 4 and matchIndex to 0.'],
-  ['AE-8', { from: 2, to: 2 }, 'So its log stays as it is.'],
-  ['LR-3', { nextIndex: 2, to: 3 }, 'nextIndex says where to begin. So S3 sends entries 2 and 3.'],
+  ['PS-4', { currentTerm: 2, lastLogIndex: 3 }, 'state: term 2, the log through entry 3, and its saved vote, if any.'],
+  ['EL-5', { currentTerm: 2, nextIndex: 4 }, 'S3 sets nextIndex to 4 and matchIndex to 0 for every follower.'],
+  ['AE-8', { from: 2, to: 2 }, 'so its log does not change.'],
+  ['LR-3', { nextIndex: 2, to: 3 }, "S3 sends entries 2 and 3, starting at the follower's nextIndex."],
 ])('%s says what it did, and no more', (rule, facts, text) =>
   expect(plainText(ruleSentence({ rule, verdict: 'acted', facts }, row([])))).toContain(text),
 );

@@ -6,7 +6,7 @@ import { fillTemplate } from '../core/rule-templates.ts';
 import { RULE_TEXT } from './features.ts';
 
 /**
- * What the rule found and decided in this event: "Entry 10 must be of term 6, but S7's is of term 3. So S7 refuses."
+ * What the rule found and decided in this event: "S3 has 2 of the 3 votes it needs, so it has not won yet."
  * For a broken rule, what the server did against it. Falls back to the rule's statement if its values were not reported.
  */
 export function ruleSentence({ rule, verdict, facts, off }: RuleReport, row: EventRow): RichText {

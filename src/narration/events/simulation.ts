@@ -18,7 +18,7 @@ import { violationText } from '../safety/violation-text.ts';
 export const SIMULATION_SENTENCES = {
   commanded: describeCommand,
   lost: ({ from, to, message, why, client = FIRST_CLIENT }) => ({
-    headline: say`${carried[message](from, to, client)} is lost`,
+    headline: say`${carried[message](from, client)} is lost`,
     reason: lostBecause[why](end(from, client), end(to, client)),
     rule: LOST_RULE[why],
     mark: 'fault',
@@ -27,9 +27,9 @@ export const SIMULATION_SENTENCES = {
     solidMarkSentence(
       'slow',
       message === 'write'
-        ? say`A disk write of ${S(me)} waits`
-        : say`${carried[message](from, me, client)} waits at ${S(me)}`,
-      say`${S(me)} stands still and handles it on resume.`,
+        ? say`A disk write is pending at ${S(me)}`
+        : say`${carried[message](from, client)} is queued at ${S(me)}`,
+      say`${S(me)} is paused and will handle the ${message === 'write' ? 'write' : 'message'} when it resumes.`,
     ),
   violates: ({ violation }) => ({
     headline: violationText(violation),
@@ -40,10 +40,10 @@ export const SIMULATION_SENTENCES = {
 } satisfies Partial<SentenceWriters>;
 
 function describeCommand({ name, args, refusal, message }: HappeningOf<'commanded'>): Sentence {
-  // Only commands of the registry, with arguments that fit it, ever get into a run.
+  // A run contains only registered commands with valid arguments.
   const { label, subject, consequence } = commandDefinition(name);
   if (refusal !== null) {
-    const headline = say`${label}: nothing changes`;
+    const headline = say`The action “${label}” has no effect`;
     return { headline, reason: say`${commandRejectionText(refusal)}`, rule: 'you', mark: 'hollow' };
   }
   return {
@@ -56,34 +56,34 @@ function describeCommand({ name, args, refusal, message }: HappeningOf<'commande
 
 const end = (id: ServerId, client: number): TextPart => (id === CLIENT ? `C${client}` : S(id));
 
-/** What is lost, said of its sender: "The vote from S3". */
-const carried: Readonly<Record<MessageKind, (from: ServerId, to: ServerId, client: number) => RichText>> = {
-  voteRequest: (from) => say`The vote request from ${S(from)}`,
+/** Names a message by its kind and its sender: "The vote from S3". */
+const carried: Readonly<Record<MessageKind, (from: ServerId, client: number) => RichText>> = {
+  voteRequest: (from) => say`The RequestVote from ${S(from)}`,
   voteGranted: (from) => say`The vote from ${S(from)}`,
-  voteRefused: (from) => say`The refusal from ${S(from)}`,
+  voteRefused: (from) => say`The RequestVote rejection from ${S(from)}`,
   heartbeat: (from) => say`The heartbeat from ${S(from)}`,
-  append: (from) => say`The append from ${S(from)}`,
-  stored: (from) => say`The answer from ${S(from)}`,
-  mismatch: (from) => say`The refusal from ${S(from)}`,
-  oldTerm: (from) => say`The refusal from ${S(from)}`,
-  snapshot: (from) => say`A part of the snapshot from ${S(from)}`,
-  snapshotPart: (from) => say`The answer from ${S(from)}`,
-  preVoteRequest: (from) => say`The pre-vote request from ${S(from)}`,
+  append: (from) => say`The AppendEntries from ${S(from)}`,
+  stored: (from) => say`The AppendEntries reply from ${S(from)}`,
+  mismatch: (from) => say`The AppendEntries rejection from ${S(from)}`,
+  oldTerm: (from) => say`The rejection from ${S(from)}`,
+  snapshot: (from) => say`An InstallSnapshot chunk from ${S(from)}`,
+  snapshotPart: (from) => say`The InstallSnapshot reply from ${S(from)}`,
+  preVoteRequest: (from) => say`The PreVote request from ${S(from)}`,
   preVoteGranted: (from) => say`The pre-vote from ${S(from)}`,
-  preVoteRefused: (from) => say`The refusal from ${S(from)}`,
-  timeoutNow: (from) => say`The call to lead from ${S(from)}`,
-  readIndexRequest: (from) => say`The request for a readIndex from ${S(from)}`,
-  readIndexGranted: (from) => say`The readIndex from ${S(from)}`,
-  readIndexRefused: (from) => say`The refusal from ${S(from)}`,
-  clientRequest: (_, to, client) => say`C${client}'s request to ${S(to)}`,
-  clientAnswer: (from, _, client) => say`The answer from ${S(from)} to C${client}`,
+  preVoteRefused: (from) => say`The PreVote rejection from ${S(from)}`,
+  timeoutNow: (from) => say`The TimeoutNow from ${S(from)}`,
+  readIndexRequest: (from) => say`The ReadIndex request from ${S(from)}`,
+  readIndexGranted: (from) => say`The ReadIndex reply from ${S(from)}`,
+  readIndexRefused: (from) => say`The ReadIndex rejection from ${S(from)}`,
+  clientRequest: (_, client) => say`The request from C${client}`,
+  clientAnswer: (from, client) => say`The response from ${S(from)} to C${client}`,
 };
 
 const lostBecause: Readonly<Record<LossReason, (from: TextPart | RichText, to: TextPart | RichText) => RichText>> = {
-  loss: (_, to) => say`The network loses it on the way to ${to}.`,
+  loss: (_, to) => say`The network drops the message before it reaches ${to}.`,
   cut: (from, to) => say`The link from ${from} to ${to} is cut.`,
   down: (_, to) => say`${to} is down.`,
-  dropped: (_, to) => say`You drop it on the way to ${to}.`,
+  dropped: (_, to) => say`You drop the message before it reaches ${to}.`,
 };
 
 const LOST_RULE: Readonly<Record<LossReason, SentenceRule>> = {

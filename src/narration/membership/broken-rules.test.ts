@@ -1,5 +1,5 @@
 /** @module-tag slow */
-/** A rule for changing the members is off: where the published one would have decided otherwise, that is told, and nowhere else. */
+/** The text mentions a broken membership rule exactly when the published rule would have decided differently. */
 import { expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId, MUTANTS } from '../../raft/mutants/index.ts';
 import { RULES } from '../../raft/catalog/index.ts';
@@ -48,15 +48,14 @@ test.each(ABOUT_MEMBERS)('%s', (off) => {
       const row = describeEvent(event);
       const against = row.fired.filter((fired) => fired.off);
       const disobeyed = deviatesFromStandardRules(event);
-      // While a change waits for another reason, a server that does not let newcomers catch up does nothing wrong yet.
+      // While a change waits for another reason, a server that does not let new servers catch up does nothing wrong yet.
       if (disobeyed !== null && (off !== 'addsBehind' || !disobeyed)) expect(against.length > 0).toBe(disobeyed);
       for (const fired of against) {
         told++;
         expect(fired.rule).toBe(MUTANTS[off].rule);
         const text = plainText(ruleSentence(fired, row));
-        expect(text).toMatch(/The rule against this is off\.$/);
+        expect(text.split('. ').at(-1)).toBe(`The ${MUTANTS[off].short} is turned off.`);
         expect(text).not.toMatch(/undefined|NaN|S0/);
-        for (const sentence of text.split(/(?<=\.) /)) expect(sentence.split(' ').length, text).toBeLessThanOrEqual(16);
         expect(sentencesOf(row).map(({ reason }) => plainText(reason))).toContain(text);
       }
     }

@@ -1,88 +1,94 @@
 /** Text for membership changes (§6, diss. §4). */
 import type { MembershipChangeWait } from '../../history/index.ts';
-import type { ServerId } from '../../raft/core/types.ts';
+import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { CatchUpBlocker } from '../../raft/membership/catch-up.ts';
 import type { ChangeBlocker } from '../../raft/membership/changes.ts';
-import { configurationText } from '../../sim/analysis/configuration.ts';
-import { serverNames, serversText } from '../../sim/util/english.ts';
+import { plural, serverNames, serverSet } from '../../sim/util/english.ts';
 import { TRANSFER_CHANGE_WAIT } from '../availability/transfer.ts';
 import type { ChangeBlockerText, ChangeDelayText, ChangeWaitText } from '../core/change-waits.ts';
 import { listOf, type RichText, S, say, T } from '../core/parts.ts';
-import { oldOrNewLabel, RULE_IS_OFF } from '../core/phrases.ts';
+import { configurationName, oldOrNewLabel, ruleIsOff } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 const namesOf = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
+const hasOrHave = (ids: readonly ServerId[]): string => plural(ids.length, 'has', 'have');
+
+const mustCatchUp = (upTo: Index): string =>
+  `A server must ${upTo === 0 ? 'catch up with the leader' : `receive the log through entry ${upTo}`} before it becomes a voter`;
+
+const roundFinished = (round: number, upTo: Index): string =>
+  `Catch-up round ${round} ${upTo === 0 ? 'finished' : `replicated the log through entry ${upTo}`} within an election timeout`;
 
 export const MEMBERSHIP_SENTENCES = {
   waitsToChange: ({ rule, index }, me) =>
-    hollowMarkSentence(rule, say`${S(me)} does not change the members yet`, CHANGE_WAITS[rule].reason(index)),
+    hollowMarkSentence(rule, say`${S(me)} cannot start the membership change yet`, CHANGE_WAITS[rule].reason(index)),
   beginsRound: ({ servers, round, upTo }, me) =>
     solidMarkSentence(
       'MC-7',
-      say`${S(me)} brings ${namesOf(servers)} up to date, round ${round}`,
-      say`Before ${servers.length === 1 ? 'it becomes a voter, it gets' : 'they become voters, they get'} ${upTo === 0 ? 'the whole log' : `all up to entry ${upTo}`}.`,
+      say`${S(me)} starts catch-up round ${round} for ${namesOf(servers)}`,
+      say`${mustCatchUp(upTo)}.`,
     ),
   endsRounds: ({ servers, round, upTo }) =>
     solidMarkSentence(
       'MC-7',
-      say`${namesOf(servers)} ${servers.length === 1 ? 'has' : 'have'} caught up`,
-      say`Round ${round} brought all up to entry ${upTo}, and was short enough.`,
+      say`${namesOf(servers)} ${hasOrHave(servers)} caught up`,
+      say`${roundFinished(round, upTo)}.`,
     ),
   givesUpChange: ({ servers, round, silent }, me) =>
     hollowMarkSentence(
       'MC-7',
-      say`${S(me)} gives up changing the members`,
+      say`${S(me)} aborts the membership change`,
       silent
-        ? say`${namesOf(servers)} ${servers.length === 1 ? 'makes' : 'make'} no progress in round ${round}.`
-        : say`After ${round} rounds ${namesOf(servers)} ${servers.length === 1 ? 'is' : 'are'} still too slow.`,
+        ? say`${namesOf(servers)} stopped making progress in catch-up round ${round}.`
+        : say`${namesOf(servers)} still ${hasOrHave(servers)} not caught up after ${round} rounds.`,
     ),
   changesMembers: ({ index, configuration, step }, me) => {
     const { voters, outgoing } = configuration;
     if (step === 'both')
       return solidMarkSentence(
         'JC-1',
-        say`${S(me)} begins the change from ${serversText(outgoing)} to ${serversText(voters)}`,
-        say`Entry ${index} says so. At first old and new members must both agree.`,
+        say`${S(me)} appends C_old,new as entry ${index}`,
+        say`During joint consensus, decisions need separate majorities of ${serverSet(outgoing)} and ${serverSet(voters)}.`,
       );
     if (step === 'new')
       return solidMarkSentence(
         'JC-2',
-        say`${S(me)} lets the new members decide alone`,
-        say`Old and new ones have agreed. Entry ${index} names ${configurationText(configuration)}.`,
+        say`${S(me)} appends C_new as entry ${index}`,
+        say`C_old,new is committed, so the cluster can move on to ${configurationName(configuration)}.`,
       );
     return solidMarkSentence(
       'MC-1',
-      say`${S(me)} changes the members to ${configurationText(configuration)}`,
-      say`Entry ${index} says so. At most one voter comes or goes.`,
+      say`${S(me)} appends ${configurationName(configuration)} as entry ${index}`,
+      say`The change adds or removes at most one voter, so it does not need joint consensus.`,
     );
   },
   learnsMembers: ({ index, configuration }, me) => {
-    const gone = say`The entry that said otherwise is gone.`;
+    const deleted = say`${S(me)} has deleted the configuration entry that it was using.`;
     if (configuration.voters.length === 0)
-      return solidMarkSentence('MC-2', say`${S(me)} knows of no members any more`, gone);
-    const members = configurationText(configuration);
+      return solidMarkSentence('MC-2', say`${S(me)} no longer has a configuration`, deleted);
+    const name = configurationName(configuration);
     return index === 0
-      ? solidMarkSentence('MC-2', say`${S(me)} goes back to the members ${members}`, gone)
+      ? solidMarkSentence('MC-2', say`${S(me)} falls back to ${name}`, deleted)
       : solidMarkSentence(
           'MC-2',
-          say`${S(me)} learns of the members ${members}`,
-          say`Entry ${index} of its log names them.`,
+          say`${S(me)} learns about ${name}`,
+          say`Entry ${index} is now the latest configuration entry in ${S(me)}'s log.`,
         );
   },
   leavesOffice: ({ index }, me) =>
     solidMarkSentence(
       'MC-9',
       say`${S(me)} steps down`,
-      say`It is no voter any more, and entry ${index}, which says so, is committed.`,
+      say`Configuration entry ${index} is committed, and ${S(me)} is not a voter in that configuration.`,
     ),
   doesNotStand: ({ because }, me) => {
     const why = {
-      learner: say`It is a learner, and learners do not lead.`,
-      removed: say`It is no member any more.`,
-      newcomer: say`It does not know of any members yet.`,
+      learner: say`${S(me)} is a learner, and a learner cannot become the leader.`,
+      removed: say`${S(me)} is no longer a member of the cluster.`,
+      newcomer: say`${S(me)} does not have a configuration yet.`,
     };
-    return hollowMarkSentence('LN-1', say`${S(me)} starts no election`, why[because]);
+    return hollowMarkSentence('LN-1', say`${S(me)} does not start an election`, why[because]);
   },
 } satisfies Partial<SentenceWriters>;
 
@@ -90,51 +96,51 @@ type ChangeWaits = Record<ChangeBlocker, ChangeDelayText> &
   Record<CatchUpBlocker, ChangeBlockerText> &
   Record<MembershipChangeWait['rule'], ChangeWaitText>;
 
+const entryIsPending = (index: Index): RichText =>
+  say`The leader's commitIndex has not reached configuration entry ${index}.`;
+
 /** By the rule that a membership change waits for. */
 export const CHANGE_WAITS: Readonly<ChangeWaits> = {
   ...TRANSFER_CHANGE_WAIT,
   'MC-4': {
-    reason: (index) => say`Its commitIndex has not reached configuration entry ${index}.`,
-    status: () => 'It waits until the leader knows that the previous change is committed (MC-4).',
+    reason: entryIsPending,
+    status: () => 'The change is on hold until the leader knows that the previous change is committed.',
     explanation: ({ index }) => [
-      say`The leader's commitIndex has not reached the latest configuration entry, ${index}.`,
-      say`Two changes at once may lead to majorities that do not meet.`,
+      entryIsPending(index),
+      say`Two concurrent membership changes could produce majorities that do not overlap.`,
     ],
   },
   'MC-5': {
-    reason: () => say`Its commitIndex has not reached an entry from its own term.`,
-    status: (leader) => `It waits until S${leader}'s commitIndex reaches an entry from its own term (MC-5).`,
+    reason: () => say`The leader's commitIndex has not reached an entry from its current term.`,
+    status: (leader) => `The change is on hold until S${leader}'s commitIndex reaches an entry from its current term.`,
     explanation: ({ leader, index }) => [
       index === 0
-        ? say`${S(leader)} has no entry of its own term yet: a client's write brings one.`
-        : say`${S(leader)}'s commitIndex has not reached entry ${index}, the first from its own term.`,
-      say`Until that is committed, a change that an earlier leader began may come back.`,
+        ? say`${S(leader)} has no entry from its current term yet, but the next client write will create one.`
+        : say`${S(leader)}'s commitIndex has not reached entry ${index}, the first entry from its current term.`,
+      say`Until an entry from the current term is committed, an earlier leader's unfinished membership change could still take effect.`,
     ],
   },
   'MC-7': {
     status: (_, servers) =>
-      `It waits until ${serverNames(servers)} ${servers.length === 1 ? 'is' : 'are'} level with the log (MC-7).`,
+      `The change is on hold until ${serverNames(servers)} ${hasOrHave(servers)} caught up with the leader's log.`,
     explanation: ({ leader, index, round, servers }) => [
       index === 0
-        ? say`${S(leader)} waits for an answer of ${namesOf(servers)}.`
-        : say`${namesOf(servers)} first ${servers.length === 1 ? 'gets' : 'get'} all up to entry ${index}. This is round ${round}.`,
-      say`A voter that lacks most of the log could hold up every commit.`,
+        ? say`${S(leader)} is waiting for a reply from ${namesOf(servers)}.`
+        : say`In catch-up round ${round}, ${namesOf(servers)} must first receive the log through entry ${index}.`,
+      say`A voter that is missing most of the log could delay every commit.`,
     ],
   },
   'JC-1': {
     hasStarted: true,
     explanation: ({ index }) => [
-      say`Old and new members must both agree to entry ${index}. Then the new ones decide alone.`,
+      say`Entry ${index} contains C_old,new, so it needs a majority of both the old and the new configuration. Once that entry is committed, the leader appends C_new.`,
     ],
   },
-  'MC-3': {
-    hasStarted: true,
-    explanation: ({ index }) => [say`The leader's commitIndex has not reached configuration entry ${index}.`],
-  },
+  'MC-3': { hasStarted: true, explanation: ({ index }) => [entryIsPending(index)] },
   noLeader: {
     hasStarted: true,
     explanation: ({ index }) => [
-      say`Entry ${index} changes the members, and is not committed. Nobody leads, so nobody can finish that.`,
+      say`Configuration entry ${index} is not committed, and there is no leader to complete the change.`,
     ],
   },
 };
@@ -150,18 +156,19 @@ export const pendingChangeStatus = ({ leader, waitsFor, catchUp }: PendingChange
   waitsFor === null ? '' : CHANGE_WAITS[waitsFor].status(leader, catchUp?.servers ?? []);
 
 const few = (agreed: number, of: number, outgoing: number): RichText =>
-  say`Only ${agreed} of ${of} ${oldOrNewLabel(outgoing)} members ${agreed === 1 ? 'agrees' : 'agree'}`;
+  say`Only ${agreed} of the ${of} servers in the ${oldOrNewLabel(outgoing)} configuration ${agreed === 1 ? 'agrees' : 'agree'}`;
 
 export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
   'MC-1': {
     acted: template(
       ['index'],
       (me, index) =>
-        say`At most one voter comes or goes. So ${S(me)} changes the members in one step, with entry ${index}.`,
+        say`The change adds or removes at most one voter, so ${S(me)} appends the new configuration directly, as entry ${index}.`,
     ),
     broken: template(
       ['index'],
-      (me, index) => say`${S(me)} changes several voters in one step, with entry ${index}. ${RULE_IS_OFF}`,
+      (me, index) =>
+        say`${S(me)} adds or removes several voters in entry ${index} without using joint consensus. ${ruleIsOff('switchesDirectly')}`,
     ),
     decides: ['changesMembers'],
   },
@@ -169,99 +176,109 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     refused: template(
       ['index', 'commitIndex'],
       (me, index, commitIndex) =>
-        say`Entry ${index} has changed the members, but ${S(me)}'s commitIndex is only ${commitIndex}. So the next change waits.`,
+        say`${S(me)}'s commitIndex is ${commitIndex} and has not reached configuration entry ${index}, so the next membership change must wait.`,
     ),
     broken: template(
       ['index', 'commitIndex'],
       (me, index, commitIndex) =>
-        say`Entry ${index} has changed the members, and commitIndex is only ${commitIndex}. ${S(me)} changes them again. ${RULE_IS_OFF}`,
+        say`${S(me)} starts another membership change, although its commitIndex is ${commitIndex} and has not reached configuration entry ${index}. ${ruleIsOff('changesAgainAtOnce')}`,
     ),
     decides: ['changesMembers'],
   },
   'MC-5': {
-    refused: template(['currentTerm', 'commitIndex'], (me, term, commitIndex) =>
-      commitIndex === 0
-        ? say`${S(me)} leads term ${T(term)} and its commitIndex is 0. So it does not change the members yet.`
-        : say`${S(me)} leads term ${T(term)}, but the entry at its commitIndex ${commitIndex} is from an earlier term. So the change waits.`,
+    refused: template(
+      ['currentTerm', 'commitIndex'],
+      (me, term, commitIndex) =>
+        say`${S(me)}'s commitIndex is ${commitIndex} and has not reached an entry from term ${T(term)}, so the membership change must wait.`,
     ),
     broken: template(
       ['currentTerm'],
       (me, term) =>
-        say`${S(me)} changes the configuration before its commitIndex reaches an entry from term ${T(term)}. ${RULE_IS_OFF}`,
+        say`${S(me)} changes the configuration before its commitIndex reaches an entry from term ${T(term)}. ${ruleIsOff('changesBeforeCommit')}`,
     ),
     decides: ['changesMembers'],
   },
   'MC-6': {
-    acted: template([], (me) => say`${S(me)} leads. So it notes who the members are to be.`),
+    acted: template([], (me) => say`${S(me)} is the leader, so it accepts the request for a membership change.`),
     refused: template(['leaderId'], (me, leader) =>
       leader === me
-        ? say`The members are to be the same as before. So ${S(me)} does nothing.`
+        ? say`The requested change would not alter the configuration, so ${S(me)} does nothing.`
         : leader === 0
-          ? say`${S(me)} does not lead, and knows no leader. So it does not change the members.`
-          : say`${S(me)} follows ${S(leader)}. So it does not change the members.`,
+          ? say`${S(me)} is not the leader and does not know of one, so it rejects the membership change.`
+          : say`${S(me)} is a follower of ${S(leader)}, so it rejects the membership change.`,
     ),
   },
   'MC-7': {
     acted: template(
       ['round', 'upTo'],
-      (_, round, upTo) => say`Round ${round} brought all up to entry ${upTo} in time. So the change may go on.`,
+      (_, round, upTo) => say`${roundFinished(round, upTo)}, so the membership change can proceed.`,
     ),
     refused: [
       ...template(
         ['round', 'givenUp', 'silent'],
         (me, round) =>
-          say`A new server has made no progress in round ${round} for a whole election timeout. So ${S(me)} gives the change up.`,
+          say`A new server has made no progress in catch-up round ${round} for a full election timeout, so ${S(me)} aborts the membership change.`,
       ),
       ...template(
         ['round', 'givenUp'],
-        (me, round) => say`Round ${round} was too slow as well. So ${S(me)} gives the change up.`,
+        (me, round) => say`Catch-up round ${round} also took too long, so ${S(me)} aborts the membership change.`,
       ),
       ...template(
         ['round', 'upTo'],
-        (_, round, upTo) => say`A future voter first gets the log up to entry ${upTo}. So round ${round} begins.`,
+        (me, round, upTo) => say`${mustCatchUp(upTo)}, so ${S(me)} starts catch-up round ${round}.`,
       ),
     ],
     broken: template(
       ['server'],
-      (_, server) => say`${S(server)} becomes a voter before it has caught up. ${RULE_IS_OFF}`,
+      (_, server) => say`${S(server)} becomes a voter before it has caught up. ${ruleIsOff('addsBehind')}`,
     ),
     decides: ['changesMembers'],
   },
   'MC-8': {
     refused: template(
       ['server'],
-      (me, server) => say`${S(server)} is no member. So ${S(me)} does not count its answer.`,
+      (me, server) => say`${S(server)} is not a member of the cluster, so ${S(me)} ignores its reply.`,
     ),
-    reason: template(['sender'], (_, sender) => say`${S(sender)} is no member, so its answer counts for nothing.`),
+    reason: template(
+      ['sender'],
+      (_, sender) => say`${S(sender)} is not a member of the cluster, so its reply does not count.`,
+    ),
     broken: template(
       ['index'],
       (me, index) =>
-        say`${S(me)} steps down before its commitIndex reaches entry ${index}, which removes it. ${RULE_IS_OFF}`,
+        say`${S(me)} steps down before its commitIndex reaches entry ${index}, which removes it as a voter. ${ruleIsOff('resignsEarly')}`,
     ),
     decides: ['leavesOffice'],
   },
   'MC-9': {
     acted: template(
       ['index'],
-      (me, index) => say`Entry ${index} is committed, and ${S(me)} is no voter any more. So it steps down.`,
+      (me, index) =>
+        say`Configuration entry ${index} is committed and ${S(me)} is no longer a voter, so ${S(me)} steps down.`,
     ),
-    broken: template([], (me) => say`${S(me)} is no voter any more, but counts itself. ${RULE_IS_OFF}`),
+    broken: template(
+      [],
+      (me) =>
+        say`${S(me)} is no longer a voter, but it counts itself toward a majority. ${ruleIsOff('countsRemovedLeader')}`,
+    ),
     decides: ['countsVote', 'becomesLeader', 'commits', 'startsElection', 'countsPreVote', 'checksQuorum'],
   },
   'JC-1': {
     acted: template(
       ['index'],
-      (_, index) => say`More than one voter changes. So entry ${index} lets old and new members decide together.`,
+      (me, index) =>
+        say`The change adds or removes more than one voter, so ${S(me)} starts joint consensus by appending C_old,new as entry ${index}.`,
     ),
     broken: [
       ...template(
         ['agreed', 'of', 'outgoing'],
-        (_, agreed, of, outgoing) =>
-          say`${few(agreed, of, outgoing)}, but all are counted as one group. ${RULE_IS_OFF}`,
+        (me, agreed, of, outgoing) =>
+          say`${few(agreed, of, outgoing)}, but ${S(me)} counts both configurations as one group. ${ruleIsOff('countsUnion')}`,
       ),
       ...template(
         ['enough'],
-        () => say`Old and new members have a majority each, but are counted as one group. ${RULE_IS_OFF}`,
+        (me) =>
+          say`${S(me)} has a majority of each configuration, but it counts the two as one group. ${ruleIsOff('countsUnion')}`,
       ),
     ],
     decides: [
@@ -278,15 +295,16 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
   'JC-2': {
     acted: template(
       ['index'],
-      (_, index) => say`Old and new members have agreed. So entry ${index} lets the new ones decide alone.`,
+      (me, index) => say`C_old,new is committed, so ${S(me)} appends C_new as entry ${index}.`,
     ),
   },
   'JC-3': {
     broken: template(
       ['agreed', 'of', 'outgoing'],
-      (_, agreed, of, outgoing) => say`${few(agreed, of, outgoing)}, but only the new ones are asked. ${RULE_IS_OFF}`,
+      (me, agreed, of, outgoing) =>
+        say`${few(agreed, of, outgoing)}, but ${S(me)} counts only the new configuration. ${ruleIsOff('newMembersDecide')}`,
     ),
     decides: ['countsVote', 'becomesLeader', 'commits', 'startsElection', 'countsPreVote', 'checksQuorum'],
   },
-  'LN-1': { refused: template([], (me) => say`${S(me)} is no voter. So it starts no election.`) },
+  'LN-1': { refused: template([], (me) => say`${S(me)} is not a voter, so it does not start an election.`) },
 };

@@ -1,10 +1,10 @@
-/** Who must agree now: a row for each group that needs a majority of its own, as a picture and as a sentence (§6). */
+/** The quorums that a decision needs: one row for each group that needs its own majority, as data and as text (§6). */
 import { majorityOf } from '../../raft/core/configuration.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import { serverNames } from '../../sim/util/english.ts';
 
 export interface QuorumRow {
-  /** While the members change, the old and the new ones decide apart. */
+  /** In joint consensus, the old and the new configuration each need a majority. */
   readonly group: 'all' | 'old' | 'new';
   readonly members: readonly ServerId[];
   readonly agreed: readonly ServerId[];
@@ -21,18 +21,18 @@ export function quorumRows({ voters, outgoing }: Configuration, agreed: readonly
   return outgoing.length === 0 ? [row('all', voters)] : [row('old', outgoing), row('new', voters)];
 }
 
-/** Nobody listens to more names. */
+/** A longer list is too tedious to hear, so it is replaced by a count. */
 const MOST_NAMED = 9;
-const GROUPS = { all: 'Members', old: 'Old members', new: 'New members' } as const;
+const GROUPS = { all: 'Voters', old: 'Old configuration', new: 'New configuration' } as const;
 
-/** "New members: S3 agrees, S4 and S5 not yet, 2 needed." */
+/** "New configuration (2 needed): S3 has agreed, but S4 and S5 have not." */
 export function quorumSentence({ group, members, agreed, needed }: QuorumRow): string {
   const missing = members.filter((id) => !agreed.includes(id));
   const named = (ids: readonly ServerId[]) => (ids.length > MOST_NAMED ? `${ids.length} servers` : serverNames(ids));
-  const parts = [
-    agreed.length === 0 ? 'nobody agrees yet' : `${named(agreed)} ${agreed.length === 1 ? 'agrees' : 'agree'}`,
-    ...(agreed.length > 0 && missing.length > 0 ? [`${named(missing)} not yet`] : []),
-    `${needed} needed`,
-  ];
-  return `${GROUPS[group]}: ${parts.join(', ')}.`;
+  const have = (ids: readonly ServerId[]) => `${named(ids)} ${ids.length === 1 ? 'has' : 'have'}`;
+  const status =
+    agreed.length === 0
+      ? 'no server has agreed yet'
+      : `${have(agreed)} agreed${missing.length === 0 ? '' : `, but ${have(missing)} not`}`;
+  return `${GROUPS[group]} (${needed} needed): ${status}.`;
 }

@@ -2,7 +2,7 @@
 import type { EventRow } from '../../history/describe/types.ts';
 import type { Index } from '../../raft/core/types.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
-import { RULE_IS_OFF } from '../core/phrases.ts';
+import { ruleIsOff, serverOrItself } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
@@ -12,8 +12,8 @@ export const PERSISTENCE_SENTENCES = {
       'PS-3',
       say`${S(me)} finishes a disk write`,
       last === 0
-        ? say`A crash can no longer lose what it wrote: term and vote.`
-        : say`A crash can no longer lose what it wrote: term, vote and log up to ${last}.`,
+        ? say`The term and vote that ${S(me)} wrote will now survive a crash.`
+        : say`The term, the vote and the log through entry ${last} will now survive a crash.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
@@ -26,47 +26,51 @@ export const countsOwnCopy = (row: EventRow): boolean => reportsDurability(row, 
 const reportsDurability = ({ fired }: EventRow, fact: string): boolean =>
   fired.some(({ rule, facts }) => rule === 'PS-3' && facts[fact] !== undefined);
 
-const logUpTo = (index: Index): RichText => (index === 0 ? say`an empty log` : say`the log up to ${index}`);
+const logUpTo = (index: Index): RichText => (index === 0 ? say`an empty log` : say`the log through entry ${index}`);
 
 export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
   'PS-1': {
     acted: template(
       ['currentTerm'],
-      (me, term) => say`${S(me)} speaks of term ${T(term)} only once its disk holds that term.`,
+      (me, term) => say`${S(me)} writes term ${T(term)} to disk before it sends any message with that term.`,
     ),
     broken: template(
       ['term', 'currentTerm'],
       (me, term, now) =>
-        say`${S(me)}'s disk held term ${T(term)}, but ${S(me)} starts in term ${T(now)}. ${RULE_IS_OFF}`,
+        say`${S(me)} had term ${T(term)} on disk, but it restarts in term ${T(now)}. ${ruleIsOff('forgetsTerm')}`,
     ),
     decides: ['commanded'],
   },
   'PS-2': {
-    acted: template(['votedFor', 'term', 'currentTerm'], (me, votedFor, term, now) =>
-      me === votedFor
-        ? say`${S(me)} voted for itself in term ${T(term)}. Term ${T(now)} begins without a vote.`
-        : say`${S(me)} voted for ${S(votedFor)} in term ${T(term)}. Term ${T(now)} begins without a vote.`,
+    acted: template(
+      ['votedFor', 'term', 'currentTerm'],
+      (me, votedFor, term, now) =>
+        say`${S(me)} voted for ${serverOrItself(me, votedFor)} in term ${T(term)}, and it clears votedFor when it moves to term ${T(now)}.`,
     ),
-    broken: template(['votedFor', 'currentTerm'], (me, votedFor, term) =>
-      me === votedFor
-        ? say`${S(me)} has forgotten that it voted for itself in term ${T(term)}. ${RULE_IS_OFF}`
-        : say`${S(me)} has forgotten that it voted for ${S(votedFor)} in term ${T(term)}. ${RULE_IS_OFF}`,
+    broken: template(
+      ['votedFor', 'currentTerm'],
+      (me, votedFor, term) =>
+        say`${S(me)} has forgotten that it voted for ${serverOrItself(me, votedFor)} in term ${T(term)}. ${ruleIsOff('forgetsVote')}`,
     ),
     decides: ['commanded'],
   },
   'PS-3': {
     acted: [
-      ...template(['matchIndex'], (me, index) => say`${S(me)}'s own disk holds ${logUpTo(index)}. So its copy counts.`),
-      ...template(['lastLogIndex'], (me, index) => say`${S(me)} confirms only once its disk holds ${logUpTo(index)}.`),
+      ...template(
+        ['matchIndex'],
+        (me, index) => say`${S(me)} has ${logUpTo(index)} on disk, so it can count its own replica.`,
+      ),
+      ...template(['lastLogIndex'], (me, index) => say`${S(me)} replies only after it has ${logUpTo(index)} on disk.`),
     ],
     broken: [
       ...template(
         ['lost'],
-        (me, lost) => say`${S(me)}'s disk held entry ${lost}, but ${S(me)} has lost it. ${RULE_IS_OFF}`,
+        (me, lost) => say`${S(me)} had entry ${lost} on disk but lost it in the restart. ${ruleIsOff('losesTail')}`,
       ),
       ...template(
         ['matchIndex'],
-        (me, match) => say`${S(me)} counts its own copy of entry ${match} before its disk has it. ${RULE_IS_OFF}`,
+        (me, match) =>
+          say`${S(me)} counts its own replica of entry ${match} before the entry is on its disk. ${ruleIsOff('countsUnwrittenCopy')}`,
       ),
     ],
     decides: ['commanded', 'commits'],
@@ -75,7 +79,7 @@ export const PERSISTENCE_RULE_TEXT: RuleNarrations = {
     acted: template(
       ['currentTerm', 'lastLogIndex'],
       (me, term, index) =>
-        say`${S(me)} starts with term ${T(term)}, ${logUpTo(index)} and any vote it kept. It knows no more than that.`,
+        say`${S(me)} starts with only its persistent state: term ${T(term)}, ${logUpTo(index)}, and its saved vote, if any.`,
     ),
   },
 };

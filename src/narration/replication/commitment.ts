@@ -1,32 +1,36 @@
 /** Text for committing entries (§5.3, §5.4.2) and applying them. */
-import { configurationText } from '../../sim/analysis/configuration.ts';
-import { S, say, T } from '../core/parts.ts';
-import { commandName, entries, oldOrNewLabel, RULE_IS_OFF } from '../core/phrases.ts';
+import type { Index, ServerId, Term } from '../../raft/core/types.ts';
+import { pluralize } from '../../sim/util/english.ts';
+import { type RichText, S, say, T } from '../core/parts.ts';
+import { commandName, configurationName, entries, inConfiguration, oldOrNewLabel, ruleIsOff } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
-const copiesOf = (copies: number): string => (copies === 1 ? '1 copy' : `${copies} copies`);
+const countsReplicas = (me: ServerId, copies: number, index: Index): RichText =>
+  say`${S(me)} counts ${pluralize(copies, 'replica', 'replicas')} of entry ${index}`;
 
 export const COMMITMENT_SENTENCES = {
   countsCopy: ({ from, index, copies, needed, group, as }, me, { fired }) => {
-    // CM-1 reports only on entries that are not committed yet. Any other response only confirms a copy.
+    // CM-1 reports only on entries that are not committed yet. Any other reply only acknowledges a replica.
     const waits = fired.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'refused') && copies < needed;
-    if (waits && as === undefined) {
-      const atGroup = group === undefined ? '' : ` at the ${group} members,`;
+    if (waits && as === undefined)
       return hollowMarkSentence(
         'CM-1',
         say`${S(me)} cannot advance commitIndex to ${index} yet`,
-        say`It counts ${copiesOf(copies)}${atGroup} and needs ${needed}.`,
+        say`${countsReplicas(me, copies, index)}${inConfiguration(group)} but needs ${needed}.`,
       );
-    }
     if (index === 0)
-      return solidMarkSentence('LR-4', say`${S(me)} hears back from ${S(from)}`, say`The answer confirms no entry.`);
+      return solidMarkSentence(
+        'LR-4',
+        say`${S(me)} receives an AppendEntries reply from ${S(from)}`,
+        say`The reply reports success but does not acknowledge any entries.`,
+      );
     return solidMarkSentence(
       'LR-4',
-      say`${S(me)} hears from ${S(from)}, which confirmed entry ${index}`,
+      say`${S(me)} receives ${S(from)}'s acknowledgment of entry ${index}`,
       as === undefined
-        ? say`It counts ${copiesOf(copies)}.`
-        : say`${S(from)} is ${as === 'learner' ? 'a learner' : 'no member'}, so its copy does not count.`,
+        ? say`${countsReplicas(me, copies, index)}${inConfiguration(group)}.`
+        : say`${S(from)} is ${as === 'learner' ? 'a learner' : 'not a member'}, so its replica does not count toward a majority.`,
     );
   },
   commits: ({ last, copies, of, term, both }, me) =>
@@ -34,16 +38,16 @@ export const COMMITMENT_SENTENCES = {
       'CM-1',
       say`${S(me)} advances commitIndex to ${last}`,
       both
-        ? say`Majorities of the old and of the new members hold entry ${last}, which is of its term.`
+        ? say`Entry ${last} is from the current term and is stored on a majority of both the old and the new configuration.`
         : of === 1
-          ? say`The only voter has stored it.`
-          : say`It counts ${copies} copies on ${of} servers, and entry ${last} is of its term ${T(term)}.`,
+          ? say`The cluster's only voter has stored entry ${last}.`
+          : say`${S(me)} knows that ${copies} of ${of} servers store entry ${last}, which is from its current term (term ${T(term)}).`,
     ),
   mustNotCommit: ({ index, term }, me) =>
     hollowMarkSentence(
       'CM-1',
       say`${S(me)} must not advance commitIndex to ${index} yet`,
-      say`Entry ${index} has enough copies, but is from the earlier term ${T(term)}.`,
+      say`Entry ${index} is stored on a majority, but it is from an earlier term (term ${T(term)}).`,
     ),
   applies: ({ index, command, members }, me) => {
     const headline = say`${S(me)} applies entry ${index}`;
@@ -51,16 +55,23 @@ export const COMMITMENT_SENTENCES = {
       return solidMarkSentence(
         'AP-1',
         headline,
-        say`It names the members ${configurationText(members)}, and changes no data.`,
+        say`Entry ${index} does not change any data, because it contains ${configurationName(members)}.`,
       );
-    if (command === '') return solidMarkSentence('AP-1', headline, say`It is a no-op, so it changes nothing.`);
+    if (command === '')
+      return solidMarkSentence('AP-1', headline, say`Entry ${index} is a no-op, so it does not change any data.`);
     return solidMarkSentence(
       'AP-1',
-      say`${S(me)} applies ${commandName(command)}`,
-      say`Its commitIndex covers entry ${index}.`,
+      say`${S(me)} applies ${commandName(command)} to its state machine`,
+      say`${S(me)}'s commitIndex has reached entry ${index}.`,
     );
   },
 } satisfies Partial<SentenceWriters>;
+
+const advances = (me: ServerId, from: Index, to: Index, term: Term): RichText =>
+  say`Entry ${to} is from the current term (term ${T(term)}), so ${S(me)} advances commitIndex to ${to}${from === to ? '' : say`, which covers ${entries(from, to)}`}.`;
+
+const waitsForOwnTerm = (me: ServerId, index: Index, term: Term, now: Term): RichText =>
+  say`However, entry ${index} is from term ${T(term)}, so ${S(me)} cannot advance commitIndex until a majority stores an entry from term ${T(now)}.`;
 
 export const COMMITMENT_RULE_TEXT: RuleNarrations = {
   'CM-1': {
@@ -68,46 +79,46 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
       ...template(
         ['to', 'copies', 'needed', 'term', 'from', 'outgoing'],
         (me, to, copies, needed, term, from) =>
-          say`Entry ${to} is on ${copies} disks of the new members, and needs ${needed}. The old ones agree too. It is of the leader's own term ${T(term)}. So ${S(me)} advances commitIndex to ${to}${from === to ? '' : `, covering entries ${from} to ${to}`}.`,
+          say`${countsReplicas(me, copies, to)} in the new configuration, where it needs ${needed}, and also has a majority of the old one. ${advances(me, from, to, term)}`,
       ),
       ...template(
         ['to', 'copies', 'needed', 'term', 'from'],
         (me, to, copies, needed, term, from) =>
-          say`${S(me)} counts ${copiesOf(copies)} of entry ${to}, and needs ${needed}. It is of term ${T(term)}, the leader's own. So ${S(me)} advances commitIndex to ${to}${from === to ? '' : say`, covering ${entries(from, to)}`}.`,
+          say`${countsReplicas(me, copies, to)}, and a majority is ${needed}. ${advances(me, from, to, term)}`,
       ),
     ],
     refused: [
       ...template(
         ['index', 'copies', 'needed', 'term', 'currentTerm', 'outgoing'],
         (me, index, copies, needed, term, now) =>
-          say`Entry ${index} is on ${copies} disks of the new members, and needs ${needed}. It is from term ${T(term)}, so ${S(me)}'s commitIndex waits for an entry from term ${T(now)}.`,
+          say`${countsReplicas(me, copies, index)} in the new configuration, where a majority is ${needed}. ${waitsForOwnTerm(me, index, term, now)}`,
       ),
       ...template(
         ['index', 'copies', 'needed', 'outgoing'],
         (me, index, copies, needed, outgoing) =>
-          say`${S(me)} counts ${copies} of ${needed} needed copies of entry ${index} at the ${oldOrNewLabel(outgoing)} members. Not yet.`,
+          say`${countsReplicas(me, copies, index)}${inConfiguration(oldOrNewLabel(outgoing))} but needs ${needed}, so it cannot advance commitIndex to ${index} yet.`,
       ),
       ...template(
         ['index', 'copies', 'needed', 'term', 'currentTerm'],
         (me, index, copies, needed, term, now) =>
-          say`${S(me)} counts ${copiesOf(copies)} of entry ${index}, and needs ${needed}. It is from term ${T(term)}, so ${S(me)}'s commitIndex waits for an entry from term ${T(now)}.`,
+          say`${countsReplicas(me, copies, index)}, and a majority is ${needed}. ${waitsForOwnTerm(me, index, term, now)}`,
       ),
       ...template(
         ['index', 'copies', 'needed'],
         (me, index, copies, needed) =>
-          say`${S(me)} counts ${copies} of the ${needed} copies it needs of entry ${index}. Not yet.`,
+          say`${countsReplicas(me, copies, index)} but needs ${needed}, so it cannot advance commitIndex to ${index} yet.`,
       ),
     ],
     broken: [
       ...template(
         ['to', 'copies', 'term', 'currentTerm'],
         (me, to, copies, term, now) =>
-          say`${S(me)} counts ${copies} copies of entry ${to}, but it is of term ${T(term)}, not ${T(now)}. ${RULE_IS_OFF}`,
+          say`${countsReplicas(me, copies, to)}, but the entry is from term ${T(term)} and the current term is ${T(now)}. ${ruleIsOff('commitsByCount')}`,
       ),
       ...template(
         ['to', 'copies', 'of'],
         (me, to, copies, of) =>
-          say`${S(me)} counts entry ${to} on ${copies} of ${of} servers, which is no majority. ${RULE_IS_OFF}`,
+          say`${S(me)} counts replicas of entry ${to} on only ${copies} of ${of} servers, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
       ),
     ],
     decides: ['commits'],
@@ -115,28 +126,32 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
   'CM-2': {
     acted: template(['from', 'term', 'to', 'lastTerm', 'currentTerm'], (me, from, term, to, lastTerm, now) =>
       lastTerm === now
-        ? say`${S(me)} advances commitIndex to entry ${to} from term ${T(now)}. That also covers entry ${from} from term ${T(term)}.`
-        : say`${S(me)} advances commitIndex to entry ${to} from term ${T(lastTerm)}. The rule that requires an entry from term ${T(now)} is off.`,
+        ? say`${S(me)} advances commitIndex to entry ${to} from term ${T(now)}, which also covers entry ${from} from term ${T(term)}.`
+        : say`${S(me)} advances commitIndex to entry ${to}, which is from term ${T(lastTerm)} rather than term ${T(now)}. ${ruleIsOff('commitsByCount')}`,
     ),
   },
   'CM-3': {
     refused: template(
       ['leaderCommit', 'commitIndex', 'leaderId'],
       (me, leaderCommit, commitIndex, leader) =>
-        say`${S(leader)} sends leaderCommit ${leaderCommit}, but ${S(me)}'s commitIndex is already ${commitIndex}. So it does not change.`,
+        say`${S(leader)} sends leaderCommit ${leaderCommit}, but ${S(me)} keeps its commitIndex at ${commitIndex}, because commitIndex never decreases.`,
     ),
-    reason: template([], () => say`Its leaderCommit is lower, so commitIndex stays.`),
+    reason: template(
+      [],
+      (me) => say`${S(me)} keeps its commitIndex, which is higher than the leaderCommit in the message.`,
+    ),
     broken: template(
       ['was', 'commitIndex'],
-      (me, was, commitIndex) => say`${S(me)}'s commitIndex falls from ${was} to ${commitIndex}. ${RULE_IS_OFF}`,
+      (me, was, commitIndex) =>
+        say`${S(me)}'s commitIndex decreases from ${was} to ${commitIndex}. ${ruleIsOff('lowersCommitIndex')}`,
     ),
     decides: ['hearsHeartbeat', 'stores', 'hasAlready'],
   },
   'AP-1': {
-    acted: template(['from', 'to'], (me, from, to) =>
-      from === to
-        ? say`${S(me)}'s commitIndex covers ${entries(from, to)}, so ${S(me)} applies it.`
-        : say`${S(me)}'s commitIndex covers ${entries(from, to)}, so ${S(me)} applies them in order.`,
+    acted: template(
+      ['from', 'to'],
+      (me, from, to) =>
+        say`${S(me)}'s commitIndex covers ${entries(from, to)}, so ${S(me)} applies ${from === to ? 'that entry' : 'them in order'}.`,
     ),
   },
 };

@@ -1,75 +1,87 @@
 /** Text for AppendEntries at a follower (§5.3). */
-import type { Index, ServerId } from '../../raft/core/types.ts';
+import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import { plural } from '../../sim/util/english.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
-import { entries, OLD_TERM_REASON, RULE_IS_OFF, rejectionConclusionText } from '../core/phrases.ts';
+import { entries, OLD_TERM_REASON, ruleIsOff } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
+
+const NOTHING_TO_CHECK = say`The consistency check always passes when prevLogIndex is 0.`;
 
 export const FOLLOWER_SENTENCES = {
   hearsHeartbeat: ({ leader, term, untimed }, me) =>
     solidMarkSentence(
       'AE-6',
-      say`${S(me)} hears ${S(leader)}`,
+      say`${S(me)} receives a heartbeat from ${S(leader)}`,
       untimed
-        ? say`${S(leader)} leads term ${T(term)}. ${S(me)} is no voter, so it has no timer to restart.`
-        : say`${S(leader)} leads term ${T(term)}, so the timer starts anew.`,
+        ? say`${S(leader)} is the leader of term ${T(term)}, but ${S(me)} is not a voter, so it has no election timer to reset.`
+        : say`${S(leader)} is the leader of term ${T(term)}, so ${S(me)} resets its election timer.`,
     ),
   stores: ({ first, last }, me) =>
     solidMarkSentence(
       'AE-4',
-      say`${S(me)} stores ${entries(first, last)}`,
+      say`${S(me)} appends ${entries(first, last)} to its log`,
       first === 1
-        ? say`Nothing comes before entry 1, so it always fits.`
-        : say`Entry ${first - 1} matches, so ${entries(first, last)} can follow.`,
+        ? say`No entry precedes entry 1, so the consistency check passes.`
+        : say`${S(me)}'s log matches the leader's through entry ${first - 1}, so the consistency check passes.`,
     ),
   hasAlready: ({ last }, me) =>
     solidMarkSentence(
       'AE-8',
-      say`${S(me)} adds nothing to its log`,
-      last === 0 ? say`The append brings no entry.` : say`It has everything up to ${last} already.`,
+      say`${S(me)} leaves its log unchanged`,
+      last === 0
+        ? say`The AppendEntries request contains no entries.`
+        : say`${S(me)} already has the leader's entries through index ${last}.`,
     ),
   refusesEntries: (h, me, { reasonFor }) =>
     hollowMarkSentence(
       h.rule,
-      say`${S(me)} refuses the ${h.rule === 'SN-4' ? 'snapshot' : 'append'} from ${S(h.leader)}`,
+      say`${S(me)} rejects ${S(h.leader)}'s ${h.rule === 'SN-4' ? 'InstallSnapshot' : 'AppendEntries'}`,
       reasonFor(h, h.leader),
     ),
   removes: ({ first, last, terms }, me) =>
     solidMarkSentence(
       'AE-3',
-      say`${S(me)} removes its ${entries(first, last)}`,
-      say`Entry ${first} of term ${T(terms[0] ?? 0)} conflicts with what the leader sends.`,
+      say`${S(me)} deletes ${entries(first, last)} from its log`,
+      say`${S(me)}'s entry ${first}, from term ${T(terms[0] ?? 0)}, conflicts with the leader's entry at that index.`,
     ),
   learnsCommit: ({ first, last, leader }, me) =>
     solidMarkSentence(
       'AE-5',
       say`${S(me)} learns that ${entries(first, last)} ${plural(last - first + 1, 'is', 'are')} committed`,
-      say`${S(leader)} says so, and its message fits the log.`,
+      say`${S(me)} advances commitIndex to ${last} based on the leaderCommit in ${S(leader)}'s AppendEntries.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
 /** The headline of a deposed leader that deletes entries in the same event. */
 export const stepsDownAndRemoves = (me: ServerId, first: Index, last: Index): RichText =>
-  say`${S(me)} steps down and removes its ${entries(first, last)}`;
+  say`${S(me)} steps down and deletes ${entries(first, last)} from its log`;
 
 /** The headline of a follower that advances commitIndex against a rule. */
 export const treatsAsCommitted = (me: ServerId, first: Index, last: Index): RichText =>
   say`${S(me)} treats ${entries(first, last)} as committed`;
+
+const otherTermAt = (me: ServerId, index: Index, term: Term, ownTerm: Term): RichText =>
+  say`${S(me)}'s entry at prevLogIndex ${index} is from term ${T(ownTerm)}, but prevLogTerm is ${T(term)}`;
+
+const noEntryAt = (me: ServerId, index: Index, term: Term, last: Index): RichText =>
+  say`${S(me)}'s log ${last === 0 ? 'is empty' : say`ends at index ${last}`}, so it has no entry from term ${T(term)} at prevLogIndex ${index}`;
+
+const CHECK_IS_OFF = 'The consistency check for this kind of request is turned off.';
 
 export const FOLLOWER_RULE_TEXT: RuleNarrations = {
   'AE-1': {
     refused: template(
       ['term', 'currentTerm', 'leaderId'],
       (me, term, now, leader) =>
-        say`${S(leader)} writes in term ${T(term)}, but ${S(me)} is in term ${T(now)}. So ${S(me)} refuses, and restarts no election timer.`,
+        say`${S(me)} is already in term ${T(now)}, so it rejects ${S(leader)}'s AppendEntries from term ${T(term)} and does not reset its election timer.`,
     ),
     reason: OLD_TERM_REASON,
     rejectedAfter: ['adoptsTerm', 'startsElection'],
     broken: template(
       ['leaderId', 'term', 'currentTerm'],
       (me, leader, term, now) =>
-        say`${S(leader)} writes in term ${T(term)}, but ${S(me)} is in term ${T(now)}. The rule that refuses this is off.`,
+        say`${S(leader)}'s AppendEntries is from term ${T(term)}, but ${S(me)} is already in term ${T(now)}. ${ruleIsOff('acceptsOldLeader')}`,
     ),
     decides: [
       'followsLeader',
@@ -84,57 +96,52 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
   },
   'AE-2': {
     acted: [
-      ...template(['prevLogIndex', 'lastIncludedIndex'], (me, index, covered) =>
-        index === 0
-          ? say`Entry 1 lies in ${S(me)}'s snapshot, which covers all up to ${covered}. So it fits.`
-          : say`Entry ${index} lies in ${S(me)}'s snapshot, which covers all up to ${covered}. So it matches.`,
+      ...template(
+        ['prevLogIndex', 'lastIncludedIndex'],
+        (me, index, covered) =>
+          say`${S(me)}'s snapshot covers the log through entry ${covered}, so the consistency check at prevLogIndex ${index} passes.`,
       ),
       ...template(['prevLogIndex', 'prevLogTerm'], (me, index, term) =>
         index === 0
-          ? say`Nothing comes before entry 1. So it always fits.`
-          : say`Entry ${index} must be of term ${T(term)}, and ${S(me)}'s is. So ${S(me)} says yes.`,
+          ? NOTHING_TO_CHECK
+          : say`${S(me)}'s entry at prevLogIndex ${index} is from term ${T(term)}, which matches prevLogTerm, so the consistency check passes.`,
       ),
     ],
     refused: template(['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'], (me, index, term, ownTerm, ownLast) =>
       index > ownLast
-        ? say`Entry ${index} must be of term ${T(term)}, but ${S(me)}'s log ${ownLast === 0 ? 'is empty' : say`ends at ${ownLast}`}. ${rejectionConclusionText(me)}`
-        : say`Entry ${index} must be of term ${T(term)}, but ${S(me)}'s is of term ${T(ownTerm)}. ${rejectionConclusionText(me)}`,
+        ? say`${noEntryAt(me, index, term, ownLast)}, and the consistency check fails.`
+        : say`${otherTermAt(me, index, term, ownTerm)}, so the consistency check fails.`,
     ),
-    reason: template(['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'], (_, index, term, ownTerm, ownLast) =>
+    reason: template(['prevLogIndex', 'prevLogTerm', 'ownTerm', 'ownLastIndex'], (me, index, term, ownTerm, ownLast) =>
       index > ownLast
-        ? say`It has nothing at ${index} to build on.`
-        : say`Its entry ${index} is from term ${T(ownTerm)}, not from term ${T(term)}.`,
+        ? say`${S(me)} has no entry at prevLogIndex ${index}.`
+        : say`${otherTermAt(me, index, term, ownTerm)}.`,
     ),
     rejectedAfter: ['stores', 'removes', 'takesCommand'],
     broken: [
       ...template(
         ['prevLogIndex', 'prevLogTerm', 'ownTerm'],
-        (me, index, term, ownTerm) =>
-          say`Entry ${index} must be of term ${T(term)}, but ${S(me)}'s is of term ${T(ownTerm)}. The rule that refuses this is off.`,
+        (me, index, term, ownTerm) => say`${otherTermAt(me, index, term, ownTerm)}. ${CHECK_IS_OFF}`,
       ),
       ...template(
         ['prevLogIndex', 'prevLogTerm', 'ownLastIndex'],
-        (me, index, term, last) =>
-          say`Entry ${index} must be of term ${T(term)}, but ${S(me)}'s log ${last === 0 ? 'is empty' : say`ends at ${last}`}. The rule that refuses this is off.`,
+        (me, index, term, last) => say`${noEntryAt(me, index, term, last)}. ${CHECK_IS_OFF}`,
       ),
     ],
     decides: ['hearsHeartbeat', 'stores', 'hasAlready', 'removes', 'learnsCommit'],
   },
   'AE-3': {
-    acted: template(['from', 'to'], (me, from, to) =>
-      from === to
-        ? say`${S(me)}'s entry ${from} conflicts with the leader's. So it goes.`
-        : say`${S(me)}'s entry ${from} conflicts with the leader's. So ${entries(from, to)} go.`,
+    acted: template(
+      ['from', 'to'],
+      (me, from, to) =>
+        say`${S(me)}'s entry ${from} conflicts with the leader's, so ${S(me)} deletes ${from === to ? 'it' : entries(from, to)}.`,
     ),
     broken: [
-      ...template(
-        ['kept'],
-        (me, kept) => say`${S(me)} keeps its own entry ${kept}, which conflicts. The rule that removes it is off.`,
-      ),
+      ...template(['kept'], keepsConflict),
       ...template(
         ['from'],
         (me, from) =>
-          say`${S(me)} deletes all from entry ${from} on, though that one does not conflict. ${RULE_IS_OFF}`,
+          say`${S(me)} deletes its log from entry ${from} onward, although that entry does not conflict with the request. ${ruleIsOff('truncatesAlways')}`,
       ),
     ],
     decides: ['hearsHeartbeat', 'stores', 'hasAlready', 'removes', 'learnsCommit'],
@@ -142,34 +149,37 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
   'AE-4': {
     acted: template(
       ['from', 'to'],
-      (me, from, to) => say`${S(me)} lacks ${entries(from, to)}. So it appends ${from === to ? 'it' : 'them'}.`,
+      (me, from, to) =>
+        say`${S(me)} is missing ${entries(from, to)}, so it appends ${from === to ? 'that entry' : 'them'}.`,
     ),
     broken: template(
       ['from'],
-      (me, from) => say`${S(me)} held entry ${from} already, and appends it anew. The rule that lets it stay is off.`,
+      (me, from) =>
+        say`${S(me)} already had entry ${from}, but deletes it and appends it again. ${ruleIsOff('truncatesAlways')}`,
     ),
   },
   'AE-5': {
     acted: template(['leaderCommit', 'commitIndex'], (me, leaderCommit, commitIndex) =>
       leaderCommit === commitIndex
-        ? say`leaderCommit is ${leaderCommit}. So ${S(me)}'s commitIndex follows.`
-        : say`leaderCommit is ${leaderCommit}, but only ${commitIndex} is verified. So ${S(me)}'s commitIndex becomes ${commitIndex}.`,
+        ? say`${S(me)} advances its commitIndex to ${leaderCommit} to match leaderCommit.`
+        : say`Although leaderCommit is ${leaderCommit}, ${S(me)} advances commitIndex only to ${commitIndex}, the last entry that this request confirms.`,
     ),
-    broken: template(['verified', 'commitIndex'], (me, verified, commitIndex) =>
-      verified === 0
-        ? say`No entry is verified, but ${S(me)}'s commitIndex becomes ${commitIndex}. ${RULE_IS_OFF}`
-        : say`Only ${verified} is verified, but ${S(me)}'s commitIndex becomes ${commitIndex}. ${RULE_IS_OFF}`,
+    broken: template(
+      ['verified', 'commitIndex'],
+      (me, verified, commitIndex) =>
+        say`${S(me)} advances commitIndex to ${commitIndex}, although the request confirms ${verified === 0 ? 'none of its entries' : `its log only through entry ${verified}`}. ${ruleIsOff('commitsOwnEnd')}`,
     ),
     decides: ['learnsCommit'],
   },
   'AE-8': {
     acted: template(
       ['from', 'to'],
-      (me, from, to) => say`${S(me)} holds ${entries(from, to)} already. So its log stays as it is.`,
+      (me, from, to) => say`${S(me)} already has ${entries(from, to)}, so its log does not change.`,
     ),
-    broken: template(
-      ['kept'],
-      (me, kept) => say`${S(me)} holds another entry ${kept}, and keeps it. The rule that removes it is off.`,
-    ),
+    broken: template(['kept'], keepsConflict),
   },
 };
+
+function keepsConflict(me: ServerId, kept: Index): RichText {
+  return say`${S(me)} keeps its own entry ${kept}, although that entry conflicts with the leader's. ${ruleIsOff('keepsConflicts')}`;
+}

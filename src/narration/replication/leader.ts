@@ -1,5 +1,6 @@
 /** Text for log replication at the leader (§5.3): heartbeats, nextIndex and matchIndex. */
-import { S, say, T } from '../core/parts.ts';
+import type { Index, ServerId } from '../../raft/core/types.ts';
+import { type RichText, S, say, T } from '../core/parts.ts';
 import { entries } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
@@ -10,64 +11,78 @@ export const LEADER_SENTENCES = {
     if (alone)
       return solidMarkSentence(
         rule,
-        say`${S(me)} still leads`,
-        say`It is the only server, so there is nobody to tell.`,
+        say`${S(me)} remains the leader`,
+        say`${S(me)} is the only server, so it has no heartbeats to send.`,
       );
     return carried === 0
       ? solidMarkSentence(
           rule,
-          say`${S(me)} tells everyone it still leads`,
-          say`Heartbeats of term ${T(term)} restart the followers' election timers.`,
+          say`${S(me)} sends heartbeats`,
+          say`A heartbeat from the leader of term ${T(term)} resets a follower's election timer.`,
         )
-      : solidMarkSentence(rule, say`${S(me)} sends entries again`, say`Some servers have not confirmed them yet.`);
+      : solidMarkSentence(
+          rule,
+          say`${S(me)} retries AppendEntries`,
+          say`At least one follower has not yet acknowledged all of ${S(me)}'s entries.`,
+        );
   },
   stepsBack: ({ follower, nextIndex, was }, me, { fired }) =>
     solidMarkSentence(
       fired.some(({ rule }) => rule === 'LR-6') ? 'LR-6' : 'LR-5',
-      say`${S(me)} steps back to entry ${nextIndex} for ${S(follower)}`,
-      say`${S(follower)} could not build on entry ${was - 1}.`,
+      say`${S(me)} decreases nextIndex for ${S(follower)} to ${nextIndex}`,
+      say`${S(follower)}'s log failed the consistency check at prevLogIndex ${was - 1}.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
-const STALE_RESPONSE = say`It answers an older append, so it says nothing new.`;
+const STALE_RESPONSE = say`The rejection is for an older AppendEntries, so it does not change nextIndex.`;
+
+const decreases = (me: ServerId, follower: ServerId, was: Index, next: Index): RichText =>
+  say`${S(me)} decreases nextIndex for ${S(follower)} from ${was} to ${next}`;
 
 export const LEADER_RULE_TEXT: RuleNarrations = {
   'AE-6': {
-    acted: template(['currentTerm'], (me, term) => say`${S(me)} leads term ${T(term)}. So it speaks to all others.`),
+    acted: template(
+      ['currentTerm'],
+      (me, term) => say`${S(me)} is the leader of term ${T(term)}, so it sends AppendEntries to every follower.`,
+    ),
   },
   'LR-3': {
     acted: [
       ...template(
         ['nextIndex', 'to'],
-        (me, next, to) => say`nextIndex says where to begin. So ${S(me)} sends ${entries(next, to)}.`,
+        (me, next, to) => say`${S(me)} sends ${entries(next, to)}, starting at the follower's nextIndex.`,
       ),
-      // In the same event it has stepped down (MC-9), or heard that all has arrived.
-      ...template([], (me) => say`${S(me)} sends whatever others have not confirmed.`),
+      // In the same event, the leader has stepped down (MC-9) or learned that every entry has arrived.
+      ...template([], (me) => say`${S(me)} sends the entries that its followers have not acknowledged.`),
     ],
   },
   'LR-4': {
     acted: template(['follower', 'matchIndex', 'nextIndex'], (_, follower, match, next) =>
       match === 0
-        ? say`${S(follower)} has confirmed no entry yet. So its nextIndex is ${next}.`
-        : say`${S(follower)} has confirmed all up to ${match}. So its matchIndex is ${match} and its nextIndex ${next}.`,
+        ? say`${S(follower)} has not acknowledged any entries yet, so its matchIndex is 0 and its nextIndex is ${next}.`
+        : say`${S(follower)} has acknowledged the log through entry ${match}, so its matchIndex is ${match} and its nextIndex is ${next}.`,
     ),
   },
   'LR-5': {
     acted: template(
       ['follower', 'was', 'nextIndex'],
       (me, follower, was, next) =>
-        say`${S(follower)}'s log does not match ${S(me)}'s. So its nextIndex goes from ${was} back to ${next}.`,
+        say`${S(follower)}'s log failed the consistency check, so ${decreases(me, follower, was, next)}.`,
     ),
     refused: template(['prevLogIndex', 'nextIndex', 'follower'], (_, prev, next, follower) =>
       prev !== next - 1
-        ? say`${S(follower)} refuses what follows ${prev}, but its nextIndex is ${next} by now. Too late.`
+        ? say`${S(follower)}'s rejection at prevLogIndex ${prev} is stale, because its nextIndex has already changed to ${next}.`
         : next === 1
-          ? say`${S(follower)} refuses, but its nextIndex is 1 and cannot fall.`
-          : say`${S(follower)} refuses what follows ${prev}, which it has confirmed before. So its nextIndex stays ${next}.`,
+          ? say`${S(follower)} rejected the AppendEntries, but its nextIndex is already 1 and cannot decrease.`
+          : say`${S(follower)} rejected the AppendEntries at prevLogIndex ${prev}, but it acknowledged that entry earlier, so its nextIndex stays at ${next}.`,
     ),
     reason: [
-      ...template(['prevLogIndex', 'nextIndex'], (_, prev, next) =>
-        prev === next - 1 ? say`Entry ${prev} was confirmed before, so nextIndex stays.` : STALE_RESPONSE,
+      ...template(['prevLogIndex', 'nextIndex', 'sender'], (_, prev, next, sender) =>
+        prev !== next - 1
+          ? STALE_RESPONSE
+          : next === 1
+            ? say`${S(sender)}'s nextIndex is already 1 and cannot decrease.`
+            : say`${S(sender)} acknowledged entry ${prev} earlier, so this rejection does not change its nextIndex.`,
       ),
       ...template([], () => STALE_RESPONSE),
     ],
@@ -75,10 +90,10 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
   'LR-6': {
     acted: template(
       ['follower', 'was', 'nextIndex', 'conflictTerm', 'conflictIndex'],
-      (_, follower, was, next, term, index) =>
+      (me, follower, was, next, term, index) =>
         term === 0
-          ? say`${S(follower)} has nothing from ${index} on. So its nextIndex goes from ${was} back to ${next}.`
-          : say`${S(follower)} holds term ${T(term)} from ${index} on. So its nextIndex goes from ${was} back to ${next}.`,
+          ? say`${S(follower)} has no entries from index ${index} onward, so ${decreases(me, follower, was, next)}.`
+          : say`${S(follower)}'s entries from the conflicting term ${T(term)} start at index ${index}, so ${decreases(me, follower, was, next)}.`,
     ),
   },
 };

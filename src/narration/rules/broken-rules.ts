@@ -1,4 +1,4 @@
-/** What there is to say about rules that are off, or could be, for whoever may not look into `raft` itself. */
+/** The text of the broken rules, for views that may not import `raft`. */
 import { MUTANT_IDS, MUTANTS, type MutantId } from '../../raft/mutants/index.ts';
 import type { Mutant } from '../../raft/mutants/define.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
@@ -12,14 +12,14 @@ export function brokenRuleText(id: MutantId): BrokenRuleText {
   return { id, ...mutant };
 }
 
-/** The ways in which a rule can be switched off; none for most. */
+/** The ways in which a rule can be broken. Most rules have none. */
 export const mutantsOfRule = (rule: RuleId): readonly BrokenRuleText[] =>
   MUTANT_IDS.filter((id) => MUTANTS[id].rule === rule).map(brokenRuleText);
 
-/** "Rule off: CM-1, own term only"; of several, which they are. */
+/** "Rule off: election restriction (RV-3)". This is in the first download, so it does not use the rule catalog. */
 export function brokenRulesSummary(ids: readonly MutantId[]): string {
   const [first] = ids;
   if (first === undefined) return '';
-  if (ids.length === 1) return `Rule off: ${MUTANTS[first].rule}, ${MUTANTS[first].short}`;
-  return `${ids.length} rules off: ${ids.map((id) => MUTANTS[id].rule).join(', ')}`;
+  if (ids.length === 1) return `Rule off: ${MUTANTS[first].short} (${MUTANTS[first].rule})`;
+  return `${ids.length} rules off: ${ids.map((id) => MUTANTS[id].short).join(', ')}`;
 }

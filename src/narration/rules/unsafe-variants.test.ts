@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { COMMANDS, parseCommand } from '../../sim/index.ts';
 import { unsafeVariants } from './unsafe-variants.ts';
 
-test('a server can be restarted without what its disk has lost', () => {
+test('a server can be restarted with data loss', () => {
   const ways = unsafeVariants('restart', { server: 2 });
   expect(ways.map(({ label }) => label)).toEqual([
     'Restart S2 without its vote',
@@ -13,7 +13,7 @@ test('a server can be restarted without what its disk has lost', () => {
   for (const { args } of ways) expect(parseCommand({ name: 'restart', args }).ok).toBe(true);
 });
 
-test('nothing else that is done to a server has such a way', () => {
+test('no other action on a server has an unsafe variant', () => {
   const ofServers = COMMANDS.filter(({ subject }) => subject === 'server').map(({ id }) => id);
   expect(ofServers.filter((id) => unsafeVariants(id, { server: 1 }).length > 0)).toEqual(['restart']);
 });

@@ -1,4 +1,4 @@
-/** What can be done in a way that Raft does not allow for, such as a restart of a server whose disk has lost its vote. */
+/** Variants of an action that violate Raft's assumptions, such as restarting a server whose disk has lost its vote. */
 import { type CommandArgs, commandDefinition, type CommandName, commandSentence } from '../../sim/index.ts';
 
 export interface UnsafeVariant {
@@ -7,7 +7,7 @@ export interface UnsafeVariant {
   readonly label: string;
 }
 
-/** Of a command, by what it declares unsafe; `args`: what the thing that it is done to gives. */
+/** One variant for each choice that the command declares unsafe. `args` identifies the command's target. */
 export function unsafeVariants(name: CommandName, args: CommandArgs): UnsafeVariant[] {
   return commandDefinition(name).params.flatMap((param) => {
     if (param.type !== 'choice' || param.unsafe !== true) return [];

@@ -1,55 +1,55 @@
 /** Text for log compaction and InstallSnapshot (§7). */
 import type { Index } from '../../raft/core/types.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
-import { OLD_TERM_REASON, RULE_IS_OFF } from '../core/phrases.ts';
+import { entries, OLD_TERM_REASON, ruleIsOff } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
-const covered = (last: Index): RichText => (last === 1 ? say`entry 1` : say`entries 1 to ${last}`);
+const covered = (last: Index): RichText => entries(1, last);
 
 export const SNAPSHOT_SENTENCES = {
   compacts: ({ last }, me) =>
     solidMarkSentence(
       'SN-1',
       say`${S(me)} takes a snapshot of ${covered(last)}`,
-      last === 1
-        ? say`It has applied it. It keeps the result and drops the entry.`
-        : say`It has applied them. It keeps their result and drops the entries.`,
+      say`${S(me)} saves the state of its state machine and discards the applied ${last === 1 ? 'entry' : 'entries'} that the snapshot covers.`,
     ),
   // The follower may already have entry `next`, if the leader has not received its response.
   sendsPart: ({ to, next, last, part, of, again }, me) =>
     part === 1 && !again
       ? solidMarkSentence(
           'SN-3',
-          say`${S(me)} sends ${S(to)} a snapshot`,
-          say`Entry ${next} would come next, but ${S(me)} has dropped it. The snapshot covers ${covered(last)}.`,
+          say`${S(me)} sends InstallSnapshot to ${S(to)}`,
+          say`${S(to)}'s nextIndex is ${next}, but ${S(me)} has compacted ${covered(last)} into a snapshot.`,
         )
       : solidMarkSentence(
           'SN-5',
-          say`${S(me)} sends ${S(to)} part ${part} of ${of} of its snapshot`,
-          again ? say`${S(me)} has heard no answer to it, so it goes again.` : say`The part before it has arrived.`,
+          say`${S(me)} ${again ? 'resends' : 'sends'} snapshot chunk ${part} of ${of} to ${S(to)}`,
+          again
+            ? say`${S(me)} has not received an acknowledgment for chunk ${part}.`
+            : say`${S(to)} has acknowledged the previous chunk.`,
         ),
   takesPart: ({ leader, part }, me) =>
     solidMarkSentence(
       'SN-5',
-      say`${S(me)} gets part ${part} of the snapshot of ${S(leader)}`,
-      say`Its log stays as it is until the last part is there.`,
+      say`${S(me)} receives chunk ${part} of ${S(leader)}'s snapshot`,
+      say`${S(me)} does not change its log until the last chunk arrives.`,
     ),
   installs: ({ last, removed }, me) =>
     solidMarkSentence(
       'SN-8',
-      say`${S(me)} installs the snapshot up to entry ${last}`,
+      say`${S(me)} installs a snapshot of ${covered(last)}`,
       removed === 0
-        ? say`All its parts are there. The log goes on after entry ${last}.`
-        : say`All its parts are there. They take the place of the old log.`,
+        ? say`${S(me)} has received the complete snapshot, and its log will continue at index ${last + 1}.`
+        : say`${S(me)} has received the complete snapshot, which replaces its old log.`,
     ),
   needsNoSnapshot: ({ leader, last, rule }, me) =>
     hollowMarkSentence(
       rule,
-      say`${S(me)} needs no snapshot from ${S(leader)}`,
+      say`${S(me)} does not need ${S(leader)}'s snapshot`,
       rule === 'SN-7'
-        ? say`Its own log holds entry ${last}, and all that follows stays.`
-        : say`Its commitIndex already covers entry ${last}.`,
+        ? say`${S(me)} already has entry ${last}, the last entry in the snapshot, so it keeps its log.`
+        : say`${S(me)}'s commitIndex already covers entry ${last}, the last entry in the snapshot.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
@@ -57,12 +57,15 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
   'SN-1': {
     acted: template(
       ['index'],
-      (me, index) => say`${S(me)} has applied all up to ${index}. So a snapshot can take the place of these entries.`,
+      (me, index) =>
+        say`${S(me)} has applied ${covered(index)}, so it can replace that part of its log with a snapshot.`,
     ),
-    refused: template(['index', 'lastApplied', 'lastIncludedIndex'], (me, index, applied, covered) =>
+    refused: template(['index', 'lastApplied', 'lastIncludedIndex'], (me, index, applied, last) =>
       index > applied
-        ? say`${S(me)} has applied all up to ${applied}. So no snapshot can cover entry ${index}.`
-        : say`${S(me)}'s snapshot covers all up to ${covered} already, so entry ${index} too.`,
+        ? say`${S(me)}'s lastApplied is only ${applied}, so its snapshot cannot cover entry ${index}.`
+        : last === 0
+          ? say`${S(me)} has not applied any entries, so it has nothing to compact.`
+          : say`${S(me)}'s snapshot already covers the log through entry ${last}, so there is nothing to compact at index ${index}.`,
     ),
   },
   'SN-3': {
@@ -70,57 +73,60 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
       ...template(
         ['follower', 'nextIndex', 'lastIncludedIndex'],
         (me, follower, next, last) =>
-          say`Entry ${next} would come next for ${S(follower)}, but a snapshot covers all up to ${last}. So ${S(me)} sends that first.`,
+          say`${S(follower)}'s nextIndex is ${next}, but ${S(me)} has compacted ${covered(last)}, so ${S(me)} sends InstallSnapshot instead of AppendEntries.`,
       ),
-      // It has stepped down since, and knows no nextIndex any more (MC-9).
-      ...template([], (me) => say`${S(me)} has dropped what others need next. So it sends them its snapshot.`),
+      // The leader has since stepped down and no longer has a nextIndex (MC-9).
+      ...template(
+        [],
+        (me) => say`${S(me)} has compacted the entries that a follower needs next, so it sends InstallSnapshot.`,
+      ),
     ],
   },
   'SN-4': {
     acted: template(
       ['leaderId', 'term'],
       (me, leader, term) =>
-        say`${S(leader)} leads term ${T(term)} and sends a part. So ${S(me)} takes that as a sign of life.`,
+        say`The snapshot chunk is from ${S(leader)}, the leader of term ${T(term)}, so ${S(me)} treats it like a heartbeat.`,
     ),
     refused: template(
       ['leaderId', 'term', 'currentTerm'],
       (me, leader, term, now) =>
-        say`${S(leader)} sends a snapshot in term ${T(term)}, but ${S(me)} is in term ${T(now)}. So ${S(me)} refuses.`,
+        say`${S(me)} is already in term ${T(now)}, so it rejects ${S(leader)}'s InstallSnapshot from term ${T(term)}.`,
     ),
     reason: OLD_TERM_REASON,
   },
   'SN-5': {
     acted: template(
       ['lastIncludedIndex'],
-      (me, last) => say`The part continues what ${S(me)} has of the snapshot up to ${last}. So ${S(me)} keeps it.`,
+      (me, last) => say`${S(me)} accepts the chunk because it is the next one in the snapshot of ${covered(last)}.`,
     ),
     refused: [
-      ...template(['offset', 'received'], (me, offset, received) =>
-        received === 0
-          ? say`The part begins at character ${offset}, but ${S(me)} has nothing before it. So it does not fit.`
-          : say`The part begins at character ${offset}, but ${S(me)} has ${received} characters. So it does not fit.`,
+      ...template(
+        ['offset', 'received'],
+        (me, offset, received) =>
+          say`${S(me)} expects the snapshot chunk at offset ${received}, so it ignores the chunk at offset ${offset}.`,
       ),
       ...template(
         ['follower', 'offset', 'lastIncludedIndex'],
         (me, follower, offset, last) =>
-          say`${S(follower)} confirms a part of the snapshot up to ${last}, from character ${offset} on. ${S(me)} no longer waits for that.`,
+          say`${S(follower)} acknowledges the chunk at offset ${offset} in the snapshot of ${covered(last)}, but ${S(me)} is no longer waiting for that reply.`,
       ),
     ],
     reason: [
-      ...template(['received'], () => say`This part of the snapshot is not the one that comes next.`),
-      ...template([], () => say`It confirms a part of the snapshot that is no longer waited for.`),
+      ...template(['received'], (me) => say`The snapshot chunk is not the one that ${S(me)} expects next.`),
+      ...template([], (me) => say`${S(me)} is no longer waiting for an acknowledgment of that snapshot chunk.`),
     ],
   },
   'SN-6': {
-    refused: template(['lastIncludedIndex', 'commitIndex'], (me, last, commitIndex) =>
-      last === commitIndex
-        ? say`The snapshot covers all up to ${last}, and ${S(me)}'s commitIndex is already ${last}. So nothing changes.`
-        : say`The snapshot covers all up to ${last}, but ${S(me)}'s commitIndex is already ${commitIndex}. So nothing changes.`,
+    refused: template(
+      ['lastIncludedIndex', 'commitIndex'],
+      (me, last, commitIndex) =>
+        say`${S(me)}'s commitIndex is already ${commitIndex}, so ${S(me)} ignores the snapshot, whose lastIncludedIndex is ${last}.`,
     ),
-    broken: template(['lastIncludedIndex', 'commitIndex'], (me, last, commitIndex) =>
-      last === commitIndex
-        ? say`${S(me)}'s commitIndex is already ${last}, but it installs the snapshot up to that entry. ${RULE_IS_OFF}`
-        : say`${S(me)}'s commitIndex is ${commitIndex}, but it installs the snapshot up to ${last}. ${RULE_IS_OFF}`,
+    broken: template(
+      ['lastIncludedIndex', 'commitIndex'],
+      (me, last, commitIndex) =>
+        say`${S(me)} accepts a snapshot that ends at entry ${last}, although its commitIndex is already ${commitIndex}. ${ruleIsOff('installsOlder')}`,
     ),
     decides: ['takesPart', 'installs', 'needsNoSnapshot'],
   },
@@ -128,12 +134,12 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
     acted: template(
       ['lastIncludedIndex'],
       (me, last) =>
-        say`${S(me)} has entry ${last}, the snapshot's last, so later entries stay. The paper deletes the covered entries; this simulator keeps them.`,
+        say`${S(me)} already has entry ${last}, the last entry in the snapshot, so it keeps the entries after it. In the paper, a follower then deletes the entries that the snapshot covers, but this simulator keeps them.`,
     ),
     broken: template(
       ['lastIncludedIndex'],
       (me, last) =>
-        say`${S(me)}'s log holds entry ${last}, the snapshot's last, and is to go all the same. The rule that keeps it is off.`,
+        say`${S(me)} lets the snapshot replace its entire log, although the log contains entry ${last}, the last entry in the snapshot. ${ruleIsOff('dropsLogForSnapshot')}`,
     ),
     decides: ['takesPart', 'installs'],
   },
@@ -141,14 +147,14 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
     acted: template(
       ['lastIncludedIndex'],
       (me, last) =>
-        say`${S(me)}'s log does not hold the snapshot's last entry, ${last}. So the snapshot takes its place.`,
+        say`${S(me)}'s log has no entry that matches the snapshot's last entry (index ${last}), so the snapshot replaces the log.`,
     ),
   },
   'SN-9': {
     broken: template(
       ['prevLogIndex', 'lastIncludedIndex'],
       (me, index, last) =>
-        say`Entry ${index} lies in ${S(me)}'s snapshot up to ${last}, but ${S(me)} refuses. The rule that it matches is off.`,
+        say`${S(me)} fails the consistency check at prevLogIndex ${index}, although its snapshot covers the log through entry ${last}. ${ruleIsOff('refusesBelowSnapshot')}`,
     ),
     decides: ['refusesEntries'],
   },

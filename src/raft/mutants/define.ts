@@ -1,4 +1,4 @@
-/** What a rule that can be switched off declares. */
+/** The definition of a deliberately broken rule. */
 import type { RuleId } from '../catalog/index.ts';
 import type { Rules } from '../core/rules.ts';
 
@@ -6,12 +6,12 @@ export interface Mutant {
   readonly rule: RuleId;
   /** Its number in the list of mutants. */
   readonly number: string;
-  /** What is not asked any more, after the rule's id: "CM-1, own term only". */
+  /** The requirement that is turned off, as a singular noun phrase that can follow "the": "election restriction". */
   readonly short: string;
-  /** What is off, as a sentence without a full stop. */
+  /** What servers do instead, as a sentence without a period. */
   readonly label: string;
-  /** What the published rule asks, and what it is there for. */
+  /** What the correct rule requires, and why. */
   readonly help: string;
-  /** What servers do instead: exactly one function of the table. */
+  /** The replacement for exactly one function of the rule table. */
   readonly change: Partial<Rules>;
 }
