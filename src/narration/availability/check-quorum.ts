@@ -14,7 +14,7 @@ export const CHECK_QUORUM_SENTENCES = {
     hollowMarkSentence(
       'CQ-1',
       say`${S(me)} fails its quorum check and steps down`,
-      say`${contactOf(me, h)}, but a majority is ${h.needed}.`,
+      say`${contactOf(me, h)}, but a majority requires ${h.needed}.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
@@ -45,12 +45,12 @@ export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
       ...template(
         ['heard', 'needed', 'without'],
         (me, heard, needed) =>
-          say`${hasHeard(me, heard)}${EXCLUDING}, and a majority is ${needed}, so it remains the leader.`,
+          say`${hasHeard(me, heard)}${EXCLUDING}, and a majority requires ${needed}, so it remains the leader.`,
       ),
       ...template(
         ['heard', 'needed'],
         (me, heard, needed) =>
-          say`${hasHeardWithSelf(me, heard)}, and a majority is ${needed}, so it remains the leader.`,
+          say`${hasHeardWithSelf(me, heard)}, and a majority requires ${needed}, so it remains the leader.`,
       ),
     ],
     refused: [
@@ -61,11 +61,13 @@ export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
       ),
       ...template(
         ['heard', 'needed', 'without'],
-        (me, heard, needed) => say`${hasHeard(me, heard)}${EXCLUDING}, but a majority is ${needed}, so it steps down.`,
+        (me, heard, needed) =>
+          say`${hasHeard(me, heard)}${EXCLUDING}, but a majority requires ${needed}, so it steps down.`,
       ),
       ...template(
         ['heard', 'needed'],
-        (me, heard, needed) => say`${hasHeardWithSelf(me, heard)}, but a majority is ${needed}, so it steps down.`,
+        (me, heard, needed) =>
+          say`${hasHeardWithSelf(me, heard)}, but a majority requires ${needed}, so it steps down.`,
       ),
     ],
     broken: template(

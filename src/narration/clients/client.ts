@@ -31,12 +31,12 @@ export const CLIENT_SENTENCES = {
     solidMarkSentence(
       '',
       say`C${client} requests a session from ${S(to)}`,
-      say`The client needs a session before it can send ${command}.`,
+      say`The client needs a session before it can send ${commandName(command)}.`,
     ),
   clientQueues: ({ client, command }) =>
     hollowMarkSentence(
       '',
-      say`C${client} queues ${command}`,
+      say`C${client} queues ${commandName(command)}`,
       say`The client is still waiting for its session to open.`,
     ),
   clientRetries: ({ client, to, command, waited, as }) =>
@@ -82,12 +82,15 @@ export const CLIENT_SENTENCES = {
   clientEnds: ({ client, command, outcome, result, session }) => {
     const ends = {
       done: [
-        `learns that ${command} succeeded`,
+        `learns that ${commandName(command)} succeeded`,
         `The leader applied the command${result === '' ? '' : ` and returned ${result}`}.`,
       ],
-      unknown: [`cannot tell whether ${command} took effect`, 'The client never received a definite result.'],
+      unknown: [
+        `cannot tell whether ${commandName(command)} took effect`,
+        'The client never received a definite result.',
+      ],
       gaveUp: [
-        `gives up on ${command}`,
+        `gives up on ${commandName(command)}`,
         'Every server that the client contacted rejected the command, so it had no effect.',
       ],
     } as const;
@@ -102,7 +105,7 @@ export const CLIENT_SENTENCES = {
   clientSees: ({ client, from, key, value, index }) =>
     solidMarkSentence(
       '',
-      say`C${client} receives the response that ${valueText(key, value)}`,
+      say`C${client} receives a response saying that ${valueText(key, value)}`,
       say`${S(from)} had ${index === 0 ? 'not applied any entries' : `applied its log through entry ${index}`} when it responded.`,
     ),
   clientStopsReading: ({ client, key, attempts }) =>

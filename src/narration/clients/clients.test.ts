@@ -66,7 +66,7 @@ describe('a read', () => {
     ['follower', 2, 'S2 has applied its log through the readIndex that the leader provided.'],
   ] as const)('by %s leads back to the write that it shows', (way, server, reason) => {
     const { title, missing, story } = why(scriptedHistory([...LEASES, set('7', 1, 2), 150, get(way, server), 70]));
-    expect([title, missing]).toEqual(['C1 receives the response that x is 7', []]);
+    expect([title, missing]).toEqual(['C1 receives a response saying that x is 7', []]);
     expect(story).toMatch(/^C2 sends x=7 to S1.*\nS1 appends x=7 as entry 2: .* accepts C2's request/m);
     expect(story).toMatch(new RegExp(`S${server} responds to C1 that x is 7[.:] ${reason}`, 'i'));
   });
@@ -118,7 +118,7 @@ describe('a read', () => {
 
   test('is not stale if the write was still in progress', () => {
     expect(why(scriptedHistory([set('1', 1, 2), get('any', 2), 60])).title).toBe(
-      'C1 receives the response that x has no value',
+      'C1 receives a response saying that x has no value',
     );
   });
 
@@ -155,7 +155,7 @@ describe('a read', () => {
     ],
   ])('waits for %s', (_, steps, reason) => {
     const { title, missing } = why(scriptedHistory(steps));
-    expect(title).toBe('C1 has not received a response to get x yet');
+    expect(title).toBe('C1 has not received a response to “get x” yet');
     expect(missing.join(' ')).toMatch(reason);
   });
 

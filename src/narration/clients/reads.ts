@@ -113,7 +113,7 @@ export const READ_RULE_TEXT: RuleNarrations = {
     acted: template(
       ['round', 'heard', 'needed'],
       (me, round, heard, needed) =>
-        say`Heartbeat round ${round} is confirmed by ${pluralize(heard, 'voter', 'voters')}, and a majority is ${needed}, so ${S(me)} was still the leader when the read arrived.`,
+        say`Heartbeat round ${round} is confirmed by ${pluralize(heard, 'voter', 'voters')}, and a majority requires ${needed}, so ${S(me)} was still the leader when the read arrived.`,
     ),
     broken: template(
       ['needed'],

@@ -35,10 +35,13 @@ export const REQUEST_SENTENCES = {
   answersClient: ({ client, command, status, result }, me) => {
     const responses = {
       unknown: [`the outcome of ${commandName(command)} is unknown`, 'lost its leadership before it applied the entry'],
-      applied: [`${command} succeeded`, 'has applied the entry to its state machine'],
+      applied: [`${commandName(command)} succeeded`, 'has applied the entry to its state machine'],
       registered: [`session ${result} is open`, 'has applied the entry that registers the session'],
-      repeated: [`${command} succeeded`, 'recognizes the command as a duplicate and returns the saved response'],
-      expired: [`${command} was rejected`, 'can no longer tell whether the command is a duplicate'],
+      repeated: [
+        `${commandName(command)} succeeded`,
+        'recognizes the command as a duplicate and returns the saved response',
+      ],
+      expired: [`${commandName(command)} was rejected`, 'can no longer tell whether the command is a duplicate'],
     } as const;
     const [response, why] = responses[status];
     return solidMarkSentence('LR-2', say`${S(me)} responds to C${client} that ${response}`, say`${S(me)} ${why}.`);

@@ -1,7 +1,7 @@
 /** Text for client sessions (diss. §6.3). */
 import { pluralize } from '../../sim/util/english.ts';
 import { S, say } from '../core/parts.ts';
-import { ruleIsOff } from '../core/phrases.ts';
+import { commandName, ruleIsOff } from '../core/phrases.ts';
 import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
@@ -20,9 +20,11 @@ export const SESSION_SENTENCES = {
       'CL-4': `Session ${session} has expired, so the state machine cannot tell whether entry ${index} is a duplicate.`,
       'CL-7': `The client in session ${session} is no longer waiting for the command in entry ${index}.`,
     };
-    return hollowMarkSentence(rule, say`${S(me)} does not execute ${command}${rule === 'CL-3' ? ' again' : ''}`, [
-      why[rule],
-    ]);
+    return hollowMarkSentence(
+      rule,
+      say`${S(me)} does not execute ${commandName(command)}${rule === 'CL-3' ? ' again' : ''}`,
+      [why[rule]],
+    );
   },
 } satisfies Partial<SentenceWriters>;
 

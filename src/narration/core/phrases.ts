@@ -38,6 +38,7 @@ export const oldOrNewLabel = (outgoing: number): string => (outgoing === 1 ? 'ol
 /** A count against a quorum: "2 of the 3 votes it needs", "the 3 votes it needs", "4 votes, more than the 3 it needs". */
 export function tally(count: number, needed: number, noun: string): string {
   if (count > needed) return `${count} ${noun}s, more than the ${needed} it needs`;
+  if (count === 0 && needed === 1) return `no ${noun}s but needs 1`;
   const quorum = `the ${pluralize(needed, noun, `${noun}s`)} it needs`;
   return count === needed ? quorum : `${count} of ${quorum}`;
 }
@@ -56,8 +57,11 @@ export function configurationName({ voters, outgoing, learners }: Configuration)
   return `${name} with ${plural(learners.length, 'learner', 'learners')} ${serverNames(learners)}`;
 }
 
-/** A command as it is named within a sentence. The log calls a new session `register`. */
-export const commandName = (command: string): string => (command === 'register' ? 'a session registration' : command);
+/** A command within a sentence. "get x" is quoted so that it is not read as a verb. The log calls a new session `register`. */
+export function commandName(command: string): string {
+  if (command === 'register') return 'a session registration';
+  return command.includes(' ') ? `“${command}”` : command;
+}
 
 export const clientRedirectText = (me: ServerId, client: number, leader: ServerId): RichText =>
   leader === 0 || leader === me

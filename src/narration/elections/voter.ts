@@ -16,7 +16,7 @@ export const VOTER_SENTENCES = {
           'RV-3',
           say`${S(me)} votes for ${S(candidate)}`,
           // A server that restarted with data loss may have voted before, so the text says only what it has on record.
-          say`${S(me)} has no other vote recorded for term ${T(term)}, and ${S(candidate)}'s log is at least as up-to-date as its own.`,
+          say`${S(me)} has no record of another vote in term ${T(term)}, and ${S(candidate)}'s log is at least as up-to-date as its own.`,
         ),
   refusesVote: (h, me, { reasonFor }) =>
     hollowMarkSentence(h.rule, say`${S(me)} rejects ${S(h.candidate)}'s RequestVote`, reasonFor(h, h.candidate)),
@@ -38,7 +38,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
     acted: template(
       ['candidateId', 'term'],
       (me, candidate, term) =>
-        say`${S(me)} has no vote for another candidate recorded in term ${T(term)}, so it is free to vote for ${S(candidate)}.`,
+        say`${S(me)} has no record of voting for another candidate in term ${T(term)}, so it is free to vote for ${S(candidate)}.`,
     ),
     refused: template(
       ['votedFor', 'term', 'candidateId'],

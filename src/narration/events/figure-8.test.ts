@@ -48,7 +48,7 @@ const told = (row: EventRow, rule: string) =>
 test('the current-term rule does not commit the entry from term 2', () => {
   const { world, row } = partC([]);
   expect(told(row, 'CM-1')).toBe(
-    'S1 counts 3 replicas of entry 1, and a majority is 3. However, entry 1 is from term 2, so S1 cannot advance commitIndex until a majority stores an entry from term 4.',
+    'S1 counts 3 replicas of entry 1, and a majority requires 3. Because entry 1 is from term 2, S1 cannot advance commitIndex until a majority stores an entry from term 4.',
   );
   expect(toArray(world.violations)).toEqual([]);
 });

@@ -55,10 +55,10 @@ export const COMMITMENT_SENTENCES = {
       return solidMarkSentence(
         'AP-1',
         headline,
-        say`Entry ${index} does not change any data, because it contains ${configurationName(members)}.`,
+        say`The entry contains ${configurationName(members)}, so applying it does not change any data.`,
       );
     if (command === '')
-      return solidMarkSentence('AP-1', headline, say`Entry ${index} is a no-op, so it does not change any data.`);
+      return solidMarkSentence('AP-1', headline, say`The entry is a no-op, so applying it does not change any data.`);
     return solidMarkSentence(
       'AP-1',
       say`${S(me)} applies ${commandName(command)} to its state machine`,
@@ -71,7 +71,7 @@ const advances = (me: ServerId, from: Index, to: Index, term: Term): RichText =>
   say`Entry ${to} is from the current term (term ${T(term)}), so ${S(me)} advances commitIndex to ${to}${from === to ? '' : say`, which covers ${entries(from, to)}`}.`;
 
 const waitsForOwnTerm = (me: ServerId, index: Index, term: Term, now: Term): RichText =>
-  say`However, entry ${index} is from term ${T(term)}, so ${S(me)} cannot advance commitIndex until a majority stores an entry from term ${T(now)}.`;
+  say`Because entry ${index} is from term ${T(term)}, ${S(me)} cannot advance commitIndex until a majority stores an entry from term ${T(now)}.`;
 
 export const COMMITMENT_RULE_TEXT: RuleNarrations = {
   'CM-1': {
@@ -84,14 +84,14 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
       ...template(
         ['to', 'copies', 'needed', 'term', 'from'],
         (me, to, copies, needed, term, from) =>
-          say`${countsReplicas(me, copies, to)}, and a majority is ${needed}. ${advances(me, from, to, term)}`,
+          say`${countsReplicas(me, copies, to)}, and a majority requires ${needed}. ${advances(me, from, to, term)}`,
       ),
     ],
     refused: [
       ...template(
         ['index', 'copies', 'needed', 'term', 'currentTerm', 'outgoing'],
         (me, index, copies, needed, term, now) =>
-          say`${countsReplicas(me, copies, index)} in the new configuration, where a majority is ${needed}. ${waitsForOwnTerm(me, index, term, now)}`,
+          say`${countsReplicas(me, copies, index)} in the new configuration, where a majority requires ${needed}. ${waitsForOwnTerm(me, index, term, now)}`,
       ),
       ...template(
         ['index', 'copies', 'needed', 'outgoing'],
@@ -101,7 +101,7 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
       ...template(
         ['index', 'copies', 'needed', 'term', 'currentTerm'],
         (me, index, copies, needed, term, now) =>
-          say`${countsReplicas(me, copies, index)}, and a majority is ${needed}. ${waitsForOwnTerm(me, index, term, now)}`,
+          say`${countsReplicas(me, copies, index)}, and a majority requires ${needed}. ${waitsForOwnTerm(me, index, term, now)}`,
       ),
       ...template(
         ['index', 'copies', 'needed'],
@@ -126,7 +126,7 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
   'CM-2': {
     acted: template(['from', 'term', 'to', 'lastTerm', 'currentTerm'], (me, from, term, to, lastTerm, now) =>
       lastTerm === now
-        ? say`${S(me)} advances commitIndex to entry ${to} from term ${T(now)}, which also covers entry ${from} from term ${T(term)}.`
+        ? say`${S(me)}'s commitIndex reaches entry ${to}, which is from term ${T(now)}, so it also covers entry ${from}, which is from term ${T(term)}.`
         : say`${S(me)} advances commitIndex to entry ${to}, which is from term ${T(lastTerm)} rather than term ${T(now)}. ${ruleIsOff('commitsByCount')}`,
     ),
   },

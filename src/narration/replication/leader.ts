@@ -34,7 +34,7 @@ export const LEADER_SENTENCES = {
     ),
 } satisfies Partial<SentenceWriters>;
 
-const STALE_RESPONSE = say`The rejection is for an older AppendEntries, so it does not change nextIndex.`;
+const STALE_RESPONSE = say`The message is a rejection of an older AppendEntries, so it does not change nextIndex.`;
 
 const decreases = (me: ServerId, follower: ServerId, was: Index, next: Index): RichText =>
   say`${S(me)} decreases nextIndex for ${S(follower)} from ${was} to ${next}`;
