@@ -111,8 +111,9 @@ test.each([0, 2])(
     for (const condition of conditionsWith({ server, number: 3 })) {
       const query = { kind: 'condition', condition } as const;
       const legacy = legacyPhrasesFor(condition)?.[1];
-      // The grammar reads "is violated" as the equivalent query about that property.
-      const meaning = condition.name === 'violation' ? { kind: 'breaks', ...condition.args } : query;
+      // The grammar reads these two conditions as the equivalent queries.
+      const kind = condition.name === 'violation' ? 'breaks' : condition.name === 'leaderElected' && server > 0 && 'wins';
+      const meaning = kind ? { kind, ...condition.args } : query;
       for (const text of [queryText(query), ...(legacy === undefined ? [] : [legacy])])
         expect(parseQuery(text), text).toEqual({ ok: true, query: meaning });
     }

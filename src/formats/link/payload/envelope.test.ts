@@ -82,7 +82,7 @@ test('whichever character is changed, it is noticed', async () => {
 test('of a link in small letters it is said that it was changed, not how much of it is missing', async () => {
   const problem = await problemOf(LINK.toLowerCase());
   expect(problem).toMatch(/corrupted.*case-sensitive/);
-  expect(problem).not.toContain('arrived');
+  expect(problem).not.toContain('truncated');
 });
 
 test('what unfolds to gigabytes is not unfolded', async () => {
