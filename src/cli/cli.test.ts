@@ -121,13 +121,13 @@ describe('run', () => {
       await writeRunLink({ ...shared, run: { ...shared.run, simulatorVersion: 99 } }),
     );
     expect(code).toBe(0);
-    expect(out).toContain('Made with simulator version 99');
+    expect(out).toContain('created with simulator version 99');
     // No file of another version can be read yet: version 1 is the first.
     const source = await readSource('figure-8');
     if (source.kind !== 'scenario') throw new Error('This is a scenario.');
     const start = { ...source.scenario.start, simulatorVersion: 99 };
     const { notice, failures } = playInput({ ...source, scenario: { ...source.scenario, start } });
-    expect([notice, failures]).toEqual([expect.stringContaining('Made with simulator version 99'), []]);
+    expect([notice, failures]).toEqual([expect.stringContaining('created with simulator version 99'), []]);
   });
 });
 

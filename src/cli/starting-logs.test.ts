@@ -47,7 +47,7 @@ describe('search --logs', () => {
 
   test('names every impossible log', async () => {
     const table = '1 1 4 4 4 6\n1 1 2 2 4\n1 1 2 2 5 6\n1 1 7 7 7\n1 1 4 4 2\n1 1 1 1';
-    const reasons = /S1 and S2 share entry 5.*S1 and S3 share entry 6.*entry 5 of S5/s;
+    const reasons = /S1 and S2 both have entry 5.*S1 and S3 both have entry 6.*S5’s entry 5/s;
     expect(await callCli('search', '--logs', table)).toMatchObject({ code: 1, out: expect.stringMatching(reasons) });
     expect(await canWin('S1', table)).toMatchObject({ code: 2, err: expect.stringMatching(reasons) });
   });
@@ -55,7 +55,7 @@ describe('search --logs', () => {
   test.each([
     ['S2: 1\nS3: 1', 'no row for S1'],
     ['1; '.repeat(10), 'supports up to 9 servers'],
-    ['1 '.repeat(51), 'The limit is 50.'],
+    ['1 '.repeat(51), 'the limit is 50.'],
     ['1 x, 1 1, 1 y', '“x”, is not a valid term. Terms are whole numbers from 1 to 99.\n--logs: S3’s entry 2'],
   ])('rejects %j', async (logs, problem) => {
     expect(await canWin('S1', logs)).toMatchObject({ code: 2, err: expect.stringContaining(problem) });
@@ -75,7 +75,7 @@ test.each([
 describe('impossible starting logs', () => {
   const files = createTempFolder();
   afterAll(() => files.remove());
-  const WARNING = 'Warning: No run of Raft leads to these starting logs and terms. Term 2 would need two leaders';
+  const WARNING = 'Warning: Raft can’t produce these starting logs and terms. Term 2 would need two leaders';
   const fileWith = (name: string, second: string) => {
     const initial = { S1: { currentTerm: 2, log: '1 2' }, S2: { currentTerm: 2, log: second } };
     const cluster = { servers: 3, clock: 'manual', initial };

@@ -63,7 +63,7 @@ test('an embed starts paused, plays, accepts shortcuts, stores nothing, and link
   const picture = await embed(page, '#cluster?seed=1&servers=5');
   const address = page.frames()[1]!.url();
   await expect(clockOf(picture)).toHaveText('0.000 s');
-  await picture.getByRole('button', { name: 'Step forward' }).click();
+  await picture.getByRole('button', { name: 'Step forward one event' }).click();
   await expect(clockOf(picture)).not.toHaveText('0.000 s');
   await picture.getByRole('button', { name: 'Play' }).click();
   await expect(picture.getByRole('heading', { level: 1 })).toHaveText(/^S\d leads term 1/, { timeout: 45_000 });
@@ -159,13 +159,13 @@ test('a scenario by its name, in the space-time and cluster views, plays to its 
   await test.step('the space-time diagram without tools, and back from it by its key', async () => {
     await expect(picture.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
     await expect(picture.getByRole('button', { name: /Collapse heartbeats|Fit causes|Back to stage/ })).toHaveCount(0);
-    await picture.getByRole('button', { name: 'Step forward' }).focus();
+    await picture.getByRole('button', { name: 'Step forward one event' }).focus();
     await page.keyboard.press('e');
     await expect(picture.getByRole('button', { name: /^S1, / }).first()).toBeVisible();
   });
 
   await test.step('a run by hand plays what is known of it, and at its end from its beginning', async () => {
-    const forward = picture.getByRole('button', { name: 'Step forward (unavailable: this is the end of the run)' });
+    const forward = picture.getByRole('button', { name: 'Step forward one event (unavailable: this is the end of the run)' });
     await expect(forward).toHaveCount(0);
     // The strip is a slider through all that is known.
     await picture.getByRole('slider', { name: 'Playback position' }).press('End');
@@ -179,7 +179,7 @@ test('a scenario by its name, in the space-time and cluster views, plays to its 
     await expect(picture.getByRole('button', { name: 'Pause' })).toBeVisible();
     expect(await secondsOf(picture)).toBeLessThan(end);
     await expect(forward).toHaveCount(0);
-    await expect(picture.getByText(/manual mode/)).toHaveCount(0);
+    await expect(picture.getByText(/manual clock/)).toHaveCount(0);
   });
 });
 
@@ -187,7 +187,7 @@ test('a run by hand plays by itself from its beginning when its link leads to it
   const picture = await embed(page, '&autoplay&from=0.05#figure-8?at=99');
   await expect(picture.getByRole('button', { name: 'Pause' })).toBeVisible();
   await expect.poll(() => secondsOf(picture)).toBeGreaterThan(0.05);
-  await expect(picture.getByText(/manual mode/)).toHaveCount(0);
+  await expect(picture.getByText(/manual clock/)).toHaveCount(0);
 });
 
 test('a frame of any size holds all of it, and axe finds nothing', async ({ page }) => {
@@ -205,7 +205,7 @@ test('a frame of any size holds all of it, and axe finds nothing', async ({ page
       await expect(page.getByRole('grid')).toHaveCount(logs ? 1 : 0);
       // A window of another size is laid out in the next frame, and what is measured there in the one after it.
       await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
-      for (const name of [/^S1, /, 'Play', 'Step back', 'Step forward', /^Open/]) {
+      for (const name of [/^S1, /, 'Play', 'Step back one event', 'Step forward one event', /^Open/]) {
         const box = (await page
           .getByRole(String(name).includes('Open') ? 'link' : 'button', { name })
           .first()

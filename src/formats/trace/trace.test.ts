@@ -165,7 +165,7 @@ test.each([
   ['null', 'must begin'],
   ['{"raftarium":1}', 'must begin'],
   ['{"raftarium":"trace","version":2}', 'expected trace version 1, got 2'],
-  ['{"raftarium":"trace","version":1}', 'not a run'],
+  ['{"raftarium":"trace","version":1}', 'A run must be an object'],
   [headWith({ events: -1, now: 0 }), '“end”'],
   // It would play forever.
   [headWith({ events: 1e15, now: 1e15 }), 'at most one year'],

@@ -12,7 +12,7 @@ export const storeText = {
   waitsForLesson: 'The run is paused until you continue the lesson.',
   nothingHappensNext: 'All servers are down. Restart a server to continue.',
   nothingByItself:
-    'The clock is in manual mode, so nothing happens automatically. Choose the next event, or let the clock run.',
+    'With the manual clock, nothing happens until you choose the next event. Choose an event, or turn off the manual clock.',
   nothingBefore: 'You are already at the start of the run.',
   runningOn: (clock: string) => `Running until ${clock} s`,
   lookingForKey: 'Searching for a key event',

@@ -44,7 +44,7 @@ describe('--expect', () => {
     expect([code, out]).toEqual([1, '']);
     expect(err).toMatch(/^FAILED #1/);
     expect(err).toMatch(
-      /task\.json:\d+:\d+: expect\.role: At 0\.9\d+ s: The role of S\d should be down, and is leader\./,
+      /task\.json:\d+:\d+: expect\.role: At 0\.9\d+ s: S\d’s role: expected down, got leader\./,
     );
   });
 

@@ -166,8 +166,8 @@ describe('changes during the run', () => {
     [[{ do: 'setPreset', preset: 'etcd' }], 'turns on the option “PreVote”'],
     [[{ do: 'setReads', way: 'any' }], 'uses the read mode “any” instead of “log”'],
     [[{ do: 'read', key: 'x', way: 'any' }], 'uses the read mode “any” instead of “log”'],
-    [[{ do: 'setDial', dial: 'loss', value: 0 }], 'changes the setting “Loss”'],
-    [[{ do: 'setClientDial', dial: 'retries', value: 0 }], 'changes the setting “Retries”'],
+    [[{ do: 'setDial', dial: 'loss', value: 0 }], 'changes the setting “Loss rate”'],
+    [[{ do: 'setClientDial', dial: 'retries', value: 0 }], 'changes the setting “Retry limit”'],
   ])('%j fails', (steps, reason) => expectFailure({ cluster: fixed }, { cluster: fixed, steps }, reason));
 
   test('ordinary faults, refused actions and settings that the task does not set pass', () => {

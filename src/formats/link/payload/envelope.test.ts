@@ -67,7 +67,7 @@ test('wherever it is truncated, it is said how much arrived', async () => {
   for (let length = 11; length < LINK.length; length++) {
     expect(await problemOf(LINK.slice(0, length))).toContain(`expected ${LINK.length} characters, got ${length}.`);
   }
-  expect(await problemOf(LINK.slice(0, 5))).toContain('only its first 5 characters');
+  expect(await problemOf(LINK.slice(0, 5))).toContain('truncated after 5 characters');
   // As a program shows a long link.
   expect(await problemOf(`${LINK.slice(0, 60)}…`)).toContain(`60 of ${LINK.length}`);
 });
@@ -97,7 +97,7 @@ describe('what is well sealed and no run', () => {
     ['{}', 'does not contain a valid run'],
     ['[', 'does not contain a valid run'],
     ['['.repeat(1_000_000), 'does not contain a valid run'],
-    ['[]', 'simulator version'],
+    ['[]', 'simulatorVersion'],
     ['[1]', 'servers'],
     ['["1",1,5]', 'a number'],
     ['[1,-1,5]', 'seed'],
@@ -108,23 +108,23 @@ describe('what is well sealed and no run', () => {
     ['[1,1,5,0,0,["warp",1]]', 'newer version'],
     ['[1,1,5,0,[17,["everything"]]]', 'everything'],
     ['[1,1,5,0,0,[8,-5]]', 'Latency'],
-    ['[1,1,5,0,0,0,[[6,1,0]]]', 'S1 to S5'],
+    ['[1,1,5,0,0,0,[[6,1,0]]]', 'from 1 to 5'],
     ['[1,1,5,0,0,0,[[1,1,0,2]]]', 'term'],
     ['[1,1,5,0,0,0,0,{}]', 'list of actions'],
     ['[1,1,5,0,0,0,0,"a"]', 'list of actions'],
-    ['[1,1,5,0,0,0,0,"a0"]', 'number of a server'],
+    ['[1,1,5,0,0,0,0,"a0"]', 'must be a server number'],
     ['[1,1,5,0,0,0,0,"Z"]', 'newer version'],
     ['[1,1,5,0,0,0,0,"h~99,x"]', 'list of actions'],
     ['[1,1,5,0,0,0,0,"h~-9,x"]', 'list of actions'],
     ['[1,1,5,0,0,0,0,"m"]', 'list of actions'],
-    ['[1,1,5,0,0,0,0,"m12/23,"]', 'two places'],
+    ['[1,1,5,0,0,0,0,"m12/23,"]', 'listed twice'],
     ['[1,1,5,0,0,0,0,"99999999999999999999n"]', 'list of actions'],
     [`[1,1,5,0,0,0,0,"${'n'.repeat(200_000)}"]`, '100000'],
     ['[1,1,5,0,0,0,0,0,[0,-1]]', 'invalid time'],
     ['[1,1,5,0,0,0,0,0,[5,5,-1,0]]', 'after the end'],
     ['[1,1,5,0,0,0,0,0,[1e400]]', 'a number'],
     ['[1,1,5,0,0,0,0,0,0,0,0,[1]]', 'branch'],
-    ['[1,1,5,0,0,0,0,0,0,0,0,[1,2,[1,0,1,0,0,0,0,0,0,""]]]', 'itself'],
+    ['[1,1,5,0,0,0,0,0,0,0,0,[1,2,[1,0,1,0,0,0,0,0,0,""]]]', 'a cycle'],
     [`[1,1,5,0,0,0,0,0,0,0,0,[1,2${',0'.repeat(40)}]]`, 'more than 32'],
     ['[1,1,5,0,0,0,0,0,0,0,0,0,0,"more"]', 'newer version'],
     ['[1,1,5,0,0,0,0,0,0,0,0,0,1]', 'does not contain a valid run'],

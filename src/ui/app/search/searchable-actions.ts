@@ -99,7 +99,7 @@ const withoutKeys: readonly SearchableAction[] = [
   },
   {
     id: 'ahead',
-    title: 'What could come next?',
+    title: 'What could happen next?',
     help: 'List what can happen in the next two steps, grouped by outcome.',
     run: ask({ question: 'next' }),
   },

@@ -297,7 +297,7 @@ describe('the manual clock', () => {
       const { notices } = state();
       search();
       await vi.waitFor(() => expect(state().notices).not.toBe(notices));
-      expect(state().notices.at(-1)!.text).toMatch(/^The clock is in manual mode/);
+      expect(state().notices.at(-1)!.text).toMatch(/^With the manual clock, nothing happens/);
     }
   });
 

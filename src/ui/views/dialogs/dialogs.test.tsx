@@ -72,26 +72,26 @@ describe('the members', () => {
     expect(screen.getAllByRole('radiogroup')).toHaveLength(5);
     for (const [server, name] of Object.entries(chosen))
       expect(within(screen.getByRole('radiogroup', { name: server })).getByRole('radio', { name })).toBeChecked();
-    expect(screen.getByRole('status')).toHaveTextContent('These are the members already.');
+    expect(screen.getByRole('status')).toHaveTextContent('This is already the current configuration.');
     expect(screen.getByRole('button', { name: 'Apply' })).toHaveAttribute('aria-disabled', 'true');
   });
 
   const before = { voters: [1, 2, 3], learners: [] };
   test.each([
-    ['one more', [1, 2, 3, 4], [], true, /^One step: .*\(MC-1\)\. Before that, S4 catches up/],
+    ['one more', [1, 2, 3, 4], [], true, /^This is a single-server change\..* Before the change, S4 must catch up/],
     [
       'two more',
       [1, 2, 3, 4, 5],
       [],
       true,
-      /^Two steps\. First a majority of S1–3 and a majority of S1–5 must both agree/,
+      /^This change uses joint consensus\. C_old,new needs majorities of both \{S1–3\} and \{S1–5\}/,
     ],
-    ['others', [3, 4, 5], [], true, /\(JC-1\)\. Before that, S4 and S5 catch up/],
-    ['a learner', [1, 2, 3], [4], true, /^One step\. Learners do not count/],
+    ['others', [3, 4, 5], [], true, /joint consensus\..* Before the change, S4 and S5 must catch up/],
+    ['a learner', [1, 2, 3], [4], true, /^This change takes one step\. Learners don’t count/],
     ['nobody', [], [], false, /at least one voter/],
-    ['S5 without S4', [1, 2, 3, 5], [], false, /^S5 is new.* choose S4 as well/],
+    ['S5 without S4', [1, 2, 3, 5], [], false, /add S4 before or together with S5/],
     ['the same', [1, 2, 3], [], false, /already/],
-  ] as const)('%s: it says what that takes before anybody confirms it', (_, voters, learners, isPossible, says) => {
+  ] as const)('%s: explains the change before it is confirmed', (_, voters, learners, isPossible, says) => {
     const verdict = assessMembershipChange(before, { voters, learners }, 3, false);
     expect(verdict.isPossible).toBe(isPossible);
     expect(verdict.text).toMatch(says);
@@ -99,6 +99,6 @@ describe('the members', () => {
 
   test('with MC-1 off several change at once, and it says what that risks', () => {
     const { text } = assessMembershipChange(before, { voters: [1, 2, 3, 4, 5], learners: [] }, 3, true);
-    expect(text).toMatch(/^One step, as MC-1 is off\. An old and a new majority may have no server in common\./);
+    expect(text).toMatch(/\(MC-1\) is turned off, so this change takes one step\. The old and new majorities may be disjoint\./);
   });
 });
