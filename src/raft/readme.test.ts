@@ -12,13 +12,13 @@ test.each([
   'testing/extensions-example.ts',
   'testing/membership-example.ts',
   'testing/clients-example.ts',
-])('the README shows %s as it runs', (path) => {
+])('the README shows %s exactly', (path) => {
   const [, after] = read('README.md').split(`<!-- ${path} -->\n\n\`\`\`ts\n`);
   const [code] = after!.split('```');
   expect(code).toBe(read(path).replace("'../index.ts'", "'./index.ts'"));
 });
 
-test('and says what they come to', () => {
+test('the examples produce the results that their comments state', () => {
   expect(example).toMatchObject({ commitIndex: 1, reasons: ['LR-4 acted', 'CM-1 refused'], answers: 0, claimed: 2 });
   expect(extensions).toMatchObject({
     kept: [0, 3],

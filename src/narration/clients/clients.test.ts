@@ -73,7 +73,7 @@ describe('a read', () => {
 
   test('by lease falls back to ReadIndex if there is no lease', () => {
     expect(why(scriptedHistory([get('lease', 1), 60])).story).toMatch(
-      /Leader leases are turned off.*A majority has confirmed/s,
+      /Leader leases are turned off.*a majority has confirmed/s,
     );
   });
 
@@ -99,7 +99,7 @@ describe('a read', () => {
       const aborted: readonly ScriptStep[] = [['transfer', { server: 1, to: 2 }], at('crash', 2), 1000];
       const { missing, story } = why(scriptedHistory([...LEASES, ...aborted, ...isolated]));
       expect(missing).toContain('S1 sent TimeoutNow, so it has no lease for the rest of this term.');
-      expect(story).toMatch(/^You ask S1 to hand over to S2/);
+      expect(story).toMatch(/^You ask S1 to transfer leadership to S2/);
     });
   });
 
@@ -128,7 +128,7 @@ describe('a read', () => {
       scriptedHistory([...LEASES, ISOLATE_LEADER, slow, 450, set('2', 3, 2), 70, get('lease', 1), 30]),
     );
     expect(missing.at(-1)).toMatch(/^S\d was elected while S1 still trusted its lease\.$/);
-    expect(story).toMatch(/S1 now holds a lease until.*clock run at 10 %/s);
+    expect(story).toMatch(/S1 now holds a lease until.*clock to run at 10%/s);
   });
 
   test.each<[string, readonly ScriptStep[], RegExp]>([
@@ -161,7 +161,7 @@ describe('a read', () => {
 
   test('is the first difference between two branches', () => {
     const [a, b] = (['leader', 'readIndex'] as const).map((way) => scriptedHistory(readAtOldLeader(way)).world);
-    expect(diffWorlds(a!, b!)[0]).toEqual({ what: 'answers', servers: [], a: 'C1 get x: 1', b: 'C1 get x: waits' });
+    expect(diffWorlds(a!, b!)[0]).toEqual({ what: 'answers', servers: [], a: 'C1 get x: 1', b: 'C1 get x: pending' });
   });
 });
 
@@ -207,11 +207,11 @@ describe('a write', () => {
 
 const starts = ({ fired }: SimEvent) => fired.some(({ rule }) => rule === 'EL-1');
 test.each<[ScriptStep, (event: SimEvent) => boolean, string]>([
-  [at('stall', 1), starts, 'You stall S1. S1 falls silent.'],
-  [['drift', { server: 1, rate: 10 }], starts, "10 % of the right speed. S1's messages come later."],
-  [['drift', { server: 2, rate: 400 }], starts, '400 % of the right speed. Its timers go by that clock.'],
-  [['slowLink', { from: 1, to: 2, by: 900_000 }], starts, "by 900 ms. S1's messages come later."],
-  [['flakyLink', { from: 1, to: 2, loss: 100 }], ({ lost }) => lost !== null, 'lose 100 % of its messages'],
+  [at('stall', 1), starts, 'You stall S1. S1 stops sending messages.'],
+  [['drift', { server: 1, rate: 10 }], starts, '10% of normal speed. S1’s messages now arrive later.'],
+  [['drift', { server: 2, rate: 400 }], starts, '400% of normal speed: all of the server’s timers run at the new speed.'],
+  [['slowLink', { from: 1, to: 2, by: 900_000 }], starts, '900 ms of delay to the link from S1 to S2. S1’s messages now arrive later.'],
+  [['flakyLink', { from: 1, to: 2, loss: 100 }], ({ lost }) => lost !== null, 'drop 100% of its messages'],
 ])('%j appears in the explanation of the event that it causes', (fault, fits, text) => {
   expect(storyOfLast(scriptedHistory([30, fault, 310]), fits)).toContain(text);
 });

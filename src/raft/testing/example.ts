@@ -2,7 +2,7 @@ import { defaultOptions, type Input, rulesWith, serverFromSpec, step } from '../
 
 const options = defaultOptions(5);
 
-// Figure 8 (c): S1 leads term 4. Its entry 2 is of term 2, and S2 has acknowledged it.
+// Figure 8 (c): S1 is the leader of term 4. Its entry 2 is from term 2, and S2 has acknowledged it.
 const s1 = serverFromSpec(
   {
     id: 1,
@@ -17,7 +17,7 @@ const s1 = serverFromSpec(
   options,
 );
 
-// S3 acknowledges it as well, so three of five hold it.
+// S3 acknowledges entry 2 as well, so three of the five servers store it.
 const input: Input = {
   type: 'message',
   from: 3,
@@ -36,8 +36,8 @@ const input: Input = {
 const { server, effects, fired } = step(s1, input, options);
 export const commitIndex = server.volatile.commitIndex; // 1
 export const reasons = fired.map(({ rule, verdict }) => `${rule} ${verdict}`); // 'LR-4 acted', 'CM-1 refused'
-export const answers = effects.length; // 0: nothing to say
+export const answers = effects.length; // 0: there is nothing to send
 
-// The same without the rule that only entries of the leader's own term are counted.
+// The same step, without the rule that a leader counts replicas only for entries from its current term.
 const unsafe = { ...options, rules: rulesWith(['commitsByCount']) };
 export const claimed = step(s1, input, unsafe).server.volatile.commitIndex; // 2
