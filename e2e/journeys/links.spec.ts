@@ -41,10 +41,7 @@ async function elsewhere(browser: Browser): Promise<Page> {
   return context.newPage();
 }
 
-test('a link restores the state, time, branches and view in another browser', async ({
-  page,
-  browser,
-}) => {
+test('a link restores the state, time, branches and view in another browser', async ({ page, browser }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 3 });
   // A message order of one's own: the second vote request arrives first.

@@ -68,7 +68,7 @@ function resolveElection(world: World, query: ModelCheckQuery & ElectionQuery): 
   const notes: string[] = [];
   if (node?.status === 'up' && isLeading(node.server)) {
     notes.push(
-      `S${server} is the leader of term ${node.durable.currentTerm} at the start. Only a new election counts.`,
+      `S${server} is the leader of term ${node.durable.currentTerm} at the start, so the question is whether it can win a new election.`,
     );
   } else if (node !== undefined) {
     const configuration = configurationOf(node.server, world.options);
@@ -92,4 +92,4 @@ function isBehind({ nodes, guaranteesVoid }: World, candidate: ServerId, voter: 
 }
 
 const restrictionNote = (effect: string): string =>
-  `With the starting logs, the election restriction (§5.4.1) ${effect}. Runs in which the logs change first also count.`;
+  `With the starting logs, the election restriction (§5.4.1) ${effect}. The search also covers runs in which the logs change before the election.`;

@@ -99,5 +99,5 @@ export function resultText({ result, states, depth }: ModelCheckProgress, bounds
     return `No, not within these bounds: ${boundsText(bounds)}. The model checker explored ${statesText(states)}, ${beyond}.`;
   }
   const why = result === null ? 'was stopped after' : 'reached its limit at';
-  return `Inconclusive: the search ${why} ${statesText(states)}. It found no matching run of up to ${pluralize(depth, 'step', 'steps')}.`;
+  return `Inconclusive: the search ${why} ${statesText(states)}. There is no matching run of up to ${pluralize(depth, 'step', 'steps')}.`;
 }

@@ -36,7 +36,9 @@ class Experiment {
   }
 
   async done(): Promise<void> {
-    await expect(this.over.getByText('Finished 600 trials. Each trial is a separate run of the simulator.', { exact: true })).toBeVisible({
+    await expect(
+      this.over.getByText('Finished 600 trials. Each trial is a separate run of the simulator.', { exact: true }),
+    ).toBeVisible({
       timeout: 60_000,
     });
   }
@@ -64,7 +66,9 @@ test('hides the results until a prediction is made; by keyboard: predicts, runs,
     await experiment.done();
     await expect(over.getByRole('status').filter({ hasText: 'median' })).toHaveText(/Finished 600 trials/);
     await expect(over.getByRole('row', { name: /^150–200 ms 100 / })).toBeVisible();
-    await expect(over.getByText(/You predicted 150–300 ms \(\d+ ms\)\. Measured: 150–(175|200) ms \(\d+ ms\)\./)).toBeVisible();
+    await expect(
+      over.getByText(/You predicted 150–300 ms \(\d+ ms\)\. Measured: 150–(175|200) ms \(\d+ ms\)\./),
+    ).toBeVisible();
     await expectAccessible(page);
   });
 

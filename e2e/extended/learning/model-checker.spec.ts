@@ -22,7 +22,9 @@ test('from a server to the run in which it wins, played as a branch and undone',
     await steps.fill(' 2 ');
     await expect(over).toContainText('The form has changed since this search');
     await steps.press('Enter');
-    await expect(over.getByRole('status')).toContainText(['No, not within these bounds. The model checker explored every run of up to 2 steps']);
+    await expect(over.getByRole('status')).toContainText([
+      'No, not within these bounds. The model checker explored every run of up to 2 steps',
+    ]);
     await expectAccessible(page);
   });
 

@@ -145,9 +145,7 @@ test('the attributes: a span that plays by itself and stops at its end, a theme,
   await expect(clockOf(picture)).toHaveText('0.300 s', { timeout: 45_000 });
 });
 
-test('a scenario by its name, in the space-time and cluster views, plays to its end and restarts', async ({
-  page,
-}) => {
+test('a scenario by its name, in the space-time and cluster views, plays to its end and restarts', async ({ page }) => {
   const picture = await embed(page, '&view=round#figure-8?at=0.05&view=space-time');
   await expect(picture.getByText('Figure 8, without the current-term rule')).toBeVisible();
   await expect(clockOf(picture)).toHaveText('0.050 s');
@@ -165,7 +163,9 @@ test('a scenario by its name, in the space-time and cluster views, plays to its 
   });
 
   await test.step('a run by hand plays what is known of it, and at its end from its beginning', async () => {
-    const forward = picture.getByRole('button', { name: 'Step forward one event (unavailable: this is the end of the run)' });
+    const forward = picture.getByRole('button', {
+      name: 'Step forward one event (unavailable: this is the end of the run)',
+    });
     await expect(forward).toHaveCount(0);
     // The strip is a slider through all that is known.
     await picture.getByRole('slider', { name: 'Playback position' }).press('End');

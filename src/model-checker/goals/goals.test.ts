@@ -141,7 +141,7 @@ test.each([
   ],
   ['S3 win', 'Can S3 still win an election?', 'keeps S3 from getting a majority', S3_BEHIND],
   ['S3 vote for S1', 'Can S3 vote for S1?', 'keeps S3 from voting for S1', FIGURE_8],
-  ['S1 be leader', 'Can S1 still win an election?', 'Only a new election counts', withCommittedEntry()],
+  ['S1 be leader', 'Can S1 still win an election?', 'whether it can win a new election', withCommittedEntry()],
 ])('restates “%s” as “%s”', (text, restated, note, world) => {
   const { query, notes } = open(world, text);
   expect([queryText(query), notes]).toEqual([restated, [expect.stringContaining(note)]]);

@@ -112,7 +112,8 @@ test.each([0, 2])(
       const query = { kind: 'condition', condition } as const;
       const legacy = legacyPhrasesFor(condition)?.[1];
       // The grammar reads these two conditions as the equivalent queries.
-      const kind = condition.name === 'violation' ? 'breaks' : condition.name === 'leaderElected' && server > 0 && 'wins';
+      const kind =
+        condition.name === 'violation' ? 'breaks' : condition.name === 'leaderElected' && server > 0 && 'wins';
       const meaning = kind ? { kind, ...condition.args } : query;
       for (const text of [queryText(query), ...(legacy === undefined ? [] : [legacy])])
         expect(parseQuery(text), text).toEqual({ ok: true, query: meaning });

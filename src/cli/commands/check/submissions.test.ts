@@ -43,9 +43,7 @@ describe('--expect', () => {
     const { code, out, err } = await callCli('check', work.early, '--expect', task);
     expect([code, out]).toEqual([1, '']);
     expect(err).toMatch(/^FAILED #1/);
-    expect(err).toMatch(
-      /task\.json:\d+:\d+: expect\.role: At 0\.9\d+ s: S\d’s role: expected down, got leader\./,
-    );
+    expect(err).toMatch(/task\.json:\d+:\d+: expect\.role: At 0\.9\d+ s: S\d’s role: expected down, got leader\./);
   });
 
   test('a folder of what students hand in: lists, pages, notes of PowerShell, traces', async () => {

@@ -27,7 +27,10 @@ describe('branches', () => {
   test('acting in the past opens one and says so; the old future can be shown again', async () => {
     const { state, actions } = await forked();
     expect(state()).toMatchObject({ branch: 2, clock: SECOND, undoLabel: 'Undo crash S2' });
-    await vi.waitFor(() => expect(state().announcements.polite).toMatch(/New branch from 1\.000 s\..*crash/), 20_000);
+    await vi.waitFor(
+      () => expect(state().announcements.polite).toMatch(/Started a new branch at 1\.000 s\..*crash/),
+      20_000,
+    );
     expect(state().branches.map(({ id }) => id)).toEqual([1, 2]);
     expect(state().run!.commands).toHaveLength(1);
     actions.showBranch(1);
@@ -186,7 +189,7 @@ describe('bookmarks', () => {
     expect(state()).toMatchObject({ branch: 1, bookmarks: [{ branch: 1, note: 'here' }] });
     expect(state().servers[2]!.status).toBe('down');
     expect(state().notices).toMatchObject([{ tone: 'problem' }]);
-    expect(state().notices[0]!.text).toMatch(/Only the branch that was shown is there\.$/);
+    expect(state().notices[0]!.text).toMatch(/Only the selected branch was restored\.$/);
   });
 
   test('what is stored instead of bookmarks is left out', async () => {

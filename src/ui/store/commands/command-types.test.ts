@@ -25,13 +25,15 @@ test('an unknown, missing or mistyped argument is a type error', async () => {
   // @ts-expect-error `crash` has no such argument.
   expect(await actions.command('crash', { server: 1, force: true })).toMatch(/unknown argument “force”/);
   // @ts-expect-error `healAll` takes no arguments.
-  expect(await actions.command('healAll', { server: 1 })).toMatch(/no argument “server”/);
+  expect(await actions.command('healAll', { server: 1 })).toMatch(/unknown argument “server”/);
 });
 
 test('a value that is not one of the choices is a type error', async () => {
   const { actions } = await startTestStore();
   // @ts-expect-error The setting is called `latency`.
-  expect(await actions.command('setDial', { dial: 'latenci', value: 1000 })).toMatch(/“latenci” is not known/);
+  expect(await actions.command('setDial', { dial: 'latenci', value: 1000 })).toMatch(
+    /Setting must be .*, not “latenci”/,
+  );
   // @ts-expect-error The option is called `preVote`.
   expect(await actions.command('setOption', { option: 'prevote' })).toMatch(/“prevote” is not known/);
   // @ts-expect-error `setRule` takes the id of a mutant, not of a rule.

@@ -72,7 +72,7 @@ describe('a server that was added', () => {
     expect(state()).toMatchObject({ branch: 2, size: 5, comparedBranch: 1 });
     const { differences } = (await actions.fetchBranchComparison(1))!;
     expect(differences).toContainEqual({ what: 'members', servers: [], a: 'S1–5', b: 'S1–6' });
-    expect(differences).toContainEqual({ what: 'status', servers: [6], a: 'not there', b: 'up' });
+    expect(differences).toContainEqual({ what: 'status', servers: [6], a: 'not added', b: 'up' });
     actions.showBranch(1);
     await flushPromises();
     expect(state().branch).toBe(1);

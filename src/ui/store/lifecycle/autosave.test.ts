@@ -249,7 +249,7 @@ describe('what is said', () => {
     expect(state().announcements.polite).toBe('');
     actions.pause();
     actions.announceState();
-    await vi.waitFor(() => expect(state().announcements.polite).toMatch(/^Time .*paused/));
+    await vi.waitFor(() => expect(state().announcements.polite).toMatch(/^The simulation is paused at /));
     const { polite } = state().announcements;
     actions.announceState();
     await vi.waitFor(() => expect(state().announcements.polite).not.toBe(polite));
@@ -277,7 +277,7 @@ describe('what is said', () => {
     await environment.picture();
     environment.worker.serve = answer;
     expect(state()).toMatchObject({ playing: false, headline: { broken: true }, selection: { kind: 'none' } });
-    await vi.waitFor(() => expect(state().announcements.alert).toContain('Election safety is broken'));
+    await vi.waitFor(() => expect(state().announcements.alert).toContain('This violates Election Safety'));
     actions.play();
     await environment.pass(1000);
     expect(state()).toMatchObject({ playing: true, headline: { broken: true } });

@@ -62,7 +62,7 @@ test('impossible logs are opened with a warning, which goes when another run is 
   ).toBe('');
   const warnings = () => state().notices.map(({ text }) => text);
   expect(warnings()).toEqual([
-    'No run of Raft leads to these starting logs and terms. Term 2 would need two leaders: it begins at entry 2 of S1 and at entry 1 of S2.',
+    'Raft can’t produce these starting logs and terms. Term 2 would need two leaders, because its first entry is at index 2 on S1 but at index 1 on S2.',
   ]);
   expect(state().servers[1]!.lastIndex).toBe(2);
   actions.newRun({ servers: 5 });

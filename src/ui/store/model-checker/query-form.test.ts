@@ -44,7 +44,7 @@ test('a found run is a branch that ends as its picture does, and one undo takes 
     { kind: 'voteRequest', from: id },
     { kind: 'voteGranted', to: id },
   ]);
-  expect([branches[1]!.name, undoLabel]).toEqual(['Can it?', 'Undo the found run']);
+  expect([branches[1]!.name, undoLabel]).toEqual(['Can it?', 'Undo load model checker run']);
   page.actions.undo();
   expect(await page.actions.fetchStateHash()).toBe(before);
 });

@@ -121,7 +121,7 @@ describe('single steps', () => {
     expect(state()).toMatchObject({ events: 60, selection: { kind: 'event', event: 59 } });
     // The texts for the live region are loaded on first use.
     await vi.dynamicImportSettled();
-    expect(state().announcements.polite).toMatch(/^Back to /);
+    expect(state().announcements.polite).toMatch(/^Moved back to /);
     actions.step();
     await flushPromises();
     expect(state()).toMatchObject({ events: 61, clock, selection: { kind: 'event', event: 60 }, messages });
@@ -196,7 +196,9 @@ describe('searching', () => {
     };
     const { end } = state();
     actions.runUntil('twoLeaders', {});
-    await vi.waitFor(() => expect(state().notices.at(-1)?.text).toMatch(/^Not within 60 min of simulated time: /));
+    await vi.waitFor(() =>
+      expect(state().notices.at(-1)?.text).toMatch(/^The condition .* was not met within 60 min of simulated time/),
+    );
     expect(untils[0]).toBe(end.now + 3600 * SECOND);
     for (const [name, args] of [
       ['theCowsComeHome', {}],
@@ -321,7 +323,7 @@ describe('the manual clock', () => {
     const { state, actions } = await paused((s) => (s.hash = 'cluster?seed=1&servers=1'));
     await actions.command('setClock', { clock: 'manual' });
     const { length } = (await actions.fetchNextEventChoices())!;
-    expect(state().headline.text).toBe(length === 1 ? 'Your move: 1 thing can happen next' : `${length}`);
+    expect(state().headline.text).toBe(length === 1 ? 'Your move: 1 event can happen next' : `${length}`);
   });
 
   test.each(['paper', 'etcd'] as const)(
@@ -339,7 +341,7 @@ describe('the manual clock', () => {
         actions.takeRandomEvent();
         await vi.waitFor(() => expect(state().run!.commands.length).toBeGreaterThan(length));
         const { length: count } = (await actions.fetchNextEventChoices())!;
-        expect(state().headline.text).toBe(`Your move: ${count} things can happen next`);
+        expect(state().headline.text).toBe(`Your move: ${count} events can happen next`);
         counts.add(state().headline.text);
       }
       expect(counts.size).toBeGreaterThan(3);

@@ -24,7 +24,7 @@ test('scenarios are kept by name, and changed by name', async () => {
   ]);
   expect(await renameSavedScenario('A', 'B')).toBe('A saved scenario named “B” already exists.');
   expect(await renameSavedScenario('A', 'C')).toBe('');
-  expect(await renameSavedScenario('A', 'D')).toBe('There is no saved scenario “A” any more.');
+  expect(await renameSavedScenario('A', 'D')).toBe('The saved scenario “A” no longer exists.');
   expect(await removeSavedScenario('B')).toBe('');
   expect(await fetchSavedScenarios()).toEqual([{ name: 'C', text: 'a' }]);
 });
@@ -60,7 +60,7 @@ test('what another tab has saved under a name since stays beside it', async () =
 
 test('a name is neither empty nor endless', async () => {
   expect(await saving().saveScenario('  ', 'x')).toBe('Enter a name for the scenario.');
-  expect(await saving().saveScenario('x'.repeat(81), 'x')).toBe('A name has at most 80 letters.');
+  expect(await saving().saveScenario('x'.repeat(81), 'x')).toBe('The name can be at most 80 characters long.');
 });
 
 test('a draft lasts until it is empty', async () => {

@@ -10,6 +10,7 @@ import {
 import { markInitialFocus } from '../../kit/focus/initial-focus.ts';
 import { Button, Dialog, ToggleGroup } from '../../kit/controls/index.ts';
 import { actions, MAX_SERVER_ID, useStore } from '../../store/index.ts';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
@@ -60,7 +61,7 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
         ))}
       </ul>
       <p role="status" className={styles.verdict} data-possible={verdict.isPossible}>
-        {verdict.text}
+        <SubscriptText text={verdict.text} />
       </p>
       {problem && (
         <p role="alert" className={styles.problem}>

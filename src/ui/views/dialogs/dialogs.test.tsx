@@ -99,6 +99,8 @@ describe('the members', () => {
 
   test('with MC-1 off several change at once, and it says what that risks', () => {
     const { text } = assessMembershipChange(before, { voters: [1, 2, 3, 4, 5], learners: [] }, 3, true);
-    expect(text).toMatch(/\(MC-1\) is turned off, so this change takes one step\. The old and new majorities may be disjoint\./);
+    expect(text).toMatch(
+      /\(MC-1\) is turned off, so this change takes one step\. The old and new majorities may be disjoint\./,
+    );
   });
 });

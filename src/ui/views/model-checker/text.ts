@@ -23,7 +23,7 @@ export const modelCheckerText = {
   waiting: 'Loading the cluster state…',
   noSearch: 'The model checker cannot answer this question.',
   intro: 'A run shows one possible order of events. The model checker explores all of them.',
-  how: 'The model checker runs the same Raft code as the simulation. It tries shorter runs first, so any example that it finds is as short as possible. You can then play or share that run.',
+  how: 'The model checker runs the same Raft code as the simulation. The search tries shorter runs first, so it finds the shortest example. You can then play or share the example run.',
   before: 'Previous searches',
   stop: 'Stop',
   resume: 'Continue',
@@ -43,8 +43,8 @@ export const modelCheckerText = {
       : `Runs in which more than ${pluralize(flights, 'message is', 'messages are')} delayed at the same time.`,
   needed: (rule: MutantId) => `Is the ${ruleName(rule)} needed?`,
   need: {
-    progress: 'Yes, but not for the five safety properties.',
-    beyond: 'Yes, but only in runs that the model checker does not cover.',
+    progress: 'Yes. The five safety properties hold without this rule, but the cluster behaves worse in other ways.',
+    beyond: 'Yes. The rule is needed for safety, but only in runs that the model checker does not cover.',
   },
   withoutIt: (why: string) => `Without this rule: ${why}`,
   scenario: 'Play an example scenario',
@@ -90,8 +90,8 @@ export function describeOutcome({ phase, progress, query, problem, found }: Mode
   const step = most === Infinity ? `step ${depth + 1}` : `step ${depth + 1} of ${most}`;
   const checked =
     depth === 0
-      ? 'It had not finished checking the first step.'
-      : `It checked all runs of up to ${stepCountText(depth)}, but not longer ones.`;
+      ? 'The model checker had not finished checking the first step.'
+      : `The model checker explored all runs of up to ${stepCountText(depth)}, but not longer ones.`;
   const unfinished = (why: string): SearchOutcomeText => ({
     kind: 'unfinished',
     title: 'Inconclusive.',
