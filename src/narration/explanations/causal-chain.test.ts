@@ -365,9 +365,7 @@ describe('there is no leader', () => {
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
     expect(plainText(absenceText({ ...base, deadlock }, 0).headline)).toBe('No server can be elected');
     const [text] = told({ ...base, next: 2, at: 1000, deadlock });
-    expect(text).toMatch(
-      /^S2 last applied the configuration \{S1, S2\}, in which it can’t get a majority without S1\./,
-    );
+    expect(text).toMatch(/^S2 last applied configuration \{S1, S2\}, in which it can’t get a majority without S1\./);
     expect(text).toContain(
       'S1 has a more up-to-date log than S2, so it never votes for S2. S1 never starts an election',
     );

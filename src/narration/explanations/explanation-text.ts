@@ -2,23 +2,15 @@
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
 import type { Candidacy, EntrySafety, MissingVote, ExplanationQuery, MissingCopyReason } from '../../history/index.ts';
 import type { ElectionDeadlock } from '../../sim/analysis/election-deadlock.ts';
-import { plural, pluralize, serverNames, serverSet } from '../../sim/util/english.ts';
+import { plural, pluralize } from '../../sim/util/english.ts';
 import type { MessageKind, Micros } from '../../sim/state/types.ts';
 import { CLIENT_EXPLANATION_TEXT, arrivalText } from '../clients/explanation-text.ts';
 import { formatSpan } from '../core/numbers.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
+import { configurationName } from '../core/phrases.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 
 const { servers, votesNeeded, whyNone } = STATE_TEXT;
-
-/** "the configuration {S1, S2, S3} with learner S4", "the joint configuration of {S1, S2, S3} and {S3, S4, S5}" */
-function configurationPhrase({ voters, outgoing, learners }: Configuration): string {
-  const sets =
-    outgoing.length === 0
-      ? `configuration ${serverSet(voters)}`
-      : `joint configuration of ${serverSet(outgoing)} and ${serverSet(voters)}`;
-  return `the ${sets}${learners.length === 0 ? '' : ` with ${plural(learners.length, 'learner', 'learners')} ${serverNames(learners)}`}`;
-}
 
 const earlierTerm = (term: Term, leader: ServerId, leaderTerm: Term): RichText =>
   say`The entry is from term ${T(term)}, but ${S(leader)} is the leader of term ${T(leaderTerm)}.`;
@@ -236,7 +228,7 @@ export const EXPLANATION_TEXT = {
   goesBy: (server: ServerId, configuration: Configuration, since: Index): RichText =>
     configuration.voters.length === 0
       ? say`${S(server)} doesn’t have a configuration yet.`
-      : say`${S(server)} uses ${configurationPhrase(configuration)}, which ${since === 0 ? 'it started with' : `comes from entry ${since}`}.`,
+      : say`${S(server)} uses ${configurationName(configuration)}, which ${since === 0 ? 'it started with' : `comes from entry ${since}`}.`,
   whyOthers: {
     behind: (server: ServerId): RichText => say`${S(server)} doesn’t have the leader’s configuration entry yet.`,
     diverged: (server: ServerId, leader: ServerId): RichText =>
@@ -261,7 +253,7 @@ export const EXPLANATION_TEXT = {
   whyDeadlock: ({ candidate, configuration, blockers }: ElectionDeadlock): readonly RichText[] => {
     const [me, others, many] = [S(candidate), servers(blockers), blockers.length > 1];
     return [
-      say`${me} last applied ${configurationPhrase(configuration)}, in which it can’t get a majority without ${others}.`,
+      say`${me} last applied ${configurationName(configuration)}, in which it can’t get a majority without ${others}.`,
       many
         ? say`${others} have more up-to-date logs than ${me}, so they never vote for ${me}. ${others} never start an election either, because they are not voters in the configurations that they applied.`
         : say`${others} has a more up-to-date log than ${me}, so it never votes for ${me}. ${others} never starts an election either, because it is not a voter in the configuration that it applied.`,

@@ -51,7 +51,7 @@ function reasonText({ reason }: AnomalyCause): string {
     case 'noSession':
       return 'Without client sessions, servers can’t tell a retried write from a new one.';
     case 'rule':
-      return `The rule ${mutantName(reason.rule)} is turned off. ${brokenRuleText(reason.rule).label}.`;
+      return `The ${mutantName(reason.rule)} is turned off. ${brokenRuleText(reason.rule).label}.`;
     case 'way':
       return reason.way === 'any'
         ? 'A local read at an arbitrary server doesn’t wait for that server to catch up.'

@@ -26,4 +26,4 @@ export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): stri
 }
 
 export const switchName = (id: WhatIfSwitch): string =>
-  isMutantId(id) ? `the rule “${MUTANTS[id].short}”` : (isReadModeId(id) ? readModeOf(id) : optionOf(id)).label;
+  isMutantId(id) ? `the ${MUTANTS[id].short}` : (isReadModeId(id) ? readModeOf(id) : optionOf(id)).label;

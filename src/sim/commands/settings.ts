@@ -122,12 +122,12 @@ export const SETTING_COMMANDS = [
       { name: 'state', type: 'choice', label: 'State', choices: ['on', 'off'], default: 'on', unsafe: true },
     ],
     help: 'Turning off a rule can break Raft’s guarantees, which shows why the rule is needed.',
-    sentence: ({ rule, state }) => `You turn ${state} the rule ${mutantName(rule)}.`,
+    sentence: ({ rule, state }) => `You turn ${state} the ${mutantName(rule)}.`,
     summary: ({ rule, state }) => `Rule ${state}: ${MUTANTS[rule].short}`,
     shortSummary: ({ state }) => `Rule ${state}`,
     consequence: '',
   }),
 ] as const;
 
-/** The rule that a mutant turns off, as it follows "the rule": its name in quotes, then its id. */
-export const mutantName = (id: MutantId): string => `“${MUTANTS[id].short}” (${MUTANTS[id].rule})`;
+/** The rule that a mutant turns off, as it follows "the": "election restriction (RV-3)". */
+export const mutantName = (id: MutantId): string => `${MUTANTS[id].short} (${MUTANTS[id].rule})`;
