@@ -7,7 +7,7 @@ test('acting in the past opens a branch; the old future stays, is compared, rena
 }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   const leader = await cluster.leader();
   const elected = await cluster.clock.innerText();
   await page.keyboard.press('Shift+ArrowLeft');
@@ -28,7 +28,7 @@ test('acting in the past opens a branch; the old future stays, is compared, rena
   await compared.getByRole('button', { name: 'Stop comparing' }).click();
 
   await branches
-    .getByRole('button', { name: /As it was/ })
+    .getByRole('button', { name: /Original run/ })
     .first()
     .click();
   await expect(cluster.server(leader)).toHaveAccessibleName(/candidate|leader/);
@@ -36,7 +36,7 @@ test('acting in the past opens a branch; the old future stays, is compared, rena
   await cluster.server(leader).focus();
   await page.keyboard.press('End');
   await expect(cluster.clock).toHaveText(elected);
-  await expect(cluster.headline).toHaveText(new RegExp(`^S${leader} leads term 1`));
+  await expect(cluster.headline).toHaveText(new RegExp(`^S${leader} is the leader of term 1`));
 
   // A name of one's own; none at all brings back the words of the act; one that is too long is cut.
   const own = branches.getByRole('button', { name: /^Branch 2, / });

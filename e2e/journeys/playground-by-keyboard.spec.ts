@@ -37,7 +37,7 @@ test('with a keyboard alone: elections, a crash, a partition with two truths, he
     await expect(cluster.button('Pause')).toBeVisible();
     await press('0', '+');
     await expect(cluster.speed).toHaveValue('2');
-    await expect(headline).toHaveText(/^S\d leads term \d/);
+    await expect(headline).toHaveText(/^S\d is the leader of term \d/);
     await press('Space');
     await expect(cluster.button('Play')).toBeVisible();
   });
@@ -46,7 +46,7 @@ test('with a keyboard alone: elections, a crash, a partition with two truths, he
   await test.step('the leader crashes and another one is elected', async () => {
     await press(String(first), 'c');
     await expect(cluster.server(first)).toHaveAccessibleName(/down/);
-    await playUntil(new RegExp(`^S[^${first}] leads term`));
+    await playUntil(new RegExp(`^S[^${first}] is the leader of term`));
   });
 
   const second = await cluster.leader();
@@ -63,7 +63,7 @@ test('with a keyboard alone: elections, a crash, a partition with two truths, he
     await expect(page.getByText(/^Partition: S\d, S\d on one side/)).toBeVisible();
     await press('Enter');
     await write(second, 'x', 'old');
-    await playUntil(new RegExp(`^S[^${first}${second}] leads term`));
+    await playUntil(new RegExp(`^S[^${first}${second}] is the leader of term`));
   });
 
   const third = await cluster.leader();
@@ -76,7 +76,7 @@ test('with a keyboard alone: elections, a crash, a partition with two truths, he
     await press('Space', 'Shift+Y');
     const removal = cluster.eventList
       .getByRole('row')
-      .filter({ hasText: new RegExp(`S[${first}${second}] (steps down and )?removes its entr`) });
+      .filter({ hasText: new RegExp(`S[${first}${second}] (steps down and )?deletes entr`) });
     await expect(removal.getByRole('button', { name: /AE-3/ }).first()).toBeVisible();
   });
 
@@ -84,7 +84,7 @@ test('with a keyboard alone: elections, a crash, a partition with two truths, he
     const down = ['1', '2', '3', '4', '5'].filter((id) => id !== String(third));
     await press(String(third), 'c');
     for (const id of down) await press(id, 't');
-    await cluster.goUntil(/^Nobody won term \d+/);
+    await cluster.goUntil(/^Split vote in term \d+/);
   });
 
   await expect(page.getByText('Safety holds', { exact: true })).toBeVisible();

@@ -13,12 +13,12 @@ test('with a mouse alone: elections, a crash, a partition with two truths, heali
   await cluster.open({ seed: 2 });
   await cluster.speed.selectOption('2');
 
-  await cluster.playUntil(/^S\d leads term 1/);
+  await cluster.playUntil(/^S\d is the leader of term 1/);
   const first = await cluster.leader();
   await test.step('the leader crashes and another one is elected', async () => {
     await cluster.server(first).dblclick();
     await expect(cluster.server(first)).toHaveAccessibleName(/down/);
-    await cluster.playUntil(new RegExp(`^S[^${first}] leads term`));
+    await cluster.playUntil(new RegExp(`^S[^${first}] is the leader of term`));
   });
 
   const second = await cluster.leader();
@@ -36,7 +36,7 @@ test('with a mouse alone: elections, a crash, a partition with two truths, heali
     await cluster.button('Select').click();
     await expect(page.getByText('Minority side: 2 of 5').first()).toBeVisible();
     await write(page, cluster, second, 'Set');
-    await cluster.playUntil(new RegExp(`^S[^${second}${mate}] leads term`));
+    await cluster.playUntil(new RegExp(`^S[^${second}${mate}] is the leader of term`));
   });
 
   const third = await cluster.leader();
@@ -48,7 +48,7 @@ test('with a mouse alone: elections, a crash, a partition with two truths, heali
     await expect.poll(() => cluster.agree(second, third)).toBe(true);
     await cluster.pause();
     await cluster.tab('Events').click();
-    const minority = new RegExp(`S[${second}${mate}] (steps down and )?removes its entr`);
+    const minority = new RegExp(`S[${second}${mate}] (steps down and )?deletes entr`);
     const removal = cluster.eventList.getByRole('row').filter({ hasText: minority });
     await removal.first().getByRole('button', { name: /AE-3/ }).click();
     const rules = page.getByRole('tabpanel', { name: 'Rules' });
@@ -59,7 +59,7 @@ test('with a mouse alone: elections, a crash, a partition with two truths, heali
   await test.step('everyone runs for office at once, so the vote is split', async () => {
     await cluster.server(third).dblclick();
     for (const id of [1, 2, 3, 4, 5].filter((server) => server !== third)) await cluster.choose(id, 'Time out');
-    await cluster.goUntil(/^Nobody won term \d+/);
+    await cluster.goUntil(/^Split vote in term \d+/);
   });
 
   await cluster.tab('Safety').click();

@@ -97,15 +97,15 @@ export class Cluster {
 
   /** Who leads, as the sign says. */
   async leader(): Promise<number> {
-    const [, id] = /^S(\d+) leads/.exec(await this.headline.innerText()) ?? [];
+    const [, id] = /^S(\d+) is the leader/.exec(await this.headline.innerText()) ?? [];
     expect(id, 'the sign names a leader').toBeDefined();
     return Number(id);
   }
 
-  /** "log to 3, commitIndex 2", as the name of the server says. */
+  /** "last log index 3, commitIndex 2", as the name of the server says. */
   async log(id: number): Promise<string> {
     const name = (await this.server(id).getAttribute('aria-label')) ?? '';
-    return /log (to|empty).*$/.exec(name)?.[0] ?? '';
+    return /(last log index|empty log).*$/.exec(name)?.[0] ?? '';
   }
 
   /** Both have the same log and know the same of it to be committed. */

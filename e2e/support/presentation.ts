@@ -26,7 +26,7 @@ export class Presentation {
     this.reveal = this.whole.getByRole('complementary').getByRole('button', { name: 'Reveal' });
     this.back = this.button('Back');
     this.next = this.whole.getByRole('navigation').getByRole('button').last();
-    this.chart = this.whole.getByRole('list', { name: 'Hands for each answer' });
+    this.chart = this.whole.getByRole('list', { name: 'Votes for each answer' });
   }
 
   button(name: string | RegExp): Locator {
@@ -43,7 +43,7 @@ export class Presentation {
   /** A step of a lesson, in the presentation. */
   async presentLesson(step: string): Promise<void> {
     await this.page.goto(`./#lesson/${step}`);
-    await expect(this.page.getByRole('button', { name: 'Leave lesson' })).toBeVisible();
+    await expect(this.page.getByRole('button', { name: 'Exit lesson' })).toBeVisible();
     await this.present();
   }
 

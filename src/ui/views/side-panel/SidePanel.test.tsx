@@ -80,7 +80,7 @@ describe('Inspect', () => {
     const down = sceneServers.map((one, id) => (id === 2 ? makeServer(2, { status: 'down', since: 1_104_000 }) : one));
     const read = inspect({ kind: 'server', server: 2 }, { servers: down });
     expect(read).toMatch(
-      /S2, Down since 1\.104 s Restart Isolate Read here Write here .*S2 without its vote .* with an empty disk.*This state was lost in the crash/,
+      /S2, Down since 1\.104 s Restart Isolate Read here Write here .*S2 with its vote erased .* with an empty disk.*This state was lost in the crash/,
     );
   });
   test('tells what a crash now would lose', () => {

@@ -188,7 +188,7 @@ describe('What can happen next', () => {
     );
     expect(read).toMatch(/Fire S2 Fire S3 Fire S4 Fire S5/);
     // What is seen is how speech input asks for it (WCAG 2.5.3).
-    expect(screen.getByRole('button', { name: /^Fire S2, election timer\. Then / })).toBeVisible();
+    expect(screen.getByRole('button', { name: /^Fire S2’s election timer\. Then / })).toBeVisible();
   });
   test('the selected one is marked, and is the one tab stop of the rows', () => {
     const view = renderView(<NextEventChoices choices={sampleChoices} />, {

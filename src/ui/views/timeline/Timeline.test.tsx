@@ -132,7 +132,7 @@ test('what was done says to whom, and what it covers', () => {
   expect(label('partition', { sides: [[1, 2], [3]] })).toBe('S3 isolated');
   expect(label('partition', { sides: [[1, 2]] })).toBe('Partition');
   expect(label('compact', { server: 1, upTo: 8 })).toBe('S1 compacts 1–8');
-  expect(label('transfer', { server: 1, to: 2 })).toBe('S1 hands over to S2');
+  expect(label('transfer', { server: 1, to: 2 })).toBe('Transfer to S2');
   expect(label('setOption', { option: 'preVote', state: 'on' })).toBe('PreVote on');
 });
 

@@ -45,5 +45,5 @@ test('of what differs in the other branch each server tells what tells most', ()
   const lines = firstDifferencesOf(comparison);
   expect([...lines.keys()].sort()).toEqual([3, 4, 5]);
   expect(lines.get(4)).toMatch(/^Branch 1: .*lea/);
-  expect(lines.get(3)).toBe('In 1: hears S4');
+  expect(lines.get(3)).toBe('Branch 1: known leader S4');
 });
