@@ -153,14 +153,12 @@ export const PRESETS = [
   {
     id: 'paper',
     label: 'Raft paper',
-    short: 'Raft paper',
     help: 'Servers follow Figure 2 of the paper, without leader stickiness (§6). The no-op entry (§8) and fast log backtracking (§5.3) are optional.',
     switches: Object.fromEntries(PRESET_OPTIONS.map((option) => [option.id, option.default])) as PresetSwitches,
   },
   {
     id: 'etcd',
     label: 'etcd',
-    short: 'etcd',
     help: 'This preset sets only the options below and is not a full model of etcd.',
     switches: {
       preVote: true,
@@ -174,7 +172,6 @@ export const PRESETS = [
   {
     id: 'hashicorp',
     label: 'hashicorp/raft',
-    short: 'hashicorp/raft',
     help: 'This preset sets only the options below and is not a full model of hashicorp/raft.',
     switches: {
       preVote: true,
@@ -188,8 +185,6 @@ export const PRESETS = [
 ] as const satisfies readonly {
   readonly id: string;
   readonly label: string;
-  /** Among others of its kind. */
-  readonly short: string;
   readonly help: string;
   readonly switches: PresetSwitches;
 }[];

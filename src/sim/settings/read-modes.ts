@@ -10,7 +10,7 @@ export interface ReadModeDefinition {
   /** Completes "C1 reads x ...". */
   readonly how: string;
   /** Its guarantee and its cost, in a few words. */
-  readonly words: string;
+  readonly description: string;
   /** Whether every read is linearizable. For lease reads, that depends on bounded clock drift. */
   readonly isSafe: boolean;
 }
@@ -21,42 +21,42 @@ export const READ_MODES: readonly ReadModeDefinition[] = [
     id: 'any',
     label: 'Local read (any server)',
     how: 'from any server’s local state',
-    words: 'fastest, but can return stale data',
+    description: 'fastest, but can return stale data',
     isSafe: false,
   },
   {
     id: 'leader',
     label: 'Local read (leader)',
     how: 'from a leader’s local state',
-    words: 'fast, but can return stale data',
+    description: 'fast, but can return stale data',
     isSafe: false,
   },
   {
     id: 'log',
     label: 'Read through the log',
     how: 'through the log',
-    words: 'linearizable, but adds a log entry for each read',
+    description: 'linearizable, but adds a log entry for each read',
     isSafe: true,
   },
   {
     id: 'readIndex',
     label: 'ReadIndex',
     how: 'using ReadIndex',
-    words: 'linearizable, but waits for a round of heartbeats',
+    description: 'linearizable, but waits for a round of heartbeats',
     isSafe: true,
   },
   {
     id: 'lease',
     label: 'Lease read',
     how: 'using a leader lease',
-    words: 'linearizable as long as clock drift is bounded',
+    description: 'linearizable as long as clock drift is bounded',
     isSafe: true,
   },
   {
     id: 'follower',
     label: 'Follower read',
     how: 'using a follower read',
-    words: 'linearizable, but waits for the leader’s readIndex',
+    description: 'linearizable, but waits for the leader’s readIndex',
     isSafe: true,
   },
 ];

@@ -5,7 +5,7 @@ import { settingProblem, settingsProblem } from './settings.ts';
 describe.each(SETTINGS)('the setting $id', (dial) => {
   test('has text, a range, and a default within it', () => {
     expect(dial.label).toMatch(/^[A-Z][a-z, ]+$/);
-    expect(dial.words).toMatch(/^[A-Z].*\.$/);
+    expect(dial.description).toMatch(/^[A-Z].*\.$/);
     for (const value of [dial.min, dial.default, dial.max]) expect(settingProblem(dial, value)).toBeNull();
     expect((dial.default - dial.min) % dial.step).toBe(0);
     expect(DEFAULT_SETTINGS[dial.id]).toBe(dial.default);

@@ -14,8 +14,8 @@ interface Definition {
   readonly max: number;
   readonly step: number;
   readonly default: number;
-  /** What it does, in one sentence. */
-  readonly words: string;
+  /** What the setting controls. */
+  readonly description: string;
   /** Came later than the first runs: it enters the digest only where it is turned, so that they keep theirs. */
   readonly later?: true;
   /** It concerns the clients as a whole, or each of them: then one client can have a value of its own. */
@@ -35,7 +35,7 @@ export const SETTINGS = [
     max: 1000 * MS,
     step: 500,
     default: 5 * MS,
-    words: 'The minimum time that a message takes to reach its destination.',
+    description: 'The minimum time that a message takes to reach its destination.',
   },
   {
     id: 'jitter',
@@ -45,7 +45,7 @@ export const SETTINGS = [
     max: 1000 * MS,
     step: 500,
     default: 5 * MS,
-    words: 'The maximum random delay added to each message. With jitter, messages can arrive out of order.',
+    description: 'The maximum random delay added to each message. With jitter, messages can arrive out of order.',
   },
   {
     id: 'loss',
@@ -55,7 +55,7 @@ export const SETTINGS = [
     max: 1000,
     step: 10,
     default: 0,
-    words: 'The percentage of messages that the network drops.',
+    description: 'The percentage of messages that the network drops.',
   },
   {
     id: 'duplication',
@@ -65,7 +65,7 @@ export const SETTINGS = [
     max: 1000,
     step: 10,
     default: 0,
-    words: 'The percentage of messages between servers that are delivered twice.',
+    description: 'The percentage of messages between servers that are delivered twice.',
   },
   {
     id: 'electionTimeoutMin',
@@ -75,7 +75,7 @@ export const SETTINGS = [
     max: 10_000 * MS,
     step: MS,
     default: 150 * MS,
-    words: 'The shortest time that a follower waits to hear from a leader before it starts an election.',
+    description: 'The shortest time that a follower waits to hear from a leader before it starts an election.',
   },
   {
     id: 'electionTimeoutMax',
@@ -85,7 +85,7 @@ export const SETTINGS = [
     max: 10_000 * MS,
     step: MS,
     default: 300 * MS,
-    words: 'Each election timeout is chosen at random between the minimum and this maximum.',
+    description: 'Each election timeout is chosen at random between the minimum and this maximum.',
   },
   {
     id: 'heartbeatInterval',
@@ -95,7 +95,7 @@ export const SETTINGS = [
     max: 10_000 * MS,
     step: MS,
     default: 75 * MS,
-    words: 'The time between the heartbeats that a leader sends to each follower.',
+    description: 'The time between the heartbeats that a leader sends to each follower.',
   },
   {
     id: 'diskLatency',
@@ -105,7 +105,7 @@ export const SETTINGS = [
     max: 1000 * MS,
     step: 500,
     default: 0,
-    words:
+    description:
       'The time that a disk write takes. Messages that depend on a write are sent only after it finishes, and a crash loses unfinished writes.',
   },
   {
@@ -116,7 +116,7 @@ export const SETTINGS = [
     max: 100 * MS,
     step: 10,
     default: 0,
-    words: 'The maximum random delay added to each timer, to model imprecise clocks and schedulers.',
+    description: 'The maximum random delay added to each timer, to model imprecise clocks and schedulers.',
   },
   {
     id: 'writeRate',
@@ -126,7 +126,7 @@ export const SETTINGS = [
     max: 100,
     step: 1,
     default: 0,
-    words: 'The rate at which each client sends writes automatically.',
+    description: 'The rate at which each client sends writes automatically.',
     later: true,
     of: 'eachClient',
   },
@@ -138,7 +138,7 @@ export const SETTINGS = [
     max: 10_000,
     step: 1,
     default: 0,
-    words:
+    description:
       'The number of entries that a server applies before it takes its next snapshot. A value of 0 turns off automatic snapshots.',
     later: true,
   },
@@ -150,7 +150,7 @@ export const SETTINGS = [
     max: MAX_CLIENTS,
     step: 1,
     default: 1,
-    words: 'The number of clients that send requests to the cluster.',
+    description: 'The number of clients that send requests to the cluster.',
     later: true,
     of: 'clients',
   },
@@ -162,7 +162,7 @@ export const SETTINGS = [
     max: 100,
     step: 1,
     default: 0,
-    words: 'The rate at which each client sends reads automatically. Slow responses lower the actual rate.',
+    description: 'The rate at which each client sends reads automatically. Slow responses lower the actual rate.',
     later: true,
     of: 'eachClient',
   },
@@ -174,7 +174,7 @@ export const SETTINGS = [
     max: 10_000 * MS,
     step: 10 * MS,
     default: 1000 * MS,
-    words: 'The time that a client waits for a response before its request times out.',
+    description: 'The time that a client waits for a response before its request times out.',
     later: true,
     of: 'eachClient',
   },
@@ -186,7 +186,7 @@ export const SETTINGS = [
     max: 10,
     step: 1,
     default: 0,
-    words:
+    description:
       'The maximum number of times that a client resends a write whose outcome is unknown. Retrying is safe only with client sessions.',
     later: true,
     of: 'eachClient',
@@ -199,7 +199,7 @@ export const SETTINGS = [
     max: 100,
     step: 1,
     default: 50,
-    words:
+    description:
       'The maximum number of client sessions that servers keep. When a new session would exceed the limit, the least recently used session expires.',
     later: true,
     of: 'clients',
@@ -212,7 +212,7 @@ export const SETTINGS = [
     max: 4000,
     step: 10,
     default: 100,
-    words:
+    description:
       'The leader shortens its lease so that the lease is safe as long as no clock runs faster than the leader’s by more than this percentage.',
     later: true,
     of: 'clients',

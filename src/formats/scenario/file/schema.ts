@@ -183,9 +183,9 @@ const IN_UNITS = {
 const settingsSchema = objectSchema(
   '“settings”',
   Object.fromEntries(
-    SETTINGS.map(({ id, label, unit, min, max, words }) => {
+    SETTINGS.map(({ id, label, unit, min, max, description }) => {
       const value = unit === 'ms' ? milliOf(label, min, max) : integerSchema(label, min, max);
-      return [id, optional(described(`${words}${IN_UNITS[unit]}`, value))];
+      return [id, optional(described(`${description}${IN_UNITS[unit]}`, value))];
     }),
   ),
 );

@@ -68,10 +68,10 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
     key: '',
     run: group === 'clients' ? actions.openClientSettings : actions.openOptions,
   }));
-  const ways = catalog.readModes.map(({ id, label, words: gives }): SearchableAction => ({
+  const ways = catalog.readModes.map(({ id, label, description }): SearchableAction => ({
     id: `way/${id}`,
     title: `Read mode: ${label}`,
-    help: asSentence(gives),
+    help: asSentence(description),
     key: '',
     run: () => triggerShortcut({ run: ({ command }) => command('setReads', { way: id }) }),
   }));

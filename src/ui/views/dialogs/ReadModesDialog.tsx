@@ -68,7 +68,7 @@ function Table({
         <tbody>
           {ways.map((outcome) => {
             const { way, verdict, isShown } = outcome;
-            const { label, how, words: gives } = catalog.readModes.find(({ id }) => id === way)!;
+            const { label, how, description } = catalog.readModes.find(({ id }) => id === way)!;
             const replay = () => {
               onClose();
               actions.replayWith(way);
@@ -76,7 +76,7 @@ function Table({
             return (
               <tr key={way}>
                 <th scope="row">
-                  {label} <small>{gives}</small>
+                  {label} <small>{description}</small>
                 </th>
                 {read ? <OneRead read={outcome.read!} /> : <AllReads outcome={outcome} />}
                 <td>

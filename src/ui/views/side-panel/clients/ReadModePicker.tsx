@@ -22,10 +22,10 @@ export function ReadModePicker({
   return (
     <fieldset className={styles.ways}>
       <legend>{labels.title}</legend>
-      {catalog.readModes.map(({ id, label, words: gives, isSafe }) => (
+      {catalog.readModes.map(({ id, label, description, isSafe }) => (
         <label key={id}>
           <input type="radio" name={group} checked={id === value} onChange={() => onChange(id)} />
-          <b>{label}</b> <span data-unsafe={!isSafe || undefined}>{gives}</span>
+          <b>{label}</b> <span data-unsafe={!isSafe || undefined}>{description}</span>
         </label>
       ))}
       <PanelNote size="small">{labels.lease}</PanelNote>

@@ -29,7 +29,7 @@ export function ProtocolOptions() {
   const switches = useStore((state) => state.network.options);
   const { run, problem } = useCommand();
   const preset = presetOf(switches);
-  const choices = catalog.presets.map(({ id, short, label }) => ({ value: id, label: short, name: label }));
+  const choices = catalog.presets.map(({ id, label }) => ({ value: id, label }));
   return (
     <section className={styles.options} aria-label={labels.title}>
       <ToggleGroup<PresetId | typeof OWN>
@@ -40,7 +40,7 @@ export function ProtocolOptions() {
       />
       <div className={styles.preset}>
         <PanelNote size="small">{preset?.help ?? labels.customHelp}</PanelNote>
-        {preset !== undefined && preset.id !== 'paper' && <PresetDifferences preset={preset.id} name={preset.short} />}
+        {preset !== undefined && preset.id !== 'paper' && <PresetDifferences preset={preset.id} name={preset.label} />}
       </div>
       <OptionSwitches options={optionsIn('leadership')} />
       {/* The warning comes after the options that it is about, so none of them moves under the pointer. */}

@@ -92,7 +92,7 @@ export const SettingRow = memo(function DialRow({ dial, value, verdict, client =
           <NumberField label={labels.figure(dial.label)} quiet value={shown} unit={unitOf(dial)} onCommit={typed} />
         }
       />
-      <PanelNote size="small">{dial.words}</PanelNote>
+      <PanelNote size="small">{dial.description}</PanelNote>
       {verdict && <p className={styles.verdict}>{verdict}</p>}
       <RejectionMessage text={problem} />
     </div>
