@@ -11,7 +11,7 @@ export const healsItselfLesson: Lesson = {
   sections: ['§5.2', '§5.3', '§5.5'],
   teacher:
     'After each failure, ask whether an operator had to do anything. At the end, have a student crash the leader. ' +
-    'Allow eight minutes. Next: the part on leader election.',
+    'Allow eight minutes. Next: the topic “Leader election”.',
   runs: { main: { text: healsItself } },
   steps: [
     {

@@ -96,7 +96,7 @@ export const theWholeLog: Lesson = {
       highlight: [{ kind: 'log', server: 2 }],
       question: {
         text: 'Which of the other servers will vote for S2? Select all that apply.',
-        hint: 'An identical log is up to date enough, and S2 is the first candidate in term 3.',
+        hint: 'A log that is identical to the voter’s counts as up to date, and term 3 is a new term.',
         prompt: {
           kind: 'server',
           right: [3, 4, 5],
@@ -128,7 +128,7 @@ export const theWholeLog: Lesson = {
           otherwise: {
             misconception: 'A crashed server can vote, or a voter turns down a candidate with an identical log.',
             because:
-              'S1 is down, so it cannot receive S2’s RequestVote. S3 votes for S2 because an identical log is up to date enough.',
+              'S1 is down, so it cannot receive S2’s RequestVote. S3 votes for S2 because an identical log counts as up to date.',
           },
         },
         until: 'all-asked-again',

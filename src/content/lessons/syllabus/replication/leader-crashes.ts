@@ -11,7 +11,8 @@ export const leaderCrashes: Lesson = {
   teacher:
     'The lesson shows the same crash with three different outcomes, which all look the same to the client. After ' +
     'each outcome, ask what response the client received. In the third case, many students expect the heartbeat to ' +
-    'delete the entry, but a heartbeat deletes nothing. Allow eight minutes. Next: Six logs that differ.',
+    'delete the entry, but a heartbeat deletes nothing. Allow eight minutes. Next: Figure 7: repairing ' +
+    'inconsistent logs.',
   runs: {
     vanishes: { scenario: 'leader-crash-before-append' },
     survives: { scenario: 'leader-crash-entry-survives' },
@@ -198,7 +199,7 @@ export const leaderCrashes: Lesson = {
     {
       id: 'told',
       at: 'answered',
-      text: 'The write x=1 was deleted in the first and third cases and committed in the second. The client got no response in any of the three cases, so it cannot tell whether its write took effect (§8). The lesson “May I send it again?” shows how a client can retry safely.',
+      text: 'The write x=1 was deleted in the first and third cases and committed in the second. The client got no response in any of the three cases, so it cannot tell whether its write took effect (§8). The lesson “Retries and client sessions” shows how a client can retry safely.',
       claims: ['a-write-can-outlive-its-leader', 'a-write-can-die-with-its-leader'],
     },
   ],
