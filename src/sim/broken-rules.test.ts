@@ -101,9 +101,9 @@ describe('a rule is switched during the run', () => {
       const { refusal, marks } = executeCommand(world, 'setRule', args);
       return refusal === null ? marks & (EventMark.act | EventMark.fault) : commandRejectionText(refusal);
     };
-    expect(said(on)).toBe('The rule “own term only” (CM-1) is already on.');
+    expect(said(on)).toBe('The current-term commit rule (CM-1) is already on.');
     expect(said(off)).toBe(EventMark.act | EventMark.fault);
-    expect(said(off)).toBe('The rule “own term only” (CM-1) is already off.');
+    expect(said(off)).toBe('The current-term commit rule (CM-1) is already off.');
     expect(world.options.rules).toEqual(rulesWith(['commitsByCount']));
     expect(said(on)).toBe(EventMark.act);
     expect(world.options.rules).toBe(rules);
@@ -114,7 +114,7 @@ describe('a rule is switched during the run', () => {
     executeCommand(world, 'setRule', { rule: 'comparesTerm', state: 'off' });
     const { refusal } = executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
     expect(commandRejectionText(refusal!)).toBe(
-      'The rule “length on equal terms” (RV-3) is already off and affects the same decision. Turn that rule back on first.',
+      'The comparison of log lengths (RV-3) is already off and affects the same decision. Turn that rule back on first.',
     );
     expect(world.unsafe).toEqual(['comparesTerm']);
   });

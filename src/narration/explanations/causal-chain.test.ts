@@ -41,7 +41,7 @@ describe('a chain reads as a story', () => {
     ];
     expect(story(chain)).toEqual([
       'You cut the link between S1 and S4. S1’s messages can’t cross the cut link.',
-      'S4 starts term 4 and votes for itself. It heard no current leader and gave no vote for 176 ms.',
+      'S4 becomes a candidate in term 4 and votes for itself: it timed out after 176 ms without hearing from a current leader or granting a vote.',
       'S3 votes for S4.',
     ]);
   });
@@ -70,7 +70,7 @@ describe('a chain reads as a story', () => {
         { what: 'refusesVote', candidate: 5, term: 3, rule: 'RV-3', facts: {} },
         { ...adopts, was: 'leader' },
       ],
-      'S2 sees term 4, so it steps down. S2 stops sending heartbeats.',
+      'S2 steps down and moves to term 4. S2 stops sending heartbeats.',
     ],
   ])('the silence after %s is said', (_, happenings, text) => {
     expect(story([link(2, happenings, 'silence'), link(4, [timesOut], 'self')])[0]).toBe(text);
@@ -90,7 +90,9 @@ describe('a chain reads as a story', () => {
     const refuses = (rule: 'RV-1' | 'RV-2'): CausalLink =>
       link(3, [{ what: 'refusesVote', candidate: 5, term: 3, rule, facts: {} }], 'self');
     const voted = link(3, [votes, adopts], 'state');
-    expect(story([voted, refuses('RV-1')])[0]).toBe('S3 enters term 4: a message from S4 carries that term.');
+    expect(story([voted, refuses('RV-1')])[0]).toBe(
+      'S3 moves to term 4: it received a message with a higher term from S4.',
+    );
     expect(story([voted, refuses('RV-2')])[0]).toMatch(/^S3 votes for S4/);
   });
 
@@ -106,9 +108,9 @@ describe('a chain reads as a story', () => {
       of(7, 6, link(3, [refuses], 'self')),
     ];
     expect(causalChainText(chain).map(({ text }) => plainText(text))).toEqual([
-      'S3 enters term 4: a message from S4 carries that term.',
-      "S1 tells everyone it still leads: heartbeats of term 3 restart the followers' election timers.",
-      'S3 refuses the append from S1.',
+      'S3 moves to term 4: it received a message with a higher term from S4.',
+      "S1 sends heartbeats: a heartbeat from the leader of term 3 resets a follower's election timer.",
+      "S3 rejects S1's AppendEntries.",
     ]);
   });
 

@@ -46,7 +46,9 @@ function choose(world: World, beginning: string): string {
 
 test('an election and a commit under the manual clock are offered as choices', () => {
   const world = byHand(3);
-  expect(choose(world, 'S1’s election')).toBe('S1’s election timer. Then S1 starts term 1 and votes for itself. Fire');
+  expect(choose(world, 'S1’s election')).toBe(
+    'S1’s election timer. Then S1 becomes a candidate in term 1 and votes for itself. Fire',
+  );
   expect(choose(world, 'S1’s disk')).toBe(
     'S1’s disk write. Then S1 can send any messages that were waiting for this write. Complete, Crash',
   );
@@ -56,7 +58,9 @@ test('an election and a commit under the manual clock are offered as choices', (
   expect(choose(world, 'S2’s disk')).toBe(
     'S2’s disk write. Then S2 can send any messages that were waiting for this write. Complete, Crash',
   );
-  expect(choose(world, 'Vote granted from S2')).toBe('Vote granted from S2 to S1. Then S1 leads term 1. Deliver, Drop');
+  expect(choose(world, 'Vote granted from S2')).toBe(
+    'Vote granted from S2 to S1. Then S1 becomes the leader of term 1. Deliver, Drop',
+  );
   expect(choose(world, 'AppendEntries (1 entry) from S1 to S2')).toBe(
     'AppendEntries (1 entry) from S1 to S2. Then S2 writes entry 1 to disk. Deliver, Drop',
   );
@@ -76,7 +80,9 @@ test('an unknown message is named by its number', () => {
 
 test('the accessible name of an action starts with its visible label', () => {
   const { choice, text } = offered(byHand(3)).find(({ text }) => plainText(text.title).startsWith('S2’s election'))!;
-  expect(nameOfChoice(choice, text, 'Fire')).toMatch(/^Fire S2’s election timer\. Then S2 starts term 1/);
+  expect(nameOfChoice(choice, text, 'Fire')).toMatch(
+    /^Fire S2’s election timer\. Then S2 becomes a candidate in term 1/,
+  );
 });
 
 test('every choice and its result have well-formed text', () => {

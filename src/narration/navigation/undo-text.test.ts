@@ -33,7 +33,7 @@ test('what is too long for a button, or whose doer is somebody else, goes by its
 
 test('a replay, a branch that was removed, and nothing', () => {
   expect(undoText('Undo', { kind: 'replay', turnedOn: 'commitsByCount' })).toBe(
-    'Undo replay with the rule “own term only”',
+    'Undo replay with the current-term commit rule',
   );
   expect(undoText('Undo', { kind: 'removal', branch: 2 })).toBe('Undo remove branch 2');
   expect(undoText('Redo', null)).toBe('');
