@@ -112,7 +112,7 @@ describe('a read', () => {
       'S1 had not learned that S3 was elected in a later term.',
     ]);
     expect(story).toMatch(
-      /S1 appends x=1.*You cut.*S3 becomes the leader of term 2.*C2 learns that x=2 succeeded.*C1 reads x/s,
+      /S1 appends x=1.*You partition.*S3 becomes the leader of term 2.*C2 learns that x=2 succeeded.*C1 reads x/s,
     );
   });
 
@@ -135,7 +135,7 @@ describe('a read', () => {
     [
       'a majority',
       readAtOldLeader('readIndex'),
-      /until a majority acknowledges heartbeat round 1\. .* 3,4,5: cut off from S1$/,
+      /until a majority acknowledges heartbeat round 1\. .* 3,4,5: unreachable from S1$/,
     ],
     [
       'its leader',
@@ -151,7 +151,7 @@ describe('a read', () => {
     [
       'entries',
       [on('monotonicReads'), ['cut', { a: 1, b: 2 }], set('1', 1), 45, get('any', 2), 15],
-      /^S2 must first apply its log through entry 2\..* 2: cut off from S1$/,
+      /^S2 must first apply its log through entry 2\..* 2: unreachable from S1$/,
     ],
   ])('waits for %s', (_, steps, reason) => {
     const { title, missing } = why(scriptedHistory(steps));
@@ -168,7 +168,7 @@ describe('a read', () => {
 describe('a write', () => {
   test('that is retried leads back to the lost response', () => {
     expect(why(scriptedHistory(INCREMENT_AGAIN)).story).toMatch(
-      /S1 appends x\+1 as entry 3.*You cut C1 off.*to C1 is lost.*may be executed twice.*S1 appends x\+1 as entry 4/s,
+      /S1 appends x\+1 as entry 3.*You disconnect C1.*to C1 is lost.*may be executed twice.*S1 appends x\+1 as entry 4/s,
     );
   });
 
@@ -209,8 +209,16 @@ const starts = ({ fired }: SimEvent) => fired.some(({ rule }) => rule === 'EL-1'
 test.each<[ScriptStep, (event: SimEvent) => boolean, string]>([
   [at('stall', 1), starts, 'You stall S1. S1 stops sending messages.'],
   [['drift', { server: 1, rate: 10 }], starts, '10% of normal speed. S1’s messages now arrive later.'],
-  [['drift', { server: 2, rate: 400 }], starts, '400% of normal speed: all of the server’s timers run at the new speed.'],
-  [['slowLink', { from: 1, to: 2, by: 900_000 }], starts, '900 ms of delay to the link from S1 to S2. S1’s messages now arrive later.'],
+  [
+    ['drift', { server: 2, rate: 400 }],
+    starts,
+    '400% of normal speed: all of the server’s timers run at the new speed.',
+  ],
+  [
+    ['slowLink', { from: 1, to: 2, by: 900_000 }],
+    starts,
+    '900 ms of delay to the link from S1 to S2. S1’s messages now arrive later.',
+  ],
   [['flakyLink', { from: 1, to: 2, loss: 100 }], ({ lost }) => lost !== null, 'drop 100% of its messages'],
 ])('%j appears in the explanation of the event that it causes', (fault, fits, text) => {
   expect(storyOfLast(scriptedHistory([30, fault, 310]), fits)).toContain(text);

@@ -42,8 +42,7 @@ const main = cluster(
 describe('the spoken state', () => {
   test('gives the time, the leader, the network and safety, in that order', () => {
     expect(speakState(main)).toBe(
-      'Time 1.288 seconds, paused. Term 4 is the highest. S4 is a candidate with 1 of 3 votes. S1 still leads term 3, but can commit nothing new. ' +
-        'Partition: S1 and S2, from S3, S4 and S5. 3 messages in flight. All safety properties hold.',
+      'The simulation is paused at 1.288 seconds. The highest term is 4. S4 is a candidate and has 1 of the 3 votes it needs. S1 is still acting as leader of term 3 but can’t commit new entries. The network is partitioned into 2 groups: S1 and S2; S3, S4 and S5. 3 messages are in flight. All safety properties hold.',
     );
   });
   test('includes the branch, its recorded length and the clock mode', () => {
@@ -53,7 +52,7 @@ describe('the spoken state', () => {
       manual: true,
     });
     expect(speakState(view)).toMatch(
-      /^Time 1\.288 seconds, paused\. Branch 2, S5 crashes\. The run is known up to 3\.200 seconds\. Nothing happens unless you choose it\. Term 0/,
+      /^The simulation is paused at 1\.288 seconds\. Branch 2: S5 crashes\. The run is recorded up to 3\.200 seconds\. The clock is manual, so you choose each event\. The highest term is 0/,
     );
   });
   test('includes failed servers, cut links and violated properties', () => {
@@ -63,8 +62,7 @@ describe('the spoken state', () => {
       violations: [{ check: 'logMatching', event: 1, against: -1, servers: [1, 2], index: 2, term: 1, facts: {} }],
     });
     expect(speakState(view)).toBe(
-      'Time 1.288 seconds, playing. Term 0 is the highest. Nobody leads. S1 is down. S2 is paused. ' +
-        '1 link direction is cut. No messages in flight. Broken: log matching.',
+      'The simulation is playing at 1.288 seconds. The highest term is 0. There is no leader. S1 is down. S2 is paused. 1 one-way link is cut. No messages are in flight. The run violates Log Matching.',
     );
   });
 });
@@ -86,7 +84,7 @@ describe('the newest events', () => {
   test('a safety violation produces an alert', () => {
     expect(
       violationAlert({ check: 'electionSafety', event: 1, against: 0, servers: [2, 4], index: 0, term: 4, facts: {} }),
-    ).toBe('Two leaders in term 4. S2 and S4 have both been leader in term 4. Election safety is broken.');
+    ).toBe('Two leaders in term 4. S2 and S4 were both elected leader in term 4. This violates Election Safety.');
   });
 });
 
@@ -94,18 +92,20 @@ describe('names', () => {
   test('of servers', () => {
     const four = { ...candidate(4, 4, [0, 0, 0, 1, 0]), lastIndex: 5, commitIndex: 5 };
     expect(nameOfServer(four, 3, 0.9)).toBe(
-      'S4, candidate, term 4, 1 of 3 votes, election timer 90 percent, log to 5, commitIndex 5.',
+      'S4, candidate, term 4, 1 of 3 required votes, 90% of election timeout left, last log index 5, commitIndex 5.',
     );
     expect(nameOfServer(server(2, { status: 'down', currentTerm: 3, commitIndex: 2 }), 3, null)).toBe(
-      'S2, down, term 3, log empty.',
+      'S2, down, term 3, empty log.',
     );
     expect(nameOfServer(server(3, { currentTerm: 4, votedFor: 4, lastIndex: 1 }), 3, null)).toBe(
-      'S3, follower, term 4, voted for S4, log to 1, commitIndex 0.',
+      'S3, follower, term 4, voted for S4, last log index 1, commitIndex 0.',
     );
   });
   test('of servers that use PreVote, CheckQuorum or leadership transfer', () => {
     const asking = server(5, { role: 'preCandidate', currentTerm: 3, votes: [0, 0, 1, 2, 0, 1] });
-    expect(nameOfServer(asking, 3, null)).toContain('S5, pre-candidate, term 3, 2 of 3 would vote for it, log');
+    expect(nameOfServer(asking, 3, null)).toContain(
+      'S5, pre-candidate, term 3, 2 of 3 required pre-votes, empty log, commitIndex 0.',
+    );
     const leader = server(1, {
       role: 'leader',
       heard: [1, 2, 3, 4],
@@ -113,14 +113,14 @@ describe('names', () => {
       sending: [{ to: 3, last: 8, part: 1, of: 4 }],
     });
     expect(nameOfServer(leader, 3, 0.5)).toContain(
-      'heard from 4 lately, needs 3, hands over to S2, sends S3 part 1 of 4 of a snapshot, election timer 50 percent',
+      'recently heard from 4 servers (needs 3), transferring leadership to S2, sending snapshot chunk 1 of 4 to S3, 50% of election timeout left',
     );
   });
   test('of messages', () => {
     const request = message({ from: 4, to: 5, kind: 'voteRequest', term: 4, deliverAt: 1_293_000 });
-    expect(nameOfMessage(request, 1_288_000)).toBe('Vote request from S4 to S5, term 4, arrives in 5 milliseconds.');
+    expect(nameOfMessage(request, 1_288_000)).toBe('RequestVote from S4 to S5, term 4, arrives in 5 milliseconds.');
     expect(nameOfMessage(message({ kind: 'append', count: 2, fate: 'held' }), 0)).toBe(
-      'Append from S1 to S2, term 1, 2 entries, held.',
+      'AppendEntries from S1 to S2, term 1, 2 entries, held.',
     );
     expect(nameOfMessage(message({ from: 0, kind: 'clientRequest', term: 0, fate: 'lose' }), 0)).toBe(
       'Client request from a client to S2, will be lost.',

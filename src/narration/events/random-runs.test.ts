@@ -133,7 +133,7 @@ test('the stated replica counts and server statuses are correct', { timeout: 60_
         for (const { server: other, text: why } of lines) {
           if (why === 'down' || why === 'paused') expect(nodeOf(world, other).status, `S${other}`).toBe(why);
         }
-        const copies = /is on (\d+)/.exec(text);
+        const copies = /(?:is stored on|must be stored on [^.]*, but(?: only)?) (\d+|none)/.exec(text);
         if (copies === null) continue;
         counted++;
         const has = (log: Log) => entryHeldAt(world, log, index)?.term === term;
@@ -142,7 +142,9 @@ test('the stated replica counts and server statuses are correct', { timeout: 60_
         );
         const ids = holders.map((node) => node.id);
         // If an entry has enough replicas in joint consensus, the text gives no counts.
-        expect(countIn(clusterConfiguration(world), ids).agreed, text).toBe(Number(copies[1]));
+        expect(countIn(clusterConfiguration(world), ids).agreed, text).toBe(
+          copies[1] === 'none' ? 0 : Number(copies[1]),
+        );
       }
     }
   }
@@ -153,7 +155,7 @@ test('if no server is said to be able to win, none wins until the user acts', { 
   let hopeless = 0;
   for (const history of moments(() => hopeless > 0)) {
     const { diagnosis } = explain(history, { about: 'leader' });
-    if (diagnosis === null || !told(diagnosis, history).text.includes('Nobody can win')) continue;
+    if (diagnosis === null || !told(diagnosis, history).text.includes('No server can win')) continue;
     hopeless++;
     const future = forkWorld(history.world);
     const led = new Set(leadersOf(future));

@@ -5,9 +5,9 @@ import { unsafeVariants } from './unsafe-variants.ts';
 test('a server can be restarted with data loss', () => {
   const ways = unsafeVariants('restart', { server: 2 });
   expect(ways.map(({ label }) => label)).toEqual([
-    'Restart S2 without its vote',
-    'Restart S2 without its term and vote',
-    'Restart S2 without its last entry',
+    'Restart S2 with its vote erased from disk',
+    'Restart S2 with its term and vote erased from disk',
+    'Restart S2 with its last log entry erased from disk',
     'Restart S2 with an empty disk',
   ]);
   for (const { args } of ways) expect(parseCommand({ name: 'restart', args }).ok).toBe(true);

@@ -3,7 +3,7 @@ import { type CommandArgs, commandDefinition, type CommandName, commandSentence 
 
 export interface UnsafeVariant {
   readonly args: CommandArgs;
-  /** "Restart S2 without its vote" */
+  /** "Restart S2 with its vote erased from disk" */
   readonly label: string;
 }
 
