@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { SCENARIO_LIBRARY } from '../scenarios/index.ts';
 import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
 import { sentencesIn } from '../testing/general-statements.ts';
-import { LESSONS, SYLLABUS_PARTS, tour } from './index.ts';
+import { LESSONS, type LessonStep, SYLLABUS_PARTS, tour } from './index.ts';
 import { QUIZ } from '../quiz/index.ts';
 import { PROOF_CAPTIONS } from '../quiz/proof-captions.ts';
 import { GLOSSARY } from '../glossary/index.ts';
@@ -47,4 +47,10 @@ test('no text says that a server commits an entry', () => {
   const scenarios = SCENARIO_LIBRARY.map(({ text }): unknown => JSON.parse(text));
   const sentences = sentencesIn([LESSONS, tour, QUIZ, PROOF_CAPTIONS, GLOSSARY, scenarios]);
   expect(sentences.filter((sentence) => /\bS\d+ (?:ha[sd] |have )?commit(?:s|ted)\b/.test(sentence))).toEqual([]);
+});
+
+test('every lesson cites a section of the paper or the dissertation in text that all of its readers see', () => {
+  // The feedback for wrong answers and the notes for teachers don't count, because a reader can finish without them.
+  const citesSection = ({ text, question }: LessonStep): boolean => /§\d/.test(`${text} ${question?.because ?? ''}`);
+  expect(LESSONS.filter(({ steps }) => !steps.some(citesSection)).map(({ id }) => id)).toEqual([]);
 });

@@ -74,7 +74,7 @@ describe('the lesson panel', () => {
   test('formats terms and rule ids in the text', () => {
     const view = panel(opened('asking'));
     expect(view.querySelector('[data-term="4"]')).toBeInTheDocument();
-    expect(screen.getByRole('button', { name: 'What rule RV-3 says' })).toBeVisible();
+    expect(screen.getByRole('button', { name: 'Open rule: Election restriction (RV-3)' })).toBeVisible();
   });
   test('marks the chosen option', () => {
     const view = panel({ ...opened('asking'), draft: { kind: 'choice', option: 0 } });

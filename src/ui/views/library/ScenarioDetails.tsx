@@ -1,17 +1,15 @@
 import { useEffect, useRef } from 'react';
 import { Button, icons } from '../../kit/controls/index.ts';
-import { ruleText } from '../../../narration/index.ts';
 import type { LibraryCard } from '../../store/index.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
 import { CopyLink, Fact, TeacherNote } from '../../components/page/card-details.tsx';
 import { pageText } from '../../components/page/text.ts';
+import { ruleLabel } from '../../components/rules/rule-label.ts';
 import { PreviewPicture } from '../../components/scenario-preview/PreviewPicture.tsx';
 import { usePreview } from '../../components/scenario-preview/use-preview.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { libraryText } from './text.ts';
 import styles from '../../components/page/card-details.module.css';
-
-const ruleLabel = (id: string): string => `${ruleText(id)?.name ?? ''} (${id})`;
 
 /** All that is to be known of a scenario before it starts. */
 export function ScenarioDetails(props: {

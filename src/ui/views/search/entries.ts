@@ -2,6 +2,7 @@
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
 import { rulesByBox } from '../../../narration/index.ts';
+import { ruleLabel } from '../../components/rules/rule-label.ts';
 import { actions, type ScenarioLibrary, type LibraryCard, type OpenLesson, type Syllabus } from '../../store/index.ts';
 import { searchText } from './text.ts';
 
@@ -44,7 +45,7 @@ export const buildSearchEntries = ({ syllabus, library, acts, lesson }: Content)
   ...library.cards.map(ofScenario),
   ...syllabus.quiz.flatMap(ofQuestion),
   ...rulesByBox().flatMap(({ box, rules }) =>
-    rules.map(({ id, name, line, section }): SearchEntry => {
+    rules.map(({ id, line, section }): SearchEntry => {
       const open = () => {
         actions.setPage('run');
         actions.openRule(id);
@@ -52,7 +53,7 @@ export const buildSearchEntries = ({ syllabus, library, acts, lesson }: Content)
       return {
         kind: 'rule',
         id: `rule/${id}`,
-        title: `${name} (${id})`,
+        title: ruleLabel(id),
         aside: box,
         texts: [line, section],
         of: id,
