@@ -38,7 +38,7 @@ export interface Lesson {
   readonly title: string;
   /** What the reader will be able to tell. */
   readonly goal: string;
-  /** What many believe instead, continuing "Many think ...". */
+  /** A common false belief, as a clause or a sentence. It is shown under "Common misconception". */
   readonly misconception: string;
   /** 2 to 8. */
   readonly minutes: number;
@@ -68,7 +68,7 @@ export type RunMarker = string;
 export interface LessonStep {
   /** Within the lesson; stands in links for ever. */
   readonly id: string;
-  /** One to three short sentences. Servers (S3), terms (term 4) and rules (RV-3) are drawn as such. */
+  /** Servers (S3), terms (term 4) and rules (RV-3) are drawn as such. */
   readonly text: string;
   /** Which of the lesson's runs; without it that of the step before. */
   readonly run?: string;

@@ -21,14 +21,14 @@ test('every "Needs:" and "Next:" in a scenario names scenarios of the library', 
   expect(unresolved).toEqual([]);
 });
 
-test('every "Next:" in a lesson names the lesson or the part that follows it', () => {
+test('every "Next:" in a lesson names the lesson or the topic that follows it', () => {
   const references = LESSONS.flatMap(({ id, teacher }, i) => {
     const [, named] = teacher.split('Next: ');
     return named === undefined ? [] : [{ id, named, next: LESSONS[i + 1]! }];
   });
   const wrong = references.filter(({ named, next }) => {
     const part = SYLLABUS_PARTS.find(({ id }) => id === next.part)!;
-    return named.startsWith('the part ')
+    return named.startsWith('the topic ')
       ? !named.toLowerCase().includes(part.title.toLowerCase())
       : !named.startsWith(next.title);
   });

@@ -1,4 +1,5 @@
 /** The scenarios of the library as cards. Their files are ours, and tested: what a card shows stands in them as it is. */
+import type { RuleId } from '../../../raft/catalog/index.ts';
 import { readMetadata, type FileMetadata } from '../../../formats/scenario/metadata.ts';
 import type { LibraryScenario } from '../../../content/scenarios/index.ts';
 import type { ScenarioLibrary, LibraryCard } from './state.ts';
@@ -15,7 +16,7 @@ export async function loadLibrary(): Promise<ScenarioLibrary> {
     load(),
     import('../../../raft/catalog/index.ts'),
   ]);
-  const rules = Object.keys(RULES);
+  const rules = Object.keys(RULES) as RuleId[];
   return { packs: SCENARIO_GROUPS, cards: SCENARIO_LIBRARY.map((entry) => cardOf(entry, rules)) };
 }
 
@@ -28,7 +29,7 @@ interface Shown extends FileMetadata {
 const SERVERS = 5;
 
 /** `rules`: the ids of all, in the order of Figure 2. */
-function cardOf({ name, number, group, text }: LibraryScenario, rules: readonly string[]): LibraryCard {
+function cardOf({ name, number, group, text }: LibraryScenario, rules: readonly RuleId[]): LibraryCard {
   const file = JSON.parse(text) as Shown;
   const spoken = new Set(text.match(/\b[A-Z]{2}-\d+\b/g));
   return {

@@ -1,4 +1,5 @@
 /** The scenario library, and which of its scenarios the user has completed. */
+import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { ScenarioMetadata } from '../../../formats/scenario/metadata.ts';
 
 export interface ScenarioState {
@@ -14,7 +15,7 @@ export interface LibraryCard extends ScenarioMetadata {
   /** From 1, as scripts and books of the project count them: 8 is Figure 8. */
   readonly number: number;
   readonly pack: string;
-  readonly rules: readonly string[];
+  readonly rules: readonly RuleId[];
   readonly servers: number;
 }
 

@@ -13,7 +13,7 @@ export const threeServers: Lesson = {
     'Before the first step, ask the class to plan which server must be the leader in each term. The problem ' +
     'takes four elections, and afterward you can let volunteers try to reproduce it with fewer. The second ' +
     'run asks whether four replicas out of five are safe, with every rule turned on. Allow 7 minutes. Next: ' +
-    'the part Network partitions.',
+    'the topic “Network partitions”.',
   runs: { three: { scenario: 'figure-8-three-servers' }, four: { text: fourCopies } },
   steps: [
     {
