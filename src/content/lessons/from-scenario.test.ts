@@ -28,11 +28,11 @@ test.each(SCENARIO_LIBRARY.map(({ name }) => name))('%s never leads back in time
   expect(moments.filter((moment, i) => i > 0 && isBefore(moment, moments[i - 1]!))).toEqual([]);
 });
 
-test('who is asked after which answer there is a leader watches until there is one', () => {
+test('a question about the deciding vote plays until the leader is elected', () => {
   const { lesson } = told('normal-election');
-  const asked = lesson.steps.findIndex(({ question }) => question?.text.startsWith('After which answer'));
+  const asked = lesson.steps.findIndex(({ question }) => question?.text.startsWith('Which reply'));
   expect(lesson.steps[asked]!.question!.until).toBe('leads');
-  expect(lesson.steps[asked + 1]!.text).toContain('S1 leads term 1');
+  expect(lesson.steps[asked + 1]!.text).toContain('becomes the leader of term 1');
   expect(lesson.steps.map(({ text }) => text).join(' ')).not.toContain('still a candidate');
 });
 

@@ -36,7 +36,7 @@ test('the recorded answer and the exported results have both lines of the chosen
   const { actions, state } = await openTestLesson('s3-is-asked-twice');
   await actions.draftAnswer({ kind: 'choice', option: 0 });
   await actions.submitAnswer();
-  const given = 'No. It has given its vote of term 1.';
+  const given = 'No. S3 has already voted in term 1.';
   expect(state().progress.answers).toMatchObject([{ given }]);
   expect(await actions.fetchResultsCsv()).toContain(given);
 });
@@ -211,7 +211,7 @@ describe('links', () => {
   test.each([
     ['lesson/one-leader-per-tern', 'Did you mean “one-leader-per-term”?'],
     ['lesson/zzz', 'There is no lesson named “zzz”. Open Lessons to see the full list.'],
-    ['lesson/', 'is no lesson. Right ones look like #lesson/losing-a-leader'],
+    ['lesson/', 'is not a valid lesson link. Valid links look like #lesson/losing-a-leader'],
   ])('%s is told', async (hash, sentence) => {
     const { state } = await startTestStore((environment) => (environment.hash = hash));
     await until(() => expect(state().notices.at(-1)?.text).toContain(sentence));

@@ -155,7 +155,7 @@ test('a surprise is the same for the same seed: something goes wrong, and it can
   expect(one.state().playing).toBe(true);
   const said = () => one.state().notices.filter(({ place }) => place === 'surprise');
   expect(said()).toMatchObject([
-    { text: expect.stringMatching(/^Surprise: [357] servers, (\d|no) faults? to come\.$/) },
+    { text: expect.stringMatching(/^This random scenario has [357] servers and (\d|no) scheduled faults?\.$/) },
   ]);
   const { jumps } = one.state();
   said()[0]!.button!.run();

@@ -53,14 +53,14 @@ function stateAt(step: number, phase: LessonPhase | null, broken = false): State
 test('a class is told how the run stands: neither whose move it is nor how far it is known', () => {
   for (const state of [stateAt(0, null), stateAt(0, 'reading'), stateAt(1, 'explaining')]) {
     const { text, support } = spoilerFreeHeadline(state);
-    expect(text).toBe('S1 leads term 1, but can commit nothing new');
-    expect(support).not.toMatch(/known|stands still/);
+    expect(text).toBe('S1 is the leader of term 1 but can’t commit new entries');
+    expect(support).not.toMatch(/recorded up to|clock is stopped/);
   }
 });
 
 test('on the way to a question nothing is judged, on the way to a step without one all is', () => {
   expect(spoilerFreeHeadline(stateAt(1, 'going'))).toMatchObject({ text: 'The smaller side', support: 'Step 2 of 2' });
-  expect(spoilerFreeHeadline(stateAt(0, 'going')).text).toBe('S1 leads term 1, but can commit nothing new');
+  expect(spoilerFreeHeadline(stateAt(0, 'going')).text).toBe('S1 is the leader of term 1 but can’t commit new entries');
 });
 
 test('while a question is open the headline judges nothing, and does not say that something broke', () => {

@@ -120,7 +120,7 @@ function Observation({ question }: { readonly question: LessonQuestion }) {
           </li>
         ))}
       </ol>
-      <p className={styles.foot}>
+      <p>
         <Button look="primary" onClick={actions.presentNext}>
           {projectorText.continue}
         </Button>
@@ -175,10 +175,6 @@ function Counting({ choices, open, total }: CountingProps) {
             <Button look="primary" onClick={actions.revealAnswer}>
               {projectorText.reveal}
             </Button>
-            {/* The sum after the first answer would be its count. */}
-            {choices.length > 0 && !typing && (
-              <span role="status">{total === 0 ? projectorText.howToCount : projectorText.total(total)}</span>
-            )}
             {choices.length > 0 && !typing && (
               <Button onClick={() => actions.setTypingHands(true)}>{projectorText.type}</Button>
             )}
@@ -186,6 +182,10 @@ function Counting({ choices, open, total }: CountingProps) {
               <Button aria-label={projectorText.uncount} onClick={actions.undoLastHand}>
                 −1
               </Button>
+            )}
+            {/* The sum after the first answer would be its count. */}
+            {choices.length > 0 && !typing && (
+              <span role="status">{total === 0 ? projectorText.howToCount : projectorText.total(total)}</span>
             )}
           </>
         ) : (
