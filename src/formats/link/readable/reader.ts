@@ -66,7 +66,7 @@ function readCluster(given: ReadonlyMap<string, string>): ParsedLink | { problem
   }
   const options = given.get('options');
   if (options === undefined) return { kind: 'cluster', ...known };
-  const preset = PRESETS.find(({ id, short }) => [id, short.toLowerCase()].includes(options.toLowerCase()));
+  const preset = PRESETS.find(({ id, label }) => [id, label.toLowerCase()].includes(options.toLowerCase()));
   if (preset !== undefined) return { kind: 'cluster', ...known, preset: preset.id };
   const allowed = PRESETS.map(({ id }) => id);
   return { problem: linkMessages.badValue('options', formatList(allowed, 'or'), shorten(options)) };

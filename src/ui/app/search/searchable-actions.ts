@@ -53,7 +53,7 @@ export function searchableActions(mac: boolean): readonly SearchableAction[] {
     if (run === null || STOOD_FOR.includes(id)) return [];
     return [{ id, title: label, help, key: key && formatChord(key, mac), run }];
   });
-  const dials = catalog.settings.map(({ id, label, words: help }): SearchableAction => ({
+  const dials = catalog.settings.map(({ id, label, description: help }): SearchableAction => ({
     id,
     title: label,
     help,

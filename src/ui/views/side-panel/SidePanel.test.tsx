@@ -272,9 +272,11 @@ describe('a client’s card', () => {
   test('has the six ways, and the dials and options that Network and Rules leave out', () => {
     const settings = [
       ...catalog.settings.filter(({ of }) => of),
-      ...catalog.options.filter(({ group }) => group === 'clients').map(({ label, help }) => ({ label, words: help })),
+      ...catalog.options
+        .filter(({ group }) => group === 'clients')
+        .map(({ label, help }) => ({ label, description: help })),
     ];
-    for (const { words } of [...catalog.readModes, ...settings]) expect(card()).toContain(words);
+    for (const { description } of [...catalog.readModes, ...settings]) expect(card()).toContain(description);
   });
   test('warns of retries without sessions, also where one client alone retries', () => {
     const clients = [{}, { dials: { retries: 2 } }];
