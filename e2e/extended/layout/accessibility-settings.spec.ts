@@ -25,7 +25,7 @@ const tooSmall = (page: Page, within = 'body') =>
             element.closest('.visually-hidden') === null &&
             element.closest('p')?.querySelector(':scope > a') !== element &&
             // Back and Continue lead from step to step as well (WCAG 2.5.8, equivalent).
-            element.closest('[aria-label="Steps of this lesson"]') === null &&
+            element.closest('[aria-label="Lesson steps"]') === null &&
             // For the keyboard: in sight only while it has the focus.
             !(element.matches('[href="#transport"]') && document.activeElement !== element),
         )
@@ -95,7 +95,7 @@ test.describe('by touch', () => {
 
   // A tablet shows all at once what a phone has views for.
   for (const [device, sizes] of Object.entries({ phones: PHONES, tablets: TABLETS }))
-    test(`on ${device} 44 px for every finger, and nothing scrolls sideways`, async ({ page }) => {
+    test(`on ${device} touch targets are at least 44 px, and nothing scrolls sideways`, async ({ page }) => {
       const cluster = new Cluster(page);
       await cluster.open({ seed: 6 });
       const fitsAll = async (what: string, within?: string) => {
@@ -109,7 +109,7 @@ test.describe('by touch', () => {
           await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name }).tap();
       };
       // The event that was gone to stays selected.
-      await cluster.travel('Shift+ArrowRight', async () => /leads/.test(await cluster.headline.innerText()));
+      await cluster.travel('Shift+ArrowRight', async () => /is the leader/.test(await cluster.headline.innerText()));
       await fitsAll('the run');
       await view('Logs');
       await fitsAll('logs');
@@ -118,7 +118,7 @@ test.describe('by touch', () => {
         await cluster.openPanel(name);
         await fitsAll(name);
       }
-      await view('Stage');
+      await view('Cluster');
       await cluster.tap(1);
       await fitsAll('a selection');
       await cluster.longPress(1);
@@ -132,14 +132,14 @@ test.describe('by touch', () => {
       await fitsAll('the menu of the page', '#settings-panel');
       await page.keyboard.press('Escape');
       for (const [key, name] of [
-        ['?', 'Keys'],
+        ['?', 'Keyboard shortcuts'],
         ['w', 'Client write'],
         ['r', 'Client read'],
         ['g', 'Go to time'],
         ['Shift+G', 'Run until'],
-        ['s', 'Share this moment'],
+        ['s', 'Share this run'],
         ['Shift+S', 'Scenarios'],
-        ['Shift+Q', 'Ask about all of them'],
+        ['Shift+Q', 'Model checker'],
       ] as const) {
         await page.keyboard.press(key);
         await expect(page.getByRole('dialog')).toBeVisible();
@@ -150,7 +150,7 @@ test.describe('by touch', () => {
       }
     });
 
-  test('44 px for every finger in lessons and questions', async ({ page }) => {
+  test('touch targets are at least 44 px in lessons and questions', async ({ page }) => {
     const fitsAll = async (what: string, within?: string) => {
       for (const size of [...PHONES, ...TABLETS]) {
         await page.setViewportSize(size);
@@ -162,7 +162,7 @@ test.describe('by touch', () => {
     await fitsAll('the list of lessons', 'dialog[open]');
     for (const step of ['the-cut', 'a-write-to-s1', 'whole-again']) {
       await page.goto(`#lesson/losing-a-leader/${step}`);
-      await expect(page.getByRole('button', { name: 'Lock in and watch' })).toBeVisible();
+      await expect(page.getByRole('button', { name: 'Submit answer' })).toBeVisible();
       await fitsAll(step);
     }
   });
@@ -175,7 +175,7 @@ test.describe('at 200 % zoom', () => {
   ] as const;
   test.use({ viewport: wide, deviceScaleFactor: 2 });
 
-  test('every button of the transport, the sides and the logs are reached', async ({ page }) => {
+  test('every playback control, every tab and the logs are reachable', async ({ page }) => {
     const cluster = new Cluster(page);
     await cluster.open({ seed: 6 });
     await cluster.button('Next key event').click();
@@ -204,7 +204,7 @@ test.describe('at 200 % zoom', () => {
   });
 });
 
-test('in forced colours no words stand on a plate of their own colour', async ({ page }) => {
+test('in forced-colors mode, no text is drawn on a backplate of its own color', async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   const cluster = new Cluster(page);
   await page.goto('#figure-8');
@@ -228,7 +228,7 @@ test('in forced colours no words stand on a plate of their own colour', async ({
   expect(await plated()).toEqual([]);
 });
 
-test('with reduced motion nothing moves by itself, in a lesson neither', async ({ page }) => {
+test('with reduced motion nothing moves by itself, even in a lesson', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const moving = () =>
     page.evaluate(() => document.getAnimations().filter((one) => one.playState === 'running').length);
@@ -241,7 +241,7 @@ test('with reduced motion nothing moves by itself, in a lesson neither', async (
   }
   await page.goto('about:blank');
   await page.goto('#lesson/losing-a-leader/the-cut');
-  await page.getByRole('button', { name: 'Lock in and watch' }).waitFor();
+  await page.getByRole('button', { name: 'Submit answer' }).waitFor();
   expect(await moving()).toBe(0);
   const before = await page.screenshot();
   // Two frames later nothing has been drawn anew.

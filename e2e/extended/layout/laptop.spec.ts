@@ -3,7 +3,7 @@ import { expect, test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 1366, height: 657 } });
 
-test('on a laptop the cluster has the height, and E unfolds the timeline, then space-time', async ({ page }) => {
+test('on a laptop the cluster gets the full height, and E expands the timeline, then space-time', async ({ page }) => {
   const cluster = new Cluster(page);
   const high = async () => (await page.getByRole('region', { name: 'Cluster' }).boundingBox())?.height;
   const unfold = cluster.button('Timeline ↑');
@@ -35,7 +35,7 @@ test('a partition is drawn as a box around one side or as a line between two', a
     await page.mouse.up();
   };
   const isCut = async () => {
-    await expect(cluster.button('Undo cut off S1 and S2')).toBeVisible();
+    await expect(cluster.button('Undo partition')).toBeVisible();
     await expect(page.getByText('Minority side: 2 of 5')).toBeVisible();
     // The next click means a server again.
     await expect(cluster.button('Select')).toHaveAttribute('aria-pressed', 'true');
@@ -47,5 +47,5 @@ test('a partition is drawn as a box around one side or as a line between two', a
   await drag({ x: (s1.x + s5.x) / 2, y: (s1.y + s5.y) / 2 - 40 }, { x: s2.x - 60, y: s2.y + 120 });
   await isCut();
   await drag({ x: s5.x - 100, y: s5.y }, { x: s5.x - 100, y: s5.y + 100 });
-  await expect(page.getByText(/^Nobody is cut off: draw around/)).toBeVisible();
+  await expect(page.getByText(/^No partition was created\. Draw around/)).toBeVisible();
 });

@@ -45,20 +45,20 @@ async function expectLegible(page: Page, labels: number, when: string): Promise<
 }
 
 for (const servers of [3, 5, 9])
-  test(`nothing lies on words with ${servers} servers, in an election, a write and a partition`, async ({ page }) => {
+  test(`nothing overlaps text with ${servers} servers, in an election, a write and a partition`, async ({ page }) => {
     const cluster = new Cluster(page);
     await cluster.open({ servers });
     await cluster.goUntil(/^Election/);
     await cluster.step(2);
     await expectLegible(page, servers, 'election');
-    await cluster.goUntil(/^S\d leads term 1/);
+    await cluster.goUntil(/^S\d is the leader of term 1/);
     const leader = await cluster.leader();
     await page.keyboard.press('w');
     await page.getByRole('dialog', { name: 'Client write' }).getByRole('button', { name: 'Send' }).click();
-    await expect(cluster.button(/^Client, asks S\d for x=1/)).toBeVisible();
+    await expect(cluster.button(/^Client, sent x=1 to S\d/)).toBeVisible();
     await expectLegible(page, servers + 1, 'write');
     for (const key of ['l', String(leader), 'Enter']) await page.keyboard.press(key);
-    await expect(cluster.button(/^Undo cut off/)).toBeVisible();
+    await expect(cluster.button(/^Undo isolate S\d/)).toBeVisible();
     await expectLegible(page, servers + 1, 'partition');
   });
 
@@ -75,10 +75,10 @@ const covered = (page: Page) =>
     return { buttons: buttons.length > 2, messages: boxes('[data-kind] [data-kind]').filter(isCovered).length };
   });
 
-test('the buttons of a server lie on no words and no message, whole and in a partition', async ({ page }) => {
+test('a server’s buttons cover no text or message, with or without a partition', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S1 leads term 1/);
+  await cluster.goUntil(/^S1 is the leader of term 1/);
   for (const when of ['whole', 'cut']) {
     for (const id of [1, 2, 3, 4, 5]) {
       await cluster.server(id).click();
@@ -94,7 +94,7 @@ test('the buttons of a server lie on no words and no message, whole and in a par
 /** Where most messages wait: when S1 has crashed, when it leads again, when S5 is back. */
 const TELLING = [5, 11, 14];
 
-test('nothing lies on words in Figure 8', async ({ page }) => {
+test('nothing overlaps text in Figure 8', async ({ page }) => {
   await page.goto('./#figure-8');
   const next = page.getByRole('button', { name: 'Next step' });
   const steps = page.getByRole('group', { name: /^Step/ });
@@ -116,15 +116,15 @@ test('nothing lies on words in Figure 8', async ({ page }) => {
 
 /** Scenarios with what servers do beyond Figure 2, and how many of their steps lead to the moment that says most. */
 const beyond = [
-  { name: 'install-snapshot', steps: 6, shows: 'Snapshot 1–8, part 1 of 4', labels: 5 },
-  { name: 'back-with-prevote', steps: 4, shows: 'asks before term 2', labels: 6 },
-  { name: 'deaf-leader-loyal-voters', steps: 4, shows: 'ignores S1', labels: 5 },
-  { name: 'leadership-transfer', steps: 3, shows: 'hands over to S2', labels: 6 },
-  { name: 'other-members', steps: 2, shows: 'Old members: only 1 of 3', labels: 6 },
+  { name: 'install-snapshot', steps: 6, shows: 'InstallSnapshot, chunk 1 of 4', labels: 5 },
+  { name: 'back-with-prevote', steps: 4, shows: 'PreVote for term 2', labels: 6 },
+  { name: 'deaf-leader-loyal-voters', steps: 4, shows: 'ignoring S1', labels: 5 },
+  { name: 'leadership-transfer', steps: 3, shows: 'transferring to S2', labels: 6 },
+  { name: 'other-members', steps: 2, shows: 'Cold: only 1 of 3', labels: 6 },
 ] as const;
 
 for (const { name, steps, shows, labels } of beyond)
-  test(`nothing lies on words in ${name}`, async ({ page }) => {
+  test(`nothing overlaps text in ${name}`, async ({ page }) => {
     await page.goto(`./#${name}`);
     for (let step = 1; step <= steps; step++) {
       await page.getByRole('button', { name: 'Next step' }).click();

@@ -9,7 +9,7 @@ test('by touch: a tap selects, the sheet acts, a long press opens the menu', asy
   await cluster.open({ seed: 6 });
   await cluster.speed.selectOption('2');
   await cluster.button('Play').tap();
-  await expect(cluster.headline).toHaveText(/^S\d leads term 1/);
+  await expect(cluster.headline).toHaveText(/^S\d is the leader of term 1/);
   await cluster.button('Pause').tap();
   const leader = await cluster.leader();
 
@@ -27,12 +27,12 @@ test('by touch: a tap selects, the sheet acts, a long press opens the menu', asy
   await expect(cluster.server(leader)).not.toHaveAccessibleName(/down/);
 });
 
-test('a partition is drawn with a finger, and each side is told', async ({ page }) => {
+test('a partition is drawn with a finger, and each side is labeled', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
   const tool = cluster.button('Partition');
   await tool.tap();
-  await expect(page.getByText(/^Draw a loop or a box/)).toBeVisible();
+  await expect(page.getByText(/^Draw around the servers on one side/)).toBeVisible();
   const [s1, s2] = [await cluster.middle(1), await cluster.middle(2)];
   await page.mouse.move(s1.x - 40, s1.y - 40);
   await page.mouse.down();
@@ -58,7 +58,7 @@ test('one view at a time', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 6 });
   await cluster.button('Next key event').tap();
-  await expect(cluster.headline).toHaveText(/asks for votes$/);
+  await expect(cluster.headline).toHaveText(/is requesting votes$/);
   const views = page.getByRole('navigation', { name: 'Views' });
   const open = async (name: string) => {
     await views.getByRole('button', { name }).tap();
@@ -68,16 +68,16 @@ test('one view at a time', async ({ page }) => {
   await open('Logs');
   await expect(page.getByText(/^Logs at/)).toBeVisible();
   await open('Events');
-  await expect(cluster.eventList.getByText(/starts term 1/)).toBeVisible();
+  await expect(cluster.eventList.getByText(/becomes a candidate in term 1/)).toBeVisible();
   await open('More');
   await expect(cluster.tab('Network')).toBeVisible();
   await cluster.tab('Network').tap();
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-  await open('Stage');
+  await open('Cluster');
   await expect(cluster.server(1)).toBeVisible();
 });
 
-test('through time by touch: on, why, back, the diagram', async ({ page }) => {
+test('navigating by touch: forward, Why?, back and the space-time diagram', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 6 });
   const sheet = page.getByRole('region', { name: 'Selection' });
@@ -94,24 +94,24 @@ test('through time by touch: on, why, back, the diagram', async ({ page }) => {
     await transport('More');
     await page.getByRole('menuitem', { name: item, exact: true }).tap();
   };
-  for (let key = 0; key < 20 && !/^S\d leads/.test(await cluster.headline.innerText()); key++) await goOn();
+  for (let key = 0; key < 20 && !/^S\d is the leader/.test(await cluster.headline.innerText()); key++) await goOn();
   const leader = await cluster.leader();
   const there = await cluster.clock.innerText();
   const states = await cluster.states();
 
-  await expect(sheet.getByRole('heading').first()).toContainText(`S${leader} leads term 1`);
+  await expect(sheet.getByRole('heading').first()).toContainText(`S${leader} is the leader of term 1`);
   await sheet.getByRole('button', { name: 'Why?' }).tap();
   const why = page.getByRole('tabpanel', { name: 'Why?' });
-  const began = why.getByRole('list', { name: 'Because' }).getByRole('button').first();
+  const began = why.getByRole('list', { name: 'Causes' }).getByRole('button').first();
   const [time] = /^[\d.]+ s/.exec((await began.getAttribute('aria-label'))!)!;
   await began.tap();
   await expect(cluster.clock).toHaveText(time);
   expect(time).not.toBe(there);
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 
-  await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Stage' }).tap();
+  await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Cluster' }).tap();
   await expect(cluster.server(leader)).toHaveAccessibleName(/candidate/);
-  await transport('Step one event');
+  await transport('Step forward one event');
   await expect(cluster.clock).not.toHaveText(time);
   await transport('Step back one event');
   await expect(cluster.clock).toHaveText(time);
@@ -121,6 +121,6 @@ test('through time by touch: on, why, back, the diagram', async ({ page }) => {
   await more('Space-time');
   await expect(page.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-  await more('Back to stage');
+  await more('Back to cluster');
   await expect(cluster.server(leader)).toHaveAccessibleName(/leader/);
 });

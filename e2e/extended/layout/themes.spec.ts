@@ -27,9 +27,7 @@ const over = (page: Page) =>
     return { width: scrollWidth - innerWidth, height: scrollHeight - innerHeight, outside: outside.length };
   });
 
-test('one frame in a window of any size, and no scrolling of the page; the theme can be chosen and stays', async ({
-  page,
-}) => {
+test('the page fits any window without scrolling, and the chosen theme persists', async ({ page }) => {
   await page.goto('./');
   await page.getByRole('button', { name: 'Pause' }).click();
   for (const { width, height } of sizes)
@@ -54,7 +52,7 @@ async function expectHighControls(page: Page): Promise<void> {
   const views = page.getByRole('navigation', { name: 'Views' });
   await expect(views).toBeVisible();
   for (const control of [
-    ...(await page.getByRole('region', { name: 'Transport' }).getByRole('button').all()),
+    ...(await page.getByRole('region', { name: 'Playback controls' }).getByRole('button').all()),
     ...(await views.getByRole('button').all()),
   ]) {
     const box = await control.boundingBox();
@@ -66,16 +64,16 @@ async function expectHighControls(page: Page): Promise<void> {
 test('accessible in both themes: every panel, and a rule with its firings', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await test.step('the main screen has the measures of the design', async () => {
+  await test.step('the main screen has the designed dimensions', async () => {
     const box = async (role: 'banner' | 'region', name?: string) => {
       const found = await page.getByRole(role, name ? { name } : {}).boundingBox();
       return found && [found.x, found.y, found.width, found.height].map(Math.round);
     };
     expect(await box('banner')).toEqual([0, 0, 1440, 80]);
-    expect(await box('region', 'Transport')).toEqual([0, 576, 1020, 52]);
+    expect(await box('region', 'Playback controls')).toEqual([0, 576, 1020, 52]);
   });
 
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   await page.keyboard.press('2');
   for (const name of PANELS)
     await test.step(name, async () => {
@@ -85,7 +83,9 @@ test('accessible in both themes: every panel, and a rule with its firings', asyn
   await test.step('a rule with its firings', async () => {
     await cluster.openPanel('Rules');
     await page.getByRole('tabpanel', { name: 'Rules' }).getByRole('button', { name: /RV-2/ }).first().click();
-    await expect(page.getByRole('list', { name: 'Firings, newest first' }).getByRole('button').first()).toBeVisible();
+    await expect(
+      page.getByRole('list', { name: 'Times this rule fired, newest first' }).getByRole('button').first(),
+    ).toBeVisible();
     await expectAccessible(page);
   });
 });
@@ -96,11 +96,11 @@ test('accessible in both themes: every dialog', async ({ page }) => {
   await cluster.open();
   await cluster.step(4);
   for (const [name, open] of Object.entries({
-    Keys: () => cluster.button('Keys').click(),
+    'Keyboard shortcuts': () => cluster.button('Keyboard shortcuts').click(),
     'New run': () => cluster.button('New run').click(),
     'Client write': () => cluster.button('Client write').click(),
     'Go to time': () => page.keyboard.press('g'),
-    'Key events': () => cluster.way('Kinds of key events…'),
+    'Key events': () => cluster.way('Choose key events…'),
     'Run until': async () => {
       await cluster.way('Run until…');
       // With the form of a condition open.
@@ -131,7 +131,7 @@ test('accessible in both themes: branches, their dialog, two of them compared; w
   await cluster.open();
   await cluster.step(4);
   await test.step('branches', async () => {
-    // Who acts before the end of what is known begins a branch.
+    // An action in the past starts a branch.
     await page.keyboard.press('ArrowLeft');
     await cluster.server(3).dblclick();
     await expect(page.getByRole('region', { name: /^Branches/ })).toBeVisible();
@@ -151,7 +151,7 @@ test('accessible in both themes: branches, their dialog, two of them compared; w
   });
   await test.step('two of them compared', async () => {
     await page.getByRole('button', { name: 'Compare with branch 1' }).click();
-    await expect(page.getByRole('heading', { name: /^Compare at/ })).toBeVisible();
+    await expect(page.getByRole('heading', { name: /^Comparison at/ })).toBeVisible();
     await expectAccessible(page);
   });
   await test.step('what can happen next', async () => {
@@ -166,7 +166,7 @@ test('accessible in both themes: branches, their dialog, two of them compared; w
 test('accessible in both themes: the space-time diagram, with a selection, seen by one server', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   await page.keyboard.press('e');
   const diagram = page.getByRole('region', { name: 'Space-time diagram' });
   await expect(diagram.getByRole('gridcell').first()).toBeAttached();
@@ -182,6 +182,6 @@ test('accessible in both themes: the space-time diagram, with a selection, seen 
   await expect(page.getByText('What S3 knows')).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.press('e');
-  await expect(page.getByText('Seen by S3', { exact: true })).toBeVisible();
+  await expect(page.getByText('Viewing as S3', { exact: true })).toBeVisible();
   await expectAccessible(page);
 });

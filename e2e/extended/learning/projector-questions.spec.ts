@@ -8,7 +8,7 @@ test.use({ viewport: { width: 1920, height: 1080 } });
 
 test.beforeEach(({ page }) => speedUpClock(page));
 
-test('hands are counted unseen, in the presentation and in the notes, then revealed with what was right', async ({
+test('votes are tallied privately in the presentation and the notes, then revealed with the correct answer', async ({
   page,
   context,
 }) => {
@@ -22,71 +22,71 @@ test('hands are counted unseen, in the presentation and in the notes, then revea
   const openNotes = () => pressForNotes().catch(pressForNotes);
   const notes = await openNotes();
 
-  await test.step('the notes are in a second window of their own', async () => {
-    await expect(notes.getByRole('heading', { name: 'Several copies' })).toBeVisible();
+  await test.step('the notes open in a separate window', async () => {
+    await expect(notes.getByRole('heading', { name: 'Why replicate a service?' })).toBeVisible();
     await expect(notes.getByText(/^Step 2 of/)).toBeVisible();
-    const own = notes.getByRole('region', { name: 'For the whole lesson' });
+    const own = notes.getByRole('region', { name: 'Notes for the whole lesson' });
     const note = await own.getByRole('paragraph').first().innerText();
     expect(note.length).toBeGreaterThan(10);
     await expect(presentation.whole.getByText(note)).toHaveCount(0);
     await expectAccessible(notes);
   });
 
-  await test.step('hands are counted unseen', async () => {
+  await test.step('the votes for each answer stay hidden', async () => {
     await presentation.goOnTo('asking', () => notes.getByRole('button', { name: 'Next step' }).click());
     expect(await presentation.tooSmall()).toEqual([]);
     await presentation.button(/^A: /).click();
     for (const key of ['2', '2', '2', 'u']) await page.keyboard.press(key);
-    await expect(presentation.whole.getByText('3 hands')).toBeVisible();
+    await expect(presentation.whole.getByText('3 votes')).toBeVisible();
     // A press too many, back and forth, costs no count.
     await page.keyboard.press('PageUp');
     await expect(presentation.reveal).toBeHidden();
     await presentation.goOnTo('asking');
     await expect(presentation.reveal).toBeVisible();
-    await expect(presentation.whole.getByText('3 hands')).toBeVisible();
+    await expect(presentation.whole.getByText('3 votes')).toBeVisible();
     await expect(presentation.chart).toBeHidden();
     await expectAccessible(page);
   });
 
-  await test.step('the notes steer the presentation', async () => {
-    await notes.getByRole('button', { name: 'One hand more for B' }).click();
-    await notes.getByLabel('Hands for A').fill('12');
-    await expect(presentation.whole.getByText('15 hands')).toBeVisible();
-    await notes.getByRole('button', { name: 'Blank' }).click();
+  await test.step('the notes control the presentation', async () => {
+    await notes.getByRole('button', { name: 'Add a vote for B' }).click();
+    await notes.getByLabel('Votes for A').fill('12');
+    await expect(presentation.whole.getByText('15 votes')).toBeVisible();
+    await notes.getByRole('button', { name: 'Blank screen' }).click();
     await expect(page.locator('[data-blank]')).toBeVisible();
-    await notes.getByRole('button', { name: 'Show again' }).click();
+    await notes.getByRole('button', { name: 'Show screen' }).click();
     await expect(page.locator('[data-blank]')).toBeHidden();
     await notes.getByRole('button', { name: 'Start' }).click();
     await expect(notes.getByRole('button', { name: 'Stop' })).toBeVisible();
   });
 
-  await test.step('the notes find the presentation again', async () => {
+  await test.step('the notes reconnect to the presentation', async () => {
     // Closed and opened again they know where the talk is.
     await notes.close();
     const again = await openNotes();
     await expect(again.getByRole('button', { name: 'Stop' })).toBeVisible();
-    await expect(again.getByText(/^15 hands/)).toBeVisible();
+    await expect(again.getByText(/^15 votes/)).toBeVisible();
     await page.mouse.move(900, 500);
-    await presentation.button('Leave').click();
-    await expect(again.getByRole('status').first()).toHaveText(/^The presentation is closed/);
+    await presentation.button('Exit').click();
+    await expect(again.getByRole('status').first()).toHaveText(/^The presentation has closed/);
     await expect(again.getByRole('button', { name: 'Next step' })).toHaveAttribute('aria-disabled', 'true');
     await page.keyboard.press('F');
-    await expect(again.getByText(/^The presentation is closed/)).toBeHidden();
+    await expect(again.getByText(/^The presentation has closed/)).toBeHidden();
     // The clock of the talk has gone on.
     await expect(again.getByRole('button', { name: 'Stop' })).toBeVisible();
   });
 
-  await test.step('what was right is revealed, with the hands of each answer', async () => {
+  await test.step('the correct answer is revealed, with the votes for each answer', async () => {
     await page.keyboard.press('Enter');
     await expect(presentation.reveal).toBeHidden();
     await presentation.goOnTo('explaining');
-    await expect(presentation.chart.getByRole('listitem')).toHaveText([/12 hands, right/, /3 hands/, /0 hands/]);
+    await expect(presentation.chart.getByRole('listitem')).toHaveText([/12 votes, correct/, /3 votes/, /0 votes/]);
     expect(await presentation.tooSmall()).toEqual([]);
     await expectAccessible(page);
   });
 });
 
-test('a question in the presentation gives nothing away; its numbers are counted, and Enter reveals', async ({
+test('a question in the presentation gives nothing away; votes can be typed, and Enter reveals the answer', async ({
   page,
 }) => {
   const presentation = new Presentation(page);
@@ -96,7 +96,7 @@ test('a question in the presentation gives nothing away; its numbers are counted
 
   // S1 leads and wants a majority: that is what is asked.
   const headline = presentation.whole.getByRole('heading', { level: 1 });
-  await expect(headline).toHaveText('From a write to its commit');
+  await expect(headline).toHaveText('Replicating and committing an entry');
   for (const judged of await presentation.whole.locator('[data-judges]').all()) await expect(judged).toBeHidden();
   const after = await presentation.whole
     .locator('[data-beyond]')
@@ -109,28 +109,30 @@ test('a question in the presentation gives nothing away; its numbers are counted
     await page.keyboard.type(hands);
     await page.keyboard.press('Enter');
   }
-  await expect(presentation.whole.getByText('72 hands')).toBeHidden();
+  await expect(presentation.whole.getByText('72 votes')).toBeHidden();
   await page.keyboard.press('Escape');
-  await expect(presentation.whole.getByText('72 hands')).toBeVisible();
+  await expect(presentation.whole.getByText('72 votes')).toBeVisible();
   for (let hand = 0; hand < 72; hand++) await page.keyboard.press('u');
 
   await page.keyboard.press('3');
-  await expect(presentation.whole.getByText('1 hand')).toBeVisible();
+  await expect(presentation.whole.getByText('1 vote')).toBeVisible();
   // Whoever clicks a server has the focus there, and cannot act on it.
   await presentation.whole.locator('[data-thing]').first().click();
   await page.keyboard.press('c');
-  await expect(presentation.whole.getByText(/^Reveal the answer first/)).toBeVisible();
+  await expect(presentation.whole.getByText(/^Press Enter to reveal the answer first/)).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(presentation.reveal).toBeHidden();
   await presentation.goOnTo('explaining');
-  await expect(presentation.chart.getByRole('listitem').filter({ hasText: 'right' })).toHaveText(/3, 1 hand, right/);
-  await expect(headline).toHaveText('S1 leads term 1');
+  await expect(presentation.chart.getByRole('listitem').filter({ hasText: 'correct' })).toHaveText(
+    /3, 1 vote, correct/,
+  );
+  await expect(headline).toHaveText('S1 is the leader of term 1');
 });
 
-test('after the last step the presentation tells what comes next, and one more press opens it', async ({ page }) => {
+test('after the last step the presentation names the next lesson, and one more press opens it', async ({ page }) => {
   const presentation = new Presentation(page);
   await presentation.presentLesson('several-copies/agree');
-  const ending = presentation.whole.getByRole('status', { name: 'End of the lesson' });
+  const ending = presentation.whole.getByRole('status', { name: 'Lesson complete' });
   await presentation.goOnTo('ended');
   await expect(ending.getByRole('heading', { name: /^Next: / })).toBeVisible();
   expect(await presentation.tooSmall()).toEqual([]);

@@ -13,27 +13,27 @@ test.use({ viewport: { width: 1920, height: 1080 } });
 async function openRun(page: Page): Promise<Cluster> {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   return cluster;
 }
 
-test('what a lecturer does with a clicker, the keys and the pointer, in type that the last row can read', async ({
+test('a lecturer can use a clicker, the keyboard and the pointer, and the text is readable from the back row', async ({
   page,
 }) => {
   const cluster = await openRun(page);
   const presentation = new Presentation(page);
   await presentation.present();
 
-  await test.step('what fills the presentation is the picture', async () => {
-    await expect(page.getByRole('region', { name: 'Transport' })).toBeHidden();
+  await test.step('the cluster fills the presentation', async () => {
+    await expect(page.getByRole('region', { name: 'Playback controls' })).toBeHidden();
     await expect(page.getByRole('toolbar')).toBeHidden();
     expect(await presentation.tooSmall()).toEqual([]);
   });
 
-  await test.step('the list of keys begins with those of the presentation, and leads nowhere else', async () => {
+  await test.step('the shortcut list starts with the presentation shortcuts and has no links out', async () => {
     await page.keyboard.press('?');
     const list = page.getByRole('dialog');
-    await expect(list.getByRole('heading', { level: 3 }).first()).toHaveText('In front of a class');
+    await expect(list.getByRole('heading', { level: 3 }).first()).toHaveText('Presentation');
     await expect(list.getByText('Go to a time')).toBeHidden();
     await expect(list.getByRole('button', { name: /tour/i })).toBeHidden();
     await page.keyboard.press('Escape');
@@ -73,7 +73,7 @@ test('what a lecturer does with a clicker, the keys and the pointer, in type tha
     await expect(cluster.server(2)).toHaveAttribute('aria-pressed', 'false');
   });
 
-  await test.step('the ring follows the pointer, is put down by a click, and is in nobody’s way', async () => {
+  await test.step('the ring follows the pointer, is pinned by a click, and blocks nothing', async () => {
     const ring = page.locator('[data-ring] > i');
     await page.mouse.move(600, 400);
     await page.keyboard.press('q');
@@ -114,7 +114,7 @@ test('what a lecturer does with a clicker, the keys and the pointer, in type tha
     await expect.poll(() => light(outside)).toBe(before[1]);
   });
 
-  await test.step('what is done to the servers is read from the last row, too, and undone with one key', async () => {
+  await test.step('actions on servers are readable from the back row and can be undone with one key', async () => {
     await cluster.server(3).dblclick();
     await expect(cluster.server(3)).toHaveAccessibleName(/down/);
     await page.keyboard.press('u');
@@ -136,9 +136,7 @@ test('what a lecturer does with a clicker, the keys and the pointer, in type tha
   });
 });
 
-test('whoever has no clicker goes on and back by two buttons, which say what comes and lie on no picture', async ({
-  page,
-}) => {
+test('two labeled buttons move forward and back without a clicker, and do not cover the cluster', async ({ page }) => {
   // A full screen has one size.
   await page.addInitScript(() => Object.defineProperty(Document.prototype, 'fullscreenEnabled', { get: () => false }));
   const presentation = new Presentation(page);
@@ -154,16 +152,16 @@ test('whoever has no clicker goes on and back by two buttons, which say what com
     await expect(next).toHaveText('PlayingSkip ahead');
     await next.click();
     await expect(next).toHaveText('Next step');
-    await expect(headline).toHaveText('S1 leads term 2');
+    await expect(headline).toHaveText('S1 is the leader of term 2');
     await back.click();
-    await expect(headline).toHaveText('S2 leads term 1');
+    await expect(headline).toHaveText('S2 is the leader of term 1');
     await next.press('Enter');
     await expect(next).toHaveText('PlayingSkip ahead');
     await page.keyboard.press('PageDown');
-    await expect(headline).toHaveText('S1 leads term 2');
+    await expect(headline).toHaveText('S1 is the leader of term 2');
   });
 
-  await test.step('a finger finds them on every screen', async () => {
+  await test.step('the buttons are large enough to tap at every screen size', async () => {
     for (const [width, height] of [
       [1920, 1080],
       [1440, 900],
@@ -183,7 +181,7 @@ test('whoever has no clicker goes on and back by two buttons, which say what com
   });
 });
 
-test('the presentation is as high as planned, lies within any screen, and is not left by accident', async ({
+test('the presentation has the designed height, fits any screen, and cannot be exited by accident', async ({
   page,
 }) => {
   // Where the browser allows no full screen the window is the presentation.
@@ -195,7 +193,7 @@ test('the presentation is as high as planned, lies within any screen, and is not
   const presentation = new Presentation(page);
   await presentation.present();
 
-  await test.step('the sign, the stage and the timeline are as high as planned; nothing lies beyond the screen', async () => {
+  await test.step('the headline, cluster and timeline have the designed heights, and nothing overflows', async () => {
     const high = async (selector: string) => (await presentation.whole.locator(selector).boundingBox())?.height ?? 0;
     expect(await high('header')).toBeCloseTo(140, 0);
     expect(await high('[data-picture="stage"]')).toBeGreaterThan(600);
@@ -215,7 +213,7 @@ test('the presentation is as high as planned, lies within any screen, and is not
     }
   });
 
-  await test.step('every key of a clicker closes the code, and F5 leaves all as it is', async () => {
+  await test.step('every key of a clicker closes the QR code, and F5 changes nothing', async () => {
     const sign = await cluster.headline.innerText();
     for (const key of ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft', 'Space', '.', 'F5', 'Escape']) {
       await page.keyboard.press('a');
@@ -228,7 +226,7 @@ test('the presentation is as high as planned, lies within any screen, and is not
     expect(await cluster.headline.innerText()).toBe(sign);
   });
 
-  await test.step('a reload leads back to the same moment of the presentation', async () => {
+  await test.step('a reload returns to the same point in the presentation', async () => {
     const sign = await cluster.headline.innerText();
     page.once('dialog', (dialog) => void dialog.accept());
     await page.reload();
@@ -236,7 +234,7 @@ test('the presentation is as high as planned, lies within any screen, and is not
     await expect(cluster.headline).toHaveText(sign);
   });
 
-  await test.step('Back leads nowhere, and closing asks first', async () => {
+  await test.step('Back stays on the page, and closing asks for confirmation', async () => {
     const sign = await cluster.headline.innerText();
     // There, and at once forward again.
     await page.evaluate(
@@ -259,7 +257,7 @@ test('the presentation is as high as planned, lies within any screen, and is not
   });
 });
 
-test('the code in the presentation opens this moment, leaving leads back to the page as it was, and another presentation stays alone', async ({
+test('the QR code links to the current state, exiting restores the page, and a second presentation is independent', async ({
   page,
   context,
 }) => {
@@ -282,9 +280,9 @@ test('the code in the presentation opens this moment, leaving leads back to the 
   await expectAccessible(page);
 
   const other = await context.newPage();
-  await test.step('the code opens this moment', async () => {
+  await test.step('the QR code links to the current state', async () => {
     await page.keyboard.press('a');
-    const code = page.getByRole('dialog').getByRole('img', { name: 'QR code of the link' });
+    const code = page.getByRole('dialog').getByRole('img', { name: 'QR code for the link' });
     await expect(code).toBeVisible();
     expect((await code.boundingBox())!.height).toBeGreaterThan(0.6 * 1080);
     const { data, width, height } = PNG.sync.read(await code.screenshot());
@@ -297,24 +295,24 @@ test('the code in the presentation opens this moment, leaving leads back to the 
     await expect(new Cluster(other).headline).toHaveText(await cluster.headline.innerText());
   });
 
-  await test.step('a second presentation neither takes the notes over nor hears them', async () => {
+  await test.step('a second presentation neither takes over the notes nor responds to them', async () => {
     const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Shift+N')]);
-    await expect(notes.getByRole('button', { name: 'Blank' })).toBeVisible();
+    await expect(notes.getByRole('button', { name: 'Blank screen' })).toBeVisible();
     // A copy of the tab knows the name of the presentation, too.
     const name = new URL(notes.url()).search.slice('?speaker='.length);
     await other.evaluate((kept) => sessionStorage.setItem('raftarium.wall', kept), name);
     await other.reload();
     await other.getByRole('button', { name: 'Present' }).click();
     await expect(new Presentation(other).whole).toBeVisible();
-    await notes.getByRole('button', { name: 'Blank' }).click();
+    await notes.getByRole('button', { name: 'Blank screen' }).click();
     await expect(page.locator('[data-blank]')).toBeVisible();
     await expect(other.locator('[data-blank]')).toBeHidden();
-    await notes.getByRole('button', { name: 'Show again' }).click();
+    await notes.getByRole('button', { name: 'Show screen' }).click();
     await expect(page.locator('[data-blank]')).toBeHidden();
     await notes.close();
   });
 
-  await test.step('leaving leads back to the page as it was', async () => {
+  await test.step('exiting restores the page', async () => {
     await page.keyboard.press('Escape');
     await expect(presentation.whole).toBeHidden();
     await expect(page.getByRole('tab', { name: 'Events' })).toHaveAttribute('aria-selected', 'true');
@@ -323,14 +321,14 @@ test('the code in the presentation opens this moment, leaving leads back to the 
   });
 });
 
-test('a notice that is higher than the headline begins within the screen', async ({ page }) => {
+test('a notification that is taller than the headline starts on screen', async ({ page }) => {
   await page.goto('./#cluster?options=etdc');
-  const notice = page.getByRole('list', { name: 'Notices' }).filter({ visible: true }).getByRole('listitem');
+  const notice = page.getByRole('list', { name: 'Notifications' }).filter({ visible: true }).getByRole('listitem');
   await expect(notice).toContainText('not “etdc”');
   await new Presentation(page).present();
   await expect(notice).toContainText('not “etdc”');
   const { y, height } = (await notice.boundingBox())!;
   expect(y).toBeGreaterThan(0);
-  // Else there would be nothing to hold here.
+  // The test is meaningful only if the notification is this tall.
   expect(y + height).toBeGreaterThan(110);
 });

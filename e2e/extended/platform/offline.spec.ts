@@ -49,13 +49,13 @@ test('everything works when the server is closed after the first visit', async (
 
   await page.reload();
   const cluster = new Cluster(page);
-  await expect(page.getByText(/newer version could not be looked for/)).toBeVisible();
+  await expect(page.getByText(/Couldn’t check for updates/)).toBeVisible();
   await expect(cluster.server(5)).toBeVisible();
   const clock = await cluster.clock.innerText();
   await page.keyboard.press('ArrowRight');
   await expect(cluster.clock).not.toHaveText(clock);
 
-  await test.step('parts that come when they are asked for, the worker’s among them', async () => {
+  await test.step('lazily loaded code, including the worker’s', async () => {
     await page.keyboard.press('s');
     await expect(page.getByRole('dialog')).toBeVisible();
     await page.keyboard.press('Escape');
@@ -85,12 +85,12 @@ test('everything works when the server is closed after the first visit', async (
   await test.step('a class is taught: the presentation, and the notes in their window', async () => {
     await new Presentation(page).present();
     const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Shift+N')]);
-    await expect(notes.getByRole('button', { name: 'Blank' })).toBeVisible();
+    await expect(notes.getByRole('button', { name: 'Blank screen' })).toBeVisible();
   });
   expect(host.asked()).toBe(before);
 });
 
-test('a newer version comes whole or not at all, is offered, and takes over in the tab that wants it', async ({
+test('an update installs atomically, is offered, and applies only to the tab that accepts it', async ({
   page,
   context,
 }) => {
@@ -117,18 +117,18 @@ test('a newer version comes whole or not at all, is offered, and takes over in t
     // The browser looks for it when a page is loaded, and shows the version that it has.
     await other.goto(host.address + RUN);
     const cluster = new Cluster(other);
-    await expect(other.getByText('A newer version is ready.')).toBeVisible();
+    await expect(other.getByText('A new version is available.')).toBeVisible();
     expect(await other.title()).toBe('Raftarium');
-    await cluster.goUntil(/^S\d leads term 1/);
+    await cluster.goUntil(/^S\d is the leader of term 1/);
     await cluster.step(2);
     const clock = await cluster.clock.innerText();
     const headline = await cluster.headline.innerText();
-    await other.getByRole('button', { name: 'Reload with it' }).click();
+    await other.getByRole('button', { name: 'Reload to update' }).click();
 
     await expect(other).toHaveTitle('Newer');
     await expect(cluster.clock).toHaveText(clock);
     await expect(cluster.headline).toHaveText(headline);
-    await expect(other.getByText('A newer version is ready.')).toBeHidden();
+    await expect(other.getByText('A new version is available.')).toBeHidden();
   });
 
   await test.step('another tab keeps its version, and finds the parts of it', async () => {

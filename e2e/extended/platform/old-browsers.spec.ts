@@ -2,9 +2,9 @@ import { expect, test, type Page } from 'playwright/test';
 
 // A browser that is too old says so, and shows nothing that would not work.
 
-const sentence = (page: Page) => page.getByText(/too old for Raftarium.*Safari from 17\.5/);
+const sentence = (page: Page) => page.getByText(/too old for Raftarium.*Safari 17\.5/);
 
-test('without a part that the page needs', async ({ page }) => {
+test('a browser without a required API shows the notice', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(URL, 'canParse'));
   const thrown = page.waitForEvent('pageerror');
   await page.goto('./');
@@ -13,7 +13,7 @@ test('without a part that the page needs', async ({ page }) => {
   await expect(page.getByRole('button')).toHaveCount(0);
 });
 
-test('that cannot even read the script, and knows no popover', async ({ page }) => {
+test('a browser that cannot parse the script and has no popover support shows the notice', async ({ page }) => {
   await page.route('./', async (route) => {
     const page = await (await route.fetch()).text();
     await route.fulfill({ contentType: 'text/html', body: page.replace(' popover', '') });
@@ -23,7 +23,7 @@ test('that cannot even read the script, and knows no popover', async ({ page }) 
   await expect(sentence(page)).toBeVisible();
 });
 
-test('any other never shows it', async ({ page }) => {
+test('a supported browser never shows the notice', async ({ page }) => {
   await page.route('**/*.js', (route) => route.abort());
   await page.goto('./');
   await expect(page.locator('#too-old')).toBeAttached();

@@ -22,7 +22,7 @@ test.beforeAll(() => {
 });
 test.afterAll(() => rmSync(folder, { recursive: true }));
 
-test('one file runs, writes, shows the library and gives away a scenario, from a disk and without a network', async ({
+test('the single-file build runs, writes, shows the library and exports a scenario without a network', async ({
   page,
   context,
 }) => {
@@ -40,27 +40,29 @@ test('one file runs, writes, shows the library and gives away a scenario, from a
   await page.evaluate(() => document.fonts.ready);
   expect(await page.evaluate(() => [...document.fonts].some(({ status }) => status === 'loaded'))).toBe(true);
 
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   await page.keyboard.press('w');
   await page.getByRole('dialog').getByRole('textbox', { name: 'Key' }).fill('x');
   await page.getByRole('dialog').getByRole('textbox', { name: 'Value' }).fill('1');
   await page.getByRole('dialog').getByRole('button', { name: 'Send' }).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect.poll(async () => (await cluster.step(), cluster.log(await cluster.leader()))).toMatch(/log to 1/);
+  await expect
+    .poll(async () => (await cluster.step(), cluster.log(await cluster.leader())))
+    .toMatch(/last log index 1/);
 
   await page.getByRole('button', { name: 'Scenarios' }).click();
   await expect(page.getByRole('heading', { name: 'A normal election' })).toBeVisible();
   await page.keyboard.press('Escape');
 
   // The search has a worker of its own, which is in the file too.
-  await page.getByRole('button', { name: 'What could come next?' }).click();
-  await expect(page.getByRole('heading', { name: /can be different within two steps/ })).toBeVisible();
+  await page.getByRole('button', { name: 'What could happen next?' }).click();
+  await expect(page.getByRole('heading', { name: /possible within two steps/ })).toBeVisible();
   await page.keyboard.press('Escape');
 
   // A link to a file leads nobody anywhere: the scenario is the way out.
   await page.keyboard.press('s');
   const share = page.getByRole('dialog');
-  await expect(share).toContainText('This page is a file on your disk');
+  await expect(share).toContainText('This page was opened from a local file');
   const saved = page.waitForEvent('download');
   await share.getByRole('button', { name: 'Scenario file' }).click();
   // Nobody scans it, and nobody embeds it.
@@ -71,6 +73,6 @@ test('one file runs, writes, shows the library and gives away a scenario, from a
   // It comes back where it was, once the address says so: that follows what was done after half a second.
   await expect(page).not.toHaveURL(/#cluster/);
   await page.reload();
-  await expect(cluster.headline).toHaveText(/^S\d leads term 1/);
+  await expect(cluster.headline).toHaveText(/^S\d is the leader of term 1/);
   expect(complaints).toEqual([]);
 });

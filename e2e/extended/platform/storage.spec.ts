@@ -6,13 +6,13 @@ import { expect, test } from '../../support/test.ts';
 test('a run survives a reload', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 11 });
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   await cluster.server(3).dblclick();
   await expect(cluster.server(3)).toHaveAccessibleName(/down/);
   await page.goto('./');
   await page.reload();
   const offer = page.getByRole('region', { name: 'Your last run' });
-  await offer.getByRole('button', { name: 'Continue where you were' }).click();
+  await offer.getByRole('button', { name: 'Continue where you left off' }).click();
   await expect(offer).toBeHidden();
   await expect(cluster.server(3)).toHaveAccessibleName(/down/);
   await expect(cluster.button('Play')).toBeVisible();
@@ -25,12 +25,12 @@ test('the panel width and the run of the first release are restored', async ({ p
   }, copy);
   await page.goto('./');
   // The stored 518 pixels include the line beside the panel.
-  await expect(page.getByRole('separator', { name: 'Width of the panel' })).toHaveAttribute('aria-valuenow', '517');
-  await page.getByRole('button', { name: 'Continue where you were' }).click();
+  await expect(page.getByRole('separator', { name: 'Side panel width' })).toHaveAttribute('aria-valuenow', '517');
+  await page.getByRole('button', { name: 'Continue where you left off' }).click();
   await expect(new Cluster(page).clock).toHaveText('0.354 s');
 });
 
-test('what was stored and cannot be read is said, kept, and stops nothing', async ({ page }) => {
+test('unreadable stored data is reported and kept, and the page still works', async ({ page }) => {
   await page.addInitScript(() => {
     for (const key of ['run', 'preferences', 'done', 'progress', 'hintSeen', 'address'])
       localStorage.setItem(`raftarium.${key}`, '{"broken');
@@ -38,30 +38,28 @@ test('what was stored and cannot be read is said, kept, and stops nothing', asyn
   await speedUpClock(page);
   const cluster = new Cluster(page);
   await page.goto('./');
-  await expect(page.getByRole('list', { name: 'Notices' })).toContainText('cannot be read');
-  await expect(cluster.headline).toHaveText(/leads term 1/);
+  await expect(page.getByRole('list', { name: 'Notifications' })).toContainText('could not be read');
+  await expect(cluster.headline).toHaveText(/is the leader of term 1/);
 });
 
-test('an address that is none is explained, and the default run plays', async ({ page }) => {
+test('an invalid link shows an error, and the default run plays', async ({ page }) => {
   const cluster = new Cluster(page);
   await page.goto('./#<b>figure</b>');
-  const notices = page.getByRole('list', { name: 'Notices' });
-  await expect(notices).toContainText('This address cannot be opened');
+  const notices = page.getByRole('list', { name: 'Notifications' });
+  await expect(notices).toContainText('This link cannot be opened');
   await notices.getByRole('button', { name: /^Dismiss/ }).click();
   await expect(notices.getByRole('listitem')).toHaveCount(0);
   await expect(cluster.server(5)).toBeVisible();
 });
 
-test('an address that is typed while the page is open is followed, and one that is none explained', async ({
-  page,
-}) => {
+test('a link typed while the page is open is followed, and an invalid one shows an error', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
   await page.goto('./#cluster?seed=9&servers=3');
   await expect(cluster.server(4)).toBeHidden();
   await expect(cluster.server(3)).toBeVisible();
   await page.goto('./#nonsense');
-  await expect(page.getByRole('list', { name: 'Notices' })).toContainText('The present run goes on.');
+  await expect(page.getByRole('list', { name: 'Notifications' })).toContainText('Your current run is unchanged.');
   await cluster.button('Undo new run').click();
   await expect(cluster.server(5)).toBeVisible();
 });
@@ -84,16 +82,16 @@ test('a worker that dies is replaced; when it dies again the reader decides', as
     });
   const cluster = new Cluster(page);
   await cluster.open({ seed: 5 });
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   const [headline, clock] = [await cluster.headline.innerText(), await cluster.clock.innerText()];
 
   await kill();
-  await expect(page.getByRole('list', { name: 'Notices' })).toContainText('was started again');
+  await expect(page.getByRole('list', { name: 'Notifications' })).toContainText('was restarted');
   await expect(cluster.headline).toHaveText(headline);
   await expect(cluster.clock).toHaveText(clock);
 
   await kill();
-  await expect(page.getByRole('alert').filter({ hasText: 'Your run is kept' })).toBeVisible();
+  await expect(page.getByRole('alert').filter({ hasText: 'Your run has been saved' })).toBeVisible();
   await cluster.button('Restart from here').click();
   await expect(cluster.button('Restart from here')).toBeHidden();
   await expect(cluster.clock).toHaveText(clock);

@@ -1,7 +1,7 @@
 import { Cluster } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('the simulation runs in a Worker and streams at most one frame a picture', async ({ page }) => {
+test('the simulation runs in a Worker and streams at most one frame at a time', async ({ page }) => {
   await page.addInitScript(() => {
     const counts = { asked: 0, answered: 0, most: 0 };
     Object.assign(window, { counts });
