@@ -74,7 +74,7 @@ export const normalElection: Lesson = {
       text: 'The first RequestVote reaches S5, which updates its currentTerm to 1 and votes for S4. S5 records the vote in votedFor, because a server may vote for only one candidate per term (§5.2, rule RV-2).',
       highlight: [{ kind: 'server', server: 5 }],
       speakerNotes:
-        'Point out that S5 does not compare candidates. S5 votes for the first candidate that asks, provided that the candidate’s log is at least as up to date as its own.',
+        'Point out that S5 does not compare candidates. S5 votes for the first candidate that asks, provided that the candidate’s log is at least as up-to-date as its own.',
       claims: ['one-vote-per-term'],
     },
     {

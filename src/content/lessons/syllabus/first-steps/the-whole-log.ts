@@ -43,17 +43,17 @@ export const theWholeLog: Lesson = {
               answer: [2, 3, 4],
               misconception: 'The first candidate to ask gets every vote.',
               because:
-                'S2 and S3 have not voted in term 2, but they deny their votes because S5’s log is less up to date than theirs.',
+                'S2 and S3 have not voted in term 2, but they deny their votes because S5’s log is less up-to-date than theirs.',
             },
             {
               answer: [1, 2, 3, 4],
               misconception: 'The first candidate to ask gets every vote.',
-              because: 'S1 is down, and S2 and S3 deny their votes because S5’s log is less up to date than theirs.',
+              because: 'S1 is down, and S2 and S3 deny their votes because S5’s log is less up-to-date than theirs.',
             },
             {
               answer: [2, 3],
               misconception: 'Voters favor a candidate whose log is behind their own.',
-              because: 'S2 and S3 deny their votes precisely because S5’s log is less up to date than theirs.',
+              because: 'S2 and S3 deny their votes precisely because S5’s log is less up-to-date than theirs.',
             },
             {
               answer: [4, 5],
@@ -78,7 +78,7 @@ export const theWholeLog: Lesson = {
           ],
         },
         because:
-          'A server votes for a candidate only if the candidate’s log is at least as up to date as its own. This rule is called the election restriction (§5.4.1). S4 can vote for S5 because both of their logs are empty.',
+          'A server votes for a candidate only if the candidate’s log is at least as up-to-date as its own. This rule is called the election restriction (§5.4.1). S4 can vote for S5 because both of their logs are empty.',
       },
       speakerNotes:
         'Expect most of the class to choose S2, S3 and S4, since votes are first come, first served. Explain that a voter also checks the candidate’s log.',
@@ -96,7 +96,7 @@ export const theWholeLog: Lesson = {
       highlight: [{ kind: 'log', server: 2 }],
       question: {
         text: 'Which of the other servers will vote for S2? Select all that apply.',
-        hint: 'A log that is identical to the voter’s counts as up to date, and term 3 is a new term.',
+        hint: 'A log that is identical to the voter’s counts as up-to-date, and term 3 is a new term.',
         prompt: {
           kind: 'server',
           right: [3, 4, 5],
@@ -111,7 +111,7 @@ export const theWholeLog: Lesson = {
               misconception:
                 'A server that voted in one term cannot vote in the next, or it votes only for a candidate with an identical log.',
               because:
-                'S4 and S5 can vote again in term 3. Their logs are empty, so S2’s log is more up to date than theirs.',
+                'S4 and S5 can vote again in term 3. Their logs are empty, so S2’s log is more up-to-date than theirs.',
             },
             {
               answer: [3, 4],
@@ -128,7 +128,7 @@ export const theWholeLog: Lesson = {
           otherwise: {
             misconception: 'A crashed server can vote, or a voter turns down a candidate with an identical log.',
             because:
-              'S1 is down, so it cannot receive S2’s RequestVote. S3 votes for S2 because an identical log counts as up to date.',
+              'S1 is down, so it cannot receive S2’s RequestVote. S3 votes for S2 because an identical log counts as up-to-date.',
           },
         },
         until: 'all-asked-again',
@@ -141,7 +141,7 @@ export const theWholeLog: Lesson = {
           ],
         },
         because:
-          'S3, S4 and S5 can all vote again in term 3, and S2’s log is at least as up to date as each of their logs.',
+          'S3, S4 and S5 can all vote again in term 3, and S2’s log is at least as up-to-date as each of their logs.',
       },
       claims: ['votes-for-no-log-behind', 'one-vote-per-term'],
     },
@@ -159,7 +159,7 @@ export const theWholeLog: Lesson = {
     },
     {
       id: 'two-majorities',
-      text: 'The majority that stored x=1 overlaps with any majority that could elect a new leader. A server in that overlap denies its vote to any candidate whose log is less up to date than its own. As a result, the leaders of later terms have every committed entry, a guarantee called Leader Completeness (§5.4).',
+      text: 'The majority that stored x=1 overlaps with any majority that could elect a new leader. A server in that overlap denies its vote to any candidate whose log is less up-to-date than its own. As a result, the leaders of later terms have every committed entry, a guarantee called Leader Completeness (§5.4).',
       speakerNotes:
         'The lessons on safety show the one case in which an entry that is stored on a majority is not yet committed.',
       claims: ['later-leaders-hold-it', 'votes-for-no-log-behind'],

@@ -130,7 +130,7 @@ export const lostPromises: Lesson = {
           text: 'Why did S2 vote for S3?',
           answers: [
             { text: 'S3’s log was longer than S2’s.' },
-            { text: 'S3’s log was as up to date as S2’s.', right: true },
+            { text: 'S3’s log was as up-to-date as S2’s.', right: true },
             { text: 'S1 had crashed and was still down.' },
           ],
         },
