@@ -5,7 +5,7 @@ import { expectAccessible } from '../support/axe.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
 import { expect, test } from '../support/test.ts';
 
-/** A lesson as somebody is led through it. "An ordered log" asks for an option, an entry of a log, and a log. */
+/** Drives the lesson player. "The replicated log" asks for an option, a log entry and a whole log. */
 class Lesson {
   readonly page: Page;
   readonly panel: Locator;
@@ -20,7 +20,7 @@ class Lesson {
     await expect(this.panel).toBeVisible();
   }
 
-  /** The reader is to read, to predict, to watch...: the panel's heading says which. */
+  /** Waits for a phase, such as Read, Predict or Watch, which the panel's heading names. */
   async expectTo(what: string): Promise<void> {
     await expect(this.panel.getByRole('heading', { level: 2, name: what })).toBeVisible();
   }
@@ -33,33 +33,33 @@ class Lesson {
     return this.panel.getByRole('radio', { name });
   }
 
-  get lockIn(): Locator {
-    return this.button('Lock in and watch');
+  get submit(): Locator {
+    return this.button('Submit answer');
   }
 }
 
 test.beforeEach(({ page }) => speedUpClock(page));
 
-test('by mouse: predict wrongly, look again, be told why, and go on; each phase is accessible in both themes', async ({
+test('by mouse: a wrong prediction leads to a replay and an explanation; each phase is accessible', async ({
   page,
 }) => {
   const lesson = new Lesson(page);
   await lesson.open('logs');
-  await expect(page.getByRole('heading', { level: 1, name: 'Lesson 3: An ordered log' })).toBeVisible();
+  await expect(page.getByRole('heading', { level: 1, name: 'Lesson 3: The replicated log' })).toBeVisible();
   await expect(page.getByText('Step 1 of 5')).toBeVisible();
   await lesson.expectTo('Read');
   await expectAccessible(page);
   await lesson.button('Continue').click();
 
   await lesson.expectTo('Predict');
-  await expect(lesson.lockIn).toHaveAttribute('aria-disabled', 'true');
-  await lesson.button('Show a hint').click();
-  await expect(lesson.panel).toContainText('S1 puts each write behind what its log already holds.');
+  await expect(lesson.submit).toHaveAttribute('aria-disabled', 'true');
+  await lesson.button('Show hint').click();
+  await expect(lesson.panel).toContainText('S1 appends each write to the end of its log when the write arrives.');
   await lesson.option(/^x=1, then x=2, on every server/).check({ force: true });
-  await lesson.button('Ask a class').click();
+  await lesson.button('Poll the class').click();
   await expectAccessible(page);
   await lesson.button('Close').click();
-  await lesson.lockIn.click();
+  await lesson.submit.click();
   await lesson.expectTo('Watch');
   await lesson.expectTo('What did you see?');
   await expectAccessible(page);
@@ -67,26 +67,26 @@ test('by mouse: predict wrongly, look again, be told why, and go on; each phase 
   await lesson.expectTo('Watch again');
   await lesson.expectTo('What did you see?');
   await lesson.panel.getByRole('button', { name: 'x=2' }).click();
-  await lesson.expectTo('Why');
-  await expect(lesson.panel).toContainText('You said: x=1, then x=2, on every server');
-  await expect(lesson.panel).toContainText('It was: x=2, then x=1, on every server');
-  await expect(lesson.panel).toContainText('Writes are ordered by the time at which they were sent.');
-  await lesson.button('Show the event that disproves it').click();
-  await expect(lesson.panel.getByRole('region', { name: 'The event' })).toContainText('x=2');
+  await lesson.expectTo('Explanation');
+  await expect(lesson.panel).toContainText('Your answer: x=1, then x=2, on every server');
+  await expect(lesson.panel).toContainText('Correct answer: x=2, then x=1, on every server');
+  await expect(lesson.panel).toContainText('Writes are ordered by the time they were sent.');
+  await lesson.button('Show why my answer is wrong').click();
+  await expect(lesson.panel.getByRole('region', { name: 'Event details' })).toContainText('x=2');
   await expectAccessible(page);
   await lesson.button('Continue').click();
 
-  // On the picture: the cell of a log.
+  // This question is answered by clicking a log entry.
   await lesson.expectTo('Predict');
-  await page.getByRole('gridcell', { name: /^Entry 2 at S3/ }).click();
-  await expect(lesson.panel.getByRole('button', { name: /^Entry 2 at S3/ })).toHaveAttribute('aria-pressed', 'true');
-  await lesson.lockIn.click();
-  // Whoever was right is not asked what he saw.
-  await lesson.expectTo('Why');
+  await page.getByRole('gridcell', { name: /^Entry 2 on S3/ }).click();
+  await expect(lesson.panel.getByRole('button', { name: /^Entry 2 on S3/ })).toHaveAttribute('aria-pressed', 'true');
+  await lesson.submit.click();
+  // A correct answer skips the observation question.
+  await lesson.expectTo('Explanation');
   await expect(page.getByText('Step 3 of 5')).toBeVisible();
 });
 
-test('by keyboard alone: the lesson from its first step to its end', async ({ page }) => {
+test('by keyboard only: the lesson from its first step to its last', async ({ page }) => {
   const keyboard = new Keyboard(page);
   const lesson = new Lesson(page);
   await lesson.open('logs');
@@ -96,51 +96,51 @@ test('by keyboard alone: the lesson from its first step to its end', async ({ pa
   await keyboard.press('2');
   await expect(lesson.option(/^x=2, then x=1/)).toBeChecked();
   await keyboard.press('Enter');
-  await lesson.expectTo('Why');
-  await expect(lesson.panel.getByRole('heading', { name: 'Why' })).toBeFocused();
-  await keyboard.goTo(lesson.button('Show the event that proves it'));
+  await lesson.expectTo('Explanation');
+  await expect(lesson.panel.getByRole('heading', { name: 'Explanation' })).toBeFocused();
+  await keyboard.goTo(lesson.button('Show the deciding event'));
   await keyboard.press('Enter');
-  await expect(lesson.panel.getByRole('region', { name: 'The event' })).toBeVisible();
+  await expect(lesson.panel.getByRole('region', { name: 'Event details' })).toBeVisible();
   await keyboard.goTo(lesson.button('Continue'));
   await keyboard.press('Enter');
 
   await lesson.expectTo('Predict');
-  const entry = lesson.panel.getByRole('button', { name: /^Entry 1 at S1/ });
+  const entry = lesson.panel.getByRole('button', { name: /^Entry 1 on S1/ });
   await keyboard.goTo(entry);
   await keyboard.press('Enter');
-  await keyboard.goTo(lesson.lockIn);
+  await keyboard.goTo(lesson.submit);
   await keyboard.press('Enter');
   await lesson.expectTo('What did you see?');
   await keyboard.press('1');
-  await lesson.expectTo('Why');
+  await lesson.expectTo('Explanation');
   await keyboard.press('Enter');
 
   await lesson.expectTo('Predict');
-  await keyboard.goTo(lesson.panel.getByRole('textbox', { name: 'The log of S3, as terms' }));
+  await keyboard.goTo(lesson.panel.getByRole('textbox', { name: 'Terms of the entries in S3’s log' }));
   await page.keyboard.type('1 1');
-  await keyboard.goTo(lesson.lockIn);
+  await keyboard.goTo(lesson.submit);
   await keyboard.press('Enter');
-  await lesson.expectTo('Why');
-  await expect(lesson.panel).toContainText('You said: 1 1');
+  await lesson.expectTo('Explanation');
+  await expect(lesson.panel).toContainText('Your answer: 1 1');
   await keyboard.press('Enter');
   await lesson.expectTo('Read');
   await keyboard.press('Backspace');
   await lesson.expectTo('Predict');
 });
 
-test('the reader gets a stale answer by hand, and the lesson notices', async ({ page }) => {
+test('the reader causes a stale read by hand, and the lesson notices', async ({ page }) => {
   const [lesson, cluster] = [new Lesson(page), new Cluster(page)];
   await page.goto('./#lesson/stale-read/your-turn');
   await lesson.expectTo('Your turn');
   await cluster.choose(4, 'Read here');
-  await page.getByRole('radio', { name: /^Any server/ }).check();
+  await page.getByRole('radio', { name: /^Local read \(any server\)/ }).check();
   await cluster.button('Send').click();
-  await expect(lesson.panel).toContainText('That server had not applied x=2 yet');
+  await expect(lesson.panel).toContainText('The server had not applied x=2 yet');
   // The scenario's own stale read comes at 0.623 s.
   await expect(cluster.clock).toHaveText(/^0\.59\d s$/);
 });
 
-test('while it asks, a lesson covers the future, and its way on is within any window', async ({ page }) => {
+test('an open question blocks playback, and the submit button is visible at every window size', async ({ page }) => {
   const lesson = new Lesson(page);
   await lesson.open('two-writes');
   await lesson.expectTo('Predict');
@@ -158,30 +158,30 @@ test('while it asks, a lesson covers the future, and its way on is within any wi
     [720, 450],
     [390, 844],
   ] as const)
-    await test.step(`${width} by ${height}: nothing scrolls sideways, and the way on is large enough`, async () => {
+    await test.step(`${width} by ${height}: nothing scrolls sideways, and the submit button is large enough`, async () => {
       await page.setViewportSize({ width, height });
-      await expect(lesson.lockIn).toBeInViewport({ ratio: 1 });
+      await expect(lesson.submit).toBeInViewport({ ratio: 1 });
       await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
-      const high = async () => (await lesson.lockIn.boundingBox())?.height;
+      const high = async () => (await lesson.submit.boundingBox())?.height;
       await expect.poll(high).toBeGreaterThanOrEqual(width < 600 ? 44 : 34);
     });
 });
 
-test('the stage shows neither the scenario title nor the replica counts while a question is open', async ({ page }) => {
+test('the cluster view shows neither the scenario title nor the replica counts while a question is open', async ({
+  page,
+}) => {
   const lesson = new Lesson(page);
   await page.goto('./#lesson/both-must-agree/three-of-five');
   await lesson.expectTo('Predict');
-  const count = page.getByText('New members: only 1 of 3');
+  const count = page.getByText(/^Cnew: only 1 of 3$/);
   await expect(count).toBeAttached();
   await expect(count).toBeHidden();
-  await expect(page.getByText('Other members, not just more')).toHaveCount(0);
+  await expect(page.getByText('Replacing two servers through joint consensus')).toHaveCount(0);
   await page.goto('./#lesson/both-must-agree/both');
-  await expect(page.getByText(/^New members: /)).toBeVisible();
+  await expect(page.getByText(/^Cnew: /)).toBeVisible();
 });
 
-test('a link to a question tells nothing of the run while the panel of the lesson is still on its way', async ({
-  page,
-}) => {
+test('a link to a question reveals nothing about the run while the lesson panel is still loading', async ({ page }) => {
   let deliver = () => {};
   const delivered = new Promise<void>((resolve) => (deliver = resolve));
   await page.route(/LessonLayout-.*\.js/, (route) => delivered.then(() => route.continue()));
@@ -192,5 +192,5 @@ test('a link to a question tells nothing of the run while the panel of the lesso
   await expect(page.getByRole('region', { name: 'Cluster' })).toHaveCount(0);
   deliver();
   await new Lesson(page).expectTo('Predict');
-  await expect(page.getByText(/lease still holds/)).toHaveCount(0);
+  await expect(page.getByText(/lease is still valid/)).toHaveCount(0);
 });

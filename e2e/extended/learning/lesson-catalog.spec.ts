@@ -4,7 +4,7 @@ import { Cluster } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-/** The list of lessons, and the questions, as a person finds their way in them. */
+/** Drives the lesson catalog and the quiz. */
 class Course {
   readonly page: Page;
   readonly lessons: Locator;
@@ -14,8 +14,8 @@ class Course {
   constructor(page: Page) {
     this.page = page;
     this.lessons = page.getByRole('dialog', { name: 'Lessons' });
-    this.opened = this.lessons.getByRole('complementary', { name: 'Opened lesson' });
-    this.quiz = page.getByRole('dialog', { name: 'Check yourself' });
+    this.opened = this.lessons.getByRole('complementary', { name: 'Lesson details' });
+    this.quiz = page.getByRole('dialog', { name: 'Quiz' });
   }
 
   async open(): Promise<void> {
@@ -24,7 +24,7 @@ class Course {
   }
 
   async toQuiz(): Promise<void> {
-    await this.lessons.getByRole('button', { name: 'Check yourself' }).first().click();
+    await this.lessons.getByRole('button', { name: 'Quiz', exact: true }).first().click();
     await expect(this.quiz).toBeVisible();
   }
 
@@ -35,9 +35,7 @@ class Course {
 
 const offer = (page: Page) => page.getByRole('group', { name: 'New here?' });
 
-test('a question: answered, told why, proven by a run, taken along and erased; accessible in both themes', async ({
-  page,
-}) => {
+test('a quiz question is answered, explained, exported and deleted; accessible in both themes', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
   await expect(offer(page)).toBeVisible();
@@ -47,17 +45,17 @@ test('a question: answered, told why, proven by a run, taken along and erased; a
   await expectAccessible(page);
   await course.toQuiz();
   const { quiz } = course;
-  // All questions from the first minute on; a click asks one.
-  await expect(quiz.getByRole('region', { name: 'Elections' }).getByRole('button').first()).toBeVisible();
+  // Every question is available before any lesson is completed.
+  await expect(quiz.getByRole('region', { name: 'Leader election' }).getByRole('button').first()).toBeVisible();
   await expectAccessible(page);
-  await expect(quiz).toContainText('Kept on this device alone.');
-  await quiz.getByRole('button', { name: /^Elections, [1-9]\d* questions?$/ }).click();
+  await expect(quiz).toContainText('Your results are stored only on this device.');
+  await quiz.getByRole('button', { name: /^Leader election, [1-9]\d* questions?$/ }).click();
   await expect(quiz.getByText(/^Question 1 of \d+$/)).toBeVisible();
   await expectAccessible(page);
   await page.keyboard.press('1');
   await page.keyboard.press('Enter');
-  await expect(quiz.getByText(/^(Right|Not quite):/).first()).toBeVisible();
-  await expect(quiz).toContainText(/Answered once, (not )?right/);
+  await expect(quiz.getByText(/^(Correct|Not quite):/).first()).toBeVisible();
+  await expect(quiz).toContainText(/Answered (in)?correctly/);
   await expectAccessible(page);
 
   const download = page.waitForEvent('download');
@@ -66,20 +64,20 @@ test('a question: answered, told why, proven by a run, taken along and erased; a
   expect(table.split('\r\n')[0]).toBe('\uFEFFwhen,question,given,right,misconception');
   expect(table.split('\r\n')[1]).toMatch(/,q\d+\/1,/);
 
-  await quiz.getByRole('button', { name: 'Show the run that proves it' }).click();
+  await quiz.getByRole('button', { name: 'Show an example run' }).click();
   await expect(quiz).toBeHidden();
   await expect(cluster.clock).not.toHaveText('0.000 s');
 
   await course.open();
   await course.toQuiz();
-  await quiz.getByRole('button', { name: 'Erase …' }).click();
-  await expect(quiz.getByText('This erases 1 answer')).toBeVisible();
-  await expect(quiz.getByRole('button', { name: 'Keep it' })).toBeFocused();
-  await quiz.getByRole('button', { name: 'Erase it all' }).click();
-  await expect(quiz).toContainText('No questions answered yet.');
+  await quiz.getByRole('button', { name: 'Delete progress…' }).click();
+  await expect(quiz.getByText('This will delete 1 answer')).toBeVisible();
+  await expect(quiz.getByRole('button', { name: 'Cancel' })).toBeFocused();
+  await quiz.getByRole('button', { name: 'Delete', exact: true }).click();
+  await expect(quiz).toContainText('You have not answered any quiz questions yet.');
 });
 
-test('put aside or passed over, the tour is not offered again, storage or none', async ({ page }) => {
+test('the tour is not offered again after it is ignored, even without storage', async ({ page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(window, 'localStorage', {
       get: () => {

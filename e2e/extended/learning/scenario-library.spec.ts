@@ -7,7 +7,7 @@ import { Cluster } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-/** The library as a person finds their way in it. */
+/** Drives the scenario library. */
 class Library {
   readonly page: Page;
   readonly whole: Locator;
@@ -16,7 +16,7 @@ class Library {
   constructor(page: Page) {
     this.page = page;
     this.whole = page.getByRole('dialog', { name: 'Scenarios' });
-    this.opened = this.whole.getByRole('complementary', { name: 'Opened scenario' });
+    this.opened = this.whole.getByRole('complementary', { name: 'Scenario details' });
   }
 
   async open(): Promise<void> {
@@ -32,7 +32,7 @@ class Library {
     return this.cards.filter({ hasText: title });
   }
 
-  pack(title: string): Locator {
+  topic(title: string): Locator {
     return this.whole.getByRole('button', { name: new RegExp(`^${title}, \\d+ `) });
   }
 
@@ -43,10 +43,10 @@ class Library {
 
 const scenario = (page: Page) => page.getByRole('region', { name: 'Scenario', exact: true });
 
-const answerOf = (page: Page) => scenario(page).getByRole('button', { name: 'Show the answer' });
+const answerOf = (page: Page) => scenario(page).getByRole('button', { name: 'Show answer' });
 
-/** One step on in a scenario; false at its end. */
-async function goOn(page: Page): Promise<boolean> {
+/** Advances the scenario by one step. Returns false at the end. */
+async function nextStep(page: Page): Promise<boolean> {
   const count = scenario(page).getByText(/^\d+ of \d+$/);
   const [at, of] = (await count.innerText()).split(' of ');
   if (at === of) return false;
@@ -55,7 +55,7 @@ async function goOn(page: Page): Promise<boolean> {
   return true;
 }
 
-test('by mouse: a scenario with its questions to its end, which leaves a tick; then one of another pack', async ({
+test('by mouse: finishing a scenario marks it as completed, and a scenario from another topic opens', async ({
   page,
 }) => {
   const cluster = new Cluster(page);
@@ -77,19 +77,19 @@ test('by mouse: a scenario with its questions to its end, which leaves a tick; t
       await expect(strip.getByRole('list', { name: 'Options' })).toBeVisible();
       await expect(strip.getByRole('list', { name: 'Answers' })).toBeHidden();
       await answerOf(page).click();
-      await expect(strip.getByRole('img', { name: 'Right' })).toHaveCount(1);
+      await expect(strip.getByRole('img', { name: 'Correct', exact: true })).toHaveCount(1);
       if (questions++ === 0) await expectAccessible(page);
       await page.keyboard.press('Escape');
       await expect(strip.getByRole('list', { name: 'Answers' })).toBeHidden();
-    } while (await goOn(page));
+    } while (await nextStep(page));
     expect(questions).toBeGreaterThan(0);
     const [, of] = (await strip.getByText(/^\d+ of \d+$/).innerText()).split(' of ');
     await strip.getByRole('button', { name: 'Previous step' }).click();
     await expect(strip.getByText(`${Number(of) - 1} of ${of}`, { exact: true })).toBeVisible();
   });
 
-  await test.step('its end leaves a tick', async () => {
-    const tick = library.card('A normal election').getByRole('img', { name: 'done' });
+  await test.step('reaching the end marks the scenario as completed', async () => {
+    const tick = library.card('A normal election').getByRole('img', { name: 'completed' });
     await page.keyboard.press('End');
     await library.open();
     await expect(tick).toBeVisible();
@@ -99,24 +99,24 @@ test('by mouse: a scenario with its questions to its end, which leaves a tick; t
     await expect(tick).toBeVisible();
   });
 
-  await test.step('a pack, a card, what it is about, and its start', async () => {
-    await library.pack('Logs').click();
-    await expect(library.whole.getByRole('heading', { name: 'Logs' })).toBeVisible();
-    await library.card('Figure 7: logs that differ').click();
-    await expect(library.opened.getByRole('heading', { name: 'Figure 7: logs that differ' })).toBeVisible();
+  await test.step('choose a topic and a card, read the details, and start', async () => {
+    await library.topic('Log replication and repair').click();
+    await expect(library.whole.getByRole('heading', { name: 'Log replication and repair' })).toBeVisible();
+    await library.card('Figure 7: log inconsistencies').click();
+    await expect(library.opened.getByRole('heading', { name: 'Figure 7: log inconsistencies' })).toBeVisible();
     await expect(library.opened).toContainText('7 servers · 8 minutes · §5.3');
-    await expect(library.opened).toContainText('Many think');
+    await expect(library.opened).toContainText('Common misconception');
 
     await library.button('Start paused').click();
     await expect(library.whole).toBeHidden();
-    await expect(scenario(page)).toContainText('Figure 7: logs that differ');
+    await expect(scenario(page)).toContainText('Figure 7: log inconsistencies');
     await expect(scenario(page)).toContainText('Scenario 7 · 7 servers');
     await expect(cluster.clock).toHaveText('0.000 s');
     await expect(cluster.server(7)).toBeVisible();
   });
 });
 
-test('a file chosen in the library opens in the editor, and "New, empty" can be undone', async ({ page }) => {
+test('a file chosen in the library opens in the editor, and "New scenario" can be undone', async ({ page }) => {
   await new Cluster(page).open();
   const library = new Library(page);
   await library.open();
@@ -125,14 +125,14 @@ test('a file chosen in the library opens in the editor, and "New, empty" can be 
   const text = '{ "raftarium": 1, "title": "Brought", "steps": [] }';
   await (await chooser).setFiles({ name: 'brought.json', mimeType: 'application/json', buffer: Buffer.from(text) });
   const editor = page.getByRole('dialog', { name: 'Editor' });
-  const written = editor.getByRole('textbox', { name: 'Scenario as text' });
+  const written = editor.getByRole('textbox', { name: 'Scenario JSON' });
   await expect(written).toHaveValue(text);
   await page.keyboard.press('Escape');
   await expect(editor).toBeHidden();
   await library.open();
-  await library.button('New, empty').click();
+  await library.button('New scenario').click();
   await expect(written).toHaveValue(/"My scenario"/);
-  await editor.getByRole('button', { name: 'Take back the text before' }).click();
+  await editor.getByRole('button', { name: 'Restore the previous draft' }).click();
   await expect(written).toHaveValue(text);
 });
 
@@ -158,7 +158,7 @@ test('on a phone the opened scenario is a page of its own; all is accessible, an
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
   await library.button('Start paused').click();
   await expect(scenario(page)).toBeVisible();
-  while (await answerOf(page).isHidden()) expect(await goOn(page), 'there is a question').toBe(true);
+  while (await answerOf(page).isHidden()) expect(await nextStep(page), 'there is a question').toBe(true);
   await answerOf(page).click();
   await expectAccessible(page);
 });

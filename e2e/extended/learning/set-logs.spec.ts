@@ -2,17 +2,17 @@ import { Cluster } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('the number of servers chosen last holds, and typing takes the place of an example', async ({ page }) => {
+test('keeps the most recently chosen number of servers, and typing replaces an example', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  const over = page.getByRole('dialog', { name: 'Set the logs' });
-  const log = (id: number) => over.getByRole('textbox', { name: `Log of S${id}:` });
+  const over = page.getByRole('dialog', { name: 'Log editor' });
+  const log = (id: number) => over.getByRole('textbox', { name: `Log of S${id} (entry terms)` });
   const logs = over.getByRole('textbox', { name: /^Log of/ });
   const openFor = async (servers: string) => {
     await cluster.button('New run').click();
     const dialog = page.getByRole('dialog', { name: 'New run' });
     await dialog.getByRole('radio', { name: servers }).click();
-    await dialog.getByRole('button', { name: 'Set the logs…' }).click();
+    await dialog.getByRole('button', { name: 'Edit starting logs…' }).click();
   };
 
   await test.step('chosen for a new run, on the page, and again for a new run', async () => {
@@ -31,8 +31,8 @@ test('the number of servers chosen last holds, and typing takes the place of an 
     await expect(log(1)).toHaveValue('1 1');
   });
 
-  await test.step('one press and the log of an example is replaced, two and a part of it is changed', async () => {
-    await over.getByRole('button', { name: 'Figure 8 (c)' }).click();
+  await test.step('one click replaces an example log, and a second click edits part of it', async () => {
+    await over.getByRole('button', { name: 'Figure 8(c)' }).click();
     await log(1).click();
     await page.keyboard.type('1 1 2');
     await expect(log(1)).toHaveValue('1 1 2');
@@ -45,24 +45,24 @@ test('the number of servers chosen last holds, and typing takes the place of an 
     await expect(log(1)).toHaveValue('1 1 2 3');
   });
 
-  await test.step('whoever types fewer logs than there are servers is told that the others have a vote', async () => {
+  await test.step('with fewer logs than servers, a notice says that the other servers vote too', async () => {
     await over.getByRole('button', { name: 'Empty logs' }).click();
     for (const [i, terms] of ['1 1 2', '1 1 1', '1 1 2 3'].entries()) await log(i + 1).fill(terms);
     await expect(over.getByRole('heading', { name: 'S1, S2 and S3 can win' })).toBeVisible();
-    await over.getByRole('button', { name: 'There are only 3' }).click();
+    await over.getByRole('button', { name: 'Use only 3 servers' }).click();
     await expect(over.getByRole('heading', { name: 'S1 and S3 can win' })).toBeVisible();
   });
 });
 
-test('on a phone a short answer stays in sight while one types, and leads to the whole', async ({ page }) => {
+test('on a phone a summary stays visible during typing and links to the full analysis', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./#cluster?seed=1&servers=5');
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
   await page.keyboard.press('Shift+E');
-  const over = page.getByRole('dialog', { name: 'Set the logs' });
+  const over = page.getByRole('dialog', { name: 'Log editor' });
   await over.getByRole('radio', { name: '3', exact: true }).check({ force: true });
   for (const [i, log] of ['1 1 2', '1 1 1', '1 1 2 3'].entries())
-    await over.getByRole('textbox', { name: `Log of S${i + 1}:` }).fill(log);
+    await over.getByRole('textbox', { name: `Log of S${i + 1} (entry terms)` }).fill(log);
   const short = over.getByRole('button', { name: 'S1 or S3 can win' });
   await expect(short).toBeInViewport({ ratio: 1 });
   const answer = over.getByRole('heading', { name: 'S1 and S3 can win an election now' });
@@ -74,15 +74,15 @@ test('on a phone a short answer stays in sight while one types, and leads to the
   await expect(over.getByRole('button', { name: 'Back to the run' })).toBeInViewport({ ratio: 1 });
 });
 
-test('logs are typed, answered, refused, and played on from', async ({ page }) => {
+test('typed logs are analyzed, validated and used to start a run', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
   await page.keyboard.press('Shift+E');
-  const over = page.getByRole('dialog', { name: 'Set the logs' });
-  const log = (id: number) => over.getByRole('textbox', { name: `Log of S${id}:` });
+  const over = page.getByRole('dialog', { name: 'Log editor' });
+  const log = (id: number) => over.getByRole('textbox', { name: `Log of S${id} (entry terms)` });
   const start = over.getByRole('button', { name: 'Start from here' });
 
-  await test.step('by keyboard, each key answered at once and said after a while', async () => {
+  await test.step('by keyboard, each keystroke is analyzed immediately and announced after a delay', async () => {
     await expect(log(1)).toBeFocused();
     await over.getByRole('radio', { name: '3', exact: true }).check({ force: true });
     await log(1).fill('1 2');
@@ -93,28 +93,30 @@ test('logs are typed, answered, refused, and played on from', async ({ page }) =
     await log(2).fill('112');
     await log(2).press('Enter');
     await log(3).fill('1');
-    await expect(over.getByRole('heading', { name: 'No answer yet' })).toBeVisible();
+    await expect(over.getByRole('heading', { name: 'No analysis yet' })).toBeVisible();
     await log(1).fill('1 1');
     await expect(over.getByRole('heading', { name: 'S1 and S2 can win an election now' })).toBeVisible();
     await expect(over.getByRole('status')).toContainText('Safe: entries 1 and 2.');
-    await expect(over.getByText('S2 refuses S1: its own log ends in term 2, a later one than 1.')).toBeVisible();
+    await expect(
+      over.getByText('S2 won’t vote for S1, because its own log ends in term 2 and S1’s log ends in term 1.'),
+    ).toBeVisible();
     await expectAccessible(page);
   });
 
-  await test.step('the rule behind a refusal is one press away, and the logs are kept meanwhile', async () => {
-    await over.getByRole('button', { name: 'What rule RV-3 says' }).click();
+  await test.step('a denied vote links to its rule, and the logs are kept', async () => {
+    await over.getByRole('button', { name: 'Show the election restriction (RV-3)' }).click();
     await expect(over).toBeHidden();
     await expect(page.getByRole('tab', { name: 'Rules' })).toHaveAttribute('aria-selected', 'true');
     await page.keyboard.press('Shift+E');
     await expect(log(2)).toHaveValue('112');
   });
 
-  await test.step('what cannot be is told where it stands, no row grows, and nothing starts', async () => {
+  await test.step('an impossible log is reported in its row without resizing it, and blocks the start', async () => {
     const row = over.getByRole('listitem', { name: 'S3' });
     const before = await row.boundingBox();
     await log(3).fill('2');
     await expect(log(3)).toHaveAccessibleDescription(
-      'Term 2 would need two leaders: it begins at entry 3 of S2 and at entry 1 of S3.',
+      'Term 2 would need two leaders, because its first entry is at index 3 on S2 but at index 1 on S3.',
     );
     expect(await row.boundingBox()).toEqual(before);
     await expect(start).toBeDisabled();
@@ -122,16 +124,16 @@ test('logs are typed, answered, refused, and played on from', async ({ page }) =
     await log(3).fill('1');
   });
 
-  await test.step('the run begins with them, paused, and can be taken back', async () => {
+  await test.step('the run starts paused with the typed logs, and can be undone', async () => {
     await over
       .getByRole('radiogroup', { name: 'State of S1' })
       .getByRole('radio', { name: 'Down' })
       .check({ force: true });
     await start.click();
     await expect(over).toBeHidden();
-    await expect(page.getByRole('heading', { level: 1, name: 'Waiting: nobody leads' })).toBeVisible();
+    await expect(page.getByRole('heading', { level: 1, name: 'The cluster has no leader' })).toBeVisible();
     await expect(cluster.server(1)).toHaveAccessibleName(/down/);
-    await cluster.goUntil(/^S2 leads term/);
+    await cluster.goUntil(/^S2 is the leader of term/);
     await cluster.button('Undo new run').click();
     await expect(cluster.server(5)).toBeVisible();
   });
@@ -140,8 +142,8 @@ test('logs are typed, answered, refused, and played on from', async ({ page }) =
 test('a pasted exam table is read with its index row, and all impossible logs are marked', async ({ page }) => {
   await new Cluster(page).open();
   await page.keyboard.press('Shift+E');
-  const over = page.getByRole('dialog', { name: 'Set the logs' });
-  const first = over.getByRole('textbox', { name: 'Log of S1:' });
+  const over = page.getByRole('dialog', { name: 'Log editor' });
+  const first = over.getByRole('textbox', { name: 'Log of S1 (entry terms)' });
   const paste = (text: string) =>
     first.evaluate((field, data) => {
       const clipboardData = new DataTransfer();
@@ -160,5 +162,5 @@ test('a pasted exam table is read with its index row, and all impossible logs ar
 
   await paste('1 1 4 4 4 6\n1 1 2 2 4\n1 1 2 2 5 6\n1 1 7 7 7\n1 1 4 4 2\n1 1 1 1\n');
   await expect(over.locator('[aria-invalid=true]')).toHaveCount(3);
-  await expect(over.getByText('Fix the problems shown at S2, S3 and S5 first.')).toBeVisible();
+  await expect(over.getByText('Fix the problems shown for S2, S3 and S5 first.')).toBeVisible();
 });

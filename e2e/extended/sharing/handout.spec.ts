@@ -17,13 +17,13 @@ test('a question is printed with the logs that it is about, and the page stays w
   await expect(handout).toBeAttached();
   await page.emulateMedia({ media: 'print' });
   await expect(handout.getByRole('row', { name: 'S3' })).toHaveText('S31x=12x=A');
-  await expect(handout.getByRole('heading', { name: 'Answers, for the teacher' })).toBeVisible();
+  await expect(handout.getByRole('heading', { name: 'Answer key' })).toBeVisible();
   await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
   await page.emulateMedia({ media: 'screen' });
   await expect(page.getByText('Logs at 0.000 s')).toBeVisible();
 });
 
-test("the browser's own command prints no logs of another moment than that of the question", async ({ page }) => {
+test("the browser's own command does not print logs from a different moment than the question's", async ({ page }) => {
   const handout = await open(page, './#figure-8?at=0.112');
   await expect(async () => {
     await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
