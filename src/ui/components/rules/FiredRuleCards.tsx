@@ -4,7 +4,7 @@ import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { EventRow } from '../../../history/describe/types.ts';
 import { actions } from '../../store/index.ts';
 import { NarrationText } from '../text/NarrationText.tsx';
-import { openRuleLabel } from './rule-label.ts';
+import { openRuleLabel } from '../text/rule-label.ts';
 import styles from './rules.module.css';
 
 const labels = {

@@ -3,7 +3,7 @@ import { TermBullet } from '../../kit/glyphs/index.ts';
 import { rulesByBox } from '../../../narration/index.ts';
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import { actions } from '../../store/index.ts';
-import { openRuleLabel, ruleLabel } from '../rules/rule-label.ts';
+import { openRuleLabel, ruleLabel } from './rule-label.ts';
 import styles from './Prose.module.css';
 import { SubscriptText } from './SubscriptText.tsx';
 

@@ -4,7 +4,7 @@ import type { LibraryCard } from '../../store/index.ts';
 import { asSentence } from '../../components/text/as-sentence.ts';
 import { CopyLink, Fact, TeacherNote } from '../../components/page/card-details.tsx';
 import { pageText } from '../../components/page/text.ts';
-import { ruleLabel } from '../../components/rules/rule-label.ts';
+import { ruleLabel } from '../../components/text/rule-label.ts';
 import { PreviewPicture } from '../../components/scenario-preview/PreviewPicture.tsx';
 import { usePreview } from '../../components/scenario-preview/use-preview.ts';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';

@@ -2,7 +2,7 @@
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
 import { rulesByBox } from '../../../narration/index.ts';
-import { ruleLabel } from '../../components/rules/rule-label.ts';
+import { ruleLabel } from '../../components/text/rule-label.ts';
 import { actions, type ScenarioLibrary, type LibraryCard, type OpenLesson, type Syllabus } from '../../store/index.ts';
 import { searchText } from './text.ts';
 

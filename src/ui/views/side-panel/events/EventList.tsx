@@ -1,5 +1,5 @@
 import { memo, useEffect, useMemo, useRef, useState, type KeyboardEvent } from 'react';
-import { openRuleLabel } from '../../../components/rules/rule-label.ts';
+import { openRuleLabel } from '../../../components/text/rule-label.ts';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import {
   formatClock,

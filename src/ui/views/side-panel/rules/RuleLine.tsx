@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { ruleLabel } from '../../../components/rules/rule-label.ts';
+import { ruleLabel } from '../../../components/text/rule-label.ts';
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { icons } from '../../../kit/controls/index.ts';

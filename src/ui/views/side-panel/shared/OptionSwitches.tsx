@@ -1,6 +1,6 @@
 import { useId } from 'react';
 import type { OptionDefinition } from '../../../../sim/index.ts';
-import { openRuleLabel } from '../../../components/rules/rule-label.ts';
+import { openRuleLabel } from '../../../components/text/rule-label.ts';
 import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { actions, useStore } from '../../../store/index.ts';
 import { useCommand } from './CommandButtons.tsx';
