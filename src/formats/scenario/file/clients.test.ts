@@ -49,7 +49,7 @@ test('a message is told apart by its client', () => {
     deliver,
   ];
   expect(problemsOf(play(MANUAL_CLUSTER, steps, { waiting: 'C3, c 1' }))).toEqual([
-    'Step 8: No ClientAnswer from S1 to C2 is on its way.',
+    'Step 8: No ClientResponse from S1 to C2 is in flight.',
   ]);
   expect(writeScenario(scenarioWith(MANUAL_CLUSTER, steps))).toContain('"from": "S1", "to": "C2"');
 });
@@ -62,9 +62,9 @@ test('a request over a cut link is told as such', () => {
 test('a wrong answer is named with its client', () => {
   const steps = [...X_IS_1, { do: 'clientRead', client: 2, target: 'S3', way: 'any' }, { do: 'deliverAll' }];
   expect(problemsOf(play(MANUAL_CLUSTER, steps, { answer: { C2: '', C3: null }, linearizable: true }))).toEqual([
-    'At the end: The answer to C2 should be “”, and is no value.',
-    'At the end: The answer to C3 should be no value, and is missing: it has asked nothing.',
-    expect.stringMatching(/should be linearizable, and no order explains the answer to C2’s “get x” at \d+ ms\.$/),
+    'At the end: Response to C2: expected “”, got no value.',
+    'At the end: Response to C3: expected no value, got no response (the client has sent no request).',
+    expect.stringMatching(/expected linearizable, got not linearizable\. .* the response to C2’s “get x” at \d+ ms\.$/),
   ]);
 });
 

@@ -34,11 +34,11 @@ describe('the text', () => {
   ])('with %s', (_, text) => expect(written(text)).toBe(written(PLAIN)));
 
   test.each([
-    ['150,5', '4:28: “150,5” has a comma.'],
-    ['1,500', '4:26: “1,500” has a comma.'],
-    ['“150', '4:24: This quote, “, is typographic.'],
-    ['“He said “hi” there”', '4:24: This quote, “, is typographic.'],
-    ['150,, "n": 1', '4:28: A name in double quotes is expected here.'],
+    ['150,5', '4:28: “150,5” contains a comma.'],
+    ['1,500', '4:26: “1,500” contains a comma.'],
+    ['“150', '4:24: “ is a typographic quotation mark.'],
+    ['“He said “hi” there”', '4:24: “ is a typographic quotation mark.'],
+    ['150,, "n": 1', '4:28: Expected a field name in double quotes.'],
   ])('with %s for a number is told the cause', (number, start) => {
     const [first] = written(PLAIN.replace('150', number));
     expect(first?.slice(0, start.length)).toBe(start);
@@ -46,7 +46,7 @@ describe('the text', () => {
 
   test('of another kind is told how scenarios begin', () => {
     expect(written('Hello,\nhere it is:\n{}')).toContain(
-      '1:1: A scenario begins with “{”, and this begins with “Hello,”.',
+      '1:1: A scenario must start with “{”, but this text starts with “Hello,”.',
     );
   });
 
@@ -161,15 +161,15 @@ describe('a value', () => {
     [startingLog(2, [12]), 'entry 1 must be of a term from 1 to 2'],
     [startingLog(2, '1,1; 1,2'), 'looks like several logs'],
     [startingLog(2, '1,,2'), 'Entry 2 of the log is missing'],
-    [{ expect: { log: { S1: '1', s1: '2' } } }, 'has a name twice'],
+    [{ expect: { log: { S1: '1', s1: '2' } } }, 'has the same key twice'],
     [{ expect: { committed: 112 } }, 'such as "1 1 4", not “112”'],
     [{ expect: { committed: [1, null, 2] } }, 'such as "1 1 4", not “a list”'],
     [{ expect: { committed: '1,,2' } }, 'such as "1 1 4", not “1,,2”'],
     [{ expect: { committed: '1 '.repeat(4001) + '1' } }, 'at most 8000 characters'],
     [{ cluster: { servers: '5,5' } }, 'must be a whole number'],
-    [{ title: 'A\u0007' }, 'control characters, and this has U+0007'],
-    [{ '\u200Bgoal': 'See.' }, 'a character that nobody sees, U+200B; did you mean “goal”'],
-    [{ steps: [{ do: 'heal All' }] }, 'did you mean “healAll”'],
+    [{ title: 'A\u0007' }, 'control characters, but it contains U+0007'],
+    [{ '\u200Bgoal': 'See.' }, 'the invisible character U+200B. Did you mean “goal”'],
+    [{ steps: [{ do: 'heal All' }] }, 'Did you mean “healAll”'],
   ])('%j is still refused', (parts, cause) => {
     expect(written(fileWith(parts))).toEqual([expect.stringContaining(cause)]);
   });

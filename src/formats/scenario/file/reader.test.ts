@@ -10,7 +10,7 @@ const problemsOf = (text: string): string[] => {
 const fileWith = (parts: object): string => JSON.stringify({ raftarium: 1, title: 'A test', steps: [], ...parts });
 
 test.each([
-  [{ cluster: { initial: [] } }, 'cluster.initial: “initial” must be an object, such as { "S1": '],
+  [{ cluster: { initial: [] } }, 'cluster.initial: “initial” must be an object in braces, such as { "S1": '],
   [{ cluster: { initial: { S9: { currentTerm: 1 } } } }, 'cluster.initial.S9: '],
   [
     { cluster: { initial: { S1: {} } } },

@@ -35,7 +35,7 @@ describe('a scenario as text', () => {
     "preVote": true,
     "stickiness": true,
     "unsafe": ["commitsByCount"],
-    "dials": { "latency": 5.5, "loss": 25, "writeRate": 10, "compactAfter": 50 },
+    "settings": { "latency": 5.5, "loss": 25, "writeRate": 10, "compactAfter": 50 },
     "initial": { "S1": { "currentTerm": 2, "votedFor": "S2", "log": "1 2" }, "S2": { "currentTerm": 1, "votedFor": null, "log": "" } }
   },
   "steps": [
@@ -44,8 +44,8 @@ describe('a scenario as text', () => {
     { "at": 1288.5, "n": 2, "do": "drop", "message": "m7" },
     { "at": 1288.5, "n": 3, "do": "hold", "message": { "type": "ClientRequest", "from": "client", "to": "S2" } },
     { "do": "partition", "sides": [["S1", "S2"], ["S3", "S4", "S5"]] },
-    { "do": "setDial", "dial": "latency", "value": 7.5 },
-    { "do": "setDial", "dial": "loss", "value": 25 },
+    { "do": "changeSetting", "setting": "latency", "value": 7.5 },
+    { "do": "changeSetting", "setting": "loss", "value": 25 },
     { "do": "setOption", "option": "checkQuorum", "state": "on" },
     { "do": "snapshot", "server": "S1", "upto": 5 },
     { "do": "compact", "server": "S1" },

@@ -61,7 +61,7 @@ describe('waits', () => {
 
   test('at: a time that has passed is told, and the step is taken all the same', () => {
     const late = play(AUTO, [{ after: 50 }, { at: 20, ...CRASH }]);
-    expect(problemsOf(late)).toEqual(['Step 2: It should come at 20 ms, and it is 50 ms already.']);
+    expect(problemsOf(late)).toEqual(['Step 2: This step is scheduled for 20 ms, but the time is already 50 ms.']);
     expect(commands(late)).toEqual([[50, 0, 'crash']]);
     const after = play(AUTO, [CRASH, { at: 0, n: 1 }]);
     expect(problemsOf(after)).toEqual([
@@ -88,7 +88,7 @@ describe('waits', () => {
     const starts = { when: { condition: 'startsElection', server: 'S1', within: 1000 } };
     expect(problemsOf(play(MANUAL_CLUSTER, [{ do: 'timeout', server: 'S1' }, starts]))).toEqual([]);
     expect(problemsOf(play(MANUAL_CLUSTER, [{ do: 'timeout', server: 'S1' }, starts, starts]))).toEqual([
-      'Step 3: It waited 1000 ms until S1 starts an election, in vain.',
+      'Step 3: Timed out after 1000 ms while waiting until S1 starts an election.',
     ]);
   });
 });
@@ -117,7 +117,7 @@ describe('acts', () => {
     const played = play(MANUAL_CLUSTER, [timeout, timeout, { do: 'deliver', message: request }]);
     expect(played.result.run.commands[2]).toMatchObject({ name: 'deliver', args: { message: 1 } });
     const none = play(MANUAL_CLUSTER, [{ do: 'deliver', message: { ...request, type: 'AppendEntriesResponse' } }]);
-    expect(problemsOf(none)).toEqual(['Step 1: No AppendEntriesResponse from S1 to S2 is on its way.']);
+    expect(problemsOf(none)).toEqual(['Step 1: No AppendEntriesResponse from S1 to S2 is in flight.']);
   });
 
   test('whatever a scenario says, what cannot even be asked for is a sentence', () => {
@@ -161,8 +161,8 @@ describe('what comes of it', () => {
 
   test('what was expected and is not, of a step and of the end', () => {
     expect(problemsOf(played)).toEqual([
-      'Step 2: The log of S1 should be “1 1”, and is “1”.',
-      'At the end: The leader should be S3, and is S1.',
+      'Step 2: S1’s log: expected “1 1”, got “1”.',
+      'At the end: Leader: expected S3, got S1.',
     ]);
     expect(played.result.failures.map(({ step, path }) => [step, path])).toEqual([
       [1, ['steps', 1, 'expect', 'log', 'S1']],
@@ -173,7 +173,7 @@ describe('what comes of it', () => {
   test('of several servers each is told by itself, where the file speaks of it', () => {
     const { failures } = play(MANUAL_CLUSTER, [], { log: { S1: '1', S2: '', S3: '3' }, fires: ['CM-1'] }).result;
     expect(failures.map(({ path }) => path.join(' '))).toEqual(['expect log S1', 'expect log S3', 'expect fires']);
-    expect(failures[1]!.problem).toBe('At the end: The log of S3 should be “3”, and is empty.');
+    expect(failures[1]!.problem).toBe('At the end: S3’s log: expected “3”, got no entries.');
   });
 
   test('a step that fails is told as such', () => {
@@ -191,13 +191,13 @@ describe('bounds', () => {
   test('events', () => {
     const played = play(AUTO, [{ after: 60_000 }, CRASH], { leader: 'S9' }, { maxEvents: 500 });
     expect(problemsOf(played)).toEqual([
-      'Step 1: The scenario ends here: it has taken 500 events, and no scenario may take more.',
+      'Step 1: The scenario was stopped here because it reached the limit of 500 events.',
     ]);
     expect(played.result.end.events).toBe(500);
   });
 
   test('the patience of whoever waits, whatever keeps it waiting', () => {
-    const tooLong = /^Step 1: The scenario ends here, after \d+ events: to play more of it would take too long\.$/;
+    const tooLong = /^Step 1: The scenario was stopped after \d+ events because it was taking too long to run\.$/;
     const waits = [
       { after: 3_000_000 },
       { when: { condition: 'clientHears', within: 3_000_000 } },
@@ -231,7 +231,7 @@ describe('bounds', () => {
     for (const last of [day, { at: day.after }, { when: { condition: 'leaderElected', within: day.after } }]) {
       const played = play(AUTO, [...steps, last]);
       expect(problemsOf(played).at(-1)).toBe(
-        'Step 4: The scenario ends here: an hour has passed, and no scenario may last longer.',
+        'Step 4: The scenario was stopped here because it reached the limit of one hour of simulated time.',
       );
       expect(played.result.end.now).toBe(3600 * 1_000_000);
     }

@@ -211,7 +211,11 @@ export function recordSchema<Key extends v.GenericSchema<string, string>, Value 
   like = '',
 ) {
   const such = like === '' ? '' : `, such as ${like}`;
-  const schema = v.record(key, value, ({ input }) => `${label} must be an object${such}, not “${showValue(input)}”.`);
+  const schema = v.record(
+    key,
+    value,
+    ({ input }) => `${label} must be an object in braces${such}, not “${showValue(input)}”.`,
+  );
   const hasEachOnce = (input: unknown) => {
     const names = Object.keys(input ?? {}).map((name) => v.safeParse(key, name).output);
     return new Set(names).size === names.length;

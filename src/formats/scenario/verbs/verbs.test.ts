@@ -50,23 +50,23 @@ describe('elect', () => {
   test('does not insist where a voter refuses the log', () => {
     const initial = { S2: { currentTerm: 1, log: '1' } };
     const played = play({ ...MANUAL_CLUSTER, initial }, [ELECT]);
-    expect(problemsOf(played)).toEqual(['Step 1: S1 does not win term 2 with the votes of S2.']);
+    expect(problemsOf(played)).toEqual(['Step 1: S1 does not win the election for term 2 with the votes of S2.']);
   });
 
   test.each([
     [[CRASH_S2], 'Step 2: S2 is down. Restart it first.'],
     [[{ do: 'pause', server: 'S2' }], 'Step 2: S2 is paused. Resume it first.'],
-    [[{ do: 'cut', a: 'S1', b: 'S2' }], 'Step 2: No vote request from S1 reaches S2.'],
-    [[{ do: 'cutOneWay', from: 'S2', to: 'S1' }], 'Step 2: No answer from S2 reaches S1.'],
+    [[{ do: 'cut', a: 'S1', b: 'S2' }], 'Step 2: S1’s RequestVote request does not reach S2.'],
+    [[{ do: 'cutOneWay', from: 'S2', to: 'S1' }], 'Step 2: No RequestVote reply from S2 reaches S1.'],
     [[ELECT], 'Step 2: S1 leads, so it waits for no other leader.'],
   ])('says why it cannot: %j', (before, problem) => {
     expect(problemsOf(play(MANUAL_CLUSTER, [...before, ELECT]))).toEqual([problem]);
   });
 
   test('a server is no voter of its own, and its own vote is not enough', () => {
-    expect(problemsOf(play(MANUAL_CLUSTER, [{ ...ELECT, via: ['S1'] }]))[0]).toContain('S1 votes for itself');
+    expect(problemsOf(play(MANUAL_CLUSTER, [{ ...ELECT, via: ['S1'] }]))[0]).toContain('S1 always votes for itself');
     expect(problemsOf(play(MANUAL_CLUSTER, [{ ...ELECT, via: [] }]))).toEqual([
-      'Step 1: S1 does not win term 1 with its own vote alone: its voters stand under “via”.',
+      'Step 1: S1 does not win the election for term 1 with only its own vote. List its voters in “via”.',
     ]);
     expect(problemsOf(play({ ...MANUAL_CLUSTER, servers: 1 }, [{ ...ELECT, via: [] }], { leader: 'S1' }))).toEqual([]);
   });
@@ -111,7 +111,7 @@ describe('client', () => {
     const steps = [ELECT, { do: 'elect', server: 'S3', via: ['S2'] }, { do: 'client', key: 'x', value: '1' }];
     expect(problemsOf(play(MANUAL_CLUSTER, steps, { log: { S1: '', S3: '2' } }))).toEqual([]);
     expect(problemsOf(play(MANUAL_CLUSTER, [{ do: 'client', key: 'x', value: '1' }]))).toEqual([
-      'Step 1: Nobody leads, so there is nobody to write to.',
+      'Step 1: There is no leader to write to. Elect one first, or set “target”.',
     ]);
   });
 });
@@ -159,11 +159,11 @@ describe('replicate', () => {
   });
 
   test.each([
-    [[], 'Step 1: S1 does not lead, so it sends no entries.'],
+    [[], 'Step 1: S1 is not a leader, so it cannot send entries.'],
     [[ELECT, CRASH_S2], 'Step 3: S2 is down. Restart it first.'],
-    [[ELECT, { do: 'cut', a: 'S1', b: 'S2' }], 'Step 3: Nothing that S1 sends reaches S2.'],
-    [[ELECT, { do: 'cutOneWay', from: 'S2', to: 'S1' }], 'Step 3: No answer from S2 reaches S1.'],
-    [[ELECT, { do: 'elect', server: 'S3', via: ['S2'] }], 'Step 3: S1 does not lead, so it sends no entries.'],
+    [[ELECT, { do: 'cut', a: 'S1', b: 'S2' }], 'Step 3: S1’s messages do not reach S2.'],
+    [[ELECT, { do: 'cutOneWay', from: 'S2', to: 'S1' }], 'Step 3: No reply from S2 reaches S1.'],
+    [[ELECT, { do: 'elect', server: 'S3', via: ['S2'] }], 'Step 3: S1 is not a leader, so it cannot send entries.'],
   ])('says why it cannot: %j', (before, problem) => {
     expect(problemsOf(play(MANUAL_CLUSTER, [...before, TO_S2]))).toEqual([problem]);
   });
@@ -239,7 +239,7 @@ describe('replicate, where the next entry is gone', () => {
 
   test('says that no less than the snapshot can be sent', () => {
     expect(problemsOf(play(MANUAL_CLUSTER, [...TEN, SNAPSHOT, HEAL, { ...TO_S2, to: 'S3', upto: 5 }]))).toEqual([
-      'Step 17: S1 has a snapshot in place of its entries up to 8, so it cannot send fewer.',
+      'Step 17: S1 has compacted its log through index 8, so it cannot stop at index 5.',
     ]);
   });
 });
@@ -269,7 +269,7 @@ describe('elect, where voters are asked first or are loyal', () => {
   test.each([{ preVote: true }, { stickiness: true }])('says what keeps a voter: %j', (options) => {
     const cluster = { ...MANUAL_CLUSTER, ...options };
     expect(problemsOf(play(cluster, [...LED, S3]))).toEqual([
-      'Step 3: S3 does not win term 2 with the votes of S2. Who hears a leader votes for no other: let S2 miss it first, with “silence”.',
+      'Step 3: S3 does not win the election for term 2 with the votes of S2. A server that recently heard from a leader does not vote for another candidate. First use “expireMinTimeout” on S2.',
     ]);
     expect(problemsOf(play(cluster, [...LED, MISS, S3], { leader: 'S3' }))).toEqual([]);
   });
@@ -299,7 +299,7 @@ describe('the members change', () => {
     const bug = play({ ...cluster, unsafe: 'changesBeforeCommit' }, steps, { breaks: 'leaderCompleteness' });
     expect(problemsOf(bug)).toEqual([]);
     const [first] = problemsOf(play(cluster, steps, { holds: 'leaderCompleteness' }));
-    expect(first).toMatch(/^Step 2: Who decides in the eyes of S1/);
+    expect(first).toMatch(/^Step 2: S1’s configuration: expected/);
   });
 
   test.each([true, false])('a new server catches up message by message, by hand: %s', (isManual) => {

@@ -34,11 +34,11 @@ test('of another text the first problem is told, with its line', async () => {
 });
 
 test.each([
-  ['a picture', new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0xff, 0xfe]), /cannot be read as text/],
+  ['a picture', new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0xff, 0xfe]), /could not be read as text/],
   ['another encoding', new Uint8Array([0x7b, 0x0a, 0x22, 0xfc, 0x22]), /Line 2, column 2: .* UTF-8/],
-  ['zeros', new Uint8Array(8), /cannot be read as text/],
-  ['too much', 'x'.repeat(1_000_001), /more than 1 MB/],
-  ['far too much', new Uint8Array(5_000_000), /more than 1 MB/],
+  ['zeros', new Uint8Array(8), /could not be read as text/],
+  ['too much', 'x'.repeat(1_000_001), /larger than the 1 MB limit/],
+  ['far too much', new Uint8Array(5_000_000), /larger than the 1 MB limit/],
 ])('%s is a sentence', async (_, content, sentence) => {
   const brought = await readScenarioFile(new File([content], 'c.json'));
   expect(brought).toMatchObject({ kind: 'unreadable', sentence: expect.stringMatching(sentence) as string });
