@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { isTestFile } from './imports.ts';
+import { parseSource, sourceFiles, textFiles } from './testing/repository.ts';
+import { findNonstandardPhrases, proseStringsIn } from './wording.ts';
+
+test('user-facing text has no nonstandard phrases', () => {
+  const scenarios = textFiles
+    .filter(({ path }) => /^src\/content\/.*\.json$/.test(path))
+    .map(({ path, text }) => ({ path, source: parseSource(path, text) }));
+  const scripts = sourceFiles.filter(({ path }) => !isTestFile(path) && !path.startsWith('dev/'));
+  const files = [...scenarios, ...scripts].map(({ path, source }) => ({ path, texts: proseStringsIn(source) }));
+  expect(files.flatMap(({ texts }) => texts).length).toBeGreaterThan(5000);
+  expect(files.flatMap(({ path, texts }) => findNonstandardPhrases(path, texts))).toEqual([]);
+});
+
+const findIn = (path: string, code: string) => findNonstandardPhrases(path, proseStringsIn(parseSource(path, code)));
+
+test.each([
+  ['a.ts', "const a = 'Loyal voters';"],
+  ['a.ts', 'const a = `${server} is cut off.`;'],
+  ['a.ts', "const a = 'Who is removed is sent nothing more.';"],
+  ['a.tsx', 'const a = <button>Go\n on</button>;'],
+  ['a.json', '{ "note": "S1 goes by S1, S2 and S3." }'],
+])('finds a nonstandard phrase in %s: %s', (path, code) => expect(findIn(path, code)).toHaveLength(1));
+
+test.each([
+  "const a = ['refused', 'goesBy', 'deaf-leader', 'dials'];",
+  "const a = 'Who wins the election? S1 does.';",
+  "const a = 'S1 uses configuration {S1, S2, S3}.';",
+])('accepts ids and standard text: %s', (code) => expect(findIn('a.ts', code)).toEqual([]));

@@ -1,0 +1,70 @@
+/** Finds nonstandard phrases in the project's text, so that students and contributors see the Raft paper's terms. */
+import ts from 'typescript';
+
+/** Each nonstandard phrase, and what to write instead. Ids are single words, so released names never match. */
+const PHRASES: readonly (readonly [avoid: RegExp, write: string])[] = [
+  // Raft terms
+  [/\b(go|goes|going|went) by\b/i, 'uses configuration {S1, S2, S3}'],
+  [/\b(members entry|entry of members)\b/i, 'configuration entry'],
+  [/\b(both (must agree|have agreed)|old and new members)\b/i, 'joint consensus, C_old,new'],
+  [/\bchang(e|es|ed|ing) (of )?the members\b/i, 'membership change'],
+  [/\bnewcomers?\b/i, 'new server'],
+  [/\bloyal(ty)?\b/i, 'leader stickiness'],
+  [/\bmajorities (that )?(do not |may |can |always )?(meet|miss each other)\b/i, 'majorities overlap, or are disjoint'],
+  [/\b(S\d+|server|leader|follower) packs\b|\bpack(s|ed)? (the |its )?(entries|log)\b/i, 'compacts'],
+  [/\bparts? of (a|the|its) snapshot\b/i, 'snapshot chunk'],
+  [/\b(hands?|handed|handing)[ -]over\b|\bhandover\b/i, 'transfer leadership'],
+  [/\bsuccessor\b/i, 'transfer target, or next leader'],
+  [/\bvote for me\?/i, 'RequestVote'],
+  [/\brefus(e|es|ed|ing|als?)\b/i, 'reject, or deny a vote'],
+  [/\bstands? for (term|election)\b/i, 'becomes a candidate'],
+  [/\btimer (ends|runs out)\b/i, 'timer expires'],
+  [/\b(miss|misses) (the|its|their) leader\b|\blos(e|es) patience\b/i, 'times out'],
+  [/\bnobody (won|leads)\b/i, 'split vote, or there is no leader'],
+  [/\b(S\d+|server|leader|follower|client|is|are|was|were|be) cut off\b|\bdeaf\b/i, 'isolated, or one-way partition'],
+  [/\bfast back-?off\b/i, 'fast log backtracking'],
+  [/\bmoment that fits\b/i, 'linearization point'],
+  // Product terms
+  [/\bdials?\b/i, 'setting'],
+  [/\bdeeds?\b/i, 'action, or command'],
+  [/\bmany think\b/i, 'Common misconception'],
+  [/\bnot begun\b/i, 'Not started'],
+  [/^go on\b/i, 'Continue'],
+  [/\btakes? back\b/i, 'Undo'],
+  [/\bsearch of all runs\b/i, 'model checker'],
+  // Idiom
+  [/\bat once\b/i, 'immediately, or at the same time'],
+  [/\bfor ever\b/i, 'forever'],
+  [/\bin vain\b/i, 'without success'],
+  [/\banew\b/i, 'again'],
+  [/\bper cent\b/i, 'percent'],
+  [/\b(is|are) no (member|voter|majority)\b/i, 'is not a member'],
+  [/(^|[.!?] )Else\b/, 'Otherwise'],
+  [/(^|[.!?] )(Whoever|Of (a|an|two|several))\b/, 'a sentence with a concrete subject'],
+  [/(^|[.!?] )Who [^?.]*\./, 'a sentence with a concrete subject'],
+];
+
+export function findNonstandardPhrases(path: string, texts: readonly string[]): string[] {
+  return texts.flatMap((text) =>
+    PHRASES.flatMap(([avoid, write]) => {
+      const [found] = avoid.exec(text) ?? [];
+      return found === undefined ? [] : [`${path}: instead of "${found.trim()}", write: ${write}`];
+    }),
+  );
+}
+
+/** Lowercase single words and camelCase words are ids, not text. */
+const isProse = (text: string): boolean => /\w\s+\S|^[A-Z][a-z]+[.?…]?$/.test(text);
+
+/** The text in the strings, templates and JSX of a script or a JSON file. Each substitution becomes "S1". */
+export function proseStringsIn(source: ts.SourceFile): string[] {
+  const texts: string[] = [];
+  const visit = (node: ts.Node): void => {
+    if (ts.isStringLiteralLike(node) || ts.isJsxText(node)) texts.push(node.text);
+    if (ts.isTemplateExpression(node))
+      texts.push([node.head, ...node.templateSpans.map(({ literal }) => literal)].map(({ text }) => text).join('S1'));
+    ts.forEachChild(node, visit);
+  };
+  visit(source);
+  return texts.map((text) => text.replaceAll(/\s+/g, ' ').trim()).filter(isProse);
+}
