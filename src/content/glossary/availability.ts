@@ -24,7 +24,7 @@ export const availability: GlossarySection = {
     },
     {
       name: 'CheckQuorum',
-      aliases: ['check quorum', 'leader lease timeout', 'deaf leader', 'asymmetric partition', 'one-way partition'],
+      aliases: ['check quorum', 'leader lease timeout', 'asymmetric partition', 'one-way partition'],
       definition:
         'CheckQuorum is an extension in which a leader steps down if it has not heard from a majority of the cluster within an election timeout. It is not part of basic Raft as specified in Figure 2.',
       section: 'diss. §6.2',
@@ -54,7 +54,7 @@ export const availability: GlossarySection = {
     },
     {
       name: 'Leadership transfer',
-      aliases: ['leader transfer', 'TimeoutNow', 'hand over', 'handover', 'rolling update'],
+      aliases: ['leader transfer', 'TimeoutNow', 'handover', 'rolling update'],
       definition:
         'Leadership transfer lets a leader pass its role to a chosen server. The leader brings the target’s log up to date and then sends TimeoutNow, which makes the target start an election immediately.',
       section: 'diss. §3.10',

@@ -23,7 +23,7 @@ test('at (c), only the commit rule is broken', () => {
   const { violations } = playTo('counted');
   expect(violations.map(({ check }) => check)).toEqual(['commitRule']);
   expect(violationSentence(violations[0]!)).toBe(
-    'S1 advances commitIndex to 2, but entry 2 is not committed: it is on 3 of 5 servers, but its term is 2, not the current term 4.',
+    'S1 advances commitIndex to 2, but entry 2 is not committed: although it is stored on 3 of 5 servers, it is from term 2, not from the current term 4.',
   );
 });
 
@@ -73,7 +73,7 @@ describe('stateMachineSafety in a scenario file at (c)', () => {
 
   test('is exact in a breaks list that also names the commit rule', () => {
     expect(problems({ breaks: ['commitRule', 'stateMachineSafety'] })).toEqual([
-      expect.stringContaining('State machine safety should be broken by now, and holds.'),
+      expect.stringContaining('State Machine Safety: expected a violation, got none.'),
     ]);
   });
 

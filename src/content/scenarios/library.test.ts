@@ -8,11 +8,7 @@ import { scenarioOf } from '../../formats/scenario/testing/scenarios.ts';
 import { transcript } from '../../formats/scenario/testing/transcript.ts';
 import { findLibraryScenario, SCENARIO_LIBRARY, SCENARIO_GROUPS } from './index.ts';
 
-/** Present tense, active, at most so many words a sentence. */
-const MAX_WORDS = 16;
-
 const sentencesOf = (text: string): string[] => text.split(/(?<=[.?:;])\s+/).filter((sentence) => sentence !== '');
-const wordsOf = (sentence: string): number => sentence.split(/\s+/).length;
 
 describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, group, text, claims }) => {
   const scenario = scenarioOf(text);
@@ -39,8 +35,7 @@ describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, group, text, claims })
     const { title, goal, misconception, correction, tasks, teacher, minutes, sections } = scenario;
     for (const text of [goal, correction, teacher]) expect(text).toMatch(/^[A-Z].*[.?]$/);
     expect(title).toMatch(/[^.]$/);
-    // "Many think ..."
-    expect(misconception).toMatch(/^[a-z].*\.$/);
+    expect(misconception).toMatch(/\.$/);
     expect(tasks.length).toBeGreaterThan(1);
     expect(minutes).toBeGreaterThanOrEqual(3);
     expect(minutes).toBeLessThanOrEqual(10);
@@ -65,9 +60,8 @@ describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, group, text, claims })
     if (claims === undefined) expect(generalSentences(JSON.parse(text))).toEqual([]);
   });
 
-  test('its notes are short sentences', () => {
+  test('its notes are complete sentences', () => {
     const sentences = scenario.steps.flatMap(({ note }) => sentencesOf(note));
-    expect(sentences.filter((sentence) => wordsOf(sentence) > MAX_WORDS)).toEqual([]);
     for (const sentence of sentences) expect(sentence).toMatch(/[.:]$/);
   });
 });

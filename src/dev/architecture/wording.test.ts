@@ -3,11 +3,22 @@ import { isTestFile } from './imports.ts';
 import { parseSource, sourceFiles, textFiles } from './testing/repository.ts';
 import { findNonstandardPhrases, proseStringsIn } from './wording.ts';
 
+/** These files list what users may type, or values that the package exports, so they keep the released wording. */
+const EXEMPT = [
+  'formats/history-file/outcomes.ts',
+  'model-checker/parser/grammar.ts',
+  'model-checker/parser/legacy-phrases.ts',
+  'narration/rules/catalog.ts',
+  'raft/catalog/define.ts',
+];
+
 test('user-facing text has no nonstandard phrases', () => {
   const scenarios = textFiles
     .filter(({ path }) => /^src\/content\/.*\.json$/.test(path))
     .map(({ path, text }) => ({ path, source: parseSource(path, text) }));
-  const scripts = sourceFiles.filter(({ path }) => !isTestFile(path) && !path.startsWith('dev/'));
+  const scripts = sourceFiles.filter(
+    ({ path }) => !isTestFile(path) && !path.startsWith('dev/') && !EXEMPT.includes(path),
+  );
   const files = [...scenarios, ...scripts].map(({ path, source }) => ({ path, texts: proseStringsIn(source) }));
   expect(files.flatMap(({ texts }) => texts).length).toBeGreaterThan(5000);
   expect(files.flatMap(({ path, texts }) => findNonstandardPhrases(path, texts))).toEqual([]);

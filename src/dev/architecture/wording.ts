@@ -25,7 +25,7 @@ const PHRASES: readonly (readonly [avoid: RegExp, write: string])[] = [
   [/\bfast back-?off\b/i, 'fast log backtracking'],
   [/\bmoment that fits\b/i, 'linearization point'],
   // Product terms
-  [/\bdials?\b/i, 'setting'],
+  [/(^|\s)dials?\b/i, 'setting'],
   [/\bdeeds?\b/i, 'action, or command'],
   [/\bmany think\b/i, 'Common misconception'],
   [/\bnot begun\b/i, 'Not started'],

@@ -158,9 +158,9 @@ describe('a value', () => {
   });
 
   test.each([
-    [startingLog(2, [12]), 'entry 1 must be of a term from 1 to 2'],
+    [startingLog(2, [12]), 'entry 1 must have a term from 1 to 2'],
     [startingLog(2, '1,1; 1,2'), 'looks like several logs'],
-    [startingLog(2, '1,,2'), 'Entry 2 of the log is missing'],
+    [startingLog(2, '1,,2'), 'The log’s entry 2 is missing'],
     [{ expect: { log: { S1: '1', s1: '2' } } }, 'has the same key twice'],
     [{ expect: { committed: 112 } }, 'such as "1 1 4", not “112”'],
     [{ expect: { committed: [1, null, 2] } }, 'such as "1 1 4", not “a list”'],

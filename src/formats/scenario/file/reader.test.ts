@@ -23,7 +23,10 @@ test.each([
     'cluster.unsafe[0]: A broken rule cannot be “commitByCount”. Did you mean',
   ],
   [{ cluster: { dials: { latency: 'slow' } } }, 'cluster.dials.latency: '],
-  [{ cluster: { dials: { compactAfter: 0.5 } } }, 'cluster.dials.compactAfter: Snapshot after must be a whole number'],
+  [
+    { cluster: { dials: { compactAfter: 0.5 } } },
+    'cluster.dials.compactAfter: Snapshot threshold must be a whole number',
+  ],
   [{ cluster: { preset: 'etc' } }, 'cluster.preset: The preset cannot be “etc”. Did you mean “etcd”?'],
   [{ cluster: { prevote: true } }, 'cluster.prevote: “cluster” has no field “prevote”. Did you mean “preVote”?'],
   [{ cluster: { preVote: 1 } }, 'cluster.preVote: “preVote” must be true or false, not “1”.'],
@@ -85,7 +88,7 @@ describe('servers that come later', () => {
       'steps[0].voters: S5 does not exist yet. New servers are numbered in order, so the next one must be S4.',
     ],
     [[{ do: 'changeMembers', voters: 'S1', learners: 'S6' }], 'steps[0].learners: S6 does not exist yet.'],
-    [[{ do: 'changeMembers', voters: 'S1 S1' }], 'steps[0].voters: Voters: S1 is named twice.'],
+    [[{ do: 'changeMembers', voters: 'S1 S1' }], 'steps[0].voters: Voters: S1 is listed twice.'],
     [[{ do: 'changeMembers', voters: [] }], 'steps[0].voters: Voters must be '],
     [
       [{ do: 'changeMembers', voters: 'S3-S1' }],
@@ -95,7 +98,7 @@ describe('servers that come later', () => {
       [{ do: 'changeMembers', voters: ['S1', 'all'] }],
       'steps[0].voters[1]: “voters” must be a server such as "S3", not',
     ],
-    [[{ do: 'changeMembers', voters: 'S1', learners: 'S1' }], 'steps[0]: S1 cannot be a voter and a learner.'],
+    [[{ do: 'changeMembers', voters: 'S1', learners: 'S1' }], 'steps[0]: S1 cannot be both a voter and a learner.'],
     [[{ do: 'changeMembers' }], 'steps[0].voters: The step “changeMembership” requires the field “voters”'],
   ])('%j is refused where it stands', (steps, start) => {
     const [first, ...others] = three(...steps);

@@ -59,7 +59,7 @@ describe('switching membersAtApply on', () => {
   test.each(SWITCHES)('%s is rejected while configuration entries wait at a paused server', (name, args) => {
     const history = played(MANUAL, WAITING_AT_S3);
     expect(commandRejectionText(issueCommand(history, name, args).refusal!)).toMatch(
-      /^Configuration entry 3 is still on its way to S3/,
+      /^Configuration entry 3 is still in flight to S3/,
     );
     // The message stays pending after the server resumes, until the server handles it.
     issueCommand(history, 'resume', { server: 3 });

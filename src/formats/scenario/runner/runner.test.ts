@@ -65,7 +65,7 @@ describe('waits', () => {
     expect(commands(late)).toEqual([[50, 0, 'crash']]);
     const after = play(AUTO, [CRASH, { at: 0, n: 1 }]);
     expect(problemsOf(after)).toEqual([
-      'Step 2: It should come after 1 events at 0 ms, and there have been 4 already.',
+      'Step 2: This step is scheduled for 0 ms with n = 1, but the event count at that time is already 4.',
     ]);
   });
 
@@ -96,7 +96,7 @@ describe('waits', () => {
 describe('acts', () => {
   test('a refused command is an event of the run, and its reason is told', () => {
     const played = play(MANUAL_CLUSTER, [{ do: 'restart', server: 'S3' }, CRASH]);
-    expect(problemsOf(played)).toEqual(['Step 1: S3 is running already.']);
+    expect(problemsOf(played)).toEqual(['Step 1: S3 is already running.']);
     expect(played.result.failures[0]).toMatchObject({ step: 0, event: 3 });
     expect(events(played).map(({ refusal }) => refusal?.reason)).toContain('serverIsNotDown');
     expect(played.history.world.nodes[2]!.status).toBe('down');
@@ -126,7 +126,7 @@ describe('acts', () => {
     const odd = ['fly', 'crash'].map((verb) => ({ ...step!, action: { verb, args: { planet: 3 } } }));
     const { failures } = runScenario({ ...scenario, steps: odd });
     expect(failures.map(({ step }) => step)).toEqual([0, 1]);
-    expect(failures[0]!.problem).toContain('There is no command “fly”');
+    expect(failures[0]!.problem).toContain('Unknown command “fly”');
   });
 });
 

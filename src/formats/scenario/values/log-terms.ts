@@ -32,7 +32,7 @@ function normalize(value: unknown, currentTerm?: number): unknown {
 
 export function logSchema(label: string) {
   const problem = ({ input }: { input: unknown }) => {
-    const cause = typeof input === 'string' ? parseText(input).problem : '';
+    const cause = typeof input === 'string' ? parseText(input).problem.replace(/^the /, 'The ') : '';
     return `${label} must list the term of each entry, starting at index 1, such as "1 1 4", not “${showValue(input)}”. ${cause}`.trim();
   };
   const tooLong = ({ input }: { input: string }) =>

@@ -58,7 +58,7 @@ describe('elect', () => {
     [[{ do: 'pause', server: 'S2' }], 'Step 2: S2 is paused. Resume it first.'],
     [[{ do: 'cut', a: 'S1', b: 'S2' }], 'Step 2: S1’s RequestVote request does not reach S2.'],
     [[{ do: 'cutOneWay', from: 'S2', to: 'S1' }], 'Step 2: No RequestVote reply from S2 reaches S1.'],
-    [[ELECT], 'Step 2: S1 leads, so it waits for no other leader.'],
+    [[ELECT], 'Step 2: S1 is already a leader, so it can’t time out and start an election.'],
   ])('says why it cannot: %j', (before, problem) => {
     expect(problemsOf(play(MANUAL_CLUSTER, [...before, ELECT]))).toEqual([problem]);
   });
@@ -212,12 +212,12 @@ describe('snapshot', () => {
   });
 
   test.each([
-    [[ELECT, SNAPSHOT], 'Step 2: S1 has applied nothing yet, so there is nothing that a snapshot could hold.'],
+    [[ELECT, SNAPSHOT], 'Step 2: S1 can’t take a snapshot because it hasn’t applied any entries yet.'],
     [
       [...TEN, { ...SNAPSHOT, upto: 11 }],
-      'Step 15: S1 has applied entries up to 10. A snapshot cannot go as far as entry 11.',
+      'Step 15: S1 has applied entries only up to index 10, so its snapshot can’t include entry 11.',
     ],
-    [[...TEN, SNAPSHOT, SNAPSHOT], 'Step 16: The snapshot of S1 holds all up to entry 8 already.'],
+    [[...TEN, SNAPSHOT, SNAPSHOT], 'Step 16: S1’s snapshot already covers the log up to index 8.'],
     [[CRASH_S2, { ...SNAPSHOT, server: 'S2' }], 'Step 2: S2 is down. Restart it first.'],
   ])('says why it cannot: %#', (steps, problem) => {
     expect(problemsOf(play(MANUAL_CLUSTER, steps))).toEqual([problem]);
