@@ -45,11 +45,11 @@ test('a link restores the state, time, branches and view in another browser', as
   const cluster = new Cluster(page);
   await cluster.open({ seed: 3 });
   // A message order of one's own: the second vote request arrives first.
-  await cluster.goUntil(/asks for votes|Election/);
+  await cluster.goUntil(/requesting votes|Election/);
   await page.keyboard.press('m');
   await page.keyboard.press('m');
   await page.keyboard.press('n');
-  await cluster.goUntil(/^S\d leads term/);
+  await cluster.goUntil(/^S\d is the leader of term/);
   const leader = await cluster.leader();
   // A partition that cuts the leader off with one other, and a crash on the other side.
   const [friend, other] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
@@ -87,7 +87,7 @@ test('a link restores the state, time, branches and view in another browser', as
 test('the URL is updated while the run is paused, and a reload restores the run', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 11 });
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   await expect.poll(() => page.url()).toMatch(/#1/);
   await cluster.step();
   const { link } = await shared(page);
@@ -143,7 +143,7 @@ test('a truncated link shows an error, can be copied, and falls back to the defa
   await speedUpClock(page);
   const cluster = new Cluster(page);
   await cluster.open({ seed: 4 });
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   const { link } = await shared(page);
   const damaged = link.slice(0, -9);
   await page.goto('about:blank');
@@ -152,5 +152,5 @@ test('a truncated link shows an error, can be copied, and falls back to the defa
   await notices(page).getByRole('button', { name: 'Copy link' }).click();
   await expect(notices(page)).toContainText('Link copied.');
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(damaged);
-  await expect(cluster.headline).toHaveText(/leads term 1/);
+  await expect(cluster.headline).toHaveText(/is the leader of term 1/);
 });

@@ -77,9 +77,9 @@ test('hides the results until a prediction is made; by keyboard: predicts, runs,
     await page.keyboard.press('Enter');
     await expect(over).toBeHidden();
     await expect(page.getByText(/^Election timeouts of 150–155 ms, trial \d+$/)).toBeVisible();
-    await expect(page.getByRole('heading', { level: 1, name: 'S1 leads term 2' })).toBeVisible();
+    await expect(page.getByRole('heading', { level: 1, name: 'S1 is the leader of term 2' })).toBeVisible();
     await new Cluster(page).step(1);
-    await expect(page.getByRole('heading', { level: 1, name: 'S1 leads term 2' })).toBeHidden();
+    await expect(page.getByRole('heading', { level: 1, name: 'S1 is the leader of term 2' })).toBeHidden();
 
     await page.getByRole('button', { name: 'Back to the experiment' }).click();
     await expect(over.getByRole('row', { name: /^150–200 ms 100 / })).toBeVisible();

@@ -5,7 +5,7 @@ import { expect, test } from '../../support/test.ts';
 test('from a server to the run in which it wins, played as a branch and undone', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   const follower = ((await cluster.leader()) % 5) + 1;
   await page.keyboard.press(String(follower));
   await cluster.button(`Can S${follower} win an election?`).click();
@@ -35,12 +35,12 @@ test('from a server to the run in which it wins, played as a branch and undone',
   await page.keyboard.press('End');
   await expect(page.getByRole('banner')).toContainText(new RegExp(`S${follower}.* term 2`));
   await page.keyboard.press('Control+z');
-  await expect(cluster.headline).toHaveText(/^S\d leads term 1/);
+  await expect(cluster.headline).toHaveText(/^S\d is the leader of term 1/);
 });
 
 test('a question about an entry follows the chosen term where the logs differ', async ({ page }) => {
   await page.goto('./#figure-8-with-rule');
-  await expect(page.getByText('Figure 8, with the rule').first()).toBeVisible();
+  await expect(page.getByText('Figure 8 with the commit rule').first()).toBeVisible();
   await page.keyboard.press('End');
   await expect(page.getByText('16 of 16', { exact: true })).toBeVisible();
   await page.keyboard.press('Shift+Q');

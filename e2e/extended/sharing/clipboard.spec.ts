@@ -33,6 +33,6 @@ test.describe('on a phone', () => {
     await page.addInitScript(() => void (document.execCommand = () => false));
     const dialog = await openShare(page);
     await dialog.getByRole('button', { name: 'Copy link' }).click();
-    await expect(dialog.getByText('Hold the text to copy it.')).toBeVisible();
+    await expect(dialog.getByText('Touch and hold the text to copy it.')).toBeVisible();
   });
 });

@@ -10,7 +10,7 @@ import { expect, test } from '../../support/test.ts';
 async function openShare(page: Page): Promise<Share> {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   await cluster.server(3).dblclick();
   await expect(cluster.server(3)).toHaveAccessibleName(/down/);
   return new Share(page).open();
@@ -120,7 +120,7 @@ test('if the clipboard is blocked, the link is selected in its field', async ({ 
   });
   const share = await openShare(page);
   await share.button('Copy link').click();
-  await expect(share.dialog.getByText('Press Ctrl + C.')).toBeVisible();
+  await expect(share.dialog.getByText('Press Ctrl + C to copy.')).toBeVisible();
   const selected = await share.link.evaluate((field: HTMLInputElement) =>
     field.value.slice(field.selectionStart ?? 0, field.selectionEnd ?? 0),
   );

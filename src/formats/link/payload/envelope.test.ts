@@ -69,7 +69,7 @@ test('wherever it is truncated, it is said how much arrived', async () => {
   }
   expect(await problemOf(LINK.slice(0, 5))).toContain('truncated after 5 characters');
   // As a program shows a long link.
-  expect(await problemOf(`${LINK.slice(0, 60)}…`)).toContain(`60 of ${LINK.length}`);
+  expect(await problemOf(`${LINK.slice(0, 60)}…`)).toContain(`expected ${LINK.length} characters, got 60`);
 });
 
 test('whichever character is changed, it is noticed', async () => {

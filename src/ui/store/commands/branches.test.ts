@@ -189,7 +189,7 @@ describe('bookmarks', () => {
     expect(state()).toMatchObject({ branch: 1, bookmarks: [{ branch: 1, note: 'here' }] });
     expect(state().servers[2]!.status).toBe('down');
     expect(state().notices).toMatchObject([{ tone: 'problem' }]);
-    expect(state().notices[0]!.text).toMatch(/Only the selected branch was restored\.$/);
+    expect(state().notices[0]!.text).toMatch(/Only the current run was restored, without its other branches\.$/);
   });
 
   test('what is stored instead of bookmarks is left out', async () => {

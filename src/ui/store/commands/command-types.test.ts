@@ -35,11 +35,11 @@ test('a value that is not one of the choices is a type error', async () => {
     /Setting must be .*, not “latenci”/,
   );
   // @ts-expect-error The option is called `preVote`.
-  expect(await actions.command('setOption', { option: 'prevote' })).toMatch(/“prevote” is not known/);
+  expect(await actions.command('setOption', { option: 'prevote' })).toMatch(/must be .*, not “prevote”/);
   // @ts-expect-error `setRule` takes the id of a mutant, not of a rule.
-  expect(await actions.command('setRule', { rule: 'RV-3', state: 'off' })).toMatch(/“RV-3” is not known/);
+  expect(await actions.command('setRule', { rule: 'RV-3', state: 'off' })).toMatch(/must be .*, not “RV-3”/);
   // @ts-expect-error Latency is not a setting of one client.
-  expect(await actions.command('setClientDial', { dial: 'latency', value: 1 })).toMatch(/“latency” is not known/);
+  expect(await actions.command('setClientDial', { dial: 'latency', value: 1 })).toMatch(/must be .*, not “latency”/);
 });
 
 test('arguments that have a default can be omitted', async () => {
