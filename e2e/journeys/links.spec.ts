@@ -5,7 +5,7 @@ import { expect, test } from '../support/test.ts';
 
 // The URL in the address bar, and what the recipient of a link sees.
 
-const notices = (page: Page) => page.getByRole('list', { name: 'Notices' });
+const notices = (page: Page) => page.getByRole('list', { name: 'Notifications' });
 
 /** The link that Share gives, and the hash of the state that is shown. */
 async function shared(page: Page): Promise<{ readonly link: string; readonly hash: string }> {

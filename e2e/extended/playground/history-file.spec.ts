@@ -57,6 +57,6 @@ test('a dropped history is checked and drawn, and a dropped scenario still opens
   });
 
   await dropFile(page, 'mine.json', '{ "raftarium": 1, "title": "Mine", "steps": [] }');
-  await expect(page.getByRole('textbox', { name: 'Scenario as text' })).toHaveValue(/"Mine"/);
+  await expect(page.getByRole('textbox', { name: 'Scenario JSON' })).toHaveValue(/"Mine"/);
   await expect(dialog).toBeHidden();
 });

@@ -66,7 +66,9 @@ test('an embed starts paused, plays, accepts shortcuts, stores nothing, and link
   await picture.getByRole('button', { name: 'Step forward one event' }).click();
   await expect(clockOf(picture)).not.toHaveText('0.000 s');
   await picture.getByRole('button', { name: 'Play' }).click();
-  await expect(picture.getByRole('heading', { level: 1 })).toHaveText(/^S\d is the leader of term 1/, { timeout: 45_000 });
+  await expect(picture.getByRole('heading', { level: 1 })).toHaveText(/^S\d is the leader of term 1/, {
+    timeout: 45_000,
+  });
   await page.keyboard.press('Space');
   // The button has the focus, so it is the button that the key presses.
   await expect(picture.getByRole('button', { name: 'Play' })).toBeVisible();
@@ -156,7 +158,9 @@ test('a scenario by its name, in the space-time and cluster views, plays to its 
 
   await test.step('the space-time diagram without tools, and back from it by its key', async () => {
     await expect(picture.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
-    await expect(picture.getByRole('button', { name: /Collapse heartbeats|Zoom to causes|Back to cluster/ })).toHaveCount(0);
+    await expect(
+      picture.getByRole('button', { name: /Collapse heartbeats|Zoom to causes|Back to cluster/ }),
+    ).toHaveCount(0);
     await picture.getByRole('button', { name: 'Step forward one event' }).focus();
     await page.keyboard.press('e');
     await expect(picture.getByRole('button', { name: /^S1, / }).first()).toBeVisible();

@@ -27,7 +27,10 @@ export function openSavedBranches(
   const all = kept === null ? null : restoreBranches(run, kept, startDeadline(budget), options);
   if (all === null) {
     const alone = createBranches(openHistoryAt(run, wanted, startDeadline(budget), options));
-    return { branches: alone, lost: limitMessages([...problems, 'Only the current run was restored, without its other branches.']) };
+    return {
+      branches: alone,
+      lost: limitMessages([...problems, 'Only the current run was restored, without its other branches.']),
+    };
   }
   seekToOpenPosition(shownHistory(all.branches), wanted, startDeadline(budget));
   return { branches: all.branches, lost: limitMessages([...problems, ...losses(all)]) };
