@@ -27,14 +27,14 @@ export const region = (name: Name): HTMLElement => screen.getByRole('region', { 
 export const tab = (name: Name): HTMLElement => screen.getByRole('tab', { name });
 export const panel = (name: Name): HTMLElement => screen.getByRole('tabpanel', { name });
 
-export const transport = (): HTMLElement => screen.getByLabelText('Transport');
+export const transport = (): HTMLElement => screen.getByLabelText('Playback controls');
 export const stage = (): HTMLElement => screen.getByLabelText('Cluster');
 export const headline = (): string => screen.getByRole('heading', { level: 1 }).textContent;
 export const clock = (): string => within(transport()).getByText(/^\d+\.\d{3} s$/).textContent;
 
 /** The number of events so far, according to the safety strip. */
 export const eventCount = (): number =>
-  Number(screen.getByText(/^checked at [\d,]+ events?$/).textContent.replace(/\D/g, ''));
+  Number(screen.getByText(/^[\d,]+ events? checked$/).textContent.replace(/\D/g, ''));
 
 const stageControls = () => within(screen.getByLabelText('Servers and messages'));
 export const queryServer = (id: number): HTMLElement | null =>
@@ -47,19 +47,19 @@ export const serverLabels = (): string[] =>
     .getAllByRole('button', { name: /^S\d+, / })
     .map((element) => element.getAttribute('aria-label') ?? '');
 
-/** The end of a server's label, for example "log to 3, commitIndex 2." */
-export const logSummary = (id: number): string => /log (to|empty).*$/.exec(serverLabel(id))?.[0] ?? '';
+/** The end of a server's label, for example "last log index 3, commitIndex 2." */
+export const logSummary = (id: number): string => /(last log index|empty log).*$/.exec(serverLabel(id))?.[0] ?? '';
 
 /** The leader, according to the headline. */
 export function leaderId(): number {
-  expect(headline()).toMatch(/^S\d+ leads/);
+  expect(headline()).toMatch(/^S\d+ is the leader/);
   return Number.parseInt(headline().slice(1));
 }
 
-/** Clicks "Step one event" `count` times. */
+/** Clicks "Step forward one event" `count` times. */
 export async function stepEvents(count = 1): Promise<void> {
   const before = eventCount();
-  const step = button('Step one event', transport());
+  const step = button('Step forward one event', transport());
   for (let steps = 1; steps <= count; steps++) {
     await user.click(step);
     expect(eventCount()).toBe(before + steps);
@@ -85,7 +85,7 @@ export async function runTo(seconds: number): Promise<void> {
   await press('g');
   await fill(within(dialog('Go to time')).getByRole('textbox'), String(seconds));
   await press('Enter');
-  await user.click(button(/^Run on to/, dialog()));
+  await user.click(button(/^Run until/, dialog()));
   await waitUntil(() => expect(clock()).toBe(`${seconds.toFixed(3)} s`));
 }
 

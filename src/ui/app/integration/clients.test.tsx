@@ -29,17 +29,17 @@ async function openWithTwoLeaders(): Promise<void> {
   await runTo(0.6);
   await press('l', '1', '2', 'Enter');
   await runTo(1.3);
-  expect(headline()).toMatch(/^S3 leads/);
+  expect(headline()).toMatch(/^S3 is the leader/);
 }
 
 test('a deposed leader that reads from its own state machine returns a stale value', async () => {
   await openWithTwoLeaders();
   await chooseFromServerMenu(3, /^Write here/);
   await fill(within(dialog()).getByLabelText('Value'), '2');
-  await user.selectOptions(within(dialog()).getByRole('combobox', { name: 'Client' }), 'C2, new');
+  await user.selectOptions(within(dialog()).getByRole('combobox', { name: 'Client' }), 'C2 (new)');
   await user.click(button('Send', dialog()));
   await runTo(1.4);
-  expect(button('C2, knows that x=2 is done.', stage())).toBeVisible();
+  expect(button('C2, knows that x=2 succeeded.', stage())).toBeVisible();
 
   await chooseFromServerMenu(1, /^Read here/);
   const key = within(dialog()).getByLabelText('Key');
@@ -47,14 +47,14 @@ test('a deposed leader that reads from its own state machine returns a stale val
   await user.click(button('Send', dialog()));
   expect(key).toHaveAccessibleDescription(/^Read: Key may contain/);
   await fill(key, 'x');
-  await user.click(within(dialog()).getByRole('radio', { name: /^Leader’s store/ }));
+  await user.click(within(dialog()).getByRole('radio', { name: /^Local read \(leader\)/ }));
   await user.click(button('Send', dialog()));
   expect(screen.queryByRole('dialog')).toBeNull();
 
   await user.click(button('Play', transport()));
   await waitUntil(() => expect(headline()).toMatch(/^Stale read/));
-  expect(button('C1, reads x, gets 1, stale: x is 2 by now.', stage())).toBeVisible();
-  const stores = screen.getAllByRole('rowheader', { name: /Its store has/ });
+  expect(button('C1, read of x returned 1, stale: x is now 2.', stage())).toBeVisible();
+  const stores = screen.getAllByRole('rowheader', { name: /Its state machine has/ });
   expect(stores.map(({ textContent }) => /x=\d/.exec(textContent)?.[0])).toEqual(['x=1', 'x=1', 'x=2', 'x=2', 'x=2']);
 });
 
@@ -65,12 +65,12 @@ test('with ReadIndex, a deposed leader does not respond until the partition heal
   await press('1');
   await send('r');
   await runTo(4);
-  expect(within(stage()).getByText(/^3 reads a?wait/)).toBeVisible();
-  await pressOn(button('C1, asks S1 for x again, no answer yet.', stage()), 'Enter');
-  expect(screen.getByText(/^Why no answer yet/)).toBeVisible();
+  expect(within(stage()).getByText(/^3 reads (need|waiting)/)).toBeVisible();
+  await pressOn(button('C1, retrying its read of x at S1, no response yet.', stage()), 'Enter');
+  expect(screen.getByText(/^Why is there no response yet/)).toBeVisible();
 
   await press('h');
   await runTo(5);
-  expect(button('C1, reads x, gets 2.', stage())).toBeVisible();
-  expect(headline()).toMatch(/^S3 leads/);
+  expect(button('C1, read of x returned 2.', stage())).toBeVisible();
+  expect(headline()).toMatch(/^S3 is the leader/);
 });

@@ -21,7 +21,7 @@ import { waitUntil } from '../../testing/render-app.tsx';
 
 test('Why? names the servers whose acknowledgments an uncommitted entry lacks', async () => {
   await openCluster({ reducedMotion: true });
-  await seekHeadline(/^S\d leads term 1/);
+  await seekHeadline(/^S\d is the leader of term 1/);
   const leader = leaderId();
   const [reachable, ...isolated] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, ...number[]];
   await press('l', String(leader), String(reachable), 'Enter', String(leader), 'w');
@@ -29,12 +29,12 @@ test('Why? names the servers whose acknowledgments an uncommitted entry lacks', 
   await press('Enter');
   expect(screen.queryByRole('dialog')).toBeNull();
   // The entry is then on two servers, and a majority is three.
-  await pressUntil('ArrowRight', () => logSummary(reachable).startsWith('log to 2'));
+  await pressUntil('ArrowRight', () => logSummary(reachable).startsWith('last log index 2'));
 
   const logs = screen.getByRole('grid', { name: /^Logs/ });
   await navigateTo(logs);
   await navigateTo(within(logs).getAllByRole('row')[leader]!, 'ArrowDown');
-  const entry = within(logs).getByRole('gridcell', { name: new RegExp(`^Entry 2 at S${leader}, .*not committed`) });
+  const entry = within(logs).getByRole('gridcell', { name: new RegExp(`^Entry 2 on S${leader}, .*not committed`) });
   await navigateTo(entry, 'ArrowRight');
   await press('Enter', 'y');
   const why = panel('Why?');
@@ -59,13 +59,13 @@ test('"Run until" finds the violation that a broken rule causes, and Why? leads 
   await press('Enter');
   await navigateTo(button('Run', dialog('Run until')));
   await press('Enter');
-  await waitUntil(() => expect(headline()).toBe('Safety broken: two leaders in term 1'));
+  await waitUntil(() => expect(headline()).toBe('Safety violated: two leaders in term 1'));
 
   const why = panel('Why?');
   expect(within(why).getByRole('heading', { name: /Two leaders in term 1/ })).toBeVisible();
-  await navigateTo(button(/^\d+ more$/, why));
+  await navigateTo(button(/^Show \d+ more$/, why));
   await press('Enter');
-  const causes = within(why).getByRole('list', { name: 'Because' });
+  const causes = within(why).getByRole('list', { name: 'Causes' });
   const secondVote = firstVote === 'S1' ? 'S3' : 'S1';
   for (const cause of [`S2 votes for ${firstVote}`, 'You restart S2', `S2 votes for ${secondVote}`])
     expect(causes).toHaveTextContent(cause);
@@ -78,7 +78,7 @@ test('"Run until" finds the violation that a broken rule causes, and Why? leads 
 test('"View as" shows only what one server has heard, until the user leaves it', async () => {
   await openCluster({ reducedMotion: true });
   // The leader has just won, and no other server knows that yet.
-  await seekHeadline(/^S\d leads term 1/);
+  await seekHeadline(/^S\d is the leader of term 1/);
   const leader = leaderId();
   const viewer = leader === 3 ? 2 : 3;
   const fullView = serverLabels();
@@ -90,17 +90,17 @@ test('"View as" shows only what one server has heard, until the user leaves it',
   await navigateTo(viewAs);
   await press('Enter');
   expect(viewAs).toBePressed();
-  expect(screen.getByText(`Seen by S${viewer}`)).toBeVisible();
+  expect(screen.getByText(`Viewing as S${viewer}`)).toBeVisible();
   expect(within(inspect).getByText(`What S${viewer} knows`)).toBeVisible();
   const heard = within(inspect)
     .getAllByRole('listitem')
     .find(({ textContent }) => textContent.includes(`S${leader}`));
   expect(heard).toHaveTextContent(/candidate|term 1/);
   expect(server(viewer)).toHaveAccessibleName(/follower/);
-  expect(server(leader)).toHaveAccessibleName(/says S\d|last heard/);
-  expect(server(leader)).not.toHaveAccessibleName(/leader|log to/);
+  expect(server(leader)).toHaveAccessibleName(/according to S\d|last heard/);
+  expect(server(leader)).not.toHaveAccessibleName(/leader|last log index/);
 
-  await navigateTo(button('See all'), 'Shift+Tab');
+  await navigateTo(button('Show everything'), 'Shift+Tab');
   await press('Enter');
   expect(serverLabels()).toEqual(fullView);
 });

@@ -17,8 +17,8 @@ import { user } from '../../testing/render-app.tsx';
 
 test('keys and the context menu drop, delay, duplicate and deliver messages', async () => {
   await openCluster({ seed: 4 });
-  await seekHeadline(/asks for votes/);
-  const name = /^Vote request from/;
+  await seekHeadline(/is requesting votes/);
+  const name = /^RequestVote from/;
   const requests = () => within(stage()).getAllByRole('button', { name });
   const selected = () => within(stage()).getByRole('button', { name, pressed: true });
   expect(requests()).toHaveLength(4);
@@ -29,7 +29,7 @@ test('keys and the context menu drop, delay, duplicate and deliver messages', as
   expect(selected()).toHaveAccessibleName(/arrives in \d/);
   const undelayed = selected().getAttribute('aria-label');
   await press('d', '2', '0', '0');
-  expect(screen.getByText(/^Delay message \d+ by 200 ms/)).toBeVisible();
+  expect(screen.getByText(/^Delay message m\d+ by 200 ms/)).toBeVisible();
   await press('Enter');
   expect(selected().getAttribute('aria-label')).not.toBe(undelayed);
 
@@ -37,14 +37,14 @@ test('keys and the context menu drop, delay, duplicate and deliver messages', as
   expect(requests()).toHaveLength(4);
   await press('n');
   expect(requests()).toHaveLength(3);
-  expect(button(/^Vote (granted|refused) from/, stage())).toBeVisible();
+  expect(button(/^Vote (granted|denied) from/, stage())).toBeVisible();
 
   await press('m', '.');
   await user.click(screen.getByRole('menuitem', { name: /^Delay/ }));
   const delay = screen.getByRole('textbox', { name: /delay/i });
   await fill(delay, 'a while');
   await press('Enter');
-  expect(within(dialog()).getByRole('alert')).toHaveTextContent('must lie between');
+  expect(within(dialog()).getByRole('alert')).toHaveTextContent('must be between');
   await fill(delay, '30');
   await press('Enter');
   expect(delay).not.toBeInTheDocument();
@@ -61,10 +61,10 @@ test('keys pause and resume a server, cut links in one or both directions, and h
   await press('k', '1', '2', 'Shift+K', '3', '4', 'o');
   const network = panel('Network');
   const links = within(network).getAllByRole('listitem');
-  expect(links.filter(({ textContent }) => textContent.includes('cut both ways'))).toHaveLength(1);
+  expect(links.filter(({ textContent }) => textContent.includes('cut in both directions'))).toHaveLength(1);
   await user.click(button('Heal S3 and S4', network));
   await press('h');
-  expect(network).toHaveTextContent('Every link is open.');
+  expect(network).toHaveTextContent('All links are working.');
 });
 
 test('a network setting rejects a value out of range, and a valid value can be undone', async () => {
@@ -77,9 +77,9 @@ test('a network setting rejects a value out of range, and a valid value can be u
   expect(within(network).getByRole('alert')).toHaveTextContent('Loss');
   await fill(loss, '20');
   await press('Enter');
-  expect(button(/loss 20 %/)).toBeVisible();
+  expect(button(/loss 20%/)).toBeVisible();
   await user.click(button(/^Undo/, transport()));
-  expect(button(/loss 0 %/)).toBeVisible();
+  expect(button(/loss 0%/)).toBeVisible();
 });
 
 test('the write dialog rejects an invalid key or value, and the run continues', async () => {

@@ -7,10 +7,10 @@ import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 
 const catalog = () => dialog('Lessons');
 const cards = () => within(catalog()).getAllByRole('button', { name: /^Lesson \d+ .* minutes?$/ });
-const details = () => within(catalog()).getByRole('complementary', { name: 'Opened lesson' });
-const suggestion = () => button(/^(Begin with lesson|Go on: lesson|Next: lesson)/, catalog());
+const details = () => within(catalog()).getByRole('complementary', { name: 'Lesson details' });
+const suggestion = () => button(/^(Start|Continue) lesson \d/, catalog());
 const tourOffer = () => screen.queryByRole('group', { name: 'New here?' });
-const leaveLesson = () => user.click(button(/^Leave lesson/));
+const leaveLesson = () => user.click(button(/^Exit lesson/));
 
 function expectFirstStep(): void {
   expect(screen.queryByRole('dialog')).toBeNull();
@@ -22,7 +22,7 @@ test('a keyboard user starts, leaves and resumes a lesson, and Escape returns to
   await stepEvents(3);
   const time = clock();
   await press('Shift+L');
-  expect(suggestion().textContent).toBe('Begin with lesson 1');
+  expect(suggestion().textContent).toBe('Start lesson 1');
   expect(cards()[0]).toHaveFocus();
   await press('Escape');
   expect(screen.queryByRole('dialog')).toBeNull();
@@ -34,14 +34,14 @@ test('a keyboard user starts, leaves and resumes a lesson, and Escape returns to
   expect(cards()[1]).toHaveFocus();
   expect(within(details()).getByRole('heading', { level: 2 })).toBeVisible();
   expect(details()).toHaveTextContent('Lesson 2');
-  expect(details()).toHaveTextContent('Not begun');
+  expect(details()).toHaveTextContent('Not started');
   await press('Enter');
   expectFirstStep();
   await leaveLesson();
 
   await press('Shift+L');
-  expect(suggestion().textContent).toBe('Go on: lesson 2, step 1');
-  expect(details()).toHaveTextContent('At step 1 of');
+  expect(suggestion().textContent).toBe('Continue lesson 2, step 1');
+  expect(details()).toHaveTextContent('On step 1 of');
   await user.click(suggestion());
   expectFirstStep();
 });
@@ -51,7 +51,7 @@ test('the experiment opens from the catalog and survives a reload', async () => 
   await user.click(button('Experiment', catalog()));
   await waitUntil(() => expect(window.location.hash).toBe('#experiment'));
   await renderApp(window.location.href);
-  expect(dialog('Why random timeouts?')).toBeVisible();
+  expect(dialog('Why randomize election timeouts?')).toBeVisible();
 });
 
 test('the tour is offered only once, and stays available in the list of shortcuts', async () => {
@@ -62,7 +62,7 @@ test('the tour is offered only once, and stays available in the list of shortcut
   expect(tourOffer()).toBeNull();
 
   await renderApp('#cluster?seed=2');
-  expect(screen.getByText(/^Nothing (selected|has happened)/)).toBeVisible();
+  expect(screen.getByText(/^Nothing (is selected|has happened)/)).toBeVisible();
   expect(tourOffer()).toBeNull();
   await press('?');
   await user.click(button('Two-minute tour', dialog()));
@@ -74,38 +74,38 @@ test('search terms, parts and plans narrow the catalog', async () => {
   expect(cards()[0]).toHaveFocus();
   await press('/');
   await user.keyboard('paxos');
-  expect(catalog()).toHaveTextContent("Nothing about 'paxos'.");
+  expect(catalog()).toHaveTextContent('No lessons match “paxos”.');
   await press('Escape');
-  await user.paste('losing a leader');
+  await user.paste('replacing an unreachable leader');
   expect(cards()).toHaveLength(1);
-  expect(catalog().querySelector('mark')?.textContent).toBe('Losing');
+  expect(catalog().querySelector('mark')?.textContent).toBe('Replacing');
   await press('Enter');
   expect(cards()[0]).toHaveFocus();
 
-  await user.click(button(/^Elections, \d+ hits?$/, catalog()));
-  expect(within(catalog()).getByRole('heading', { name: /Elections/ })).toBeVisible();
-  expect(button(/^First steps, 0 of \d+ lessons done$/, catalog())).toBeVisible();
-  await user.click(button(/^On your own, \d+ minutes$/, catalog()));
-  expect(button('Start the plan', catalog())).toBeVisible();
+  await user.click(button(/^Leader election, \d+ results?$/, catalog()));
+  expect(within(catalog()).getByRole('heading', { name: /Leader election/ })).toBeVisible();
+  expect(button(/^Introduction to Raft, 0 of \d+ lessons completed$/, catalog())).toBeVisible();
+  await user.click(button(/^Self-study course, \d+ minutes$/, catalog()));
+  expect(button('Start lesson plan', catalog())).toBeVisible();
   expect(cards()[0]).toHaveAccessibleName(/^Lesson 1 /);
 });
 
 test('a plan starts with its own first lesson, and the QR code links to the current step', async () => {
   await renderApp('#lessons');
-  await user.click(button(/^A class of 50 minutes/, catalog()));
-  expect(catalog()).toHaveTextContent(/5 lessons: \d+ min, and \d+ min for hands and talk/);
-  await user.click(button('Start the plan', catalog()));
+  await user.click(button(/^Class 1: Core Raft/, catalog()));
+  expect(catalog()).toHaveTextContent(/5 lessons: \d+ min, plus \d+ min for polls and discussion/);
+  await user.click(button('Start lesson plan', catalog()));
   expectFirstStep();
   await user.click(button(/^Present/));
   expect(document.querySelector('[data-presenting]')).toBeInTheDocument();
 
   await user.click(button(/QR/));
   const code = within(dialog());
-  expect(code.getByRole('radio', { name: 'This step of the lesson' })).toBeChecked();
+  expect(code.getByRole('radio', { name: 'This lesson step' })).toBeChecked();
   expect(dialog()).toHaveTextContent('#lesson/normal-election/');
-  expect(dialog()).toHaveTextContent(`phones cannot open ${window.location.hostname}`);
-  await user.click(code.getByRole('button', { name: 'Set an address' }));
-  expect(code.getByRole('textbox', { name: 'Address for others' })).toBeVisible();
-  await user.click(code.getByRole('radio', { name: /^This moment/ }));
+  expect(dialog()).toHaveTextContent(`Other devices cannot open links to ${window.location.hostname}`);
+  await user.click(code.getByRole('button', { name: 'Set the base URL' }));
+  expect(code.getByRole('textbox', { name: 'Base URL' })).toBeVisible();
+  await user.click(code.getByRole('radio', { name: /^Current time/ }));
   expect(dialog()).not.toHaveTextContent('#lesson/');
 });

@@ -17,7 +17,7 @@ import { user } from '../../testing/render-app.tsx';
 
 async function openWithLeaderS3(servers: number): Promise<void> {
   await openCluster({ seed: 3, servers });
-  await seekHeadline(/^S3 leads/);
+  await seekHeadline(/^S3 is the leader/);
 }
 
 test('the replacement of a crashed server continues after the leader crashes', async () => {
@@ -27,36 +27,36 @@ test('the replacement of a crashed server continues after the leader crashes', a
   const inspect = panel('Inspect');
   await user.click(button('Replace with a new server', inspect));
   const currentStep = () => within(inspect).getByRole('listitem', { current: 'step' }).textContent;
-  expect(within(inspect).getByRole('heading', { name: 'S6 replaces S1' })).toBeVisible();
-  expect(currentStep()).toBe('S6 gets the log. It does not count yet.');
+  expect(within(inspect).getByRole('heading', { name: 'Replacing S1 with S6' })).toBeVisible();
+  expect(currentStep()).toBe('S6 catches up with the leader’s log, without counting toward a majority.');
 
   await press('3', 'c', '1');
-  const resume = () => button('Go on', inspect);
+  const resume = () => button('Continue', inspect);
   await pressUntil('Shift+ArrowRight', () => resume().getAttribute('aria-disabled') !== 'true');
   await user.click(resume());
-  await pressUntil('Shift+ArrowRight', () => currentStep() === 'S1 is off, and stays off.');
+  await pressUntil('Shift+ArrowRight', () => currentStep() === 'S1 is shut down permanently.');
 });
 
-test('Inspect warns that a removed server keeps running, and offers to switch it off', async () => {
+test('Inspect warns that a removed server keeps running, and offers to shut it down', async () => {
   await openWithLeaderS3(5);
   await pressUntil('Shift+ArrowRight', () => screen.queryAllByText('commitIndex 1').length > 0);
   await press('1');
   await user.click(tab('Inspect'));
   const inspect = panel('Inspect');
   await user.click(button('Remove from the cluster', inspect));
-  expect(inspect).toHaveTextContent('S1 is no member any more, and nobody tells it.');
-  await user.click(button('Switch S1 off', inspect));
+  expect(inspect).toHaveTextContent('S1 doesn’t know that it was removed from the cluster.');
+  await user.click(button('Shut down S1', inspect));
   expect(within(inspect).getByRole('heading', { name: /^S1, Down/ })).toBeVisible();
-  expect(queryButton('Switch S1 off')).toBeNull();
+  expect(queryButton('Shut down S1')).toBeNull();
 });
 
 test('leadership is transferred with a shortcut and from the context menu', async () => {
   await openCluster({ servers: 3 });
-  await seekHeadline(/^S\d leads term 1/);
+  await seekHeadline(/^S\d is the leader of term 1/);
   const first = leaderId();
   const [second, third] = [1, 2, 3].filter((id) => id !== first) as [number, number];
   await press(String(first), 'Shift+T', String(second));
-  await seekHeadline(new RegExp(`^S${second} leads term 2`));
-  await chooseFromServerMenu(second, /^Hand over/, new RegExp(`S${third}`));
-  await seekHeadline(new RegExp(`^S${third} leads term 3`));
+  await seekHeadline(new RegExp(`^S${second} is the leader of term 2`));
+  await chooseFromServerMenu(second, /^Transfer leadership/, new RegExp(`S${third}`));
+  await seekHeadline(new RegExp(`^S${third} is the leader of term 3`));
 });

@@ -7,16 +7,18 @@ import { renderApp, user, waitUntil } from '../../testing/render-app.tsx';
 
 test('a run that the model checker found is presented step by step, and its deciding step names the rule', async () => {
   await renderApp('#figure-8-with-rule', { reducedMotion: true });
-  expect(region('Scenario')).toHaveTextContent('Figure 8, with the rule');
+  expect(region('Scenario')).toHaveTextContent('Figure 8 with the commit rule');
   await press('End');
   expect(screen.getByText('16 of 16')).toBeVisible();
   await press('Shift+Q');
   await user.click(screen.getByRole('radio', { name: /still be lost/ }));
   await press('Enter');
-  await waitUntil(() => expect(region('Answer')).toHaveTextContent(/Step 3 decides: .* replaces its entry 2 · AE-3/));
+  await waitUntil(() =>
+    expect(region('Result')).toHaveTextContent(/Step 3 \(key step\): .* replaces its entry 2 · AE-3/),
+  );
 
-  await user.click(button('Present', region('Answer')));
-  expect(screen.queryByRole('region', { name: 'Answer' })).toBeNull();
+  await user.click(button('Present', region('Result')));
+  expect(screen.queryByRole('region', { name: 'Result' })).toBeNull();
   const banner = screen.getByRole('banner');
   expect(banner).toHaveTextContent('Can entry 2 of term 2 still be lost?');
   for (const step of ['S1 restarts.', 'but learns of term 5.', 'replaces its entry 2.']) {
@@ -28,25 +30,25 @@ test('a run that the model checker found is presented step by step, and its deci
 describe('opens with a query that is already filled in', () => {
   const click = (name: string | RegExp, scope?: HTMLElement) => user.click(button(name, scope));
   async function expectAnswerAndLeave(text: RegExp): Promise<void> {
-    await waitUntil(() => expect(within(region('Answer')).getByRole('heading', { level: 2 })).toHaveTextContent(text));
+    await waitUntil(() => expect(within(region('Result')).getByRole('heading', { level: 2 })).toHaveTextContent(text));
     await click('Back to the run', dialog());
   }
 
   test('from Why?, a rule, typed logs and a stop condition', async () => {
     await openCluster();
-    await click(/What could come next\?/, panel('Why?'));
-    await expectAnswerAndLeave(/can be different within two steps/);
+    await click(/What could happen next\?/, panel('Why?'));
+    await expectAnswerAndLeave(/possible within two steps/);
 
     await press('u');
-    await click(/^Is “one vote a term” needed\?/, panel('Rules'));
-    await waitUntil(() => expect(region('Answer')).toHaveTextContent(/decides: .* RV-2/));
-    await click('Search with the rule on', dialog());
-    await expectAnswerAndLeave(/^No, within/);
+    await click(/^Is the one-vote-per-term rule needed\?/, panel('Rules'));
+    await waitUntil(() => expect(region('Result')).toHaveTextContent(/\(key step\): .* RV-2/));
+    await click('Search with the rule turned on', dialog());
+    await expectAnswerAndLeave(/^No, not within/);
 
     await press('Shift+E');
     await click('Empty logs', dialog());
     await fill(screen.getByRole('textbox', { name: /^Log of S2:/ }), '1');
-    await click('Can these logs come about?', dialog());
+    await click('Can Raft produce these logs?', dialog());
     await expectAnswerAndLeave(/^Yes.* 4 steps/);
 
     await press('Shift+G');
@@ -57,9 +59,9 @@ describe('opens with a query that is already filled in', () => {
 
   test('from a claim in a lesson, and returns to the lesson', async () => {
     await renderApp('#lesson/split-vote/summary');
-    await user.click(screen.getByText('Test it in all runs'));
-    await click(/Look for a counterexample/);
-    await expectAnswerAndLeave(/^No, within/);
-    expect(screen.getByText('Test it in all runs')).toBeVisible();
+    await user.click(screen.getByText('Check this with the model checker'));
+    await click(/Search for a counterexample/);
+    await expectAnswerAndLeave(/^No, not within/);
+    expect(screen.getByText('Check this with the model checker')).toBeVisible();
   });
 });

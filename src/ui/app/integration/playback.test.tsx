@@ -26,7 +26,7 @@ describe('without a link', () => {
     await renderApp('/');
     expect(button('Pause', transport())).toBeVisible();
     expect(speed()).toHaveValue('follow');
-    await waitUntil(() => expect(headline()).toMatch(/^S\d leads term 1/));
+    await waitUntil(() => expect(headline()).toMatch(/^S\d is the leader of term 1/));
   });
 
   test('with reduced motion, the page waits and Play has the focus', async () => {
@@ -43,7 +43,7 @@ test('the speed menu lists fixed steps, and keys choose among them', async () =>
       .getAllByRole('option')
       .map((option) => option.textContent),
   ).toEqual([
-    'Follow',
+    'Auto',
     ...['0.001×', '0.002×', '0.005×', '0.01×', '0.02×', '0.05×', '0.1×', '0.2×', '0.5×'],
     ...['1×', '2×', '5×', '10×', '20×', '50×', '100×'],
   ]);
@@ -84,9 +84,9 @@ describe('a new run', () => {
     };
     const first = await play();
     // With reduced motion, a new run starts paused.
-    await user.click(button(/^View/, screen.getByRole('navigation', { name: 'Page' })));
-    await user.click(screen.getByRole('switch', { name: /^Reduced motion/ }));
-    await user.click(button(/^View/, screen.getByRole('navigation', { name: 'Page' })));
+    await user.click(button(/^View/, screen.getByRole('navigation', { name: 'Main' })));
+    await user.click(screen.getByRole('switch', { name: /^Reduce motion/ }));
+    await user.click(button(/^View/, screen.getByRole('navigation', { name: 'Main' })));
     await restart('8');
     expect(await play()).not.toEqual(first);
     await restart('7');
@@ -99,7 +99,9 @@ describe('a new run', () => {
     await user.click(within(dialog()).getByRole('radio', { name: '3' }));
     await fill(seedField(), '4294967296');
     await user.click(button('Start', dialog()));
-    expect(within(dialog()).getByRole('alert')).toHaveTextContent(/^A seed is a whole number from 0 to 4294967295\.$/);
+    expect(within(dialog()).getByRole('alert')).toHaveTextContent(
+      /^The seed must be a whole number from 0 to 4294967295\.$/,
+    );
     await fill(seedField(), '42');
     await press('Enter');
     expect(screen.queryByRole('dialog')).toBeNull();
@@ -111,7 +113,7 @@ describe('a new run', () => {
     await openCluster({ seed: 3, servers });
     expect(server(servers)).toBeVisible();
     expect(queryServer(servers + 1)).toBeNull();
-    await seekHeadline(/^S\d leads term/);
+    await seekHeadline(/^S\d is the leader of term/);
     expect(server(leaderId())).toHaveAccessibleName(/leader/);
   });
 });

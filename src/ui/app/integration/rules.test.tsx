@@ -8,14 +8,14 @@ import { user } from '../../testing/render-app.tsx';
 /** Opens the Rules tab right after the first election and returns the list item of RV-2. */
 async function openVotingRule(): Promise<HTMLElement> {
   await openCluster({ reducedMotion: true });
-  await seekHeadline(/^S\d leads term 1/);
+  await seekHeadline(/^S\d is the leader of term 1/);
   await press('u');
   return within(panel('Rules')).getByText('RV-2').closest('li')!;
 }
 
 const toggleOf = (rule: HTMLElement) => within(rule).getAllByRole('button', { name: /RV-2/ })[0]!;
 const firingsOf = (rule: HTMLElement) =>
-  within(within(rule).getByRole('list', { name: 'Firings, newest first' })).getAllByRole('button');
+  within(within(rule).getByRole('list', { name: 'Times this rule fired, newest first' })).getAllByRole('button');
 const timeOf = (firing: HTMLElement) => /^[\d.]+ s/.exec(firing.getAttribute('aria-label')!)![0];
 
 test('a rule lists its firings, and a click on a firing goes to its time', async () => {
@@ -35,7 +35,7 @@ test('a rule lists its firings, and a click on a firing goes to its time', async
   expect(clock()).toBe(time);
   expect(time).not.toBe(electionTime);
   expect(firingsOf(rule).at(-1)).toHaveAttribute('aria-current', 'true');
-  expect(toggle).toHaveAccessibleName(/just now/);
+  expect(toggle).toHaveAccessibleName(/in this event/);
   expect(rule).toHaveTextContent(`S${leader}`);
 });
 

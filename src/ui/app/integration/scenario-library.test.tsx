@@ -10,7 +10,7 @@ const cards = () =>
   within(library())
     .queryAllByRole('button', { name: / minutes?$/ })
     .filter((card) => card.closest('li'));
-const details = () => within(library()).getByRole('complementary', { name: 'Opened scenario' });
+const details = () => within(library()).getByRole('complementary', { name: 'Scenario details' });
 const searchBox = () => within(library()).getByRole('searchbox', { name: 'Search' });
 const pack = (title: string) => button(new RegExp(`^${title}, \\d+ `), library());
 const highlights = () => [...library().querySelectorAll('mark')].map(({ textContent }) => textContent);
@@ -29,13 +29,13 @@ test('a keyboard user searches, moves through the results and starts a scenario'
   await press('/');
   expect(searchBox()).toHaveFocus();
   await user.keyboard('paxos');
-  expect(library()).toHaveTextContent("Nothing about 'paxos'. Try 'vote', 'CM-1' or '5.4.2'.");
+  expect(library()).toHaveTextContent('No scenarios match “paxos”. Try “vote”, “snapshot” or “5.4.2”.');
   await press('Escape');
   expect(searchBox()).toHaveValue('');
 
   await user.paste('figure 8');
-  expect(pack('Commit and safety')).toHaveAccessibleName(/, \d hits$/);
-  expect(pack('Elections')).toHaveAccessibleName('Elections, 0 hits');
+  expect(pack('Commitment and safety')).toHaveAccessibleName(/, \d+ results$/);
+  expect(pack('Leader election')).toHaveAccessibleName('Leader election, 0 results');
   expect(highlights()[0]).toBe('Figure');
   const title = () => within(details()).getByRole('heading').textContent;
   expect(title()).toContain('Figure 8');
@@ -66,16 +66,16 @@ test('an action in the middle of a scenario starts a branch, and a button return
   await user.click(button(/^Next step/, strip));
   await doubleClickServer(2);
   expect(region(/^Branches/)).toBeVisible();
-  expect(strip).toHaveTextContent('You went your own way here.');
+  expect(strip).toHaveTextContent('You have branched off from the scenario.');
   await user.click(button('Back to the scenario', strip));
-  expect(strip).not.toHaveTextContent('You went your own way here.');
+  expect(strip).not.toHaveTextContent('You have branched off from the scenario.');
   expect(within(strip).getByText(/^1 of \d+$/)).toBeVisible();
   expect(document.body).toHaveTextContent('Branch 1 of 2');
 });
 
 test('the note for teachers stays collapsed on other scenarios', async () => {
   await openLibrary();
-  const summary = () => within(details()).getByText(/For the teacher/);
+  const summary = () => within(details()).getByText(/For teachers/);
   const note = () => summary().closest('details');
   expect(note()).toHaveAttribute('open');
   await user.click(summary());
@@ -93,11 +93,11 @@ test('a section number and the filters narrow the cards', async () => {
   expect(cards()).toHaveLength(total);
 
   await user.click(button('7 servers', library()));
-  expect(pack('Logs')).toHaveAccessibleName('Logs, 2 scenarios');
+  expect(pack('Log replication and repair')).toHaveAccessibleName('Log replication and repair, 2 scenarios');
   expect(cards()).toHaveLength(2);
   expect(details()).toHaveTextContent('7 servers');
   await fill(searchBox(), '5.4.2');
-  expect(library()).toHaveTextContent('No scenario passes these filters.');
+  expect(library()).toHaveTextContent('No scenarios match these filters.');
   await user.click(button('Show all', library()));
   expect(cards()).toHaveLength(total);
 });

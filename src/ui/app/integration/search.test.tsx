@@ -13,18 +13,20 @@ const group = (name: string) => within(search().getByRole('group', { name }));
 test('corrects a misspelled term, defines it, and expands and collapses a group of results', async () => {
   await openCluster();
   await press('/');
-  expect(group('Elections').getByRole('option', { name: 'Majority' })).toBeVisible();
+  expect(group('Leader election').getByRole('option', { name: 'Majority' })).toBeVisible();
   await user.keyboard('quorom');
-  expect(dialog()).toHaveTextContent('This is for “quorum”.');
-  expect(dialog()).toHaveTextContent('Any two majorities share a server.');
-  expect(activeOption()).toHaveTextContent('A majority keeps the system up');
+  expect(dialog()).toHaveTextContent('Showing results for “quorum” instead.');
+  expect(dialog()).toHaveTextContent(
+    'Any two majorities of the same configuration have at least one server in common.',
+  );
+  expect(activeOption()).toHaveTextContent('Majorities and quorums');
   expect(field()).toHaveFocus();
 
   const lessonCount = () => group('Lessons').getAllByRole('option').length;
   const collapsed = lessonCount();
   await press('ArrowDown');
-  expect(activeOption()).toHaveTextContent('How many servers?');
-  await user.click(group('Lessons').getByRole('option', { name: /^All \d+$/ }));
+  expect(activeOption()).toHaveTextContent('Cluster size and fault tolerance');
+  await user.click(group('Lessons').getByRole('option', { name: /^Show all \d+$/ }));
   expect(lessonCount()).toBeGreaterThan(collapsed);
   expect(search().queryByRole('group', { name: 'Rules' })).toBeNull();
   await press('Escape');
@@ -40,7 +42,7 @@ test('opens a rule, runs an action or says what the action needs, and opens a qu
   expect(activeOption()).toHaveTextContent('RV-3');
   await press('Enter');
   expect(screen.queryByRole('dialog')).toBeNull();
-  expect(panel('Rules')).toHaveTextContent('Section: §5.4.1');
+  expect(panel('Rules')).toHaveTextContent('Source: §5.4.1');
 
   const crash = async () => {
     await press('/');
@@ -48,28 +50,30 @@ test('opens a rule, runs an action or says what the action needs, and opens a qu
     await user.click(group('Actions').getByRole('option', { name: /^Crash/ }));
   };
   await crash();
-  expect(screen.getByText('Select a server first: press its number.')).toBeVisible();
+  expect(screen.getByText('First select a server by pressing its number.')).toBeVisible();
   await press('2');
   await crash();
   expect(server(2)).toHaveAccessibleName(/^S2, down/);
 
   await press('/');
-  await fill(field(), 'buy one more');
-  expect(activeOption()).toHaveTextContent('How many failures do six survive?');
+  await fill(field(), 'buying a sixth');
+  expect(activeOption()).toHaveTextContent('How many server failures can a six-server cluster tolerate?');
   await press('Enter');
-  expect(screen.getByRole('heading', { name: /How many failures do six survive/ })).toBeVisible();
+  expect(
+    screen.getByRole('heading', { name: /How many server failures can a six-server cluster tolerate/ }),
+  ).toBeVisible();
 });
 
 test('from the lesson catalog, reports an unknown word and opens the lesson about a suggested term', async () => {
   await renderApp('#lessons');
   await user.click(button(/^Search everything/, dialog('Lessons')));
-  expect(search().getByRole('group', { name: 'Elections' })).toBeVisible();
+  expect(search().getByRole('group', { name: 'Leader election' })).toBeVisible();
   await fill(field(), 'pizza');
-  expect(dialog('Search')).toHaveTextContent('Nothing about “pizza”.');
+  expect(dialog('Search')).toHaveTextContent('No results for “pizza”.');
   await user.click(search().getByRole('option', { name: 'Heartbeat' }));
   expect(field()).toHaveValue('Heartbeat');
-  expect(activeOption()).toHaveTextContent('Losing a leader');
+  expect(activeOption()).toHaveTextContent('Replacing an unreachable leader');
   await press('Enter');
-  expect(headline()).toContain('Losing a leader');
+  expect(headline()).toContain('Replacing an unreachable leader');
   expect(screen.getAllByText(/^Step 1 of \d+$/)[0]).toBeVisible();
 });

@@ -34,7 +34,7 @@ test('stepping and jumping in either direction always shows the same state for t
   expect(clock()).toBe('0.000 s');
 
   await press('Shift+ArrowRight');
-  expect(headline()).toMatch(/asks for votes$/);
+  expect(headline()).toMatch(/is requesting votes$/);
   const candidate = picture();
   await press('Shift+ArrowRight');
   expect(picture()).not.toEqual(candidate);
@@ -60,7 +60,7 @@ test('"Go to time" explains an invalid time, keeps the input, and goes to a vali
 
 test('the whole run is a slider that responds to keys', async () => {
   await openCluster();
-  await seekHeadline(/^S\d leads term 1/);
+  await seekHeadline(/^S\d is the leader of term 1/);
   const end = clock();
   const slider = within(region('Whole run')).getByRole('slider');
   const secondsAfter = async (key: string) => {
@@ -75,5 +75,5 @@ test('the whole run is a slider that responds to keys', async () => {
   expect(await secondsAfter('PageDown')).toBe(0);
   await press('End');
   expect(clock()).toBe(end);
-  await waitUntil(() => expect(slider.getAttribute('aria-valuetext')).toMatch(/S\d leads term 1/));
+  await waitUntil(() => expect(slider.getAttribute('aria-valuetext')).toMatch(/S\d is the leader of term 1/));
 });

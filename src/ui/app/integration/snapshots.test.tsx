@@ -16,7 +16,7 @@ import { user } from '../../testing/render-app.tsx';
 
 test('a follower that missed ten entries receives a snapshot of eight, then the remaining entries', async () => {
   await openCluster({ servers: 3 });
-  await seekHeadline(/^S\d leads term 1/);
+  await seekHeadline(/^S\d is the leader of term 1/);
   const leader = leaderId();
   const isolated = leader === 3 ? 2 : 3;
   const logs = screen.getByRole('grid', { name: /^Logs of all servers/ });
@@ -30,14 +30,14 @@ test('a follower that missed ten entries receives a snapshot of eight, then the 
     await press('Enter');
     expect(form).not.toBeInTheDocument();
   }
-  await pressUntil('Shift+ArrowRight', () => logSummary(leader) === 'log to 11, commitIndex 11.');
+  await pressUntil('Shift+ArrowRight', () => logSummary(leader) === 'last log index 11, commitIndex 11.');
 
-  await user.click(within(logs).getByRole('gridcell', { name: new RegExp(`^Entry 8 at S${leader}`) }));
+  await user.click(within(logs).getByRole('gridcell', { name: new RegExp(`^Entry 8 on S${leader}`) }));
   await user.click(tab('Inspect'));
-  await user.click(button(`Let S${leader} take a snapshot up to entry 8`, panel('Inspect')));
+  await user.click(button(`Take a snapshot on S${leader} up to entry 8`, panel('Inspect')));
   expect(rowHeader(leader)).toHaveTextContent('Entries 1 to 8, in a snapshot.');
 
   await press('h');
-  await pressUntil('Shift+ArrowRight', () => logSummary(isolated).startsWith('log to 11'));
+  await pressUntil('Shift+ArrowRight', () => logSummary(isolated).startsWith('last log index 11'));
   expect(rowHeader(isolated)).toHaveTextContent('Entries 1 to 8, in a snapshot.');
 });

@@ -12,8 +12,8 @@ const draw = (configuration: Configuration, agreed: readonly number[]) =>
 test('old and new members are a row each, with a box for who belongs and a dot for who does not', () => {
   const view = draw({ voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [6] }, [1, 2, 3, 6]);
   expect(screen.getAllByRole('listitem')).toHaveLength(2);
-  expect(textOf(view)).toContain('Old members: S1, S2 and S3 agree, 2 needed.');
-  expect(textOf(view)).toContain('New members: S3 agrees, S4 and S5 not yet, 2 needed.');
+  expect(textOf(view)).toContain('Old configuration (2 needed): S1, S2 and S3 have agreed.');
+  expect(textOf(view)).toContain('New configuration (2 needed): S3 has agreed, but S4 and S5 have not.');
   expect(view.querySelectorAll('[data-agreed="true"]')).toHaveLength(4);
   expect(view.querySelectorAll('[data-agreed="false"]')).toHaveLength(2);
   expect(view.querySelectorAll('i')).toHaveLength(4);
@@ -28,5 +28,5 @@ test('nine servers are boxes, more are counts', () => {
   const many = draw(members(51), range(1, 27));
   expect(many.querySelector('svg')).toBeNull();
   expect(textOf(many)).toContain('26 of 51 majority');
-  expect(textOf(many)).toContain('Members: 26 servers agree, 25 servers not yet, 26 needed.');
+  expect(textOf(many)).toContain('Voters (26 needed): 26 servers have agreed, but 25 servers have not.');
 });

@@ -6,9 +6,11 @@ import { DisabledRuleChip } from './DisabledRuleChip.tsx';
 test('is there while a rule is off, and says which', () => {
   expect(renderView(<DisabledRuleChip />)).toBeEmptyDOMElement();
   renderView(<DisabledRuleChip />, { unsafe: ['commitsByCount'] });
-  expect(screen.getByRole('button', { name: 'Rule off: CM-1, own term only' })).toHaveAccessibleDescription(
-    'A leader commits entries of earlier terms by counting copies. Click to open this rule in the Rules tab.',
+  expect(screen.getByRole('button', { name: 'Rule off: current-term commit rule (CM-1)' })).toHaveAccessibleDescription(
+    'A leader commits entries from earlier terms by counting replicas. Click to open this rule in the Rules tab.',
   );
   renderView(<DisabledRuleChip />, { unsafe: ['forgetsVote', 'commitsByCount'] });
-  expect(screen.getByRole('button')).toHaveAccessibleName('2 rules off: PS-2, CM-1');
+  expect(screen.getByRole('button')).toHaveAccessibleName(
+    '2 rules off: vote persistence rule, current-term commit rule',
+  );
 });

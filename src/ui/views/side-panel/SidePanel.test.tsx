@@ -20,7 +20,9 @@ beforeEach(async () => {
 describe('Events', () => {
   test('tell what happened and why, newest first, with the rule', () => {
     const read = text();
-    expect(read).toMatch(/1\.283 S3 votes for S4 It remembers no other vote.*RV-3.*1\.270 S4 starts term 4.*EL-1/);
+    expect(read).toMatch(
+      /1\.283 S3 votes for S4 S3 has no record of another vote.*RV-3.*1\.270 S4 becomes a candidate in term 4.*EL-1/,
+    );
     expect(read).toContain('2 of 141');
   });
   test('are a grid with one tab stop', () => {
@@ -29,7 +31,7 @@ describe('Events', () => {
   });
   test('mark the selected row', () => {
     show({ selection: { kind: 'event', event: 133 } });
-    expect(screen.getByRole('row', { selected: true })).toHaveTextContent('S4 starts term 4');
+    expect(screen.getByRole('row', { selected: true })).toHaveTextContent('S4 becomes a candidate in term 4');
   });
   test('offer to narrow the list to the selected server', () => {
     expect(text({ selection: { kind: 'server', server: 4 } })).toContain('Only S4');
@@ -196,7 +198,7 @@ describe('Safety', () => {
   test('shows the two events that exclude each other', () => {
     const read = text({ panelTab: 'safety', violations: [violation] });
     expect(read).toMatch(/Two leaders in term 4 This violates Election Safety\./);
-    expect(read).toMatch(/1 S4 starts term 4 and votes for itself.*2 S3 votes for S4/);
+    expect(read).toMatch(/1 S4 becomes a candidate in term 4 and votes for itself.*2 S3 votes for S4/);
     expect(read).toMatch(/Election Safety violated 1 time.*Safety violated Show me/);
   });
   test('reports the commit rule by its own name while the five properties hold', () => {
@@ -213,9 +215,9 @@ describe('Safety', () => {
     const unsafe = ['commitsByCount'] as const;
     const read = text({ panelTab: 'safety', violations: [violation], unsafe });
     expect(read).toMatch(
-      /Commit rule \(§5\.3, §5\.4\.2, diss\. §3\.6\.2\) · CM-1 Turned off: own term only.*Turn the rule on and replay Compare both runs/,
+      /Commit rule \(§5\.3, §5\.4\.2, diss\. §3\.6\.2\) · CM-1 The current-term commit rule is turned off.*Turn the rule on and replay Compare both runs/,
     );
-    expect(text({ panelTab: 'safety', unsafe })).not.toContain('Turned off');
+    expect(text({ panelTab: 'safety', unsafe })).not.toContain('is turned off');
     expect(text({ panelTab: 'safety', violations: [violation] })).not.toContain('Turn the rule on');
   });
   test('goes from pair to pair', () => {

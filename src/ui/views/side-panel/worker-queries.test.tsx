@@ -104,13 +104,13 @@ describe('Rules', () => {
     expect(renderView(off).querySelectorAll('[data-off]')).toHaveLength(1);
     expect(document.querySelector('[data-off]')).toHaveAttribute('data-rule', 'CM-1');
     expect(text(off)).toMatch(
-      /off .*Turned off: own term only\. A leader counts copies only of entries of its own term\./,
+      /off .*The current-term commit rule is turned off\. A leader counts replicas only for entries from its current term\./,
     );
     expect(renderView(boxes()).querySelector('[data-off]')).toBeNull();
-    expect(text(boxes())).not.toContain('Turned off:');
+    expect(text(boxes())).not.toContain('is turned off');
     const menus = screen
-      .getAllByRole('button', { name: /^Turn off or on: / })
-      .map((button) => /\((.*)\)$/.exec(button.getAttribute('aria-label')!)![1]);
+      .getAllByRole('button', { name: /^Turn .* on or off$/ })
+      .map((button) => /\((.*)\)/.exec(button.getAttribute('aria-label')!)![1]);
     expect(menus).toContain('RV-3');
     expect(menus).not.toContain('PS-4');
     expect(new Set(menus).size).toBe(menus.length);

@@ -20,7 +20,7 @@ export const stageText = {
   unknownRole: 'Unknown',
   believedRole: (role: RoleName | 'supporter' | 'unknown', term: number) => {
     if (role === 'unknown') return [`In term ${term}?`];
-    if (role === 'supporter') return [`Voted yes, term ${term}`];
+    if (role === 'supporter') return [`Pre-vote granted, term ${term}`, 'Pre-voted'];
     return [`${stageText.role[role]}, term ${term}?`, `${stageText.role[role]}?`];
   },
   /** For screen readers: "S1, leader of term 3, according to S2, last heard 12 ms ago." */

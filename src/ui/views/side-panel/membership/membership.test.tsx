@@ -34,7 +34,7 @@ describe('who must agree', () => {
   test('while both decide, a majority of all is not enough (JC-1)', () => {
     const read = readText(<QuorumSection decision={pendingCommit({ members: change, size: 5 }, leader, 5)} />);
     expect(read).toMatch(/^Quorum needed to commit entry 5 A quorum needs separate majorities of C old and C new \./);
-    expect(read).toContain('New members: S3 agrees, S4 and S5 not yet, 2 needed.');
+    expect(read).toContain('New configuration (2 needed): S3 has agreed, but S4 and S5 have not.');
     expect(read).toContain(
       '3 of the 5 servers store entry 5, but that is not enough: 2 servers in C new must store it.',
     );
@@ -67,7 +67,7 @@ describe('a change under way', () => {
     const catchUp = { servers: [4, 5], round: 2, upTo: 7 };
     const asked = { leader: 1, wanted: [both, old], catchUp, waitsFor: 'MC-7' } as const;
     expect(readText(<MembershipSection />, { members: { ...change, change: asked } })).toContain(
-      'Requested configuration: S1–3 and S3–5, then S1–3. It waits until S4 and S5 are level with the log (MC-7).',
+      "Requested configuration: S1–3 and S3–5, then S1–3. The change is on hold until S4 and S5 have caught up with the leader's log.",
     );
   });
   test('needs a leader', () => {

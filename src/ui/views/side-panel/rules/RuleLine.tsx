@@ -26,11 +26,11 @@ const labels = {
   lit: { acted: 'fired in this event', refused: 'rejected something in this event', off: 'not enforced in this event' },
   litAt: (clock: string) => ` at ${clock}: `,
   off: 'off',
-  offLine: (short: string) => `Turned off: ${short}. `,
-  needed: (short: string) => `Is “${short}” needed?`,
-  menu: (rule: string) => `Turn off or on: ${rule}`,
-  turnOff: (short: string) => `Turn off: ${short}`,
-  turnOn: (short: string) => `Turn on: ${short}`,
+  offLine: (short: string) => `The ${short} is turned off. `,
+  needed: (short: string) => `Is the ${short} needed?`,
+  menu: (rule: string) => `Turn ${rule} on or off`,
+  turnOff: (short: string) => `Turn off the ${short}`,
+  turnOn: (short: string) => `Turn on the ${short}`,
 } as const;
 
 interface Props {

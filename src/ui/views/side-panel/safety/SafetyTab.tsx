@@ -36,7 +36,7 @@ const labels = {
   pair: 'The two conflicting events',
   single: 'The event that caused the violation',
   event: (id: string) => `Event ${id}`,
-  ruleOff: (short: string) => `Turned off: ${short}.`,
+  ruleOff: (short: string) => `The ${short} is turned off.`,
   replay: 'Turn the rule on and replay',
   compareBoth: 'Compare both runs',
   linearizability: 'Linearizability',
