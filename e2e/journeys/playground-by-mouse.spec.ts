@@ -92,6 +92,6 @@ async function write(page: Page, cluster: Cluster, server: number, operation: 'S
   const dialog = page.getByRole('dialog', { name: 'Client write' });
   await dialog.getByRole('radio', { name: operation }).click();
   await dialog.getByRole('combobox', { name: 'Server' }).selectOption(String(server));
-  await dialog.getByRole('button', { name: 'Send' }).click();
+  await dialog.getByRole('button', { name: 'Send', exact: true }).click();
   await expect(dialog).toBeHidden();
 }

@@ -45,7 +45,7 @@ test('a deposed leader that reads from its own state machine returns a stale val
   const key = within(dialog()).getByLabelText('Key');
   await fill(key, 'ä');
   await user.click(button('Send', dialog()));
-  expect(key).toHaveAccessibleDescription(/^Read: Key may contain/);
+  expect(key).toHaveAccessibleDescription(/^Read: Key can contain only/);
   await fill(key, 'x');
   await user.click(within(dialog()).getByRole('radio', { name: /^Local read \(leader\)/ }));
   await user.click(button('Send', dialog()));

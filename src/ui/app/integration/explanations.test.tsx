@@ -38,8 +38,8 @@ test('Why? names the servers whose acknowledgments an uncommitted entry lacks', 
   await navigateTo(entry, 'ArrowRight');
   await press('Enter', 'y');
   const why = panel('Why?');
-  for (const id of isolated) expect(why).toHaveTextContent(new RegExp(`S${id}.*cut off`));
-  expect(why).not.toHaveTextContent(new RegExp(`S${reachable}[^S]*cut off`));
+  for (const id of isolated) expect(why).toHaveTextContent(new RegExp(`S${id}.*unreachable`));
+  expect(why).not.toHaveTextContent(new RegExp(`S${reachable}[^S]*unreachable`));
 });
 
 test('"Run until" finds the violation that a broken rule causes, and Why? leads to the faulty step', async () => {
@@ -59,7 +59,7 @@ test('"Run until" finds the violation that a broken rule causes, and Why? leads 
   await press('Enter');
   await navigateTo(button('Run', dialog('Run until')));
   await press('Enter');
-  await waitUntil(() => expect(headline()).toBe('Safety violated: two leaders in term 1'));
+  await waitUntil(() => expect(headline()).toBe('Safety violation: two leaders in term 1'));
 
   const why = panel('Why?');
   expect(within(why).getByRole('heading', { name: /Two leaders in term 1/ })).toBeVisible();

@@ -65,7 +65,7 @@ test('the tour is offered only once, and stays available in the list of shortcut
   expect(screen.getByText(/^Nothing (is selected|has happened)/)).toBeVisible();
   expect(tourOffer()).toBeNull();
   await press('?');
-  await user.click(button('Two-minute tour', dialog()));
+  await user.click(button('Take the two-minute tour', dialog()));
   expect(headline()).toContain('Two-minute tour');
 });
 

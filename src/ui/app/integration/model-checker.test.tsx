@@ -14,14 +14,14 @@ test('a run that the model checker found is presented step by step, and its deci
   await user.click(screen.getByRole('radio', { name: /still be lost/ }));
   await press('Enter');
   await waitUntil(() =>
-    expect(region('Result')).toHaveTextContent(/Step 3 \(key step\): .* replaces its entry 2 · AE-3/),
+    expect(region('Result')).toHaveTextContent(/Step 3 \(key step\): .* overwrites entry 2 · Conflict truncation/),
   );
 
   await user.click(button('Present', region('Result')));
   expect(screen.queryByRole('region', { name: 'Result' })).toBeNull();
   const banner = screen.getByRole('banner');
   expect(banner).toHaveTextContent('Can entry 2 of term 2 still be lost?');
-  for (const step of ['S1 restarts.', 'but learns of term 5.', 'replaces its entry 2.']) {
+  for (const step of ['S1 restarts.', 'updates its term to 5.', 'overwrites entry 2.']) {
     await user.click(button(/^Next step/));
     await waitUntil(() => expect(banner).toHaveTextContent(step));
   }
@@ -41,7 +41,7 @@ describe('opens with a query that is already filled in', () => {
 
     await press('u');
     await click(/^Is the one-vote-per-term rule needed\?/, panel('Rules'));
-    await waitUntil(() => expect(region('Result')).toHaveTextContent(/\(key step\): .* RV-2/));
+    await waitUntil(() => expect(region('Result')).toHaveTextContent(/\(key step\): .* One vote per term/));
     await click('Search with the rule turned on', dialog());
     await expectAnswerAndLeave(/^No, not within/);
 
