@@ -147,7 +147,7 @@ export const leaderIsolated: Lesson = {
     {
       id: 'clients',
       at: 'clients-told',
-      text: 'S1 tells the client that the outcome of its three writes is unknown. At the point when a leader steps down, it cannot know whether other servers have stored its latest entries.',
+      text: 'S1 tells the client that the outcome of its three writes is unknown. In general, a leader that steps down cannot tell whether a later leader will keep the entries that it was still replicating.',
       claims: [],
     },
     {

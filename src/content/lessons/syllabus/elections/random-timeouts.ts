@@ -12,7 +12,7 @@ export const randomTimeouts: Lesson = {
   teacher:
     'Before you continue the run, ask how long the tie will last. The simulated network has no jitter here, so the ' +
     'tie repeats exactly. In the paper’s experiment, elections with a fixed 150 ms timeout took more than 10 ' +
-    'seconds, and they ended only because real timers vary slightly. The experiment at the end compares six ' +
+    'seconds, and they probably ended only because timing on real machines varies slightly. The experiment at the end compares six ' +
     'timeout ranges, so ask students first which range will have the lowest median election time. Allow six ' +
     'minutes. Next: An isolated leader rejoins.',
   runs: { equal: { text: equalTimeouts } },
@@ -74,7 +74,7 @@ export const randomTimeouts: Lesson = {
     },
     {
       id: 'how-long',
-      text: 'The four candidates have sent their RequestVote RPCs. A candidate needs three of the five votes to win.',
+      text: 'The four candidates have sent their RequestVote RPCs. A candidate needs three of the five votes to win. In this run, every message takes exactly the same time to arrive.',
       question: {
         text: 'When will the four remaining servers elect a leader?',
         prompt: {
@@ -144,7 +144,7 @@ export const randomTimeouts: Lesson = {
     },
     {
       id: 'how-much',
-      text: 'A wider timeout range causes fewer split votes, but it also makes the average timeout longer. The experiment measures this trade-off for the six ranges in Figure 16 of the paper (§9.3), with 1,000 trials for most of the ranges.',
+      text: 'A wider timeout range causes fewer split votes, but it also makes the average timeout longer. The experiment measures this trade-off for the six ranges in the top graph of Figure 16 of the paper (§9.3), with 1,000 trials for most of the ranges.',
       page: 'experiment',
       speakerNotes:
         'Before you run the experiment, ask the class which range will have the lowest median election time.',

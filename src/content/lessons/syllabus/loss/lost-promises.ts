@@ -27,7 +27,7 @@ export const lostPromises: Lesson = {
       text: 'S2 crashes and restarts, and its disk has lost the vote but nothing else. S2 is still in term 1, but its votedFor is empty.',
       highlight: [{ kind: 'server', server: 2 }],
       question: {
-        text: 'S3 now starts an election in term 1 and sends RequestVote to S2. Which servers will be leaders of term 1 afterward? Select all that apply.',
+        text: 'S3, which has not heard from S1, now starts an election in term 1 and sends RequestVote to S2. Which servers will be leaders of term 1 afterward? Select all that apply.',
         prompt: {
           kind: 'server',
           right: [1, 3],

@@ -206,7 +206,7 @@ export const deposedLeader: Lesson = {
     {
       id: 'summary',
       at: 'all-agree',
-      text: 'A deposed leader can still finish replicating an entry that the new leader already has, and that entry can be committed in the old term. An entry that the deposed leader accepts after the new election cannot be committed in the old term.',
+      text: 'A deposed leader’s entry is still committed in the old term if a majority acknowledges the entry in that term, and the new leader is then certain to have the entry. An entry that the deposed leader accepts after the new election cannot be committed in the old term.',
       claims: ['a-deposed-leader-can-commit', 'nothing-new-in-the-old-term'],
     },
   ],

@@ -10,7 +10,7 @@ export const minorityPartition: Lesson = {
   sections: ['§5.2', '§5.3'],
   teacher:
     'Pause when two servers are labeled as leaders, and ask whether this is split brain. It would be split brain ' +
-    'only if both leaders were in the same term. Watch for students who expect S1 to step down when S3 wins: no ' +
+    'if both leaders could get conflicting writes committed. Watch for students who expect S1 to step down when S3 wins: no ' +
     'message from term 2 can reach S1. Allow seven minutes. Next: A deposed leader.',
   runs: { cut: { scenario: 'minority-partition' } },
   steps: [

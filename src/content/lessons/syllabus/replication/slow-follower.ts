@@ -67,7 +67,7 @@ export const slowFollower: Lesson = {
     {
       id: 'catches-up',
       at: 's5-restarts',
-      text: 'S5 restarts with an empty log, and the clients send no more writes.',
+      text: 'S5 restarts, and its log is still empty. The clients send no more writes.',
       question: {
         text: 'What will S5’s log be after S1’s next AppendEntries arrives? Enter the term of each entry.',
         prompt: {

@@ -11,7 +11,7 @@ export const figure7: Lesson = {
   teacher:
     'S1 is the leader in Figure 7 of the paper, and S2 to S7 have the logs (a) to (f). Give the class time ' +
     'for the first question: a voter compares the last terms first and the log lengths second. Watch for the ' +
-    'misconception that the longer log is more up to date. Allow 8 minutes. Next: Fast log backtracking.',
+    'misconception that the longer log is more up-to-date. Allow 8 minutes. Next: Fast log backtracking.',
   runs: { main: { scenario: 'figure-7' } },
   steps: [
     {
@@ -30,7 +30,7 @@ export const figure7: Lesson = {
         'S1 will send a RequestVote RPC to each of the other six servers, with lastLogIndex 10 and lastLogTerm ' +
         '6. No server has voted in term 8 yet.',
       question: {
-        text: 'Which of the six servers will vote for S1? Click each one.',
+        text: 'Which of the six servers will vote for S1? Select all that apply.',
         prompt: {
           kind: 'server',
           right: [2, 3, 6, 7],
@@ -50,7 +50,7 @@ export const figure7: Lesson = {
             {
               answer: [2, 3, 4, 5, 6, 7],
               misconception: 'A server that has not voted yet grants its vote to any candidate.',
-              because: 'S4 and S5 denied their votes because their logs are more up to date than S1’s (RV-3).',
+              because: 'S4 and S5 denied their votes because their logs are more up-to-date than S1’s (RV-3).',
             },
             {
               answer: [2, 3, 4, 6, 7],
@@ -71,11 +71,11 @@ export const figure7: Lesson = {
           answers: [{ text: 'Four.' }, { text: 'Five.', right: true }, { text: 'Seven.' }],
         },
         because:
-          'S4 and S5 deny their votes because their logs are more up to date than S1’s. This rule is called the ' +
+          'S4 and S5 deny their votes because their logs are more up-to-date than S1’s. This rule is called the ' +
           'election restriction (§5.4.1, RV-3). The other four servers grant their votes, so S1 wins with five of ' +
           'the seven votes.',
       },
-      speakerNotes: 'Spend some time on S7: it has eleven entries, but its log is still less up to date than S1’s.',
+      speakerNotes: 'Spend some time on S7: it has eleven entries, but its log is still less up-to-date than S1’s.',
       claims: ['votes-for-no-log-behind', 'a-voter-may-hold-more'],
     },
     {
@@ -83,7 +83,7 @@ export const figure7: Lesson = {
       at: 'a-repaired',
       text:
         'Every AppendEntries RPC identifies the entry just before the new ones by prevLogIndex and prevLogTerm. ' +
-        'A follower that does not have that entry rejects the RPC, which is called the consistency check (§5.3). ' +
+        'A follower that does not have that entry rejects the RPC. This test is called the consistency check (§5.3). ' +
         'S2 is missing entry 10, so it rejects S1’s first RPC. S1 decrements its nextIndex for S2, and the retry ' +
         'succeeds.',
       highlight: [{ kind: 'log', server: 2 }],

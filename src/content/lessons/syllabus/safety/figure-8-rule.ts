@@ -65,7 +65,7 @@ export const figure8Rule: Lesson = {
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
         because:
-          'Entry 2 is from term 2 and S1’s current term is 4, so three replicas are not enough to make entry 2 committed.',
+          'Entry 2 is from term 2 and S1’s current term is 4, so S1 cannot commit entry 2 by counting its replicas.',
       },
       claims: ['commits-by-its-own-term', 'leaders-only-append'],
     },
@@ -151,7 +151,7 @@ export const figure8Rule: Lesson = {
         'than its own (§5.4.1).',
       highlight: [{ kind: 'log', server: 5 }],
       question: {
-        text: 'Which of S2, S3 and S4 will vote for S5? Click each one.',
+        text: 'Which of S2, S3 and S4 will vote for S5? Select all that apply.',
         prompt: {
           kind: 'server',
           right: [4],
@@ -160,7 +160,7 @@ export const figure8Rule: Lesson = {
               answer: [2, 3, 4],
               misconception: 'S5 can still win the election, just as it did in stage (d).',
               because:
-                'The logs of S2 and S3 now end in term 4, so they are more up to date than S5’s log, which ends in term 3.',
+                'The logs of S2 and S3 now end in term 4, so they are more up-to-date than S5’s log, which ends in term 3.',
             },
             {
               answer: [2, 3],
@@ -171,8 +171,8 @@ export const figure8Rule: Lesson = {
           otherwise: {
             misconception: 'A vote depends only on which candidate asks first.',
             because:
-              'A server denies its vote to a candidate whose log is less up to date than its own (RV-3). S5’s log is ' +
-              'less up to date than the logs of S2 and S3, but more up to date than S4’s log.',
+              'A server denies its vote to a candidate whose log is less up-to-date than its own (RV-3). S5’s log is ' +
+              'less up-to-date than the logs of S2 and S3, but more up-to-date than S4’s log.',
           },
         },
         hint: 'In which term does each server’s log end?',

@@ -104,7 +104,7 @@ export const figure8: Lesson = {
         'S1 has violated the commit rule, but State Machine Safety still holds: no two servers have applied ' +
         'different commands at the same index. Next, S1 will crash and S5 will restart.',
       question: {
-        text: 'Which server could win an election and overwrite x=A at index 2? Click that server.',
+        text: 'Which server could win an election and overwrite x=A at index 2? Select that server.',
         prompt: {
           kind: 'server',
           right: [5],
@@ -148,8 +148,8 @@ export const figure8: Lesson = {
           answers: [{ text: 'S2 and S3.', right: true }, { text: 'None of them.' }, { text: 'S1.' }],
         },
         because:
-          'S5’s log ends in term 3, while the logs of S2 and S3 end in term 2. S5’s log is therefore more up to ' +
-          'date, so the election restriction lets S2 and S3 vote for S5 (§5.4.1, RV-3).',
+          'S5’s log ends in term 3, while the logs of S2 and S3 end in term 2. S5’s log is therefore more ' +
+          'up-to-date, so the election restriction lets S2 and S3 vote for S5 (§5.4.1, RV-3).',
       },
       speakerNotes:
         'This is the key step of the lesson. A voter compares the last entries of the two logs and does not ' +

@@ -5,7 +5,7 @@ export const logRepair: Lesson = {
   part: 'safety',
   title: 'Fast log backtracking',
   goal: 'Predict a follower’s log after the leader repairs it, and identify the RPC that removes extra entries.',
-  misconception: 'a leader needs one RPC per entry to find where a follower’s log matches its own.',
+  misconception: 'there is no faster way to find where two logs match than to back up one entry per RPC.',
   minutes: 6,
   sections: ['§5.3', 'diss. §3.5'],
   teacher:
@@ -25,7 +25,7 @@ export const logRepair: Lesson = {
         'These are the logs from Figure 7 again, and S1 is the leader of term 8. This run uses an optimization ' +
         'called fast log backtracking (§5.3, LR-6). A follower that rejects AppendEntries now reports the term ' +
         'of its conflicting entry and its first index for that term. If the follower’s log is too short, the ' +
-        'follower reports where its log ends.',
+        'follower reports where its log ends, a case that the paper does not describe.',
       speakerNotes:
         'In the previous lesson, a rejection carried no information about the follower’s log. Ask the class how ' +
         'S1 can use the new information to choose nextIndex.',
@@ -146,7 +146,7 @@ export const logRepair: Lesson = {
       text: 'S1 receives its first write of term 8, appends it as entry 11 and sends it to every follower.',
       highlight: [{ kind: 'entry', server: 1, index: 11 }],
       question: {
-        text: 'Which servers will delete entries when entry 11 arrives? Click each one.',
+        text: 'Which servers will delete entries when entry 11 arrives? Select all that apply.',
         prompt: {
           kind: 'server',
           right: [4, 5],

@@ -11,7 +11,7 @@ export const threeServers: Lesson = {
   sections: ['§5.4.2'],
   teacher:
     'Before the first step, ask the class to plan which server must be the leader in each term. The problem ' +
-    'takes four elections, and afterward you can let volunteers try to reproduce it with fewer. The second ' +
+    'takes four successful elections, counting the election of the leader that creates the lost entry. Afterward, you can let volunteers try to reproduce the problem with fewer. The second ' +
     'run asks whether four replicas out of five are safe, with every rule turned on. Allow 7 minutes. Next: ' +
     'the topic “Network partitions”.',
   runs: { three: { scenario: 'figure-8-three-servers' }, four: { text: fourCopies } },
@@ -50,7 +50,7 @@ export const threeServers: Lesson = {
         'applies x=A. Next, S1 will crash and S2 will restart.',
       highlight: [{ kind: 'entry', server: 3, index: 2 }],
       question: {
-        text: 'Which server could then win an election and overwrite x=A? Click that server.',
+        text: 'Which server could then win an election and overwrite x=A? Select that server.',
         prompt: {
           kind: 'server',
           right: [2],
@@ -85,7 +85,7 @@ export const threeServers: Lesson = {
     },
     {
       id: 'fourth-election',
-      text: 'S2 has won the fourth election since entry 1 was committed. As the leader of term 5, S2 now sends its own entry 2 to S3.',
+      text: 'S2 has won the fourth successful election since entry 1 was committed. As the leader of term 5, S2 now sends its own entry 2 to S3.',
       question: {
         text: 'What will S3’s log be afterward? Enter the term of each entry.',
         prompt: {
@@ -124,7 +124,7 @@ export const threeServers: Lesson = {
       id: 'fewest',
       at: 'end',
       text:
-        'Losing an applied entry took three servers and four successful elections. The model checker found no ' +
+        'Losing an applied entry took three servers and four successful elections, counting the election of the leader that created x=A. The model checker found no ' +
         'run that does it with fewer elections.',
       claims: ['counting-fails-with-three-servers', 'counting-fails-after-four-elections'],
     },
@@ -135,7 +135,7 @@ export const threeServers: Lesson = {
       jump: true,
       text:
         'This second run has five servers, and every rule is turned on. The entry x=A is from term 1 and is ' +
-        'stored on four servers. S1 is now the leader of term 3, so x=A is still not committed.',
+        'stored on four servers. S1 is now the leader of term 3. Because x=A is from an earlier term, it is still not committed.',
       highlight: [
         { kind: 'log', server: 4 },
         { kind: 'log', server: 5 },
@@ -150,7 +150,7 @@ export const threeServers: Lesson = {
         'in that term. S5 will try again in term 4.',
       highlight: [{ kind: 'log', server: 5 }],
       question: {
-        text: 'Which of S2, S3 and S4 will vote for S5 in term 4? Click each one.',
+        text: 'Which of S2, S3 and S4 will vote for S5 in term 4? Select all that apply.',
         prompt: {
           kind: 'server',
           right: [2, 3, 4],
