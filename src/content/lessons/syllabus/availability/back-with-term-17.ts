@@ -138,7 +138,7 @@ export const backWithTerm17: Lesson = {
       run: 'on',
       at: 's5-misses',
       jump: true,
-      text: 'PreVote is designed to prevent this disruption (dissertation §9.6). When a server times out, it first sends PreVote requests to ask whether the other servers would vote for it. The server increments its term and starts a real election only if a majority grants a pre-vote. In this run, PreVote is turned on, and S5 is isolated again.',
+      text: 'PreVote is designed to prevent this disruption (dissertation §9.6). When a server times out, it first sends PreVote requests to ask whether the other servers would vote for it. The server increments its term and starts a real election only if a majority grants a pre-vote. A server denies the pre-vote if it has recently heard from a leader, or if the requester’s log is less up-to-date than its own. In this run, PreVote is turned on, and S5 is isolated again.',
       highlight: [{ kind: 'server', server: 5 }],
       question: {
         text: 'What will S5’s term be after its third election timeout?',

@@ -30,7 +30,7 @@ export const countingLeader: Lesson = {
         { kind: 'server', server: 4 },
       ],
       question: {
-        text: 'What will S1 do while it is isolated?',
+        text: 'S1 stays isolated. What will S1 do next?',
         prompt: {
           kind: 'choice',
           answers: [
@@ -107,7 +107,7 @@ export const countingLeader: Lesson = {
       id: 'summary',
       at: 'follows',
       jump: true,
-      text: 'CheckQuorum does not elect a new leader any sooner. Instead, CheckQuorum makes a leader that has lost contact with a majority step down, so that clients can retry with another server.',
+      text: 'When a leader is completely isolated, the other servers replace it just as quickly without CheckQuorum. The benefit of CheckQuorum is that it makes a leader that has lost contact with a majority step down, so that clients can retry with another server.',
     },
   ],
   quiz: ['q18'],

@@ -171,7 +171,7 @@ export const halfOfTheLinks: Lesson = {
     },
     {
       id: 'summary',
-      text: 'PreVote protects a leader while a majority still hears from it, and an isolated leader is still replaced. But with S5 down, a single follower that heard from S4 was enough to block every election. CheckQuorum fixes that problem by making a leader step down when it loses contact with a majority.',
+      text: 'PreVote protects a leader that a majority still hears from, and it does not prevent a completely isolated leader from being replaced. But with S5 down, a single follower that heard from S4 was enough to block every election. CheckQuorum fixes that problem by making a leader step down when it loses contact with a majority.',
     },
   ],
   quiz: ['q26', 'q17'],

@@ -9,7 +9,7 @@ export const handingOver: Lesson = {
   minutes: 7,
   sections: ['diss. §3.10', 'diss. §4.2.3'],
   teacher:
-    'Real clusters use leadership transfer whenever the leader has to be restarted for an upgrade. ' +
+    'Operators often use leadership transfer when the leader has to be restarted for an upgrade. ' +
     'Ask what the class would do with a leader that needs to be shut down. Most students will suggest simply stopping the leader. ' +
     'Use the timeline to measure how long the cluster has no leader after the transfer and after the crash. Allow 7 minutes. ' +
     'Next: Taking a snapshot.',

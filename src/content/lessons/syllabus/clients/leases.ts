@@ -5,14 +5,14 @@ export const leases: Lesson = {
   part: 'clients',
   title: 'Leader leases and clock drift',
   goal: 'List the assumptions behind lease reads, and explain what happens when each assumption fails.',
-  misconception: 'an inaccurate clock affects Raft’s performance, but not its correctness.',
+  misconception: 'even with lease reads, an inaccurate clock can affect performance but not correctness.',
   minutes: 8,
   sections: ['§8', 'diss. §6.4.1'],
   teacher:
     'Draw one heartbeat with two intervals: the lease, which starts when the leader sends the heartbeat, and ' +
     'the follower’s stickiness period, which starts when the heartbeat arrives. Each failure in this lesson ' +
     'either lengthens the lease or shortens the stickiness period. Leader stickiness is introduced in the ' +
-    'lesson “A leader that hears nobody”. Allow 8 minutes. This is the last lesson on client interaction.',
+    'lesson “One-way partitions”. Allow 8 minutes. This is the last lesson on client interaction.',
   runs: {
     good: { scenario: 'lease-read' },
     slow: { scenario: 'lease-slow-clock' },
@@ -29,13 +29,14 @@ export const leases: Lesson = {
       at: 'parted',
       jump: true,
       text:
-        'With leader stickiness, a follower ignores RequestVote for 150 ms after each heartbeat. Once a majority ' +
+        'With leader stickiness, a follower ignores RequestVote for the minimum election timeout (150 ms here) ' +
+        'after each heartbeat. Once a majority ' +
         'acknowledges a heartbeat, the leader therefore holds a lease: a period in which it expects no other ' +
         'leader to be elected (dissertation §6.4.1). To allow for clock drift, the lease lasts 136 ms from when ' +
         'the heartbeat was sent (LL-1). S1 has just renewed its lease, and a partition now separates it from the ' +
         'majority.',
       question: {
-        text: 'C1 immediately reads x from S1. What happens?',
+        text: 'All clocks are accurate, and C1 immediately reads x from S1. What happens?',
         prompt: {
           kind: 'choice',
           answers: [
@@ -61,7 +62,8 @@ export const leases: Lesson = {
           answers: [{ text: 'S3.' }, { text: 'No server.', right: true }],
         },
         because:
-          'No other leader is elected while S1’s lease is valid. S1 can therefore serve the read from its state ' +
+          'As long as clock drift stays within the bound, no other leader is elected while S1’s lease is valid. ' +
+          'S1 can therefore serve the read from its state ' +
           'machine without a round of heartbeats. This is called a lease read.',
       },
     },

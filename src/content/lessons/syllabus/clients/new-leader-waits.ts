@@ -74,7 +74,7 @@ export const newLeaderWaits: Lesson = {
             misconception:
               'A new leader can tell that an entry from an earlier term is committed by counting its replicas.',
             because:
-              'A leader counts replicas for entries from its current term. When such an entry is committed, ' +
+              'A leader counts replicas only for entries from its current term. When such an entry is committed, ' +
               'commitIndex moves past the earlier entries too.',
           },
         },

@@ -5,7 +5,7 @@ export const readingAtFollowers: Lesson = {
   part: 'clients',
   title: 'Follower reads and monotonic reads',
   goal: 'Distinguish monotonic reads from linearizable reads, and explain what a follower needs in order to serve each kind.',
-  misconception: 'all servers store the same data, so any server can serve a read.',
+  misconception: 'all servers store the same data, so a local read on any server returns the latest value.',
   minutes: 7,
   sections: ['§8', 'diss. §6.4', 'diss. §6.4.1'],
   teacher:

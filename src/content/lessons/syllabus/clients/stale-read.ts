@@ -142,7 +142,7 @@ export const staleRead: Lesson = {
       id: 'properties',
       text: 'C1 has received a stale value. Next, the partition will heal and S1 will learn about term 2.',
       question: {
-        text: 'Which of Raft’s five safety properties is violated in this run?',
+        text: 'Which of Raft’s five safety properties, if any, is violated in this run?',
         prompt: {
           kind: 'choice',
           answers: [
@@ -150,7 +150,7 @@ export const staleRead: Lesson = {
               text: 'Election Safety',
               misconception: 'Having two leaders at the same time violates Election Safety.',
               because:
-                'Election Safety allows one leader per term. S1 is the leader of term 1, and S3 is the leader of term 2.',
+                'Election Safety rules out two leaders in the same term. S1 is the leader of term 1, and S3 is the leader of term 2.',
             },
             {
               text: 'State Machine Safety',

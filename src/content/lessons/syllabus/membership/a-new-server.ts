@@ -106,7 +106,7 @@ export const aNewServer: Lesson = {
           answers: [{ text: 'Yes.' }, { text: 'No.', right: true }],
         },
         because:
-          'A majority is now three of four servers, and S3 is down. No new entry could be committed until S4 had stored the whole log. The catch-up phase exists to avoid this loss of availability.',
+          'A majority is now three of four servers, and S3 is down. No new entry could be committed until S4 had stored that entry and all the earlier ones. The catch-up phase exists to avoid this loss of availability.',
       },
       claims: [],
     },

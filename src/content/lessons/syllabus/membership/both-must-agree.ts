@@ -25,7 +25,7 @@ export const bothMustAgree: Lesson = {
       at: 'both',
       jump: true,
       shows: 'logs',
-      text: 'A configuration is the set of servers in the cluster. S1 is changing the configuration from C_old = {S1, S2, S3} to C_new = {S3, S4, S5}, and the new servers have caught up. Raft makes this change through a transitional phase called joint consensus (§6). Entry 2 is the joint configuration, C_old,new: a server that has this entry needs separate majorities of C_old and C_new.',
+      text: 'A configuration is the set of servers in the cluster. S1 is changing the configuration from C_old = {S1, S2, S3} to C_new = {S3, S4, S5}, and the new servers have caught up. Raft makes this change through a transitional phase called joint consensus (§6). Entry 2 is the joint configuration, C_old,new: under this configuration, winning an election or committing an entry requires separate majorities of C_old and C_new.',
       highlight: [{ kind: 'entry', server: 1, index: 2 }],
     },
     {

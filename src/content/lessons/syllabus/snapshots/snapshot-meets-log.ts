@@ -177,7 +177,8 @@ export const snapshotMeetsLog: Lesson = {
         },
         because:
           'The old snapshot ends at entry 2, and S3’s commitIndex is already 4. Installing the snapshot would roll ' +
-          'back S3’s state machine, so S3 ignores it (SN-6).',
+          'back S3’s state machine, so S3 ignores it (SN-6). ' +
+          'Figure 13 in the paper does not spell out this check, but implementations such as etcd include it.',
       },
     },
     {
