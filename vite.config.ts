@@ -5,6 +5,7 @@ import { defineConfig } from 'vitest/config';
 import { serviceWorker } from './src/dev/build/service-worker.ts';
 import { contentSecurityPolicy } from './src/dev/build/content-security-policy.ts';
 import { singleFile } from './src/dev/build/single-file.ts';
+import { manual } from './src/dev/manual/plugin.ts';
 import { fastExports } from './src/dev/testing/fast-exports.ts';
 import { filesWithSlowTests } from './src/dev/testing/slow-files.ts';
 
@@ -31,7 +32,7 @@ const oneChunk: BuildEnvironmentOptions['rolldownOptions'] = {
 
 /** `npm run build`: for any static host, under any path. */
 const hostedBuild: UserConfig = {
-  plugins: [contentSecurityPolicy, serviceWorker()],
+  plugins: [contentSecurityPolicy, manual(), serviceWorker()],
   build: {
     // Inlined assets would be data: URLs, which the Content Security Policy blocks.
     assetsInlineLimit: 0,

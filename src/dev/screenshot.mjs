@@ -35,6 +35,6 @@ await withPage(`${root}/dist`, { width: 1440, height: 900 }, async (page, addres
   await press('Space');
   await page.mouse.move(0, 0);
   await page.waitForTimeout(500);
-  await page.screenshot({ path: `${root}/public/screenshot.png` });
+  await page.screenshot({ path: `${root}/docs/images/screenshot.png` });
 });
-console.log('public/screenshot.png is new.');
+console.log('docs/images/screenshot.png is new.');

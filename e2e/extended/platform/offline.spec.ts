@@ -3,6 +3,7 @@ import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, type Page } from 'playwright/test';
+import { expectAccessible } from '../../support/axe.ts';
 import { Cluster } from '../../support/cluster.ts';
 import { serve, type Host } from '../../support/host.ts';
 import { Presentation } from '../../support/presentation.ts';
@@ -41,6 +42,23 @@ async function visit(page: Page, address = host.address): Promise<void> {
     return navigator.serviceWorker.controller?.state === 'activated';
   });
 }
+
+test('the manual opens from the menu when the server is down, and is accessible', async ({ page, context }) => {
+  await visit(page);
+  await host.close();
+  await page.getByRole('button', { name: 'View', exact: true }).click();
+  const [manual] = await Promise.all([
+    context.waitForEvent('page'),
+    page.getByRole('link', { name: /^Manual/ }).click(),
+  ]);
+  await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Raftarium');
+  await expect(manual.getByRole('img')).not.toHaveJSProperty('naturalWidth', 0);
+  await manual.getByRole('navigation').getByRole('link', { name: 'Architecture' }).click();
+  await expect(manual.getByRole('heading', { level: 1 })).toHaveText('Architecture');
+  await expectAccessible(manual);
+  await manual.setViewportSize({ width: 390, height: 844 });
+  expect(await manual.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+});
 
 test('everything works when the server is closed after the first visit', async ({ page, context }) => {
   await visit(page);

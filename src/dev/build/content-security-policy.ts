@@ -1,8 +1,8 @@
 /** What a build may run, load and connect to. */
 import type { Plugin } from 'vite';
 
-/** Nothing that did not come with the page itself. */
-const policy = [
+/** Allows only files from the site's own origin. */
+export const SITE_POLICY = [
   "default-src 'none'",
   "script-src 'self'",
   "worker-src 'self'",
@@ -22,5 +22,5 @@ export const policyTag = (content: string) =>
 export const contentSecurityPolicy: Plugin = {
   name: 'content-security-policy',
   apply: 'build',
-  transformIndexHtml: () => [policyTag(policy)],
+  transformIndexHtml: () => [policyTag(SITE_POLICY)],
 };

@@ -5,9 +5,6 @@ import { join } from 'node:path';
 import { build, type Plugin } from 'vite';
 import type { PrecacheManifest } from '../../workers/service-worker/precache.ts';
 
-/** Of the files in `public/`: what no page asks for. */
-const NOT_OF_THE_PAGE = ['screenshot.png'];
-
 export function serviceWorker(): Plugin {
   let root = '';
   let publicFolder = '';
@@ -38,7 +35,7 @@ export function serviceWorker(): Plugin {
 
 const publicFiles = (folder: string) =>
   readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && !NOT_OF_THE_PAGE.includes(entry.name))
+    .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))
     .map((path) => [path.slice(folder.length + 1).replaceAll('\\', '/'), readFileSync(path)] as const);
 

@@ -13,7 +13,7 @@ const pathsIn = (folder: string): string[] =>
     .map((path) => `${folder}/${path.replaceAll('\\', '/')}`);
 
 /** Code, data and docs. Paths are relative to the repository. */
-export const textFiles = ['README.md', ...['src', 'e2e', 'docs'].flatMap(pathsIn)].map((path) => ({
+export const textFiles = ['README.md', 'CONTRIBUTING.md', ...['src', 'e2e', 'docs'].flatMap(pathsIn)].map((path) => ({
   path,
   text: readFileSync(join(root, path), 'utf8'),
 }));

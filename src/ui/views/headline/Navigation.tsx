@@ -140,6 +140,12 @@ function Settings({ panel }: { readonly panel: string }) {
       <Button className={settings.tour} popoverTarget={panel} popoverTargetAction="hide" onClick={startTour}>
         {headlineBarText.tour}
       </Button>
+      {/* The single-file build has no manual next to it. */}
+      {!import.meta.env['VITE_SINGLE'] && (
+        <a className={settings.manual} href="manual/index.html" target="_blank">
+          {headlineBarText.manual}
+        </a>
+      )}
     </>
   );
 }

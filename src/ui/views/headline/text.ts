@@ -7,6 +7,7 @@ export const headlineBarText = {
   scenarios: 'Scenarios',
   lessons: 'Lessons',
   tour: 'Two-minute tour',
+  manual: 'Manual (opens in a new tab)',
   share: 'Share',
   present: 'Present',
   newRun: 'New run',

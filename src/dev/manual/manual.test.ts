@@ -1,0 +1,64 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { textFiles } from '../architecture/testing/repository.ts';
+import { root } from '../setup/install.mjs';
+import { parsePage, readManual, renderPage } from './pages.ts';
+import { buildManual } from './plugin.ts';
+
+const documents = textFiles.filter(({ path }) => path.endsWith('.md')).map(({ path, text }) => parsePage(path, text));
+
+describe('the documentation', () => {
+  test('links only to files and headings that exist', () => {
+    const links = documents.flatMap((page) => page.links.map((link) => ({ from: page.path, ...link })));
+    const hasAnchor = (path: string, anchor: string) =>
+      anchor === '' || documents.some((page) => page.path === path && page.anchors.includes(anchor));
+    expect(links.length).toBeGreaterThan(50);
+    expect(links.filter(({ path, anchor }) => !existsSync(join(root, path)) || !hasAnchor(path, anchor))).toEqual([]);
+  });
+
+  test('names only source files and npm scripts that exist', () => {
+    const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+    const missing = documents.flatMap(({ markdown }) => [
+      ...Array.from(markdown.matchAll(/`((?:src|e2e)\/[\w./-]+)`/g), ([, path]) => path!).filter(
+        (path) => !existsSync(join(root, path)),
+      ),
+      ...Array.from(markdown.matchAll(/npm run (?:-s )?([\w:]+)/g), ([, name]) => name!).filter(
+        (name) => !(name in scripts),
+      ),
+    ]);
+    expect(missing).toEqual([]);
+  });
+
+  test('lists every page of docs/ in the README', () =>
+    expect(readManual(root).map(({ path }) => path)).toEqual(
+      expect.arrayContaining(documents.map(({ path }) => path).filter((path) => path.startsWith('docs/'))),
+    ));
+
+  test('has a README of at most 8 kB', () =>
+    expect(readFileSync(join(root, 'README.md')).length).toBeLessThanOrEqual(8000));
+});
+
+describe('the manual on the site', () => {
+  test('contains every file and heading that it links to', () => {
+    const files = buildManual(root);
+    const pages = [...files].filter(([name]) => name.endsWith('.html'));
+    const broken = pages.flatMap(([name, html]) =>
+      Array.from(String(html).matchAll(/ (?:href|src)="(?!https:|\.\.\/)([^"#]*)#?([^"]*)"/g))
+        .filter(([, file, anchor]) => {
+          const target = files.get(file || name);
+          return target === undefined || (anchor !== '' && !String(target).includes(` id="${anchor}"`));
+        })
+        .map(([link]) => name + link),
+    );
+    expect(pages.length).toBeGreaterThan(10);
+    expect(broken).toEqual([]);
+  });
+
+  test('keeps links to pages and other sites, and turns links to source files into text', () => {
+    const page = parsePage('docs/a.md', '# `A` & B\n[b](b.md#x) [code](../src/a.ts) [web](https://raft.github.io/)');
+    const html = renderPage(page, [page, parsePage('docs/b.md', '# B')], '');
+    expect(html).toContain('<h1 id="a--b"><code>A</code> &amp; B</h1>');
+    expect(html).toContain('<p><a href="b.html#x">b</a> code <a href="https://raft.github.io/">web</a></p>');
+  });
+});

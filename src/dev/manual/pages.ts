@@ -1,0 +1,112 @@
+/** Turns the project's Markdown into the pages of the manual: the README, and every page that the README links to. */
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import Slugger from 'github-slugger';
+import { lexer, Marked, type Token, type Tokens, walkTokens } from 'marked';
+
+const HOME = 'README.md';
+export const STYLE_SHEET = 'manual.css';
+
+export interface MarkdownLink {
+  /** The file that the link points to, relative to the repository. */
+  readonly path: string;
+  /** The heading id after `#`, or '' if there is none. */
+  readonly anchor: string;
+  readonly isImage: boolean;
+}
+
+export interface MarkdownPage {
+  /** Relative to the repository. */
+  readonly path: string;
+  readonly markdown: string;
+  readonly title: string;
+  /** The ids of the headings, as GitHub generates them. */
+  readonly anchors: readonly string[];
+  /** Links and images that point into the repository. */
+  readonly links: readonly MarkdownLink[];
+}
+
+const isExternal = (href: string): boolean => /^[a-z]+:/.test(href);
+const textOf = (token: Token): string =>
+  'tokens' in token && token.tokens ? token.tokens.map(textOf).join('') : 'text' in token ? String(token.text) : '';
+
+function resolveLink(from: string, href: string): Omit<MarkdownLink, 'isImage'> {
+  const [file = '', anchor = ''] = href.split('#');
+  return { path: file === '' ? from : posix.join(posix.dirname(from), file), anchor };
+}
+
+export function parsePage(path: string, markdown: string): MarkdownPage {
+  const headings: string[] = [];
+  const links: MarkdownLink[] = [];
+  void walkTokens(lexer(markdown), (token) => {
+    if (token.type === 'heading') headings.push(textOf(token));
+    if (token.type !== 'link' && token.type !== 'image') return;
+    const { href } = token as Tokens.Link;
+    if (!isExternal(href)) links.push({ ...resolveLink(path, href), isImage: token.type === 'image' });
+  });
+  const slugger = new Slugger();
+  return { path, markdown, title: headings[0] ?? path, anchors: headings.map((text) => slugger.slug(text)), links };
+}
+
+/** The pages of the manual, in the order of the README's table of pages. */
+export function readManual(root: string): MarkdownPage[] {
+  const read = (path: string) => parsePage(path, readFileSync(join(root, path), 'utf8'));
+  const home = read(HOME);
+  // The table comes last, so the last link to each page decides its position.
+  const linked = home.links.map(({ path }) => path).filter((path) => /^(docs\/[\w-]+|CONTRIBUTING)\.md$/.test(path));
+  return [home, ...[...new Set(linked.toReversed())].toReversed().map(read)];
+}
+
+/** The name of a page or an image in the manual's folder. */
+export const fileNameOf = (path: string): string =>
+  path === HOME ? 'index.html' : posix.basename(path).toLowerCase().replace(/\.md$/, '.html');
+
+const escapeHtml = (text: string): string => text.replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+
+/** Links to source files become plain text, because the site doesn't include the sources. */
+function renderBody(page: MarkdownPage, manual: readonly MarkdownPage[]): string {
+  const anchors = [...page.anchors];
+  const marked = new Marked({
+    renderer: {
+      heading({ tokens, depth }) {
+        return `<h${depth} id="${anchors.shift()}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
+      },
+      link({ href, tokens }) {
+        if (isExternal(href)) return false;
+        const { path, anchor } = resolveLink(page.path, href);
+        const text = this.parser.parseInline(tokens);
+        if (!manual.some((other) => other.path === path)) return text;
+        return `<a href="${fileNameOf(path)}${anchor && `#${anchor}`}">${text}</a>`;
+      },
+      image: ({ href, text }) => `<img src="${fileNameOf(href)}" alt="${escapeHtml(text)}">`,
+    },
+  });
+  // Wide tables and code scroll sideways, so keyboard users need to be able to focus them.
+  return marked.parse(page.markdown, { async: false }).replaceAll(/<(pre|table)>/g, '<$1 tabindex="0">');
+}
+
+/** Returns a complete HTML document without scripts. `policy` is its Content Security Policy. */
+export function renderPage(page: MarkdownPage, manual: readonly MarkdownPage[], policy: string): string {
+  const items = manual.map(({ path, title }) => {
+    const current = path === page.path ? ' aria-current="page"' : '';
+    return `<li><a href="${fileNameOf(path)}"${current}>${path === HOME ? 'Overview' : escapeHtml(title)}</a></li>`;
+  });
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${policy}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<link rel="icon" type="image/svg+xml" href="../favicon.svg">
+<link rel="stylesheet" href="${STYLE_SHEET}">
+<title>${page.path === HOME ? '' : `${escapeHtml(page.title)} · `}Raftarium manual</title>
+</head>
+<body>
+<header><a href="index.html">Raftarium manual</a> <a href="#pages">All pages</a> <a href="../">Open Raftarium</a></header>
+<main>
+${renderBody(page, manual)}</main>
+<nav id="pages" aria-label="Pages of the manual"><ul>${items.join('')}</ul></nav>
+</body>
+</html>
+`;
+}

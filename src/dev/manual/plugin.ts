@@ -1,0 +1,48 @@
+/** Adds the manual to the site as static pages under `manual/`. The app loads none of it. */
+import { readFileSync } from 'node:fs';
+import { extname, join } from 'node:path';
+import type { Plugin } from 'vite';
+import { SITE_POLICY } from '../build/content-security-policy.ts';
+import { fileNameOf, readManual, renderPage, STYLE_SHEET } from './pages.ts';
+
+const FOLDER = 'manual';
+const STYLES = ['src/ui/kit/tokens.css', 'src/dev/manual/manual.css'];
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
+  '.html': 'text/html',
+  '.css': 'text/css',
+  '.png': 'image/png',
+};
+
+/** The contents of each file in the manual's folder, by file name. */
+export function buildManual(root: string): Map<string, string | Uint8Array> {
+  const read = (path: string) => readFileSync(join(root, path));
+  const pages = readManual(root);
+  const images = pages.flatMap(({ links }) => links.filter(({ isImage }) => isImage));
+  return new Map<string, string | Uint8Array>([
+    ...pages.map((page) => [fileNameOf(page.path), renderPage(page, pages, SITE_POLICY)] as const),
+    ...images.map(({ path }) => [fileNameOf(path), read(path)] as const),
+    [STYLE_SHEET, STYLES.map(read).join('\n')],
+  ]);
+}
+
+export function manual(): Plugin {
+  let root = '';
+  return {
+    name: 'manual',
+    configResolved(config) {
+      root = config.root;
+    },
+    configureServer({ middlewares }) {
+      middlewares.use(`/${FOLDER}/`, ({ url = '' }, response, next) => {
+        const name = url.replace(/^\/|\?.*/g, '') || 'index.html';
+        const content = buildManual(root).get(name);
+        if (content === undefined) next();
+        else response.writeHead(200, { 'content-type': CONTENT_TYPES[extname(name)] }).end(content);
+      });
+    },
+    generateBundle() {
+      for (const [name, source] of buildManual(root))
+        this.emitFile({ type: 'asset', fileName: `${FOLDER}/${name}`, source });
+    },
+  };
+}
