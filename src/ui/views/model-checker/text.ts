@@ -67,9 +67,7 @@ export function startText(start: ModelCheckStart): string {
     case 'claim':
       return 'the claim’s starting state';
     case 'rule':
-      return start.on
-        ? 'a cluster with all rules turned on'
-        : `a cluster without the ${brokenRuleText(start.rule).short}`;
+      return start.on ? 'a cluster with all rules on' : 'a cluster with one rule off';
   }
 }
 

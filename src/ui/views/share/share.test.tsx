@@ -30,6 +30,7 @@ test('what is in the link is counted', () => {
   expect(linkPart(shared(linkOf(412)))).toHaveTextContent('5 servers, 14 actions, 412 characters).');
   expect(linkPart(shared(linkOf(412), { commands: 1, branches: 2 }))).toHaveTextContent('1 action, 2 other branches');
   expect(linkPart(shared('https://example.org/#figure-8?at=1.288'))).toHaveTextContent('a built-in scenario');
+  expect(linkPart(shared('https://example.org/#cluster?seed=1'))).toHaveTextContent('The link opens a new cluster');
 });
 
 test('of a lesson its step comes first, and the bare moment second', () => {

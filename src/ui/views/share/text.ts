@@ -45,7 +45,7 @@ export const shareText = {
       length,
     ].join(', ');
     const whole =
-      opensAt === 'blank'
+      opensAt === 'blank' || /^#cluster(\?|$)/.test(hash)
         ? 'The link opens a new cluster'
         : named
           ? 'The link opens a built-in scenario'
