@@ -54,7 +54,7 @@ for (const servers of [3, 5, 9])
     await cluster.goUntil(/^S\d is the leader of term 1/);
     const leader = await cluster.leader();
     await page.keyboard.press('w');
-    await page.getByRole('dialog', { name: 'Client write' }).getByRole('button', { name: 'Send' }).click();
+    await page.getByRole('dialog', { name: 'Client write' }).getByRole('button', { name: 'Send', exact: true }).click();
     await expect(cluster.button(/^Client, sent x=1 to S\d/)).toBeVisible();
     await expectLegible(page, servers + 1, 'write');
     for (const key of ['l', String(leader), 'Enter']) await page.keyboard.press(key);

@@ -99,7 +99,7 @@ test('navigating by touch: forward, Why?, back and the space-time diagram', asyn
   const there = await cluster.clock.innerText();
   const states = await cluster.states();
 
-  await expect(sheet.getByRole('heading').first()).toContainText(`S${leader} is the leader of term 1`);
+  await expect(sheet.getByRole('heading').first()).toContainText(`S${leader} becomes the leader of term 1`);
   await sheet.getByRole('button', { name: 'Why?' }).tap();
   const why = page.getByRole('tabpanel', { name: 'Why?' });
   const began = why.getByRole('list', { name: 'Causes' }).getByRole('button').first();

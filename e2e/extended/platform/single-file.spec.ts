@@ -44,7 +44,7 @@ test('the single-file build runs, writes, shows the library and exports a scenar
   await page.keyboard.press('w');
   await page.getByRole('dialog').getByRole('textbox', { name: 'Key' }).fill('x');
   await page.getByRole('dialog').getByRole('textbox', { name: 'Value' }).fill('1');
-  await page.getByRole('dialog').getByRole('button', { name: 'Send' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Send', exact: true }).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect
     .poll(async () => (await cluster.step(), cluster.log(await cluster.leader())))
