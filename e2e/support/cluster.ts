@@ -143,7 +143,7 @@ export class Cluster {
 
   /** Something of the menu that the transport keeps for what is rarely wanted. */
   async more(item: string | RegExp): Promise<void> {
-    await this.transport.getByRole('button', { name: 'More' }).click();
+    await this.transport.getByRole('button', { name: 'More', exact: true }).click();
     await this.page.getByRole('menuitem', { name: item }).click();
   }
 

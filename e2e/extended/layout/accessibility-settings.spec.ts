@@ -124,7 +124,7 @@ test.describe('by touch', () => {
       await cluster.longPress(1);
       await fitsAll('its menu', '[role=menu]');
       await page.keyboard.press('Escape');
-      await cluster.transport.getByRole('button', { name: 'More' }).tap();
+      await cluster.transport.getByRole('button', { name: 'More', exact: true }).tap();
       await fitsAll('more', '[role=menu]');
       await page.keyboard.press('Escape');
       await cluster.button('Menu').tap();
