@@ -11,27 +11,35 @@ export const STICKINESS_SENTENCES = {
     hollowMarkSentence(
       'CQ-3',
       say`${S(me)} ignores ${S(candidate)}'s RequestVote`,
-      say`${whyNoOtherLeader(me, leader)}, so leader stickiness applies.`,
+      leader === 0
+        ? say`${S(me)} does not vote yet, because a leader may still hold a lease that depends on ${S(me)}.`
+        : say`${whyNoOtherLeader(me, leader)}, so leader stickiness applies.`,
     ),
-  missesLeader: ({ leader, waited, rule }, me) =>
+  missesLeader: ({ leader, waited, rule }, me, { isForced }) =>
     leader === 0
       ? solidMarkSentence(
           rule,
           say`${S(me)} is free to vote again`,
-          say`${S(me)} has waited ${formatSpan(waited)} for any leader's lease to expire.`,
+          isForced
+            ? minimumTimeoutExpired(me)
+            : say`${S(me)} has waited ${formatSpan(waited)} in case a leader still held a lease.`,
         )
       : solidMarkSentence(
           rule,
           say`${S(me)} is free to vote for a new leader`,
-          say`${S(me)} has not heard from ${S(leader)} for ${formatSpan(waited)}.`,
+          isForced
+            ? minimumTimeoutExpired(me)
+            : say`${S(me)} has not heard from ${S(leader)} for ${formatSpan(waited)}.`,
         ),
 } satisfies Partial<SentenceWriters>;
+
+const minimumTimeoutExpired = (me: ServerId): RichText => say`${S(me)}'s minimum election timeout expired.`;
 
 /** Why a server will not help elect a new leader, as a clause. `leader` is 0 if it is waiting out a lease (LL-2). */
 export function whyNoOtherLeader(me: ServerId, leader: ServerId): RichText {
   if (me === leader) return say`${S(me)} is the leader`;
   return leader === 0
-    ? say`${S(me)} is waiting for any leader's lease to expire`
+    ? say`${S(me)} is waiting in case a leader still holds a lease`
     : say`${S(me)} has recently heard from its leader, ${S(leader)}`;
 }
 

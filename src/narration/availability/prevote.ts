@@ -16,14 +16,20 @@ import { hollowMarkSentence, type Sentence, type SentenceWriters, solidMarkSente
 import { LEADER_SILENT, whyNoOtherLeader } from './leader-stickiness.ts';
 
 export const PREVOTE_SENTENCES = {
-  asksFirst: ({ term, waited, was }, me) => {
+  asksFirst: ({ term, waited, was }, me, { isForced }) => {
     const time = formatSpan(waited);
-    const why = {
+    const timedReasons = {
       follower: say`${S(me)} timed out after ${time} without hearing from a current leader, and it needs a majority of pre-votes to start an election.`,
       preCandidate: say`${S(me)} did not get a majority of pre-votes within ${time}.`,
       candidate: say`${S(me)} did not win the election for term ${T(term - 1)} within ${time}.`,
     };
-    return solidMarkSentence('PV-1', say`${S(me)} sends PreVote requests for term ${T(term)}`, why[was]);
+    const untimedReasons = {
+      follower: say`${S(me)} timed out, and it needs a majority of pre-votes to start an election.`,
+      preCandidate: say`${S(me)} timed out before getting a majority of pre-votes.`,
+      candidate: say`${S(me)} timed out before winning the election for term ${T(term - 1)}.`,
+    };
+    const reasons = isForced || waited === 0 ? untimedReasons : timedReasons;
+    return solidMarkSentence('PV-1', say`${S(me)} sends PreVote requests for term ${T(term)}`, reasons[was]);
   },
   wouldVote: ({ candidate }, me) =>
     solidMarkSentence(
@@ -38,7 +44,7 @@ export const PREVOTE_SENTENCES = {
       'PV-4',
       say`${S(me)} ${granted ? 'receives' : 'does not get'} ${S(from)}'s pre-vote`,
       votes < needed
-        ? say`${S(me)} has ${tally(votes, needed, 'pre-vote')}${inConfiguration(group)}.`
+        ? say`${S(me)} ${granted ? 'has' : 'still has'} ${tally(votes, needed, 'pre-vote')}${inConfiguration(group)}.`
         : say`${S(me)} has ${group === undefined ? tally(votes, needed, 'pre-vote') : 'a majority of pre-votes in both configurations'}, so it starts an election.`,
     ),
 } satisfies Partial<SentenceWriters>;

@@ -10,7 +10,8 @@ import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../
 export const valueText = (key: string, value: string | null): string =>
   value === null ? `${key} has no value` : `${key} is ${value === '' ? 'empty' : value}`;
 
-const attemptText = (attempt: number): string => `The client has no result yet, and this is attempt ${attempt}.`;
+const attemptText = (attempt: number): string =>
+  `The client has no result yet, so it tries again (attempt ${attempt}).`;
 
 const REPEATED = {
   read: 'Repeating a read is harmless.',

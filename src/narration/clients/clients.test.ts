@@ -227,7 +227,7 @@ test.each<[ScriptStep, (event: SimEvent) => boolean, string]>([
 test('a restarted voter waits out a lease although it knows of no leader', () => {
   const line = scriptedHistory([['cut', { a: 1, b: 2 }], ...RESTART, at('timeout', 3), 160]);
   expect(eventsOf(line)).toContain(
-    "S2 ignores S3's RequestVote: S2 is waiting for any leader's lease to expire, so leader stickiness applies.",
+    "S2 ignores S3's RequestVote: S2 does not vote yet, because a leader may still hold a lease that depends on S2.",
   );
   expect(storyOfLast(line, ({ server, timer }) => server === 2 && timer === 'silence')).toBe(
     'You restart S2: S2 will not vote until the minimum election timeout has passed.\nS2 is free to vote again.',

@@ -4,13 +4,13 @@ import type { OperationWait, PendingOperationDiagnosis, StaleReadDiagnosis } fro
 import type { Micros } from '../../sim/state/types.ts';
 import { valueText } from './client.ts';
 import { noLeaseText } from './no-lease.ts';
-import { formatSpan } from '../core/numbers.ts';
+import { formatDue } from '../core/numbers.ts';
 import { type RichText, S, say } from '../core/parts.ts';
 import { commandName } from '../core/phrases.ts';
 
 /** When a message in flight will arrive. `left` is Infinity if the message is held. */
 export const arrivalText = (what: string | RichText, left: Micros): RichText =>
-  left === Infinity ? say`${what} is held` : say`${what} arrives in ${formatSpan(left)}`;
+  left === Infinity ? say`${what} is held` : say`${what} arrives ${formatDue(left)}`;
 
 function waitText(wait: OperationWait, now: Micros): RichText {
   const server = S(wait.server);
@@ -70,7 +70,7 @@ export const CLIENT_EXPLANATION_TEXT = {
     waitText(wait, now),
     ...(until === Infinity || ('at' in wait && wait.at < until)
       ? []
-      : [say`The client will time out in ${formatSpan(until - now)}.`]),
+      : [say`The client will time out ${formatDue(until - now)}.`]),
   ],
   stale: ({ answer: { client, key } }: StaleReadDiagnosis): RichText => say`C${client}'s read of ${key} is stale`,
   whyStale: ({ server, answer, newer, successor }: StaleReadDiagnosis): readonly RichText[] => [

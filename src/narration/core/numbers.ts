@@ -14,6 +14,9 @@ export function formatSpan(span: Micros): string {
   return `${(Math.round(span / 100) / 10).toFixed(1)} ms`;
 }
 
+/** Says when something is due: 'in 5 ms', or 'now' if the wait would round to zero. */
+export const formatDue = (left: Micros): string => (left < 50 ? 'now' : `in ${formatSpan(left)}`);
+
 /** Thousands apart: '1,204'. */
 export const formatCount = (count: number): string => String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 

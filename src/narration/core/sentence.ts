@@ -36,6 +36,8 @@ export const hollowMarkSentence = (rule: SentenceRule, headline: RichText, reaso
 /** The event that a happening belongs to. */
 export interface SentenceContext {
   readonly fired: readonly RuleReport[];
+  /** Whether the user triggered the event. A timer that the user fires has not run for its timeout. */
+  readonly isForced: boolean;
   /** Why a rule rejected the message from `sender`, in the words of the feature that owns the rule. */
   readonly reasonFor: (rejection: Pick<RuleReport, 'rule' | 'facts'>, sender: ServerId) => RichText;
 }

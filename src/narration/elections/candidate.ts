@@ -9,26 +9,36 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const CANDIDATE_SENTENCES = {
-  startsElection: ({ term, waited, again, asked, preVoted }, me) => {
+  startsElection: ({ term, waited, again, asked, preVoted }, me, { isForced }) => {
     if (asked !== undefined) return electionAfterTransfer(me, term, asked);
     if (preVoted) return electionAfterPreVote(me, term);
+    const isTimed = !isForced && waited > 0;
     return again
       ? solidMarkSentence(
           'EL-4',
           say`${S(me)} starts a new election in term ${T(term)} and votes for itself`,
-          say`${S(me)} did not win the election for term ${T(term - 1)} within ${formatSpan(waited)}.`,
+          isTimed
+            ? say`${S(me)} did not win the election for term ${T(term - 1)} within ${formatSpan(waited)}.`
+            : say`${S(me)} timed out before winning the election for term ${T(term - 1)}.`,
         )
       : solidMarkSentence(
           'EL-1',
           startsTerm(me, term),
-          say`${S(me)} timed out after ${formatSpan(waited)} without hearing from a current leader or granting a vote.`,
+          isTimed
+            ? say`${S(me)} timed out after ${formatSpan(waited)} without hearing from a current leader or granting a vote.`
+            : say`${S(me)}'s election timer expired.`,
         );
   },
   countsVote: ({ from, granted, votes, needed, of, group }, me) => {
-    const progress = say`${S(me)} has ${tally(votes, needed, 'vote')}${inConfiguration(group)}`;
-    if (!granted) return hollowMarkSentence('EL-3', say`${S(me)} does not get ${S(from)}'s vote`, say`${progress}.`);
+    const count = `${tally(votes, needed, 'vote')}${inConfiguration(group)}`;
+    if (!granted)
+      return hollowMarkSentence(
+        'EL-3',
+        say`${S(me)} does not get ${S(from)}'s vote`,
+        say`${S(me)} still has ${count}.`,
+      );
     return votes < needed
-      ? solidMarkSentence('EL-3', progress, say`${S(from)} voted for ${S(me)}.`)
+      ? solidMarkSentence('EL-3', say`${S(me)} has ${count}`, say`${S(from)} voted for ${S(me)}.`)
       : solidMarkSentence(
           'EL-3',
           say`${S(me)} receives ${S(from)}'s vote`,

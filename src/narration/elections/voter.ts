@@ -86,7 +86,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
       ...template(
         ['candidateId'],
         (me, candidate) =>
-          say`${S(candidate)}'s log is at least as up-to-date as ${S(me)}'s. The rule that accepts such a log is turned off.`,
+          say`${S(candidate)}'s log is at least as up-to-date as ${S(me)}'s, but ${S(me)} denies its vote. The standard log comparison is turned off.`,
       ),
     ],
     decides: ['votes', 'refusesVote', 'wouldVote', 'refusesPreVote'],

@@ -90,7 +90,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'countsPreVote', from: 4, granted: false, votes: 1, needed: 3, of: 5, term: 4 },
       "S3 does not get S4's pre-vote",
-      'S3 has 1 of the 3 pre-votes it needs.',
+      'S3 still has 1 of the 3 pre-votes it needs.',
       'PV-4',
       'hollow',
     ],
@@ -192,7 +192,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'beginsRound', servers: [4], round: 1, upTo: 7 },
       'S3 starts catch-up round 1 for S4',
-      'A server must receive the log through entry 7 before it becomes a voter.',
+      'A new server must receive the log through entry 7 before it becomes a voter.',
       'MC-7',
       'solid',
     ],
@@ -304,7 +304,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'compacts', last: 8 },
       'S3 takes a snapshot of entries 1 to 8',
-      'S3 saves the state of its state machine and discards the applied entries that the snapshot covers.',
+      "S3 saves the state machine's data and discards the log entries that the snapshot covers.",
       'SN-1',
       'solid',
     ],
@@ -408,7 +408,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'sendsHeartbeats', term: 4, entries: 0 },
       'S3 sends heartbeats',
-      "A heartbeat from the leader of term 4 resets a follower's election timer.",
+      'S3 is the leader of term 4, and its heartbeats keep followers from starting an election.',
       'AE-6',
       'solid',
     ],
@@ -516,7 +516,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'countsVote', from: 2, granted: false, votes: 1, needed: 3, of: 5, term: 4 },
       "S3 does not get S2's vote",
-      'S3 has 1 of the 3 votes it needs.',
+      'S3 still has 1 of the 3 votes it needs.',
       'EL-3',
       'hollow',
     ],
@@ -777,7 +777,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'writesDisk', last: 6 },
       'S3 finishes a disk write',
-      'The term, the vote and the log through entry 6 will now survive a crash.',
+      "S3's term, vote and log through entry 6 will now survive a crash.",
       'PS-3',
       'solid',
     ],
@@ -825,7 +825,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'clientSends', client: 1, to: 4, command: 'x=8', attempt: 2 },
       'C1 sends x=8 to S4',
-      'The client has no result yet, and this is attempt 2.',
+      'The client has no result yet, so it tries again (attempt 2).',
       '',
       'solid',
     ],
@@ -1034,7 +1034,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'lost', from: 0, to: 7, message: 'clientRequest', why: 'down' },
       'The request from C1 is lost',
-      'S7 is down.',
+      'The recipient, S7, is down.',
       'lost',
       'fault',
     ],
@@ -1066,7 +1066,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'commanded', name: 'restart', args: { server: 1 }, refusal: null },
       'You restart S1',
-      'The server starts as a follower, with the state that is on its disk.',
+      'The server comes back as a follower with only the state on its disk.',
       'you',
       'act',
     ],
@@ -1159,6 +1159,21 @@ describe('the text of an event', () => {
     const sentence = sentenceOf({ ...row([refusal]), fired });
     expect(plainText(sentence.headline)).toBe('S3 ignores a message from S2');
     expect(plainText(sentence.reason)).toMatch(/^S2's reply carries term 7, but S3 stays in term 5\./);
+  });
+
+  test.each<[Happening, string]>([
+    [{ what: 'startsElection', term: 2, waited: 1000, again: false }, "S3's election timer expired."],
+    [
+      { what: 'startsElection', term: 2, waited: 1000, again: true },
+      'S3 timed out before winning the election for term 1.',
+    ],
+    [
+      { what: 'asksFirst', term: 2, waited: 1000, was: 'preCandidate' },
+      'S3 timed out before getting a majority of pre-votes.',
+    ],
+    [{ what: 'missesLeader', leader: 1, waited: 1000, rule: 'CQ-3' }, "S3's minimum election timeout expired."],
+  ])('gives no duration for a timer that the user fired: %j', (happening, reason) => {
+    expect(plainText(sentenceOf(row([happening], { kind: 'command' })).reason)).toBe(reason);
   });
 
   test('LR-6 is named when it made the leader skip a term', () => {

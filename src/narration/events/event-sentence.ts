@@ -1,6 +1,6 @@
 /** Describes an event: chooses its most relevant happening, and lets the happening's feature write the sentence. */
 import type { Happening } from '../../history/describe/happening.ts';
-import type { EventRow, RuleReport } from '../../history/describe/types.ts';
+import type { EventRow } from '../../history/describe/types.ts';
 import { RULES } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { CommandName } from '../../sim/index.ts';
@@ -18,7 +18,7 @@ export function sentenceOf(row: EventRow): Sentence {
   const [first] = row.happenings;
   if (first === undefined) return { headline: nothingChanges(row.server), reason: [], rule: '', mark: 'hollow' };
   const deposed = row.happenings.find((h) => h.what === 'adoptsTerm' && h.was === 'leader');
-  const told = sentenceOfHappening(first, row.server, row.fired);
+  const told = sentenceOfHappening(first, row);
   if (first.what === 'commanded' && first.refusal === null && BRING_ABOUT.has(first.name)) {
     // The effect of the action is more informative than its general description.
     const [, effect] = sentencesOf(row);
@@ -29,12 +29,12 @@ export function sentenceOf(row: EventRow): Sentence {
   // If it also deletes entries, the headline mentions both.
   return first.what === 'removes'
     ? { ...told, headline: stepsDownAndRemoves(row.server, first.first, first.last) }
-    : sentenceOfHappening(deposed, row.server, row.fired);
+    : sentenceOfHappening(deposed, row);
 }
 
 /** Describes every happening of the event, the most relevant first. */
 export const sentencesOf = (row: EventRow): readonly Sentence[] =>
-  row.happenings.map((happening) => sentenceOfHappening(happening, row.server, row.fired));
+  row.happenings.map((happening) => sentenceOfHappening(happening, row));
 
 /** Joins the headline and the reason, with a colon if the result is one sentence with no other colon. */
 export function spokenSentence({ headline, reason }: Sentence): RichText {
@@ -56,8 +56,9 @@ function withPronoun(headline: RichText, [subject, next, ...rest]: RichText): Ri
 const nothingChanges = (me: ServerId): RichText => (me === 0 ? say`Nothing changes` : say`Nothing changes at ${S(me)}`);
 
 /** If a rule that decides the happening was broken, that replaces the usual reason. */
-function sentenceOfHappening(h: Happening, me: ServerId, fired: readonly RuleReport[]): Sentence {
-  const usual = usualSentence(h, me, fired);
+function sentenceOfHappening(h: Happening, row: EventRow): Sentence {
+  const { server: me, fired } = row;
+  const usual = usualSentence(h, row);
   // Of the user's commands, only a restart involves a rule.
   if (h.what === 'commanded' && h.name !== 'restart') return usual;
   const broken = fired.find(({ rule, off }) => off && RULE_TEXT[rule]?.decides?.includes(h.what));
@@ -70,11 +71,11 @@ function sentenceOfHappening(h: Happening, me: ServerId, fired: readonly RuleRep
   };
 }
 
-function usualSentence(h: Happening, me: ServerId, fired: readonly RuleReport[]): Sentence {
+function usualSentence(h: Happening, { server: me, fired, kind }: EventRow): Sentence {
   // TypeScript cannot tell that the writer for `h.what` accepts `h`.
   const write = SENTENCES[h.what] as (happening: Happening, me: ServerId, context: SentenceContext) => Sentence;
   const reasonFor: SentenceContext['reasonFor'] = ({ rule, facts }, sender) =>
     fillTemplate(RULE_TEXT[rule]?.reason, me, { ...facts, sender }) ??
     say`The rule “${RULES[rule].name}” does not allow it.`;
-  return write(h, me, { fired, reasonFor });
+  return write(h, me, { fired, reasonFor, isForced: kind === 'command' });
 }

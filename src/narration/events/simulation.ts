@@ -82,7 +82,7 @@ const carried: Readonly<Record<MessageKind, (from: ServerId, client: number) => 
 const lostBecause: Readonly<Record<LossReason, (from: TextPart | RichText, to: TextPart | RichText) => RichText>> = {
   loss: (_, to) => say`The network drops the message before it reaches ${to}.`,
   cut: (from, to) => say`The link from ${from} to ${to} is cut.`,
-  down: (_, to) => say`${to} is down.`,
+  down: (_, to) => say`The recipient, ${to}, is down.`,
   dropped: (_, to) => say`You drop the message before it reaches ${to}.`,
 };
 

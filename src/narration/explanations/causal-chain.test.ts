@@ -109,7 +109,7 @@ describe('a chain reads as a story', () => {
     ];
     expect(causalChainText(chain).map(({ text }) => plainText(text))).toEqual([
       'S3 moves to term 4: it received a message with a higher term from S4.',
-      "S1 sends heartbeats: a heartbeat from the leader of term 3 resets a follower's election timer.",
+      'S1 sends heartbeats: it is the leader of term 3, and its heartbeats keep followers from starting an election.',
       "S3 rejects S1's AppendEntries.",
     ]);
   });
@@ -202,7 +202,7 @@ describe('an entry is not committed', () => {
     ['writing', Infinity, 'the disk write hasn’t finished'],
     ['lost', Infinity, 'the last message was lost, so S1 will retry'],
     ['mismatch', Infinity, 'the consistency check failed, so S1 is moving nextIndex back'],
-    ['lacksConfirmed', Infinity, 'acknowledged entries that are missing from the log, and S1 won’t resend them'],
+    ['lacksConfirmed', Infinity, 'previously acknowledged entries are missing from the log, and S1 won’t resend them'],
     ['paused', Infinity, 'paused'],
     ['newerTerm', Infinity, 'in a higher term, so S1’s requests are rejected'],
     ['notSent', Infinity, 'the entry has not been sent yet'],
@@ -427,7 +427,7 @@ describe('there is no leader', () => {
     [{ ...none, server: 3, because: 'sticky', leader: 3 }, 'is the leader, so it won’t vote for another server'],
     [
       { ...none, server: 3, because: 'sticky', leader: 1, at: 45_000 },
-      'recently heard from S1 and won’t vote for another 45 ms',
+      'recently heard from S1 and won’t vote for the next 45 ms',
     ],
     [{ ...none, server: 3, because: 'unanswered' }, 'didn’t reply to S4'],
     [{ ...none, server: 3, because: 'saidNo' }, 'rejected S4’s request'],

@@ -5,7 +5,7 @@ import type { ElectionDeadlock } from '../../sim/analysis/election-deadlock.ts';
 import { plural, pluralize } from '../../sim/util/english.ts';
 import type { MessageKind, Micros } from '../../sim/state/types.ts';
 import { CLIENT_EXPLANATION_TEXT, arrivalText } from '../clients/explanation-text.ts';
-import { formatSpan } from '../core/numbers.ts';
+import { formatDue, formatSpan } from '../core/numbers.ts';
 import { type RichText, S, say, T } from '../core/parts.ts';
 import { configurationName } from '../core/phrases.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
@@ -33,9 +33,7 @@ function missing(because: MissingCopyReason, leader: ServerId, left: Micros): Ri
     case 'answerOnItsWay':
       return arrivalText('the reply', left);
     case 'writing':
-      return left === Infinity
-        ? say`the disk write hasn’t finished`
-        : say`the disk write finishes in ${formatSpan(left)}`;
+      return left === Infinity ? say`the disk write hasn’t finished` : say`the disk write finishes ${formatDue(left)}`;
     case 'lost':
       return leader === 0
         ? say`the message with the entry was lost`
@@ -43,7 +41,7 @@ function missing(because: MissingCopyReason, leader: ServerId, left: Micros): Ri
     case 'mismatch':
       return say`the consistency check failed, so ${S(leader)} is moving nextIndex back`;
     case 'lacksConfirmed':
-      return say`acknowledged entries that are missing from the log, and ${S(leader)} won’t resend them`;
+      return say`previously acknowledged entries are missing from the log, and ${S(leader)} won’t resend them`;
     case 'snapshotFirst':
       return say`must install the snapshot first`;
     case 'newerTerm':
@@ -57,7 +55,7 @@ function missing(because: MissingCopyReason, leader: ServerId, left: Micros): Ri
     case 'nextRound':
       return left === Infinity
         ? say`waiting for ${S(leader)}’s next heartbeat`
-        : say`waiting for the next heartbeat, due in ${formatSpan(left)}`;
+        : say`waiting for the next heartbeat, due ${formatDue(left)}`;
     case 'laterRound':
       return say`not contacted yet, because an earlier heartbeat round is still in progress`;
     case 'untold':
@@ -118,7 +116,7 @@ export const EXPLANATION_TEXT = {
 
   onItsWay: (kind: MessageKind, to: ServerId, left: Micros): RichText => {
     const message = say`The “${STATE_TEXT.names.message[kind]}” message${to === 0 ? '' : say` to ${S(to)}`}`;
-    return left === Infinity ? say`${message} is being held` : say`${message} arrives in ${formatSpan(left)}`;
+    return left === Infinity ? say`${message} is being held` : say`${message} arrives ${formatDue(left)}`;
   },
 
   notCommitted: (index: Index): RichText => say`Entry ${index} is not committed`,
@@ -304,7 +302,9 @@ export const EXPLANATION_TEXT = {
     return say`${tally} to win term ${T(term)}.${note}`;
   },
   nextTimer: (id: ServerId, left: Micros): RichText =>
-    say`${S(id)}’s election timer will expire next, in ${formatSpan(left)}.`,
+    left === 0
+      ? say`${S(id)}’s election timer is about to expire.`
+      : say`${S(id)}’s election timer will expire next, in ${formatSpan(left)}.`,
   chooseTimer: say`With the manual clock, a timer expires only when you fire it.`,
   /** The label next to a server whose vote a candidate is missing. `many`: several servers share the label. */
   noVote: (
@@ -317,10 +317,10 @@ export const EXPLANATION_TEXT = {
       case 'sticky':
         if (leader === server) return say`is the leader, so it won’t vote for another server`;
         if (leader === 0)
-          return say`won’t vote ${left === Infinity ? 'yet' : `for another ${formatSpan(left)}`}, because a leader’s lease may still be valid`;
+          return say`won’t vote ${left === Infinity ? 'yet' : `for the next ${formatSpan(left)}`}, because a leader’s lease may still be valid`;
         return left === Infinity
           ? say`still ${many ? 'follow' : 'follows'} ${S(leader)} and won’t vote for another server`
-          : say`recently heard from ${S(leader)} and won’t vote for another ${formatSpan(left)}`;
+          : say`recently heard from ${S(leader)} and won’t vote for the next ${formatSpan(left)}`;
       case 'unanswered':
         return say`didn’t reply to ${S(candidate)}`;
       case 'saidNo':

@@ -15,7 +15,7 @@ const namesOf = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and'
 const hasOrHave = (ids: readonly ServerId[]): string => plural(ids.length, 'has', 'have');
 
 const mustCatchUp = (upTo: Index): string =>
-  `A server must ${upTo === 0 ? 'catch up with the leader' : `receive the log through entry ${upTo}`} before it becomes a voter`;
+  `A new server must ${upTo === 0 ? 'catch up with the leader' : `receive the log through entry ${upTo}`} before it becomes a voter`;
 
 const roundFinished = (round: number, upTo: Index): string =>
   `Catch-up round ${round} ${upTo === 0 ? 'finished' : `replicated the log through entry ${upTo}`} within an election timeout`;

@@ -4,6 +4,7 @@ import { commandDefinition, type CommandName } from '../../sim/index.ts';
 import type { MessageId } from '../../sim/state/types.ts';
 import { pluralize } from '../../sim/util/english.ts';
 import { lowercaseFirst, type RichText, S, say } from '../core/parts.ts';
+import { entries } from '../core/phrases.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 import type { MessageView } from '../state/cluster-view.ts';
 
@@ -26,9 +27,7 @@ export const CHOICE_TEXT = {
     say`Then ${S(server)} can send any messages that were waiting for this write.`,
   ownCopyCounts: (server: ServerId): RichText => say`Then ${S(server)} counts its own replica toward a majority.`,
   writes: (server: ServerId, first: Index, last: Index): RichText =>
-    first === last
-      ? say`Then ${S(server)} writes entry ${first} to disk.`
-      : say`Then ${S(server)} writes entries ${first} to ${last} to disk.`,
+    say`Then ${S(server)} writes ${entries(first, last)} to disk.`,
   then: (headline: RichText): RichText => say`Then ${lowercaseFirst(headline)}.`,
   verb(name: CommandName): string {
     const { verb, label } = commandDefinition(name);

@@ -88,7 +88,8 @@ function messagesText(messages: string | number): string {
         kind in STATE_TEXT.names.message
           ? STATE_TEXT.names.message[kind as keyof typeof STATE_TEXT.names.message]
           : kind;
-      return `${joint}${name} from ${from} to ${to}`;
+      const endpoint = (id: string) => (id === 'client' ? 'a client' : id);
+      return `${joint}${name} from ${endpoint(from)} to ${endpoint(to)}`;
     },
   );
 }

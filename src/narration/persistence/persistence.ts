@@ -13,7 +13,7 @@ export const PERSISTENCE_SENTENCES = {
       say`${S(me)} finishes a disk write`,
       last === 0
         ? say`The term and vote that ${S(me)} wrote will now survive a crash.`
-        : say`The term, the vote and the log through entry ${last} will now survive a crash.`,
+        : say`${S(me)}'s term, vote and log through entry ${last} will now survive a crash.`,
     ),
 } satisfies Partial<SentenceWriters>;
 

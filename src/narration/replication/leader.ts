@@ -18,7 +18,7 @@ export const LEADER_SENTENCES = {
       ? solidMarkSentence(
           rule,
           say`${S(me)} sends heartbeats`,
-          say`A heartbeat from the leader of term ${T(term)} resets a follower's election timer.`,
+          say`${S(me)} is the leader of term ${T(term)}, and its heartbeats keep followers from starting an election.`,
         )
       : solidMarkSentence(
           rule,

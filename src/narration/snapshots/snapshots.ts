@@ -12,7 +12,7 @@ export const SNAPSHOT_SENTENCES = {
     solidMarkSentence(
       'SN-1',
       say`${S(me)} takes a snapshot of ${covered(last)}`,
-      say`${S(me)} saves the state of its state machine and discards the applied ${last === 1 ? 'entry' : 'entries'} that the snapshot covers.`,
+      say`${S(me)} saves the state machine's data and discards the log ${last === 1 ? 'entry' : 'entries'} that the snapshot covers.`,
     ),
   // The follower may already have entry `next`, if the leader has not received its response.
   sendsPart: ({ to, next, last, part, of, again }, me) =>

@@ -323,7 +323,7 @@ function whyInVain(view: ClusterView, scene: Scene, leader: ServerView, words: S
 function asking(view: ClusterView, { preCandidates }: Scene, words: StateMessages): Headline | undefined {
   const [first] = preCandidates;
   if (first === undefined) return undefined;
-  const ids = idsOf(preCandidates);
+  const ids = [...idsOf(preCandidates)].sort((a, b) => a - b);
   const votes = quorumStatusForServer(view, first.id, votersFor(first));
   const support = ids.length === 1 ? words.countsOn(first.id, votes, first.currentTerm + 1) : words.eachNeeds(votes);
   return headline(first.currentTerm, words.asksFirst(ids), support);

@@ -171,7 +171,7 @@ export const STATE_TEXT = {
     const follows =
       next > covered + 1
         ? ' The leader will send a newer snapshot next.'
-        : last === covered
+        : last <= covered
           ? ''
           : last === covered + 1
             ? ` Entry ${last} will follow in AppendEntries.`
@@ -286,7 +286,7 @@ export const STATE_TEXT = {
     client: (id?: number): string => (id === undefined ? 'a client' : `client ${id}`),
     count: (kind: MessageKind, count: number): string =>
       kind === 'append' ? pluralize(count, 'entry', 'entries') : kind === 'stored' ? `matchIndex ${count}` : '',
-    arrives: (span: Micros): string => `arrives in ${spokenSpan(span)}`,
+    arrives: (span: Micros): string => (span === 0 ? 'due to arrive now' : `arrives in ${spokenSpan(span)}`),
     held: 'held',
     willBeLost: 'will be lost',
   },
