@@ -8,13 +8,17 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const CHECK_QUORUM_SENTENCES = {
-  checksQuorum: (h, me) =>
-    solidMarkSentence('CQ-1', say`${S(me)} passes its quorum check and remains the leader`, say`${contactOf(me, h)}.`),
-  resigns: (h, me) =>
+  checksQuorum: (check, me) =>
+    solidMarkSentence(
+      'CQ-1',
+      say`${S(me)} passes its quorum check and remains the leader`,
+      say`${describeContact(me, check)}.`,
+    ),
+  resigns: (check, me) =>
     hollowMarkSentence(
       'CQ-1',
       say`${S(me)} fails its quorum check and steps down`,
-      say`${contactOf(me, h)}, but a majority requires ${h.needed}.`,
+      say`${describeContact(me, check)}, but a majority requires ${check.needed}.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
@@ -24,12 +28,12 @@ const EXCLUDING = ', not counting itself';
 const hasHeard = (me: ServerId, heard: number): RichText =>
   say`${S(me)} has recently heard from ${pluralize(heard, 'server', 'servers')}`;
 
-/** For a leader that counts itself. */
+/** Describes the quorum count of a leader that counts itself. */
 const hasHeardWithSelf = (me: ServerId, heard: number): RichText =>
   heard === 1 ? say`${S(me)} can count only 1 active server (itself)` : say`${hasHeard(me, heard)}${INCLUDING}`;
 
-/** `without`: the leader is no longer a voter, so it does not count itself (MC-9). */
-function contactOf(me: ServerId, { heard, group, without }: HappeningOf<'checksQuorum' | 'resigns'>): RichText {
+/** Describes the quorum count. `without` is set if the leader is no longer a voter and doesn't count itself (MC-9). */
+function describeContact(me: ServerId, { heard, group, without }: HappeningOf<'checksQuorum' | 'resigns'>): RichText {
   if (group === undefined && !without) return hasHeardWithSelf(me, heard);
   return say`${hasHeard(me, heard)}${inConfiguration(group)}${without ? EXCLUDING : INCLUDING}`;
 }
@@ -72,8 +76,8 @@ export const CHECK_QUORUM_RULE_TEXT: RuleNarrations = {
     ],
     broken: template(
       ['heard', 'of'],
-      (me, heard, of) =>
-        say`${S(me)} can count only ${heard} of ${of} servers as active, but it remains the leader. ${ruleIsOff('leadsUnheard')}`,
+      (me, heard, voters) =>
+        say`${S(me)} can count only ${heard} of ${voters} servers as active, but it remains the leader. ${ruleIsOff('leadsUnheard')}`,
     ),
     decides: ['checksQuorum'],
   },

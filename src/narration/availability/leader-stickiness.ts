@@ -35,7 +35,10 @@ export const STICKINESS_SENTENCES = {
 
 const minimumTimeoutExpired = (me: ServerId): RichText => say`${S(me)}'s minimum election timeout expired.`;
 
-/** Why a server will not help elect a new leader, as a clause. `leader` is 0 if it is waiting out a lease (LL-2). */
+/**
+ * Returns a clause that says why a server won't vote. `leader` is 0 if the server is waiting out a possible lease
+ * (LL-2).
+ */
 export function whyNoOtherLeader(me: ServerId, leader: ServerId): RichText {
   if (me === leader) return say`${S(me)} is the leader`;
   return leader === 0
@@ -43,7 +46,7 @@ export function whyNoOtherLeader(me: ServerId, leader: ServerId): RichText {
     : say`${S(me)} has recently heard from its leader, ${S(leader)}`;
 }
 
-/** The minimum election timeout has passed since a server heard from its leader. */
+/** The rule text for when the minimum election timeout has passed since a server heard from its leader. */
 export const LEADER_SILENT = template(['leaderId'], (me, leader) =>
   leader === 0
     ? say`${S(me)} is no longer waiting for a lease to expire, so it is free to vote again.`
@@ -55,8 +58,8 @@ export const STICKINESS_RULE_TEXT: RuleNarrations = {
     acted: LEADER_SILENT,
     refused: template(
       ['leaderId', 'currentTerm', 'candidateId', 'term'],
-      (me, leader, now, candidate, term) =>
-        say`${whyNoOtherLeader(me, leader)}, so it stays in term ${T(now)} and ignores ${S(candidate)}'s RequestVote for term ${T(term)}.`,
+      (me, leader, currentTerm, candidate, term) =>
+        say`${whyNoOtherLeader(me, leader)}, so it stays in term ${T(currentTerm)} and ignores ${S(candidate)}'s RequestVote for term ${T(term)}.`,
     ),
     broken: template(
       ['candidateId', 'leaderId'],

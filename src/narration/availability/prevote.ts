@@ -37,8 +37,12 @@ export const PREVOTE_SENTENCES = {
       say`${S(me)} grants ${S(candidate)} a pre-vote`,
       say`${S(me)} has not heard from a leader recently, and ${S(candidate)}'s log is at least as up-to-date as its own.`,
     ),
-  refusesPreVote: (h, me, { reasonFor }) =>
-    hollowMarkSentence(h.rule, say`${S(me)} rejects ${S(h.candidate)}'s PreVote request`, reasonFor(h, h.candidate)),
+  refusesPreVote: (rejection, me, { reasonFor }) =>
+    hollowMarkSentence(
+      rejection.rule,
+      say`${S(me)} rejects ${S(rejection.candidate)}'s PreVote request`,
+      reasonFor(rejection, rejection.candidate),
+    ),
   countsPreVote: ({ from, granted, votes, needed, group }, me) =>
     (granted ? solidMarkSentence : hollowMarkSentence)(
       'PV-4',
@@ -76,8 +80,8 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
       ),
       ...template(
         ['candidateId', 'term', 'currentTerm'],
-        (me, candidate, term, now) =>
-          say`${S(me)} is already in term ${T(now)}, so it rejects ${S(candidate)}'s PreVote request for term ${T(term)}.`,
+        (me, candidate, term, currentTerm) =>
+          say`${S(me)} is already in term ${T(currentTerm)}, so it rejects ${S(candidate)}'s PreVote request for term ${T(term)}.`,
       ),
       ...template(
         ['candidateId', 'term', 'votedFor'],
@@ -89,7 +93,8 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
       ...template(['leaderId'], (me, leader) => say`${whyNoPreVote(me, leader)}.`),
       ...template(
         ['term', 'currentTerm'],
-        (me, term, now) => say`The request is for term ${T(term)}, but ${S(me)} is already in term ${T(now)}.`,
+        (me, term, currentTerm) =>
+          say`The request is for term ${T(term)}, but ${S(me)} is already in term ${T(currentTerm)}.`,
       ),
       ...ALREADY_VOTED_REASON,
     ],
@@ -104,8 +109,8 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
   'PV-3': {
     broken: template(
       ['candidateId', 'askedTerm', 'term'],
-      (me, candidate, asked, term) =>
-        say`${S(candidate)}'s PreVote request is for term ${T(asked)}, but ${S(me)}'s reply carries term ${T(term)}. ${ruleIsOff('preVoteNamesOwnTerm')}`,
+      (me, candidate, requestedTerm, term) =>
+        say`${S(candidate)}'s PreVote request is for term ${T(requestedTerm)}, but ${S(me)}'s reply carries term ${T(term)}. ${ruleIsOff('preVoteNamesOwnTerm')}`,
     ),
     decides: ['wouldVote'],
   },
@@ -141,8 +146,8 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
       ),
       ...template(
         ['votes', 'of'],
-        (me, votes, of) =>
-          say`${S(me)} has only ${votes} of ${of} pre-votes, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
+        (me, votes, voters) =>
+          say`${S(me)} has only ${votes} of ${voters} pre-votes, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
       ),
     ],
     decides: ['wouldVote', 'refusesPreVote', 'startsElection'],

@@ -36,7 +36,7 @@ export const electionAfterTransfer = (me: ServerId, term: Term, leader: ServerId
 export const rejectionDuringTransfer = (headline: RichText, me: ServerId, target: ServerId): Sentence =>
   hollowMarkSentence('LT-1', headline, isTransferring(me, target));
 
-/** A membership change waits until the transfer has ended. */
+/** The text for a membership change that is waiting for a leadership transfer to end. */
 export const TRANSFER_CHANGE_WAIT = {
   'LT-1': {
     reason: () => say`A leadership transfer is in progress.`,
@@ -80,10 +80,10 @@ export const TRANSFER_RULE_TEXT: RuleNarrations = {
           say`${S(me)} received TimeoutNow from ${S(leader)}, so it starts an election without waiting for its election timer.`,
       ),
     ],
-    refused: template(['leaderId', 'term', 'currentTerm'], (me, leader, term, now) =>
-      term === now
+    refused: template(['leaderId', 'term', 'currentTerm'], (me, leader, term, currentTerm) =>
+      term === currentTerm
         ? say`${S(me)} is not following ${S(leader)} in term ${T(term)}, so it ignores ${S(leader)}'s TimeoutNow.`
-        : say`${S(me)} is in term ${T(now)}, so it ignores ${S(leader)}'s TimeoutNow from term ${T(term)}.`,
+        : say`${S(me)} is in term ${T(currentTerm)}, so it ignores ${S(leader)}'s TimeoutNow from term ${T(term)}.`,
     ),
     reason: template([], (me) => say`${S(me)} is not following the server that sent the TimeoutNow.`),
   },
@@ -91,8 +91,8 @@ export const TRANSFER_RULE_TEXT: RuleNarrations = {
     acted: [
       ...template(
         ['transferee', 'successor'],
-        (me, to, successor) =>
-          say`${S(me)} aborts the leadership transfer to ${S(to)}, because ${S(successor)} is the new target.`,
+        (me, to, newTarget) =>
+          say`${S(me)} aborts the leadership transfer to ${S(to)}, because ${S(newTarget)} is the new target.`,
       ),
       ...template(['transferee'], transferTimedOut),
     ],

@@ -6,14 +6,14 @@ import { S, say } from '../core/parts.ts';
 import { commandName } from '../core/phrases.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
-/** "x is 2". */
+/** Describes a value that was read: "x is 2". */
 export const valueText = (key: string, value: string | null): string =>
   value === null ? `${key} has no value` : `${key} is ${value === '' ? 'empty' : value}`;
 
 const attemptText = (attempt: number): string =>
   `The client has no result yet, so it tries again (attempt ${attempt}).`;
 
-const REPEATED = {
+const RETRY_NOTES = {
   read: 'Repeating a read is harmless.',
   numbered: 'The retry uses the same sequence number, so the command is executed at most once.',
   unnumbered: 'Without a session, the command may be executed twice.',
@@ -44,7 +44,7 @@ export const CLIENT_SENTENCES = {
     solidMarkSentence(
       '',
       say`C${client} resends ${commandName(command)} to ${S(to)}`,
-      say`${waited === 0 ? 'The leader stepped down without returning a result' : `The client received no response within ${formatSpan(waited)}`}. ${REPEATED[as]}`,
+      say`${waited === 0 ? 'The leader stepped down without returning a result' : `The client received no response within ${formatSpan(waited)}`}. ${RETRY_NOTES[as]}`,
     ),
   clientHears: ({ client, from, answer }) => {
     switch (answer) {
@@ -81,7 +81,7 @@ export const CLIENT_SENTENCES = {
     }
   },
   clientEnds: ({ client, command, outcome, result, session }) => {
-    const ends = {
+    const outcomes = {
       done: [
         `learns that ${commandName(command)} succeeded`,
         `The leader applied the command${result === '' ? '' : ` and returned ${result}`}.`,
@@ -95,13 +95,13 @@ export const CLIENT_SENTENCES = {
         'Every server that the client contacted rejected the command, so it had no effect.',
       ],
     } as const;
-    const bySession = {
+    const sessionReasons = {
       repeated: `The command was executed only once, and the leader returned the saved response${result === '' ? '' : ` (${result})`}.`,
       expired: `The client's session has expired, ${outcome === 'unknown' ? 'and an earlier attempt may have been' : 'so the command was not'} executed.`,
       none: 'The client could not open a session for the command.',
     };
-    const [what, why] = ends[outcome];
-    return solidMarkSentence('', say`C${client} ${what}`, [session === undefined ? why : bySession[session]]);
+    const [what, why] = outcomes[outcome];
+    return solidMarkSentence('', say`C${client} ${what}`, [session === undefined ? why : sessionReasons[session]]);
   },
   clientSees: ({ client, from, key, value, index }) =>
     solidMarkSentence(

@@ -25,20 +25,26 @@ import { sentenceOf, spokenSentence } from '../events/event-sentence.ts';
 import { explanationTitle, causalChainText } from '../explanations/causal-chain.ts';
 
 const on = (option: OptionId): ScriptStep => ['setOption', { option, state: 'on' }];
-const at = (
+const onServer = (
   name: 'crash' | 'restart' | 'pause' | 'stall' | 'resume' | 'timeout' | 'compact',
   server: number,
 ): ScriptStep => [name, { server }];
 const LEASES: readonly ScriptStep[] = [['setReads', { way: 'lease' }], 100];
-const RESTART: readonly ScriptStep[] = [...LEASES, at('crash', 2), at('restart', 2)];
-/** S2 has just been elected, and its no-op is slow to be confirmed. */
-const NEW_LEADER: readonly ScriptStep[] = [changeSetting('jitter', 0), at('timeout', 2), 8, get('readIndex', 2), 6];
+const RESTART: readonly ScriptStep[] = [...LEASES, onServer('crash', 2), onServer('restart', 2)];
+/** S2 has just been elected and receives a read before its no-op entry is committed. */
+const NEW_LEADER: readonly ScriptStep[] = [
+  changeSetting('jitter', 0),
+  onServer('timeout', 2),
+  8,
+  get('readIndex', 2),
+  6,
+];
 
-const eventsOf = (line: History): string[] =>
-  allEvents(line).map((event) => plainText(spokenSentence(sentenceOf(describeEvent(event)))));
+const eventsOf = (history: History): string[] =>
+  allEvents(history).map((event) => plainText(spokenSentence(sentenceOf(describeEvent(event)))));
 
-function why(line: History, question: ExplanationQuery = { about: 'client', client: 1 }) {
-  const explanation = explain(line, question);
+function explainToText(history: History, question: ExplanationQuery = { about: 'client', client: 1 }) {
+  const explanation = explain(history, question);
   const { sentences = [], lines = [] } = explanation.diagnosis
     ? absenceText(explanation.diagnosis, explanation.now)
     : {};
@@ -53,10 +59,10 @@ function why(line: History, question: ExplanationQuery = { about: 'client', clie
       .join('\n'),
   };
 }
-const storyOfLast = (line: History, fits: (event: SimEvent) => boolean): string =>
-  why(line, { about: 'event', event: allEvents(line).findLast(fits)!.id }).story;
+const explainLastEvent = (history: History, matches: (event: SimEvent) => boolean): string =>
+  explainToText(history, { about: 'event', event: allEvents(history).findLast(matches)!.id }).story;
 
-describe('a read', () => {
+describe('the explanation of a read', () => {
   test.each([
     ['any', 2, 'S2 reads its own state machine without contacting any other server.'],
     ['leader', 1, 'S1 believes that it is the leader and does not check with any other server.'],
@@ -64,20 +70,22 @@ describe('a read', () => {
     ['readIndex', 1, "A majority has confirmed S1's leadership since the read arrived."],
     ['lease', 1, "S1's lease is still valid according to its own clock, so it does not contact any other server."],
     ['follower', 2, 'S2 has applied its log through the readIndex that the leader provided.'],
-  ] as const)('by %s leads back to the write that it shows', (way, server, reason) => {
-    const { title, missing, story } = why(scriptedHistory([...LEASES, set('7', 1, 2), 150, get(way, server), 70]));
+  ] as const)('in mode %s leads back to the write whose value was read', (way, server, reason) => {
+    const { title, missing, story } = explainToText(
+      scriptedHistory([...LEASES, set('7', 1, 2), 150, get(way, server), 70]),
+    );
     expect([title, missing]).toEqual(['C1 receives a response saying that x is 7', []]);
     expect(story).toMatch(/^C2 sends x=7 to S1.*\nS1 appends x=7 as entry 2: .* accepts C2's request/m);
     expect(story).toMatch(new RegExp(`S${server} responds to C1 that x is 7[.:] ${reason}`, 'i'));
   });
 
-  test('by lease falls back to ReadIndex if there is no lease', () => {
-    expect(why(scriptedHistory([get('lease', 1), 60])).story).toMatch(
+  test('says that a lease read falls back to ReadIndex if there is no lease', () => {
+    expect(explainToText(scriptedHistory([get('lease', 1), 60])).story).toMatch(
       /Leader leases are turned off.*a majority has confirmed/s,
     );
   });
 
-  describe('by lease that waits for a round of heartbeats says why it has no lease', () => {
+  describe('says why a waiting lease read has no lease', () => {
     const isolated: readonly ScriptStep[] = [ISOLATE_LEADER, get('lease', 1), 30];
     const off = (option: OptionId): ScriptStep => ['setOption', { option, state: 'off' }];
     test.each<[string, readonly ScriptStep[]]>([
@@ -92,19 +100,19 @@ describe('a read', () => {
         [ISOLATE_LEADER, ...LEASES, get('lease', 1), 30],
       ],
     ])('%s', (reason, steps) => {
-      expect(why(scriptedHistory(steps)).missing).toContain(reason);
+      expect(explainToText(scriptedHistory(steps)).missing).toContain(reason);
     });
 
-    test('and shows the TimeoutNow that ended it, also after the transfer was aborted', () => {
-      const aborted: readonly ScriptStep[] = [['transfer', { server: 1, to: 2 }], at('crash', 2), 1000];
-      const { missing, story } = why(scriptedHistory([...LEASES, ...aborted, ...isolated]));
+    test('includes the TimeoutNow that ended the lease, even after the transfer was aborted', () => {
+      const aborted: readonly ScriptStep[] = [['transfer', { server: 1, to: 2 }], onServer('crash', 2), 1000];
+      const { missing, story } = explainToText(scriptedHistory([...LEASES, ...aborted, ...isolated]));
       expect(missing).toContain('S1 sent TimeoutNow, so it has no lease for the rest of this term.');
       expect(story).toMatch(/^You ask S1 to transfer leadership to S2/);
     });
   });
 
-  test('at a deposed leader is stale because of the partition, the election and the write', () => {
-    const { title, missing, story } = why(scriptedHistory(readAtOldLeader('leader')));
+  test('traces a stale read at a deposed leader to the partition, the election and the write', () => {
+    const { title, missing, story } = explainToText(scriptedHistory(readAtOldLeader('leader')));
     expect(title).toBe("C1's read of x is stale");
     expect(missing).toEqual([
       'Before this read began, C2 knew from its own write that x is 2.',
@@ -116,15 +124,15 @@ describe('a read', () => {
     );
   });
 
-  test('is not stale if the write was still in progress', () => {
-    expect(why(scriptedHistory([set('1', 1, 2), get('any', 2), 60])).title).toBe(
+  test('does not call the read stale if the write was still in progress', () => {
+    expect(explainToText(scriptedHistory([set('1', 1, 2), get('any', 2), 60])).title).toBe(
       'C1 receives a response saying that x has no value',
     );
   });
 
-  test('under a slow clock is stale because of that clock', () => {
+  test('traces a stale lease read to the leader’s slow clock', () => {
     const slow: ScriptStep = ['drift', { server: 1, rate: 10 }];
-    const { missing, story } = why(
+    const { missing, story } = explainToText(
       scriptedHistory([...LEASES, ISOLATE_LEADER, slow, 450, set('2', 3, 2), 70, get('lease', 1), 30]),
     );
     expect(missing.at(-1)).toMatch(/^S\d was elected while S1 still trusted its lease\.$/);
@@ -147,49 +155,55 @@ describe('a read', () => {
       NEW_LEADER,
       /until its commitIndex reaches an entry from its current term\. The first entry from this term is entry 2\./,
     ],
-    ['a stalled server', [at('stall', 1), get('readIndex', 1), 20], /^S1 is paused/],
+    ['a stalled server', [onServer('stall', 1), get('readIndex', 1), 20], /^S1 is paused/],
     [
       'entries',
       [on('monotonicReads'), ['cut', { a: 1, b: 2 }], set('1', 1), 45, get('any', 2), 15],
       /^S2 must first apply its log through entry 2\..* 2: unreachable from S1$/,
     ],
-  ])('waits for %s', (_, steps, reason) => {
-    const { title, missing } = why(scriptedHistory(steps));
+  ])('says that the read is waiting for %s', (_, steps, reason) => {
+    const { title, missing } = explainToText(scriptedHistory(steps));
     expect(title).toBe('C1 has not received a response to “get x” yet');
     expect(missing.join(' ')).toMatch(reason);
   });
 
-  test('is the first difference between two branches', () => {
+  test('lists the result of the read as the first difference between two branches', () => {
     const [a, b] = (['leader', 'readIndex'] as const).map((way) => scriptedHistory(readAtOldLeader(way)).world);
     expect(diffWorlds(a!, b!)[0]).toEqual({ what: 'answers', servers: [], a: 'C1 get x: 1', b: 'C1 get x: pending' });
   });
 });
 
-describe('a write', () => {
-  test('that is retried leads back to the lost response', () => {
-    expect(why(scriptedHistory(INCREMENT_AGAIN)).story).toMatch(
+describe('the explanation of a write', () => {
+  test('traces a retry to the lost response', () => {
+    expect(explainToText(scriptedHistory(INCREMENT_AGAIN)).story).toMatch(
       /S1 appends x\+1 as entry 3.*You disconnect C1.*to C1 is lost.*may be executed twice.*S1 appends x\+1 as entry 4/s,
     );
   });
 
-  test('that a session recognizes as a duplicate leads back to the first attempt', () => {
-    expect(why(scriptedHistory([on('sessions'), ...INCREMENT_AGAIN])).story).toMatch(
+  test('traces a duplicate that a session detects to the first attempt', () => {
+    expect(explainToText(scriptedHistory([on('sessions'), ...INCREMENT_AGAIN])).story).toMatch(
       /S1 appends x\+1 as entry 4.*same sequence number.*S1 does not execute x\+1 again: entry 5 is a duplicate/s,
     );
   });
 
-  test('that waited for the session of an earlier write has its own explanation', () => {
-    const both = [on('sessions'), changeSetting('clientTimeout', 100_000), at('stall', 2), set('1', 1), set('2', 2)];
-    expect(why(scriptedHistory(both)).missing).toContain(
+  test('says when the write is queued until the session of an earlier write opens', () => {
+    const twoWrites = [
+      on('sessions'),
+      changeSetting('clientTimeout', 100_000),
+      onServer('stall', 2),
+      set('1', 1),
+      set('2', 2),
+    ];
+    expect(explainToText(scriptedHistory(twoWrites)).missing).toContain(
       'The client requested a session for an earlier write, and this write is queued until that session opens.',
     );
-    const { title, story } = why(scriptedHistory([...both, 150]));
+    const { title, story } = explainToText(scriptedHistory([...twoWrites, 150]));
     expect(title).toBe('C1 cannot tell whether x=2 took effect');
     expect(story).toMatch(/You stall S2.*The request from C1 is queued at S2/s);
   });
 
-  test('that is rejected leads back to where its session expired', () => {
-    const line = scriptedHistory([
+  test('traces a rejected write to the expiration of its session', () => {
+    const history = scriptedHistory([
       on('sessions'),
       changeSetting('mostSessions', 1),
       set('1', 1),
@@ -199,42 +213,42 @@ describe('a write', () => {
       set('3', 1),
       45,
     ]);
-    expect(storyOfLast(line, ({ served }) => served[0]?.told.remark === 'expired')).toMatch(
+    expect(explainLastEvent(history, ({ served }) => served[0]?.told.remark === 'expired')).toMatch(
       /S1 expires session 2.*S1 does not execute x=3\.$/s,
     );
   });
 });
 
-const starts = ({ fired }: SimEvent) => fired.some(({ rule }) => rule === 'EL-1');
+const startsElection = ({ fired }: SimEvent) => fired.some(({ rule }) => rule === 'EL-1');
 test.each<[ScriptStep, (event: SimEvent) => boolean, string]>([
-  [at('stall', 1), starts, 'You stall S1. S1 stops sending messages.'],
-  [['drift', { server: 1, rate: 10 }], starts, '10% of normal speed. S1’s messages now arrive later.'],
+  [onServer('stall', 1), startsElection, 'You stall S1. S1 stops sending messages.'],
+  [['drift', { server: 1, rate: 10 }], startsElection, '10% of normal speed. S1’s messages now arrive later.'],
   [
     ['drift', { server: 2, rate: 400 }],
-    starts,
+    startsElection,
     '400% of normal speed: all of the server’s timers run at the new speed.',
   ],
   [
     ['slowLink', { from: 1, to: 2, by: 900_000 }],
-    starts,
+    startsElection,
     '900 ms of delay to the link from S1 to S2. S1’s messages now arrive later.',
   ],
   [['flakyLink', { from: 1, to: 2, loss: 100 }], ({ lost }) => lost !== null, 'drop 100% of its messages'],
-])('%j appears in the explanation of the event that it causes', (fault, fits, text) => {
-  expect(storyOfLast(scriptedHistory([30, fault, 310]), fits)).toContain(text);
+])('%j appears in the explanation of the event that it causes', (fault, matches, text) => {
+  expect(explainLastEvent(scriptedHistory([30, fault, 310]), matches)).toContain(text);
 });
 
-test('a restarted voter waits out a lease although it knows of no leader', () => {
-  const line = scriptedHistory([['cut', { a: 1, b: 2 }], ...RESTART, at('timeout', 3), 160]);
-  expect(eventsOf(line)).toContain(
+test('a restarted voter is described as waiting out a possible lease, although it knows of no leader', () => {
+  const history = scriptedHistory([['cut', { a: 1, b: 2 }], ...RESTART, onServer('timeout', 3), 160]);
+  expect(eventsOf(history)).toContain(
     "S2 ignores S3's RequestVote: S2 does not vote yet, because a leader may still hold a lease that depends on S2.",
   );
-  expect(storyOfLast(line, ({ server, timer }) => server === 2 && timer === 'silence')).toBe(
+  expect(explainLastEvent(history, ({ server, timer }) => server === 2 && timer === 'silence')).toBe(
     'You restart S2: S2 will not vote until the minimum election timeout has passed.\nS2 is free to vote again.',
   );
 });
 
-describe('a rule that is off', () => {
+describe('client rules that are turned off', () => {
   const RUNS: readonly (readonly [MutantId, readonly ScriptStep[], string])[] = [
     [
       'executesRepeats',
@@ -255,7 +269,7 @@ describe('a rule that is off', () => {
     ['votesAfterRestart', RESTART, "S2 can vote immediately, although a leader's lease may still depend on it."],
   ];
 
-  test('has its run', () => {
+  test('each have a test case', () => {
     expect(RUNS.map(([id]) => id)).toEqual(
       MUTANT_IDS.filter((id) => RULES[MUTANTS[id].rule].box === 'Clients and reads'),
     );

@@ -1,4 +1,4 @@
-/** Why a client has no response yet, and why a value that it read is stale. */
+/** Text that explains why a client has no response yet, or why a value that it read is stale. */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { OperationWait, PendingOperationDiagnosis, StaleReadDiagnosis } from '../../history/explain/types.ts';
 import type { Micros } from '../../sim/state/types.ts';
@@ -8,9 +8,9 @@ import { formatDue } from '../core/numbers.ts';
 import { type RichText, S, say } from '../core/parts.ts';
 import { commandName } from '../core/phrases.ts';
 
-/** When a message in flight will arrive. `left` is Infinity if the message is held. */
-export const arrivalText = (what: string | RichText, left: Micros): RichText =>
-  left === Infinity ? say`${what} is held` : say`${what} arrives ${formatDue(left)}`;
+/** Says when a message in flight will arrive. `left` is the time until then, or Infinity if the message is held. */
+export const arrivalText = (message: string | RichText, left: Micros): RichText =>
+  left === Infinity ? say`${message} is held` : say`${message} arrives ${formatDue(left)}`;
 
 function waitText(wait: OperationWait, now: Micros): RichText {
   const server = S(wait.server);
@@ -49,11 +49,11 @@ function waitText(wait: OperationWait, now: Micros): RichText {
   }
 }
 
-function whyBehind(server: ServerId, successor: ServerId, { by }: StaleReadDiagnosis['answer']): readonly RichText[] {
-  if (successor === 0) return [];
+function whyBehind(server: ServerId, newLeader: ServerId, { by }: StaleReadDiagnosis['answer']): readonly RichText[] {
+  if (newLeader === 0) return [];
   return by === 'lease'
-    ? [say`${S(successor)} was elected while ${S(server)} still trusted its lease.`]
-    : [say`${S(server)} had not learned that ${S(successor)} was elected in a later term.`];
+    ? [say`${S(newLeader)} was elected while ${S(server)} still trusted its lease.`]
+    : [say`${S(server)} had not learned that ${S(newLeader)} was elected in a later term.`];
 }
 
 export const CLIENT_EXPLANATION_TEXT = {
@@ -61,21 +61,21 @@ export const CLIENT_EXPLANATION_TEXT = {
   noAnswer: ({ client, command }: PendingOperationDiagnosis): RichText =>
     say`C${client} has not received a response to ${commandName(command)} yet`,
   whyNoAnswer: (
-    { client, asked, registers, wait, noLease, until }: PendingOperationDiagnosis,
+    { client, asked: contacted, registers, wait, noLease, until }: PendingOperationDiagnosis,
     now: Micros,
   ): readonly RichText[] => [
     ...(registers ? [say`C${client} must first open a session.`] : []),
-    ...(wait.server === asked ? [] : [say`${S(asked)} has sent a ReadIndex request to ${S(wait.server)}.`]),
-    ...(noLease === undefined ? [] : [noLeaseText(asked, noLease)]),
+    ...(wait.server === contacted ? [] : [say`${S(contacted)} has sent a ReadIndex request to ${S(wait.server)}.`]),
+    ...(noLease === undefined ? [] : [noLeaseText(contacted, noLease)]),
     waitText(wait, now),
     ...(until === Infinity || ('at' in wait && wait.at < until)
       ? []
       : [say`The client will time out ${formatDue(until - now)}.`]),
   ],
   stale: ({ answer: { client, key } }: StaleReadDiagnosis): RichText => say`C${client}'s read of ${key} is stale`,
-  whyStale: ({ server, answer, newer, successor }: StaleReadDiagnosis): readonly RichText[] => [
+  whyStale: ({ server, answer, newer, successor: newLeader }: StaleReadDiagnosis): readonly RichText[] => [
     say`Before this read began, C${newer.client} knew from its own ${newer.isRead ? 'read' : 'write'} that ${valueText(answer.key, newer.value)}.`,
     say`The newer value reflects the log through entry ${newer.index}, but ${S(server)} had ${answer.index === 0 ? 'not applied any entries' : `applied its log only through entry ${answer.index}`}.`,
-    ...whyBehind(server, successor, answer),
+    ...whyBehind(server, newLeader, answer),
   ],
 };

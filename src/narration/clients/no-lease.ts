@@ -1,4 +1,4 @@
-/** Why a leader could not serve a read from its lease. */
+/** Text that explains why a leader could not serve a read from its lease. */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { NoLeaseReason } from '../../history/describe/client-happening.ts';
 import { type RichText, S, say } from '../core/parts.ts';

@@ -14,39 +14,43 @@ import { causalChainText } from '../explanations/causal-chain.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6, 10, 11, 28];
 
-const isFaulty = (text: string): boolean => /undefined|NaN|[SC]0|: c\d|Infinity|null| -\d|does not allow it/.test(text);
-const faultsIn = (texts: readonly RichText[]): string[] => texts.map(plainText).filter(isFaulty);
+const isMalformed = (text: string): boolean =>
+  /undefined|NaN|[SC]0|: c\d|Infinity|null| -\d|does not allow it/.test(text);
+const malformedTextsIn = (texts: readonly RichText[]): string[] => texts.map(plainText).filter(isMalformed);
 
-/** A message leaves in a later event where it has waited for a disk. */
-const isSentAtOnce = (sender: SimEvent): boolean => sender.kind !== 'written' && sender.command === null;
+/**
+ * Whether a message was sent by the event that produced it. A message that waits for a disk write is sent by a later
+ * event.
+ */
+const isSentImmediately = (sender: SimEvent): boolean => sender.kind !== 'written' && sender.command === null;
 
 describe.each(SEEDS)('the run with seed %i', (seed) => {
-  const life = randomClientHistory(seed);
-  const events = allEvents(life);
+  const history = randomClientHistory(seed);
+  const events = allEvents(history);
   const rows = events.map((event) => describeEvent(event));
 
   test('every event has well-formed text, and no rule is reported as off', () => {
     expect(rows.filter(({ happenings, fired }) => happenings.length === 0 || fired.some(({ off }) => off))).toEqual([]);
-    const said = rows.flatMap((row) => [
+    const texts = rows.flatMap((row) => [
       ...sentencesOf(row).map((sentence) => spokenSentence(sentence)),
       ...row.fired.map((fired) => ruleSentence(fired, row)),
     ]);
-    expect(faultsIn(said)).toEqual([]);
+    expect(malformedTextsIn(texts)).toEqual([]);
   });
 
   test('the text of a response names the right client and result', () => {
-    const done = toArray(life.end.clients.closed).filter(({ outcome }) => outcome === 'done');
+    const done = toArray(history.end.clients.closed).filter(({ outcome }) => outcome === 'done');
     expect(done.length).toBeGreaterThan(0);
     for (const { client, way, result, remark, answeredBy } of done) {
-      if (!isSentAtOnce(events[answeredBy]!)) continue;
-      const told =
+      if (!isSentImmediately(events[answeredBy]!)) continue;
+      const expected =
         way === null
           ? { what: 'answersClient', result }
           : { what: 'answersRead', value: remark === 'noValue' ? null : result };
-      expect(rows[answeredBy]!.happenings).toContainEqual(expect.objectContaining({ client, ...told }));
+      expect(rows[answeredBy]!.happenings).toContainEqual(expect.objectContaining({ client, ...expected }));
     }
     for (const { envelope } of events) {
-      if (envelope?.body.type !== 'ReadIndexResponse' || !isSentAtOnce(events[envelope.sentBy]!)) continue;
+      if (envelope?.body.type !== 'ReadIndexResponse' || !isSentImmediately(events[envelope.sentBy]!)) continue;
       const readIndex = envelope.body.success ? envelope.body.readIndex : null;
       expect(rows[envelope.sentBy]!.happenings).toContainEqual({
         what: 'answersFollower',
@@ -59,20 +63,24 @@ describe.each(SEEDS)('the run with seed %i', (seed) => {
   test('every client event has an explanation, and only an unsafe read is called stale', () => {
     for (const { id, marks, served } of events) {
       if ((marks & (EventMark.client | EventMark.refusal)) === 0 && served.length === 0) continue;
-      const { causes, diagnosis, now } = explain(life, { about: 'event', event: id });
+      const { causes, diagnosis, now } = explain(history, { about: 'event', event: id });
       const texts = [
         ...causalChainText(causes).map(({ text }) => text),
         ...(diagnosis ? absenceText(diagnosis, now).sentences : []),
       ];
-      const isWhole = causes.length <= 16 && causes.at(-1)!.row.id === id && isChainStart(events[causes[0]!.row.id]!);
-      expect({ id, isWhole, faults: faultsIn(texts) }).toEqual({ id, isWhole: true, faults: [] });
+      const isComplete =
+        causes.length <= 16 && causes.at(-1)!.row.id === id && isChainStart(events[causes[0]!.row.id]!);
+      expect({ id, isWhole: isComplete, faults: malformedTextsIn(texts) }).toEqual({ id, isWhole: true, faults: [] });
       if (diagnosis?.kind === 'stale') expect(['any', 'leader', 'lease', 'applying']).toContain(diagnosis.answer.by);
     }
   });
 });
 
-/** When a response to this request reaches its client if the user does nothing; Infinity if none does before `until`. */
-function answerComes({ world }: History, request: number, until: number): number {
+/**
+ * Returns when a response to the request reaches its client if the user does nothing, or Infinity if none arrives by
+ * `until`.
+ */
+function responseArrivalTime({ world }: History, request: number, until: number): number {
   const future = forkWorld(world);
   for (let event = takeEvent(future); event !== null && event.at <= until; event = takeEvent(future)) {
     const { body } = event.envelope ?? {};
@@ -82,21 +90,22 @@ function answerComes({ world }: History, request: number, until: number): number
 }
 
 test('a response that is said to be in flight arrives on time, and one that is said to be lost never arrives', () => {
-  const met = new Set<string>();
+  const seenWaits = new Set<string>();
   const watch = (history: History) => {
     for (const { id, request } of history.world.clients.open) {
       const { diagnosis, now } = explain(history, { about: 'operation', operation: id });
       if (diagnosis?.kind !== 'noAnswer') throw new Error(`Operation ${id} waits without a reason.`);
       const { sentences, lines } = absenceText(diagnosis, now);
-      expect(faultsIn([...sentences, ...lines.map(({ text }) => text)])).toEqual([]);
+      expect(malformedTextsIn([...sentences, ...lines.map(({ text }) => text)])).toEqual([]);
       const { wait, until } = diagnosis;
-      met.add(wait.for);
-      if (wait.for === 'answer') expect(answerComes(history, request, wait.at)).toBe(wait.at);
-      if (['lost', 'cut', 'crashed'].includes(wait.for)) expect(answerComes(history, request, until)).toBe(Infinity);
+      seenWaits.add(wait.for);
+      if (wait.for === 'answer') expect(responseArrivalTime(history, request, wait.at)).toBe(wait.at);
+      if (['lost', 'cut', 'crashed'].includes(wait.for))
+        expect(responseArrivalTime(history, request, until)).toBe(Infinity);
     }
   };
   for (const seed of SEEDS) randomClientHistory(seed, watch);
-  expect([...met]).toEqual(
+  expect([...seenWaits]).toEqual(
     expect.arrayContaining(['request', 'answer', 'lost', 'cut', 'entry', 'round', 'resume', 'pause']),
   );
 });

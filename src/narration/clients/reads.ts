@@ -12,8 +12,8 @@ import { notLeaderReasonText } from './requests.ts';
 const confirmed = (me: ServerId): RichText =>
   say`A majority has confirmed ${S(me)}'s leadership since the read arrived.`;
 
-/** No rule allows the two kinds of local read. */
-const READ_BY = {
+/** The rule to cite for each way of serving a read. No rule allows the two kinds of local read. */
+const READ_RULES = {
   any: '',
   leader: '',
   log: 'LR-2',
@@ -34,7 +34,11 @@ export const READ_SENTENCES = {
       follower: say`${S(me)} has applied its log through the readIndex that the leader provided.`,
       applying: say`${S(me)} has now applied its log through entry ${index}, which is far enough for this read.`,
     };
-    return solidMarkSentence(READ_BY[by], say`${S(me)} responds to C${client} that ${valueText(key, value)}`, why[by]);
+    return solidMarkSentence(
+      READ_RULES[by],
+      say`${S(me)} responds to C${client} that ${valueText(key, value)}`,
+      why[by],
+    );
   },
   refusesRead: ({ client, leader, because }, me) => {
     const why = {
@@ -60,7 +64,7 @@ export const READ_SENTENCES = {
     const headline = say`${S(me)} cannot serve ${whose} read yet`;
     if (waitsFor === 'round') return solidMarkSentence('RI-2', headline, why.round);
     if (waitsFor === 'commit') return hollowMarkSentence('RI-1', headline, why.commit);
-    // A read that has just arrived waits for entries only because its client has seen them.
+    // A read that has just arrived waits for entries only if its client has already seen them (monotonic reads).
     return hollowMarkSentence(client === 0 ? 'RI-4' : 'RI-6', headline, why.apply);
   },
   countsRound: ({ from, round, lacking, isOld }, me) =>
@@ -140,10 +144,10 @@ export const READ_RULE_TEXT: RuleNarrations = {
       (me, leader) =>
         say`${S(me)}'s state machine may be out of date, so ${S(me)} requests a readIndex from ${S(leader)}.`,
     ),
-    refused: template(['follower', 'term', 'currentTerm'], (me, follower, term, now) =>
-      term === now
+    refused: template(['follower', 'term', 'currentTerm'], (me, follower, term, currentTerm) =>
+      term === currentTerm
         ? say`${S(me)} is not the leader of term ${T(term)}, so it rejects ${S(follower)}'s ReadIndex request.`
-        : say`${S(me)} is in term ${T(now)}, so it rejects ${S(follower)}'s ReadIndex request from term ${T(term)}.`,
+        : say`${S(me)} is in term ${T(currentTerm)}, so it rejects ${S(follower)}'s ReadIndex request from term ${T(term)}.`,
     ),
     reason: template([], () => OBSOLETE_RESPONSE_REASON),
   },

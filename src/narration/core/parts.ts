@@ -7,7 +7,7 @@ export type RichText = readonly TextPart[];
 export const T = (term: Term): TextPart => ({ term });
 export const S = (server: ServerId): TextPart => ({ server });
 
-/** Template tag: text, numbers and parts become one sentence; neighboring text is joined. */
+/** A template tag that builds `RichText` from strings, numbers and parts. It merges adjacent strings. */
 export function say(texts: TemplateStringsArray, ...values: readonly (TextPart | RichText | number)[]): RichText {
   const parts: TextPart[] = [];
   const add = (part: TextPart): void => {
@@ -27,21 +27,20 @@ export function say(texts: TemplateStringsArray, ...values: readonly (TextPart |
   return parts;
 }
 
-/** The sentence as bare text. */
 export const plainText = (parts: RichText): string =>
   parts
     .map((part) => (typeof part === 'string' ? part : 'term' in part ? String(part.term) : `S${part.server}`))
     .join('');
 
-/** "a", "a and b", "a, b and c". */
-export function listOf(items: readonly (TextPart | RichText)[], and: string): RichText {
+/** Joins items as in English: "a", "a and b", "a, b and c". */
+export function listOf(items: readonly (TextPart | RichText)[], conjunction: string): RichText {
   return items.flatMap((item, i) => {
-    const joint = i === 0 ? '' : i === items.length - 1 ? ` ${and} ` : ', ';
-    return say`${joint}${item}`;
+    const separator = i === 0 ? '' : i === items.length - 1 ? ` ${conjunction} ` : ', ';
+    return say`${separator}${item}`;
   });
 }
 
-/** A first word that keeps its capitals: S3, C1, RV-3, AppendEntries, C_new, Raft, Figure 2. */
+/** Matches a first word that keeps its capitals: S3, C1, RV-3, AppendEntries, C_new, Raft, Figure 2. */
 const STARTS_WITH_NAME = /^(?:[A-Z][a-z]*[A-Z\d_]|Raft\b|Figure \d)/;
 
 /** Lowercases the first letter of a sentence that follows a colon, unless the sentence starts with a name. */

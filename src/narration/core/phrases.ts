@@ -21,7 +21,8 @@ export const OBSOLETE_RESPONSE_REASON = say`The reply belongs to a request that 
 
 export const OLD_TERM_REASON = template(
   ['term', 'currentTerm'],
-  (me, term, now) => say`The request is from term ${T(term)}, but ${S(me)} is already in term ${T(now)}.`,
+  (me, term, currentTerm) =>
+    say`The request is from term ${T(term)}, but ${S(me)} is already in term ${T(currentTerm)}.`,
 );
 
 export const ALREADY_VOTED_REASON = template(
@@ -32,7 +33,7 @@ export const ALREADY_VOTED_REASON = template(
 export const startsTerm = (me: ServerId, term: Term): RichText =>
   say`${S(me)} becomes a candidate in term ${T(term)} and votes for itself`;
 
-/** In joint consensus, the configuration that a count was about; `outgoing` is the fact of that name. */
+/** Names the half of a joint configuration that a count is about. `outgoing` is 1 for the old configuration. */
 export const oldOrNewLabel = (outgoing: number): string => (outgoing === 1 ? 'old' : 'new');
 
 /** A count against a quorum: "2 of the 3 votes it needs", "the 3 votes it needs", "4 votes, more than the 3 it needs". */
@@ -43,11 +44,14 @@ export function tally(count: number, needed: number, noun: string): string {
   return count === needed ? quorum : `${count} of ${quorum}`;
 }
 
-/** " in the old configuration" during joint consensus; otherwise ''. */
+/** Returns a phrase such as " in the old configuration" during joint consensus, and '' otherwise. */
 export const inConfiguration = (group: string | undefined): string =>
   group === undefined ? '' : ` in the ${group} configuration`;
 
-/** "configuration {S1, S2, S3} with learner S4"; "the joint configuration of {S1, S2} and {S2, S3}". */
+/**
+ * Names a configuration: "configuration {S1, S2, S3} with learner S4" or "the joint configuration of {S1, S2} and {S2,
+ * S3}".
+ */
 export function configurationName({ voters, outgoing, learners }: Configuration): string {
   const name =
     outgoing.length === 0
@@ -57,7 +61,7 @@ export function configurationName({ voters, outgoing, learners }: Configuration)
   return `${name} with ${plural(learners.length, 'learner', 'learners')} ${serverNames(learners)}`;
 }
 
-/** A command within a sentence. "get x" is quoted so that it is not read as a verb. The log calls a new session `register`. */
+/** Formats a command for use in a sentence. "get x" is quoted so that it is not read as a verb. */
 export function commandName(command: string): string {
   if (command === 'register') return 'a session registration';
   return command.includes(' ') ? `“${command}”` : command;

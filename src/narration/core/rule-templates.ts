@@ -5,7 +5,7 @@ import type { Facts } from '../../raft/core/reports.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import type { RichText } from './parts.ts';
 
-/** The facts that the text mentions, by name, and the text made from their values in that order. */
+/** `facts` names the values that the text mentions, and `say` builds the text from those values, in the same order. */
 export interface RuleTemplate {
   readonly facts: readonly string[];
   readonly say: (me: ServerId, ...values: readonly number[]) => RichText;
@@ -13,24 +13,26 @@ export interface RuleTemplate {
 
 type Say<Names extends readonly string[]> = (me: ServerId, ...values: { [K in keyof Names]: number }) => RichText;
 
-/** The names come first, so that the sentence has as many values as were named. */
+/** Creates a template. The compiler infers the number of parameters of `write` from the names in `facts`. */
 export const template = <const Names extends readonly string[]>(
   facts: Names,
-  tell: Say<Names>,
-): readonly RuleTemplate[] => [{ facts, say: tell as RuleTemplate['say'] }];
+  write: Say<Names>,
+): readonly RuleTemplate[] => [{ facts, say: write as RuleTemplate['say'] }];
 
-/** In each list of templates, the first one whose facts were all reported is used. */
+/** The text of one rule. In each list of templates, the first one whose facts were all reported is used. */
 export interface RuleNarration {
-  /** The rule with its values, as the Rules panel shows it. */
+  /**
+   * The text in the Rules panel. `acted` is for when the rule applied, and `refused` for when it rejected something.
+   */
   readonly acted?: readonly RuleTemplate[];
   readonly refused?: readonly RuleTemplate[];
   /** Why the rule rejected a message, as the Events list shows it. May use the extra fact `sender`. */
   readonly reason?: readonly RuleTemplate[];
   /** The earlier happenings that can explain a rejection, most relevant first. */
   readonly rejectedAfter?: readonly Happening['what'][];
-  /** What a server did against the rule while the rule was off. */
+  /** Describes how a server violated the rule while the rule was turned off. */
   readonly broken?: readonly RuleTemplate[];
-  /** The happenings that the rule decides. If it was broken, `broken` replaces their reason. */
+  /** The happenings that the rule decides. If the rule was violated, the `broken` text replaces their reason. */
   readonly decides?: readonly Happening['what'][];
 }
 
@@ -45,12 +47,12 @@ export const LEADER_CONTACT: readonly Happening['what'][] = [
   'takesPart',
 ];
 
-/** Undefined if no template has all its facts. */
+/** Fills in the first template whose facts are all present. Returns undefined if there is no such template. */
 export function fillTemplate(
   templates: readonly RuleTemplate[] = [],
   me: ServerId,
   facts: Facts,
 ): RichText | undefined {
-  const known = templates.find((one) => one.facts.every((name) => facts[name] !== undefined));
-  return known?.say(me, ...known.facts.map((name) => facts[name]!));
+  const match = templates.find((candidate) => candidate.facts.every((name) => facts[name] !== undefined));
+  return match?.say(me, ...match.facts.map((name) => facts[name]!));
 }

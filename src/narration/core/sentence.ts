@@ -1,4 +1,6 @@
-/** The description of one happening, as the Events list shows it. */
+/**
+ * The description of one happening (one thing that a server or client did in an event), as the Events list shows it.
+ */
 import type { Happening } from '../../history/describe/happening.ts';
 import type { RuleReport } from '../../history/describe/types.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
@@ -38,7 +40,7 @@ export interface SentenceContext {
   readonly fired: readonly RuleReport[];
   /** Whether the user triggered the event. A timer that the user fires has not run for its timeout. */
   readonly isForced: boolean;
-  /** Why a rule rejected the message from `sender`, in the words of the feature that owns the rule. */
+  /** Explains why a rule rejected the message from `sender`, using the text of the feature that owns the rule. */
   readonly reasonFor: (rejection: Pick<RuleReport, 'rule' | 'facts'>, sender: ServerId) => RichText;
 }
 

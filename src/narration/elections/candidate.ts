@@ -9,8 +9,8 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const CANDIDATE_SENTENCES = {
-  startsElection: ({ term, waited, again, asked, preVoted }, me, { isForced }) => {
-    if (asked !== undefined) return electionAfterTransfer(me, term, asked);
+  startsElection: ({ term, waited, again, asked: previousLeader, preVoted }, me, { isForced }) => {
+    if (previousLeader !== undefined) return electionAfterTransfer(me, term, previousLeader);
     if (preVoted) return electionAfterPreVote(me, term);
     const isTimed = !isForced && waited > 0;
     return again
@@ -29,7 +29,7 @@ export const CANDIDATE_SENTENCES = {
             : say`${S(me)}'s election timer expired.`,
         );
   },
-  countsVote: ({ from, granted, votes, needed, of, group }, me) => {
+  countsVote: ({ from, granted, votes, needed, of: voters, group }, me) => {
     const count = `${tally(votes, needed, 'vote')}${inConfiguration(group)}`;
     if (!granted)
       return hollowMarkSentence(
@@ -42,18 +42,18 @@ export const CANDIDATE_SENTENCES = {
       : solidMarkSentence(
           'EL-3',
           say`${S(me)} receives ${S(from)}'s vote`,
-          say`${S(me)} now has ${votes} of ${of} votes${inConfiguration(group)}.`,
+          say`${S(me)} now has ${votes} of ${voters} votes${inConfiguration(group)}.`,
         );
   },
-  becomesLeader: ({ term, votes, of, both }, me) =>
+  becomesLeader: ({ term, votes, of: voters, both: isJoint }, me) =>
     solidMarkSentence(
       'EL-3',
       say`${S(me)} becomes the leader of term ${T(term)}`,
-      both
+      isJoint
         ? say`${S(me)} has votes from a majority of both the old and the new configuration.`
-        : of === 1
+        : voters === 1
           ? say`The cluster has only one voter, so one vote is a majority.`
-          : say`${S(me)} has ${votes} of ${of} votes.`,
+          : say`${S(me)} has ${votes} of ${voters} votes.`,
     ),
 } satisfies Partial<SentenceWriters>;
 
@@ -99,16 +99,16 @@ export const CANDIDATE_RULE_TEXT: RuleNarrations = {
     ],
     broken: template(
       ['votes', 'of'],
-      (me, votes, of) =>
-        say`${S(me)} has only ${votes} of ${of} votes, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
+      (me, votes, voters) =>
+        say`${S(me)} has only ${votes} of ${voters} votes, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
     ),
     decides: ['countsVote', 'becomesLeader'],
   },
   'EL-4': {
     acted: template(
       ['term', 'currentTerm'],
-      (me, term, now) =>
-        say`${S(me)} timed out before winning the election for term ${T(term)}, so it starts a new election in term ${T(now)}.`,
+      (me, term, currentTerm) =>
+        say`${S(me)} timed out before winning the election for term ${T(term)}, so it starts a new election in term ${T(currentTerm)}.`,
     ),
   },
   'EL-5': {

@@ -29,14 +29,14 @@ export const TERM_SENTENCES = {
         ? say`${S(leader)} is the leader of term ${T(term)}, so ${S(me)} stops collecting pre-votes.`
         : say`${S(leader)} is the leader of term ${T(term)}.`,
     ),
-  ignores: (h, me, { fired, reasonFor }) => {
-    const message = h.rule === 'TM-3' ? 'reply' : 'message';
+  ignores: (ignored, me, { fired, reasonFor }) => {
+    const message = ignored.rule === 'TM-3' ? 'reply' : 'message';
     return hollowMarkSentence(
-      h.rule,
+      ignored.rule,
       fired.some(adoptsTerm)
-        ? say`${S(me)} adopts the term in ${S(h.from)}'s ${message} but otherwise ignores it`
-        : say`${S(me)} ignores a ${message} from ${S(h.from)}`,
-      reasonFor(h, h.from),
+        ? say`${S(me)} adopts the term in ${S(ignored.from)}'s ${message} but otherwise ignores it`
+        : say`${S(me)} ignores a ${message} from ${S(ignored.from)}`,
+      reasonFor(ignored, ignored.from),
     );
   },
 } satisfies Partial<SentenceWriters>;
@@ -52,28 +52,28 @@ export const TERM_RULE_TEXT: RuleNarrations = {
     ),
     broken: template(
       ['sender', 'term', 'currentTerm'],
-      (me, sender, term, now) =>
-        say`${S(sender)}'s reply carries term ${T(term)}, but ${S(me)} stays in term ${T(now)}. ${ruleIsOff('ignoresTermOfReplies')}`,
+      (me, sender, term, currentTerm) =>
+        say`${S(sender)}'s reply carries term ${T(term)}, but ${S(me)} stays in term ${T(currentTerm)}. ${ruleIsOff('ignoresTermOfReplies')}`,
     ),
     decides: ['countsCopy', 'stepsBack', 'ignores'],
   },
   'TM-3': {
-    refused: template(['term', 'currentTerm', 'sender'], (me, term, now, sender) =>
-      term < now
-        ? say`${S(me)} is already in term ${T(now)}, so it ignores ${S(sender)}'s reply from term ${T(term)}.`
-        : term > now
-          ? say`${S(me)} is in term ${T(now)} and is no longer collecting pre-votes, so it ignores ${S(sender)}'s pre-vote for term ${T(term)}.`
-          : say`${S(me)} ignores ${S(sender)}'s reply in term ${T(now)}, because the request is no longer pending.`,
+    refused: template(['term', 'currentTerm', 'sender'], (me, term, currentTerm, sender) =>
+      term < currentTerm
+        ? say`${S(me)} is already in term ${T(currentTerm)}, so it ignores ${S(sender)}'s reply from term ${T(term)}.`
+        : term > currentTerm
+          ? say`${S(me)} is in term ${T(currentTerm)} and is no longer collecting pre-votes, so it ignores ${S(sender)}'s pre-vote for term ${T(term)}.`
+          : say`${S(me)} ignores ${S(sender)}'s reply in term ${T(currentTerm)}, because the request is no longer pending.`,
     ),
-    reason: template(['term', 'currentTerm'], (me, term, now) =>
-      term < now
-        ? say`The reply is from term ${T(term)}, but ${S(me)} is already in term ${T(now)}.`
+    reason: template(['term', 'currentTerm'], (me, term, currentTerm) =>
+      term < currentTerm
+        ? say`The reply is from term ${T(term)}, but ${S(me)} is already in term ${T(currentTerm)}.`
         : OBSOLETE_RESPONSE_REASON,
     ),
     broken: template(
       ['sender', 'term', 'currentTerm'],
-      (me, sender, term, now) =>
-        say`${S(sender)}'s reply is from term ${T(term)}, but ${S(me)} counts it in term ${T(now)}. The check for stale replies is turned off.`,
+      (me, sender, term, currentTerm) =>
+        say`${S(sender)}'s reply is from term ${T(term)}, but ${S(me)} counts it in term ${T(currentTerm)}. The check for stale replies is turned off.`,
     ),
     decides: ['countsVote', 'becomesLeader', 'countsCopy', 'stepsBack', 'ignores', 'commits', 'mustNotCommit'],
   },

@@ -18,8 +18,12 @@ export const VOTER_SENTENCES = {
           // A server that restarted with data loss may have voted before, so the text says only what it has on record.
           say`${S(me)} has no record of another vote in term ${T(term)}, and ${S(candidate)}'s log is at least as up-to-date as its own.`,
         ),
-  refusesVote: (h, me, { reasonFor }) =>
-    hollowMarkSentence(h.rule, say`${S(me)} rejects ${S(h.candidate)}'s RequestVote`, reasonFor(h, h.candidate)),
+  refusesVote: (rejection, me, { reasonFor }) =>
+    hollowMarkSentence(
+      rejection.rule,
+      say`${S(me)} rejects ${S(rejection.candidate)}'s RequestVote`,
+      reasonFor(rejection, rejection.candidate),
+    ),
 } satisfies Partial<SentenceWriters>;
 
 const LOG_ENDS = ['candidateId', 'lastLogTerm', 'lastLogIndex', 'ownLastLogTerm', 'ownLastLogIndex'] as const;
@@ -28,8 +32,8 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
   'RV-1': {
     refused: template(
       ['term', 'currentTerm', 'candidateId'],
-      (me, term, now, candidate) =>
-        say`${S(me)} is already in term ${T(now)}, so it rejects ${S(candidate)}'s RequestVote for term ${T(term)}.`,
+      (me, term, currentTerm, candidate) =>
+        say`${S(me)} is already in term ${T(currentTerm)}, so it rejects ${S(candidate)}'s RequestVote for term ${T(term)}.`,
     ),
     reason: OLD_TERM_REASON,
     rejectedAfter: ['adoptsTerm', 'startsElection'],

@@ -8,7 +8,7 @@ import { speakState } from '../state/spoken-state.ts';
 import { announcementOf } from './announcements.ts';
 import { candidate, cluster, message, server, sides } from '../testing/clusters.ts';
 
-describe('numbers', () => {
+describe('number formats', () => {
   test.each([
     [176_000, '176 ms'],
     [176_499, '176 ms'],
@@ -20,15 +20,15 @@ describe('numbers', () => {
     [7_340, '7.3 ms'],
     [0, '0 ms'],
     [61_000_000, '61.000 s'],
-  ])('%i microseconds last %s', (span, text) => expect(formatSpan(span)).toBe(text));
-  test('a clock never runs ahead', () => expect(formatClock(4_189_999)).toBe('4.189'));
+  ])('formats %i microseconds as %s', (span, text) => expect(formatSpan(span)).toBe(text));
+  test('a clock time is rounded down', () => expect(formatClock(4_189_999)).toBe('4.189'));
   test('thousands are separated by commas', () =>
     expect([0, 999, 1204, 1_234_567].map(formatCount)).toEqual(['0', '999', '1,204', '1,234,567']));
   test('parts per thousand are shown as a percentage', () =>
     expect([0, 125, 300].map(formatPerMille)).toEqual(['0%', '12.5%', '30%']));
 });
 
-const main = cluster(
+const partitioned = cluster(
   [
     server(1, { role: 'leader', currentTerm: 3 }),
     server(2, { currentTerm: 3 }),
@@ -41,7 +41,7 @@ const main = cluster(
 
 describe('the spoken state', () => {
   test('gives the time, the leader, the network and safety, in that order', () => {
-    expect(speakState(main)).toBe(
+    expect(speakState(partitioned)).toBe(
       'The simulation is paused at 1.288 seconds. The highest term is 4. S4 is a candidate and has 1 of the 3 votes it needs. S1 is still acting as leader of term 3 but can’t commit new entries. The network is partitioned into 2 groups: S1 and S2; S3, S4 and S5. 3 messages are in flight. All safety properties hold.',
     );
   });
@@ -67,31 +67,31 @@ describe('the spoken state', () => {
   });
 });
 
-describe('the newest events', () => {
+describe('the announcement of new events', () => {
   const row = (id: number, marks: number, happenings: EventRow['happenings']): EventRow => ({
     ...{ id, marks, happenings, at: 0, kind: 'deliver', server: 4, cause: 0, previous: 0, message: 0, fired: [] },
   });
   const wins = row(1, EventMark.role, [{ what: 'becomesLeader', term: 4, votes: 3, of: 5 }]);
   const step = row(2, 0, [{ what: 'sendsHeartbeats', term: 4, entries: 0 }]);
-  test('the most interesting one is announced, with a count of the rest', () => {
+  test('names the most important event and counts the rest', () => {
     expect(announcementOf([step, wins], 8)).toBe('S4 becomes the leader of term 4. 9 other events.');
     expect(announcementOf([wins], 1)).toBe('S4 becomes the leader of term 4. 1 other event.');
   });
-  test('a single event is announced in full, and no event gives no announcement', () => {
+  test('gives a single event in full, and is empty if there are no events', () => {
     expect(announcementOf([wins], 0)).toBe('S4 becomes the leader of term 4: it has 3 of 5 votes.');
     expect(announcementOf([], 0)).toBe('');
   });
-  test('a safety violation produces an alert', () => {
+  test('is an alert for a safety violation', () => {
     expect(
       violationAlert({ check: 'electionSafety', event: 1, against: 0, servers: [2, 4], index: 0, term: 4, facts: {} }),
     ).toBe('Two leaders in term 4. S2 and S4 were both elected leader in term 4. This violates Election Safety.');
   });
 });
 
-describe('names', () => {
-  test('of servers', () => {
-    const four = { ...candidate(4, 4, [0, 0, 0, 1, 0]), lastIndex: 5, commitIndex: 5 };
-    expect(nameOfServer(four, 3, 0.9)).toBe(
+describe('accessible names', () => {
+  test('describe a server’s role, term, votes and log', () => {
+    const candidateS4 = { ...candidate(4, 4, [0, 0, 0, 1, 0]), lastIndex: 5, commitIndex: 5 };
+    expect(nameOfServer(candidateS4, 3, 0.9)).toBe(
       'S4, candidate, term 4, 1 of 3 required votes, 90% of election timeout left, last log index 5, commitIndex 5.',
     );
     expect(nameOfServer(server(2, { status: 'down', currentTerm: 3, commitIndex: 2 }), 3, null)).toBe(
@@ -101,9 +101,9 @@ describe('names', () => {
       'S3, follower, term 4, voted for S4, last log index 1, commitIndex 0.',
     );
   });
-  test('of servers that use PreVote, CheckQuorum or leadership transfer', () => {
-    const asking = server(5, { role: 'preCandidate', currentTerm: 3, votes: [0, 0, 1, 2, 0, 1] });
-    expect(nameOfServer(asking, 3, null)).toContain(
+  test('describe the state of PreVote, CheckQuorum, leadership transfer and snapshots', () => {
+    const preCandidate = server(5, { role: 'preCandidate', currentTerm: 3, votes: [0, 0, 1, 2, 0, 1] });
+    expect(nameOfServer(preCandidate, 3, null)).toContain(
       'S5, pre-candidate, term 3, 2 of 3 required pre-votes, empty log, commitIndex 0.',
     );
     const leader = server(1, {
@@ -116,7 +116,7 @@ describe('names', () => {
       'recently heard from 4 servers (needs 3), transferring leadership to S2, sending snapshot chunk 1 of 4 to S3, 50% of election timeout left',
     );
   });
-  test('of messages', () => {
+  test('describe a message and when it arrives', () => {
     const request = message({ from: 4, to: 5, kind: 'voteRequest', term: 4, deliverAt: 1_293_000 });
     expect(nameOfMessage(request, 1_288_000)).toBe('RequestVote from S4 to S5, term 4, arrives in 5 milliseconds.');
     expect(nameOfMessage(message({ kind: 'append', count: 2, fate: 'held' }), 0)).toBe(

@@ -22,11 +22,15 @@ const interestOf = (row: EventRow): number => {
   return rank === -1 ? INTEREST.length : rank;
 };
 
-/** The most interesting of the newest events, and how many others there were. */
-export function announcementOf(rows: readonly EventRow[], skipped: number, words: StateMessages = STATE_TEXT): string {
+/** Describes the most important of the newest events, and says how many others there were. */
+export function announcementOf(
+  rows: readonly EventRow[],
+  skipped: number,
+  strings: StateMessages = STATE_TEXT,
+): string {
   const [best] = [...rows].sort((a, b) => interestOf(a) - interestOf(b) || b.id - a.id);
   const others = rows.length - 1 + skipped;
-  if (best === undefined) return skipped === 0 ? '' : words.others(skipped);
+  if (best === undefined) return skipped === 0 ? '' : strings.others(skipped);
   if (others === 0) return plainText(spokenSentence(sentenceOf(best)));
-  return `${plainText(sentenceOf(best).headline)}. ${words.others(others)}`;
+  return `${plainText(sentenceOf(best).headline)}. ${strings.others(others)}`;
 }

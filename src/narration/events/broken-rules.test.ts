@@ -23,7 +23,7 @@ import { sentencesOf } from './event-sentence.ts';
 // and the same input.
 
 type Run = Pick<SafetyCounterexample, 'off' | 'setup' | 'run'>;
-const MORE: readonly Run[] = [
+const EXTRA_RUNS: readonly Run[] = [
   {
     off: 'wantsLongerLog',
     setup: { servers: 3, logs: ['1', '1', ''] },
@@ -124,16 +124,20 @@ const MORE: readonly Run[] = [
     },
   },
 ];
-const RUNS = [...SAFETY_COUNTEREXAMPLES, ...MORE];
+const RUNS = [...SAFETY_COUNTEREXAMPLES, ...EXTRA_RUNS];
 
 test('every broken rule has a run, except fixed timeouts and the membership and client rules', () => {
-  const others = MUTANT_IDS.filter((id) => id !== 'fixedTimeouts' && !ELSEWHERE.has(RULES[MUTANTS[id].rule].box));
+  const others = MUTANT_IDS.filter(
+    (id) => id !== 'fixedTimeouts' && !TESTED_SEPARATELY.has(RULES[MUTANTS[id].rule].box),
+  );
   expect(RUNS.map(({ off }) => off).sort()).toEqual(others.sort());
 });
-/** Their rules are checked in whole runs: membership/broken-rules.test.ts and clients/clients.test.ts. */
-const ELSEWHERE: ReadonlySet<string> = new Set(['Changing the members', 'Clients and reads']);
+/**
+ * The rules in these groups are checked in whole runs, by membership/broken-rules.test.ts and clients/clients.test.ts.
+ */
+const TESTED_SEPARATELY: ReadonlySet<string> = new Set(['Changing the members', 'Clients and reads']);
 
-function rowOfHappened({ server, input, before, after, fired }: ClusterEvent, options: Options): EventRow {
+function describeClusterEvent({ server, input, before, after, fired }: ClusterEvent, options: Options): EventRow {
   const event = { ...createEventDraft(1, 0, 1, options), kind: 'deliver' as const, server, before, after, fired };
   switch (input.type) {
     case 'message': {
@@ -155,8 +159,8 @@ function rowOfHappened({ server, input, before, after, fired }: ClusterEvent, op
   }
 }
 
-/** What there is to compare: logs share their entries, and go on growing. */
-const outcome = ({ server, effects }: Pick<Step, 'server' | 'effects'>): string =>
+/** Serializes a step for comparison. Logs share a growing array of entries, so each log is reduced to its terms. */
+const serializeStep = ({ server, effects }: Pick<Step, 'server' | 'effects'>): string =>
   JSON.stringify([server, effects], (_, value: unknown) =>
     typeof value === 'object' && value !== null && 'base' in value ? termsOf(value as Log) : value,
   );
@@ -164,38 +168,43 @@ const outcome = ({ server, effects }: Pick<Step, 'server' | 'effects'>): string 
 test.each(RUNS)('$off: every deviation from the published rule is described as one', ({ off, setup, run }) => {
   const cluster = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([off]) } });
   run(cluster);
-  let disobeyed = 0;
-  for (const happened of cluster.history) {
-    const { before, input } = happened;
-    const row = rowOfHappened(happened, cluster.options);
-    const told = sentencesOf(row).map(({ reason }) => plainText(reason));
-    const ofRules = row.fired.filter((fired) => fired.off).map((fired) => plainText(ruleSentence(fired, row)));
-    const did = outcome(step(before, input, cluster.options));
-    const published = outcome(step(before, input, { ...cluster.options, rules }));
-    expect(ofRules.length > 0, `${off} at S${happened.server}: ${told.join(' ')}`).toBe(did !== published);
-    if (did === published) continue;
-    disobeyed++;
-    for (const text of ofRules) {
+  let deviations = 0;
+  for (const clusterEvent of cluster.history) {
+    const { before, input } = clusterEvent;
+    const row = describeClusterEvent(clusterEvent, cluster.options);
+    const reasons = sentencesOf(row).map(({ reason }) => plainText(reason));
+    const brokenRuleTexts = row.fired.filter((fired) => fired.off).map((fired) => plainText(ruleSentence(fired, row)));
+    const actual = serializeStep(step(before, input, cluster.options));
+    const published = serializeStep(step(before, input, { ...cluster.options, rules }));
+    expect(brokenRuleTexts.length > 0, `${off} at S${clusterEvent.server}: ${reasons.join(' ')}`).toBe(
+      actual !== published,
+    );
+    if (actual === published) continue;
+    deviations++;
+    for (const text of brokenRuleTexts) {
       expect(text).toMatch(/\. The [^.]* is turned off\.$/);
       expect(text).not.toMatch(/undefined|NaN|S0/);
     }
-    // The reason for a denied vote matters more than the timer, and the reason for a client's request never mentions the disk.
+    // The event's reason doesn't mention the broken rule in these cases: a denied vote is explained by why it was
+    // denied, and a client's request is explained without the disk.
     if (off === 'timerHearsRefusals' || input.type === 'clientRequest') continue;
-    expect(told.some((reason) => ofRules.includes(reason))).toBe(true);
+    expect(reasons.some((reason) => brokenRuleTexts.includes(reason))).toBe(true);
   }
-  expect(disobeyed).toBeGreaterThan(0);
+  expect(deviations).toBeGreaterThan(0);
 });
 
 test('no rule is reported as off in random runs of correct Raft', () => {
   for (let seed = 1; seed <= 8; seed++) {
-    const dice = createRandomSource(seed);
+    const random = createRandomSource(seed);
     const run = defaultRun(seed, [1, 3, 4, 5][seed % 4]!);
-    const dials = { ...run.options.dials, loss: dice(60), duplication: dice(60), diskLatency: dice(2) * 4000 };
-    const world = createWorld({ ...run, options: { ...run.options, dials, noop: dice(1) === 0 } });
+    const settings = { ...run.options.dials, loss: random(60), duplication: random(60), diskLatency: random(2) * 4000 };
+    const world = createWorld({ ...run, options: { ...run.options, dials: settings, noop: random(1) === 0 } });
     for (let i = 0; i < 1500; i++) {
-      const definition = randomCommand(dice);
-      const acts = dice(5) === 0 && definition.id !== 'setRule';
-      const event = acts ? executeCommand(world, definition.id, randomArgs(world, definition, dice)) : takeEvent(world);
+      const definition = randomCommand(random);
+      const runsCommand = random(5) === 0 && definition.id !== 'setRule';
+      const event = runsCommand
+        ? executeCommand(world, definition.id, randomArgs(world, definition, random))
+        : takeEvent(world);
       if (event !== null) expect(describeEvent(event).fired.filter(({ off }) => off)).toEqual([]);
     }
   }

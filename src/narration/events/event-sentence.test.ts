@@ -7,9 +7,13 @@ import { row } from '../testing/rows.ts';
 type What = Happening['what'];
 type Case = readonly [happening: Happening, headline: string, reason: string, rule: string, mark: string];
 
-const members = (voters: readonly number[], outgoing: readonly number[] = []) => ({ voters, outgoing, learners: [] });
+const configuration = (voters: readonly number[], outgoing: readonly number[] = []) => ({
+  voters,
+  outgoing,
+  learners: [],
+});
 
-/** Every happening, at S3. The file does not compile if a kind has no case. */
+/** Test cases for every kind of happening, all at S3. The file does not compile if a kind has no case. */
 const cases: Readonly<Record<What, readonly Case[]>> = {
   asksFirst: [
     [
@@ -224,21 +228,21 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   ],
   changesMembers: [
     [
-      { what: 'changesMembers', index: 5, configuration: members([1, 2, 3, 4]), step: 'single' },
+      { what: 'changesMembers', index: 5, configuration: configuration([1, 2, 3, 4]), step: 'single' },
       'S3 appends configuration {S1, S2, S3, S4} as entry 5',
       'The change adds or removes at most one voter, so it does not need joint consensus.',
       'MC-1',
       'solid',
     ],
     [
-      { what: 'changesMembers', index: 5, configuration: members([3, 4, 5], [1, 2, 3]), step: 'both' },
+      { what: 'changesMembers', index: 5, configuration: configuration([3, 4, 5], [1, 2, 3]), step: 'both' },
       'S3 appends C_old,new as entry 5',
       'During joint consensus, decisions need separate majorities of {S1, S2, S3} and {S3, S4, S5}.',
       'JC-1',
       'solid',
     ],
     [
-      { what: 'changesMembers', index: 6, configuration: members([3, 4, 5]), step: 'new' },
+      { what: 'changesMembers', index: 6, configuration: configuration([3, 4, 5]), step: 'new' },
       'S3 appends C_new as entry 6',
       'C_old,new is committed, so the cluster can move on to configuration {S3, S4, S5}.',
       'JC-2',
@@ -247,21 +251,21 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
   ],
   learnsMembers: [
     [
-      { what: 'learnsMembers', index: 5, configuration: members([1, 2, 3, 4]) },
+      { what: 'learnsMembers', index: 5, configuration: configuration([1, 2, 3, 4]) },
       'S3 learns about configuration {S1, S2, S3, S4}',
       "Entry 5 is now the latest configuration entry in S3's log.",
       'MC-2',
       'solid',
     ],
     [
-      { what: 'learnsMembers', index: 0, configuration: members([1, 2, 3]) },
+      { what: 'learnsMembers', index: 0, configuration: configuration([1, 2, 3]) },
       'S3 falls back to configuration {S1, S2, S3}',
       'S3 has deleted the configuration entry that it was using.',
       'MC-2',
       'solid',
     ],
     [
-      { what: 'learnsMembers', index: 0, configuration: members([]) },
+      { what: 'learnsMembers', index: 0, configuration: configuration([]) },
       'S3 no longer has a configuration',
       'S3 has deleted the configuration entry that it was using.',
       'MC-2',
@@ -1113,15 +1117,15 @@ describe('the text of an event', () => {
   });
 
   test('the first happening describes the event, and the others are listed after it', () => {
-    const both = row([
+    const twoHappenings = row([
       { what: 'adoptsTerm', term: 4, from: 4, was: 'leader' },
       { what: 'votes', candidate: 4, term: 4, again: false },
     ]);
-    expect(sentencesOf(both).map(({ rule }) => rule)).toEqual(['TM-1', 'RV-3']);
-    expect(plainText(sentenceOf(both).headline)).toBe('S3 steps down and moves to term 4');
+    expect(sentencesOf(twoHappenings).map(({ rule }) => rule)).toEqual(['TM-1', 'RV-3']);
+    expect(plainText(sentenceOf(twoHappenings).headline)).toBe('S3 steps down and moves to term 4');
   });
 
-  test('an entry is said to need more replicas only if CM-1 reports that', () => {
+  test('an entry is said to need more replicas only if the commit rule (CM-1) reports that', () => {
     const happening = { what: 'countsCopy', from: 2, index: 6, copies: 4, needed: 5 } as const;
     const facts = { index: 6, copies: 4, needed: 5 };
     const sentence = sentenceOf({ ...row([happening]), fired: [{ rule: 'CM-1', verdict: 'refused', facts }] });
@@ -1131,7 +1135,7 @@ describe('the text of an event', () => {
     expect([sentence.rule, sentence.mark]).toEqual(['CM-1', 'hollow']);
   });
 
-  test('stepping down comes first, unless the user triggered the event', () => {
+  test('stepping down is the headline, unless the user triggered the event', () => {
     const vote = { what: 'votes', candidate: 4, term: 4, again: false } as const;
     const deposed = { what: 'adoptsTerm', term: 4, from: 4, was: 'leader' } as const;
     expect(plainText(sentenceOf(row([vote, deposed])).headline)).toBe('S3 steps down and moves to term 4');
@@ -1139,13 +1143,15 @@ describe('the text of an event', () => {
     const sentence = sentenceOf(row([removes, deposed]));
     expect(plainText(sentence.headline)).toBe('S3 steps down and deletes entries 6 and 7 from its log');
     expect(sentence.rule).toBe('AE-3');
-    const act = { what: 'commanded', name: 'deliver', args: { message: 7 }, refusal: null } as const;
-    expect(plainText(sentenceOf(row([act, deposed])).headline)).toBe('You deliver message m7');
-    expect(plainText(spokenSentence(sentenceOf(row([act, vote]))))).toBe('You deliver message m7: S3 votes for S4.');
-    expect(sentenceOf(row([act, vote])).rule).toBe('RV-3');
+    const command = { what: 'commanded', name: 'deliver', args: { message: 7 }, refusal: null } as const;
+    expect(plainText(sentenceOf(row([command, deposed])).headline)).toBe('You deliver message m7');
+    expect(plainText(spokenSentence(sentenceOf(row([command, vote]))))).toBe(
+      'You deliver message m7: S3 votes for S4.',
+    );
+    expect(sentenceOf(row([command, vote])).rule).toBe('RV-3');
   });
 
-  test('a server adopts the term of a reply that it otherwise ignores', () => {
+  test('says so when a server adopts the term of a reply that it otherwise ignores', () => {
     const late = { what: 'ignores', from: 2, rule: 'TM-3', facts: { term: 4, currentTerm: 4 } } as const;
     const fired = [{ rule: 'TM-1', verdict: 'acted', facts: {} }] as const;
     const [sentence] = sentencesOf({ ...row([late]), fired });
@@ -1153,10 +1159,10 @@ describe('the text of an event', () => {
   });
 
   test('a leader is not said to adopt a term if that rule is off', () => {
-    const refusal = { what: 'ignores', from: 2, rule: 'LR-5', facts: { prevLogIndex: 3, nextIndex: 4 } } as const;
+    const rejection = { what: 'ignores', from: 2, rule: 'LR-5', facts: { prevLogIndex: 3, nextIndex: 4 } } as const;
     const facts = { sender: 2, term: 7, currentTerm: 5 };
     const fired = [{ rule: 'TM-1', verdict: 'acted', facts, off: true }] as const;
-    const sentence = sentenceOf({ ...row([refusal]), fired });
+    const sentence = sentenceOf({ ...row([rejection]), fired });
     expect(plainText(sentence.headline)).toBe('S3 ignores a message from S2');
     expect(plainText(sentence.reason)).toMatch(/^S2's reply carries term 7, but S3 stays in term 5\./);
   });
@@ -1176,7 +1182,7 @@ describe('the text of an event', () => {
     expect(plainText(sentenceOf(row([happening], { kind: 'command' })).reason)).toBe(reason);
   });
 
-  test('LR-6 is named when it made the leader skip a term', () => {
+  test('cites fast log backtracking (LR-6) when the leader skipped a whole term', () => {
     const event = {
       ...row([{ what: 'stepsBack', follower: 5, nextIndex: 2, was: 6 }]),
       fired: [{ rule: 'LR-6', verdict: 'acted', facts: {} }],
@@ -1192,8 +1198,8 @@ describe('the text of an event', () => {
 
 describe('the spoken form', () => {
   const sentences = all.map(([happening]) => sentenceOf(row([happening])));
-  const spokenOnes = sentences.flatMap((sentence) => plainText(spokenSentence(sentence)).split(/(?<=\.) /));
-  test.each(spokenOnes)('%s', (text) => {
+  const spokenTexts = sentences.flatMap((sentence) => plainText(spokenSentence(sentence)).split(/(?<=\.) /));
+  test.each(spokenTexts)('%s', (text) => {
     expect(text).not.toMatch(/!|simply|undefined|NaN|  /);
     expect(text).toMatch(/^[A-Z].*\.$/);
   });
@@ -1209,10 +1215,10 @@ describe('the spoken form', () => {
   });
 
   test('joins the headline and a one-sentence reason with a colon', () => {
-    const refusal = sentenceOf(
+    const rejection = sentenceOf(
       row([{ what: 'refusesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 4, term: 1 } }]),
     );
-    expect(plainText(spokenSentence(refusal))).toBe(
+    expect(plainText(spokenSentence(rejection))).toBe(
       "S3 rejects S2's RequestVote: S3 has already voted for S4 in term 1.",
     );
   });

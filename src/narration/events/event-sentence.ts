@@ -11,24 +11,26 @@ import { stepsDownAndRemoves, treatsAsCommitted } from '../replication/follower.
 import { RULE_TEXT, SENTENCES } from './features.ts';
 
 /** Actions that trigger an event that could also have happened by itself. */
-const BRING_ABOUT: ReadonlySet<CommandName> = new Set(['deliver', 'timeout', 'heartbeat', 'completeWrite']);
+const TRIGGER_COMMANDS: ReadonlySet<CommandName> = new Set(['deliver', 'timeout', 'heartbeat', 'completeWrite']);
 
 /** Describes the most relevant happening of the event. */
 export function sentenceOf(row: EventRow): Sentence {
   const [first] = row.happenings;
   if (first === undefined) return { headline: nothingChanges(row.server), reason: [], rule: '', mark: 'hollow' };
-  const deposed = row.happenings.find((h) => h.what === 'adoptsTerm' && h.was === 'leader');
-  const told = sentenceOfHappening(first, row);
-  if (first.what === 'commanded' && first.refusal === null && BRING_ABOUT.has(first.name)) {
+  const deposed = row.happenings.find((happening) => happening.what === 'adoptsTerm' && happening.was === 'leader');
+  const sentence = sentenceOfHappening(first, row);
+  if (first.what === 'commanded' && first.refusal === null && TRIGGER_COMMANDS.has(first.name)) {
     // The effect of the action is more informative than its general description.
     const [, effect] = sentencesOf(row);
-    return effect === undefined ? told : { ...told, reason: say`${effect.headline}.`, rule: effect.rule || told.rule };
+    return effect === undefined
+      ? sentence
+      : { ...sentence, reason: say`${effect.headline}.`, rule: effect.rule || sentence.rule };
   }
-  if (deposed === undefined || first.what === 'commanded' || first.what === 'violates') return told;
+  if (deposed === undefined || first.what === 'commanded' || first.what === 'violates') return sentence;
   // A leader that sees a higher term steps down, which matters more than anything else it does with the message.
   // If it also deletes entries, the headline mentions both.
   return first.what === 'removes'
-    ? { ...told, headline: stepsDownAndRemoves(row.server, first.first, first.last) }
+    ? { ...sentence, headline: stepsDownAndRemoves(row.server, first.first, first.last) }
     : sentenceOfHappening(deposed, row);
 }
 
@@ -55,27 +57,30 @@ function withPronoun(headline: RichText, [subject, next, ...rest]: RichText): Ri
 
 const nothingChanges = (me: ServerId): RichText => (me === 0 ? say`Nothing changes` : say`Nothing changes at ${S(me)}`);
 
-/** If a rule that decides the happening was broken, that replaces the usual reason. */
-function sentenceOfHappening(h: Happening, row: EventRow): Sentence {
+/**
+ * Describes one happening. If a rule that decides the happening was broken, the rule's text replaces the normal reason.
+ */
+function sentenceOfHappening(happening: Happening, row: EventRow): Sentence {
   const { server: me, fired } = row;
-  const usual = usualSentence(h, row);
+  const normal = normalSentence(happening, row);
   // Of the user's commands, only a restart involves a rule.
-  if (h.what === 'commanded' && h.name !== 'restart') return usual;
-  const broken = fired.find(({ rule, off }) => off && RULE_TEXT[rule]?.decides?.includes(h.what));
-  if (broken === undefined) return usual;
+  if (happening.what === 'commanded' && happening.name !== 'restart') return normal;
+  const broken = fired.find(({ rule, off }) => off && RULE_TEXT[rule]?.decides?.includes(happening.what));
+  if (broken === undefined) return normal;
   return {
-    headline: h.what === 'learnsCommit' ? treatsAsCommitted(me, h.first, h.last) : usual.headline,
-    reason: fillTemplate(RULE_TEXT[broken.rule]?.broken, me, broken.facts) ?? usual.reason,
+    headline:
+      happening.what === 'learnsCommit' ? treatsAsCommitted(me, happening.first, happening.last) : normal.headline,
+    reason: fillTemplate(RULE_TEXT[broken.rule]?.broken, me, broken.facts) ?? normal.reason,
     rule: broken.rule,
-    mark: usual.mark,
+    mark: normal.mark,
   };
 }
 
-function usualSentence(h: Happening, { server: me, fired, kind }: EventRow): Sentence {
-  // TypeScript cannot tell that the writer for `h.what` accepts `h`.
-  const write = SENTENCES[h.what] as (happening: Happening, me: ServerId, context: SentenceContext) => Sentence;
+function normalSentence(happening: Happening, { server: me, fired, kind }: EventRow): Sentence {
+  // TypeScript cannot tell that the writer for `happening.what` accepts `happening`.
+  const write = SENTENCES[happening.what] as (happening: Happening, me: ServerId, context: SentenceContext) => Sentence;
   const reasonFor: SentenceContext['reasonFor'] = ({ rule, facts }, sender) =>
     fillTemplate(RULE_TEXT[rule]?.reason, me, { ...facts, sender }) ??
     say`The rule “${RULES[rule].name}” does not allow it.`;
-  return write(h, me, { fired, reasonFor, isForced: kind === 'command' });
+  return write(happening, me, { fired, reasonFor, isForced: kind === 'command' });
 }

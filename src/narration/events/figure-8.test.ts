@@ -15,7 +15,7 @@ import { plainText } from '../core/parts.ts';
 import { sentencesOf } from './event-sentence.ts';
 
 /** Figure 8 (c), with the entry of term 2 as entry 1: S1 is the leader of term 4 and replicates it to S2 and S3. */
-function partC(unsafe: readonly MutantId[]) {
+function runFigure8c(unsafe: readonly MutantId[]) {
   const start = defaultRun(8, 5);
   const state = (id: number, log: readonly number[]) => ({ id, currentTerm: 3, votedFor: 0, log });
   const world = createWorld({
@@ -37,7 +37,7 @@ function partC(unsafe: readonly MutantId[]) {
   return { world, row: describeEvent(deliver(3, 1)) };
 }
 
-const told = (row: EventRow, rule: string) =>
+const ruleTextIn = (row: EventRow, rule: string) =>
   plainText(
     ruleSentence(
       row.fired.find((fired) => fired.rule === rule)!,
@@ -46,19 +46,19 @@ const told = (row: EventRow, rule: string) =>
   );
 
 test('the current-term rule does not commit the entry from term 2', () => {
-  const { world, row } = partC([]);
-  expect(told(row, 'CM-1')).toBe(
+  const { world, row } = runFigure8c([]);
+  expect(ruleTextIn(row, 'CM-1')).toBe(
     'S1 counts 3 replicas of entry 1, and a majority requires 3. Because entry 1 is from term 2, S1 cannot advance commitIndex until a majority stores an entry from term 4.',
   );
   expect(toArray(world.violations)).toEqual([]);
 });
 
 test('with the rule off, the entry keeps its term, and the text names the broken rule', () => {
-  const { world, row } = partC(['commitsByCount']);
-  expect(told(row, 'CM-1')).toBe(
+  const { world, row } = runFigure8c(['commitsByCount']);
+  expect(ruleTextIn(row, 'CM-1')).toBe(
     'S1 counts 3 replicas of entry 1, but the entry is from term 2 and the current term is 4. The current-term commit rule is turned off.',
   );
-  expect(told(row, 'CM-2')).toBe(
+  expect(ruleTextIn(row, 'CM-2')).toBe(
     'S1 advances commitIndex to entry 1, which is from term 2 rather than term 4. The current-term commit rule is turned off.',
   );
   const commits = sentencesOf(row).find(({ rule }) => rule === 'CM-1')!;

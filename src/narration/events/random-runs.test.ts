@@ -24,7 +24,7 @@ import { explanationTitle, inFlightText, causalChainText } from '../explanations
 
 // Every event in a random run with all kinds of faults can be explained, and each explanation is true of the state.
 
-function wordsOf(explanation: Explanation, now: number): string[] {
+function textsOf(explanation: Explanation, now: number): string[] {
   const { causes, inFlight, diagnosis } = explanation;
   const absent = diagnosis === null ? null : absenceText(diagnosis, now);
   return [
@@ -40,21 +40,21 @@ test('every event of a busy run has a well-formed explanation', { timeout: 60_00
   for (const seed of [1, 2, 3, 4, 5, 6]) {
     const history = busyHistory(seed, 30);
     for (let event = 0; event < history.world.events; event += 3)
-      for (const text of wordsOf(explain(history, { about: 'event', event }), history.world.now)) {
+      for (const text of textsOf(explain(history, { about: 'event', event }), history.world.now)) {
         expect(text).not.toMatch(/undefined|NaN|S0|Infinity|null/);
       }
   }
 });
 
 test('explanations of membership changes under faults are well-formed and true', { timeout: 60_000 }, () => {
-  const met = new Set<string>();
+  const seenCases = new Set<string>();
   for (let seed = 1; seed <= 10; seed++) {
-    const dice = createRandomSource(seed);
-    const history = createHistory(runWith({ loss: dice(60), diskLatency: dice(1) * 3000 }, 3 + dice(2), seed));
+    const random = createRandomSource(seed);
+    const history = createHistory(runWith({ loss: random(60), diskLatency: random(1) * 3000 }, 3 + random(2), seed));
     for (let i = 0; i < 50; i++) {
-      advance(history, history.world.now + dice(60_000));
-      const { id, params } = commandDefinition(MEMBER_ACTS[dice(MEMBER_ACTS.length - 1)]!);
-      issueCommand(history, id, randomArgs(history.world, { id, params }, dice));
+      advance(history, history.world.now + random(60_000));
+      const { id, params } = commandDefinition(MEMBERSHIP_COMMANDS[random(MEMBERSHIP_COMMANDS.length - 1)]!);
+      issueCommand(history, id, randomArgs(history.world, { id, params }, random));
       const { nodes, now } = history.world;
       const questions: ExplanationQuery[] = [
         { about: 'change' },
@@ -65,24 +65,24 @@ test('explanations of membership changes under faults are well-formed and true',
       ];
       for (const question of questions) {
         const explanation = explain(history, question);
-        for (const text of wordsOf(explanation, now)) {
+        for (const text of textsOf(explanation, now)) {
           expect(text).not.toMatch(/undefined|NaN|S0|Infinity|null/);
         }
         const { diagnosis } = explanation;
         if (diagnosis?.kind === 'noVoter') {
           const { voters, outgoing } = clusterConfiguration(history.world);
           expect([...voters, ...outgoing]).not.toContain(diagnosis.server);
-          met.add(diagnosis.as);
+          seenCases.add(diagnosis.as);
         }
-        if (diagnosis?.kind === 'changePending') met.add(diagnosis.wait.rule);
-        if (diagnosis?.kind === 'configurationDiffers') met.add(diagnosis.because);
+        if (diagnosis?.kind === 'changePending') seenCases.add(diagnosis.wait.rule);
+        if (diagnosis?.kind === 'configurationDiffers') seenCases.add(diagnosis.because);
       }
     }
   }
   for (const what of ['learner', 'newcomer', 'removed', 'MC-3', 'MC-4', 'MC-7', 'JC-1', 'behind'])
-    expect(met).toContain(what);
+    expect(seenCases).toContain(what);
 });
-const MEMBER_ACTS: readonly CommandName[] = [
+const MEMBERSHIP_COMMANDS: readonly CommandName[] = [
   'changeMembers',
   'addServer',
   'removeServer',
@@ -99,8 +99,8 @@ const MEMBER_ACTS: readonly CommandName[] = [
   'healAll',
 ];
 
-/** Five points in time from each of six runs, and from more runs until `isEnough` returns true. */
-function* moments(isEnough: () => boolean): Generator<History> {
+/** Yields five points in time from each of six runs, and from more runs until `isEnough` returns true. */
+function* sampleHistories(isEnough: () => boolean): Generator<History> {
   for (let seed = 1; seed <= 6 || (seed <= 60 && !isEnough()); seed++) {
     const history = busyHistory(seed, 30);
     const { now } = history.end;
@@ -111,7 +111,7 @@ function* moments(isEnough: () => boolean): Generator<History> {
   }
 }
 
-const told = (absence: NonNullable<Explanation['diagnosis']>, { world }: History) => {
+const diagnosisText = (absence: NonNullable<Explanation['diagnosis']>, { world }: History) => {
   const { sentences, lines } = absenceText(absence, world.now);
   return {
     text: sentences.map(plainText).join(' '),
@@ -121,14 +121,14 @@ const told = (absence: NonNullable<Explanation['diagnosis']>, { world }: History
 
 test('the stated replica counts and server statuses are correct', { timeout: 60_000 }, () => {
   let counted = 0;
-  for (const history of moments(() => counted > 5)) {
+  for (const history of sampleHistories(() => counted > 5)) {
     const { world } = history;
     for (const { id, server } of world.nodes) {
       const { entries, length } = server.persistent.log;
       for (const { index, term } of entries.slice(0, length)) {
         const { diagnosis } = explain(history, { about: 'entry', server: id, index, term });
         if (diagnosis === null) continue;
-        const { text, lines } = told(diagnosis, history);
+        const { text, lines } = diagnosisText(diagnosis, history);
         expect(text).not.toMatch(/undefined|NaN|S0|Infinity/);
         for (const { server: other, text: why } of lines) {
           if (why === 'down' || why === 'paused') expect(nodeOf(world, other).status, `S${other}`).toBe(why);
@@ -151,22 +151,22 @@ test('the stated replica counts and server statuses are correct', { timeout: 60_
   expect(counted).toBeGreaterThan(5);
 });
 
-test('if no server is said to be able to win, none wins until the user acts', { timeout: 60_000 }, () => {
-  let hopeless = 0;
-  for (const history of moments(() => hopeless > 0)) {
+test('when the text says that no server can win, none wins before the user’s next command', { timeout: 60_000 }, () => {
+  let unwinnable = 0;
+  for (const history of sampleHistories(() => unwinnable > 0)) {
     const { diagnosis } = explain(history, { about: 'leader' });
-    if (diagnosis === null || !told(diagnosis, history).text.includes('No server can win')) continue;
-    hopeless++;
+    if (diagnosis === null || !diagnosisText(diagnosis, history).text.includes('No server can win')) continue;
+    unwinnable++;
     const future = forkWorld(history.world);
-    const led = new Set(leadersOf(future));
+    const initialLeaders = new Set(leadersOf(future));
     for (let i = 0; i < 400; i++) {
       const event = takeEvent(future);
-      // What the user did afterwards is a change.
+      // The claim only holds until the user's next command.
       if (event === null || event.kind === 'command') break;
-      expect(leadersOf(future).filter((leader) => !led.has(leader))).toEqual([]);
+      expect(leadersOf(future).filter((leader) => !initialLeaders.has(leader))).toEqual([]);
     }
   }
-  expect(hopeless).toBeGreaterThan(0);
+  expect(unwinnable).toBeGreaterThan(0);
 });
 
 const leadersOf = ({ nodes }: World): string[] =>

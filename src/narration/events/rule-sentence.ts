@@ -1,4 +1,4 @@
-/** A rule with the values that it looked at filled in. */
+/** Builds the text of a rule, with the values that the rule looked at filled in. */
 import type { EventRow, RuleReport } from '../../history/describe/types.ts';
 import { RULES } from '../../raft/catalog/index.ts';
 import { type RichText, say } from '../core/parts.ts';
@@ -6,8 +6,8 @@ import { fillTemplate } from '../core/rule-templates.ts';
 import { RULE_TEXT } from './features.ts';
 
 /**
- * What the rule found and decided in this event: "S3 has 2 of the 3 votes it needs, so it has not won yet."
- * For a broken rule, what the server did against it. Falls back to the rule's statement if its values were not reported.
+ * Describes what the rule found and decided in this event: "S3 has 2 of the 3 votes it needs, so it has not won yet."
+ * For a broken rule, it describes the violation. Falls back to the rule's general statement if no values were reported.
  */
 export function ruleSentence({ rule, verdict, facts, off }: RuleReport, row: EventRow): RichText {
   return fillTemplate(RULE_TEXT[rule]?.[off ? 'broken' : verdict], row.server, facts) ?? say`${RULES[rule].line}`;

@@ -18,8 +18,8 @@ import { violationText } from '../safety/violation-text.ts';
 export const SIMULATION_SENTENCES = {
   commanded: describeCommand,
   lost: ({ from, to, message, why, client = FIRST_CLIENT }) => ({
-    headline: say`${carried[message](from, client)} is lost`,
-    reason: lostBecause[why](end(from, client), end(to, client)),
+    headline: say`${MESSAGE_NAMES[message](from, client)} is lost`,
+    reason: LOSS_REASONS[why](endpointName(from, client), endpointName(to, client)),
     rule: LOST_RULE[why],
     mark: 'fault',
   }),
@@ -28,7 +28,7 @@ export const SIMULATION_SENTENCES = {
       'slow',
       message === 'write'
         ? say`A disk write is pending at ${S(me)}`
-        : say`${carried[message](from, client)} is queued at ${S(me)}`,
+        : say`${MESSAGE_NAMES[message](from, client)} is queued at ${S(me)}`,
       say`${S(me)} is paused and will handle the ${message === 'write' ? 'write' : 'message'} when it resumes.`,
     ),
   violates: ({ violation }) => ({
@@ -39,12 +39,12 @@ export const SIMULATION_SENTENCES = {
   }),
 } satisfies Partial<SentenceWriters>;
 
-function describeCommand({ name, args, refusal, message }: HappeningOf<'commanded'>): Sentence {
+function describeCommand({ name, args, refusal: rejection, message }: HappeningOf<'commanded'>): Sentence {
   // A run contains only registered commands with valid arguments.
   const { label, subject, consequence } = commandDefinition(name);
-  if (refusal !== null) {
+  if (rejection !== null) {
     const headline = say`The action “${label}” has no effect`;
-    return { headline, reason: say`${commandRejectionText(refusal)}`, rule: 'you', mark: 'hollow' };
+    return { headline, reason: say`${commandRejectionText(rejection)}`, rule: 'you', mark: 'hollow' };
   }
   return {
     headline: say`${commandSentence(name, args, message && messageName(message)).replace(/\.$/, '')}`,
@@ -54,10 +54,10 @@ function describeCommand({ name, args, refusal, message }: HappeningOf<'commande
   };
 }
 
-const end = (id: ServerId, client: number): TextPart => (id === CLIENT ? `C${client}` : S(id));
+const endpointName = (id: ServerId, client: number): TextPart => (id === CLIENT ? `C${client}` : S(id));
 
 /** Names a message by its kind and its sender: "The vote from S3". */
-const carried: Readonly<Record<MessageKind, (from: ServerId, client: number) => RichText>> = {
+const MESSAGE_NAMES: Readonly<Record<MessageKind, (from: ServerId, client: number) => RichText>> = {
   voteRequest: (from) => say`The RequestVote from ${S(from)}`,
   voteGranted: (from) => say`The vote from ${S(from)}`,
   voteRefused: (from) => say`The RequestVote rejection from ${S(from)}`,
@@ -79,7 +79,7 @@ const carried: Readonly<Record<MessageKind, (from: ServerId, client: number) => 
   clientAnswer: (from, client) => say`The response from ${S(from)} to C${client}`,
 };
 
-const lostBecause: Readonly<Record<LossReason, (from: TextPart | RichText, to: TextPart | RichText) => RichText>> = {
+const LOSS_REASONS: Readonly<Record<LossReason, (from: TextPart | RichText, to: TextPart | RichText) => RichText>> = {
   loss: (_, to) => say`The network drops the message before it reaches ${to}.`,
   cut: (from, to) => say`The link from ${from} to ${to} is cut.`,
   down: (_, to) => say`The recipient, ${to}, is down.`,

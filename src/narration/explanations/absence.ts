@@ -7,104 +7,112 @@ import { CHANGE_WAITS } from '../membership/changes.ts';
 import { EXPLANATION_TEXT, type ExplanationMessages } from './explanation-text.ts';
 
 export interface AbsenceText {
-  /** Without a full stop: "Entry 6 is not committed". */
+  /** A title without a period: "Entry 6 is not committed". */
   readonly headline: RichText;
-  /** What is missing, and what stands in the way, in whole sentences. */
+  /** Whole sentences that say what is missing and what blocks it. */
   readonly sentences: readonly RichText[];
-  /** Servers that are waited for, and one line to stand beside their names: "unreachable from S1". No line comes twice. */
+  /**
+   * The servers that are being waited for, grouped by a short reason to show next to their names: "unreachable from
+   * S1".
+   */
   readonly lines: readonly { readonly servers: readonly ServerId[]; readonly text: RichText }[];
 }
 
-type Of<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
+type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 
-/** What is missing, as of `now`. */
+/** Builds the text for a diagnosis. Times in the text are relative to `now`. */
 export function absenceText(
   absence: Diagnosis,
   now: Micros,
-  words: ExplanationMessages = EXPLANATION_TEXT,
+  strings: ExplanationMessages = EXPLANATION_TEXT,
 ): AbsenceText {
   switch (absence.kind) {
     case 'noAnswer': {
-      const lines = 'missing' in absence.wait ? missingText(absence.wait, now, words) : [];
-      return { headline: words.noAnswer(absence), sentences: words.whyNoAnswer(absence, now), lines };
+      const lines = 'missing' in absence.wait ? missingText(absence.wait, now, strings) : [];
+      return { headline: strings.noAnswer(absence), sentences: strings.whyNoAnswer(absence, now), lines };
     }
     case 'stale':
-      return { headline: words.stale(absence), sentences: words.whyStale(absence), lines: [] };
+      return { headline: strings.stale(absence), sentences: strings.whyStale(absence), lines: [] };
     case 'notCommitted':
-      return notCommitted(absence, now, words);
+      return notCommitted(absence, now, strings);
     case 'superseded': {
       const { index, other, stays } = absence;
-      return { headline: words.notCommitted(index), sentences: [words.ousted(other, stays)], lines: [] };
+      return { headline: strings.notCommitted(index), sentences: [strings.ousted(other, stays)], lines: [] };
     }
     case 'commitUnknown':
-      return notKnown(absence, now, words);
+      return commitUnknown(absence, now, strings);
     case 'compacted':
-      return packed(absence, now, words);
+      return compacted(absence, now, strings);
     case 'handsOver':
-      return handsOver(absence, now, words);
+      return transferInProgress(absence, now, strings);
     case 'changePending':
-      return notChanged(absence, now, words);
+      return changePending(absence, now, strings);
     case 'noVoter':
-      return noVoter(absence, now, words);
+      return noVoter(absence, now, strings);
     case 'configurationDiffers':
-      return otherMembers(absence, now, words);
+      return configurationDiffers(absence, now, strings);
     case 'noLeader':
-      return noLeader(absence, now, words);
+      return noLeader(absence, now, strings);
   }
 }
 
-function notCommitted(absence: Of<'notCommitted'>, now: Micros, words: ExplanationMessages): AbsenceText {
+function notCommitted(absence: DiagnosisOf<'notCommitted'>, now: Micros, strings: ExplanationMessages): AbsenceText {
   const { index, term, copies, needed, group, everywhere, safety, leader, leaderTerm, blocked, own } = absence;
   return {
-    headline: safety === undefined ? words.notCommitted(index) : words.safety[safety](index),
+    headline: safety === undefined ? strings.notCommitted(index) : strings.safety[safety](index),
     sentences: [
-      ...(safety === undefined ? [] : words.startingEntry(safety)),
-      words.onDisks(index, copies, needed, group),
-      ...(blocked === '' ? [] : words.blocked[blocked](term, leader, leaderTerm, own)),
-      ...(everywhere && safety === undefined ? [words.everywhere] : []),
+      ...(safety === undefined ? [] : strings.startingEntry(safety)),
+      strings.onDisks(index, copies, needed, group),
+      ...(blocked === '' ? [] : strings.blocked[blocked](term, leader, leaderTerm, own)),
+      ...(everywhere && safety === undefined ? [strings.everywhere] : []),
     ],
-    lines: linesOf(absence, now, words),
+    lines: linesOf(absence, now, strings),
   };
 }
 
-function notKnown(absence: Of<'commitUnknown'>, now: Micros, words: ExplanationMessages): AbsenceText {
+function commitUnknown(absence: DiagnosisOf<'commitUnknown'>, now: Micros, strings: ExplanationMessages): AbsenceText {
   const { server, index, term, leader, leaderTerm, blocked, own } = absence;
   const waits = {
-    '': () => [words.tells(leader, server)],
-    unreached: () => [words.cannotTell(leader, server)],
-    answers: () => [words.mustHear(leader)],
-    noLeader: () => [words.nobodyTells],
-    leaderLacksIt: () => [words.lacksIt(leader, leaderTerm)],
-    olderTerm: () => words.blocked.olderTerm(term, leader, leaderTerm, own),
+    '': () => [strings.tells(leader, server)],
+    unreached: () => [strings.cannotTell(leader, server)],
+    answers: () => [strings.mustHear(leader)],
+    noLeader: () => [strings.nobodyTells],
+    leaderLacksIt: () => [strings.lacksIt(leader, leaderTerm)],
+    olderTerm: () => strings.blocked.olderTerm(term, leader, leaderTerm, own),
   } satisfies Record<typeof blocked, () => readonly RichText[]>;
   return {
-    headline: words.notKnown(server, index),
-    sentences: [words.isCommitted(index), ...waits[blocked]()],
-    lines: linesOf(absence, now, words),
+    headline: strings.notKnown(server, index),
+    sentences: [strings.isCommitted(index), ...waits[blocked]()],
+    lines: linesOf(absence, now, strings),
   };
 }
 
-function packed(
-  { server, index, last, leads, missing }: Of<'compacted'>,
+function compacted(
+  { server, index, last, leads: isLeader, missing }: DiagnosisOf<'compacted'>,
   now: Micros,
-  words: ExplanationMessages,
+  strings: ExplanationMessages,
 ): AbsenceText {
   return {
-    headline: leads ? words.cannotSend(server, index) : words.inSnapshot(server, index),
-    sentences: [words.beginsAfter(server, last), ...(leads ? [words.sentInstead(index)] : [])],
-    lines: toldOnce(missing.map((one) => [one.server, () => words.missing(one.because, server, one.at - now)])),
+    headline: isLeader ? strings.cannotSend(server, index) : strings.inSnapshot(server, index),
+    sentences: [strings.beginsAfter(server, last), ...(isLeader ? [strings.sentInstead(index)] : [])],
+    lines: groupLines(missing.map((copy) => [copy.server, () => strings.missing(copy.because, server, copy.at - now)])),
   };
 }
 
-function handsOver({ leader, to, at, missing }: Of<'handsOver'>, now: Micros, words: ExplanationMessages): AbsenceText {
+function transferInProgress(
+  { leader, to, at, missing }: DiagnosisOf<'handsOver'>,
+  now: Micros,
+  strings: ExplanationMessages,
+): AbsenceText {
   return {
-    headline: words.takesNoCommands(leader),
+    headline: strings.takesNoCommands(leader),
     sentences: [
-      words.handsOver(leader, to),
-      missing === null ? words.mayLead(leader, to) : words.mustBeLevel(leader, to),
-      ...(at === Infinity ? [] : [words.leadsOnIn(leader, to, at - now)]),
+      strings.handsOver(leader, to),
+      missing === null ? strings.mayLead(leader, to) : strings.mustBeLevel(leader, to),
+      ...(at === Infinity ? [] : [strings.leadsOnIn(leader, to, at - now)]),
     ],
-    lines: missing === null ? [] : [{ servers: [to], text: words.missing(missing.because, leader, missing.at - now) }],
+    lines:
+      missing === null ? [] : [{ servers: [to], text: strings.missing(missing.because, leader, missing.at - now) }],
   };
 }
 
@@ -113,57 +121,67 @@ const waitText = (wait: MembershipChangeWait): readonly RichText[] => CHANGE_WAI
 const missingText = (
   { leader, missing }: Pick<MembershipChangeWait, 'leader' | 'missing'>,
   now: Micros,
-  words: ExplanationMessages,
+  strings: ExplanationMessages,
 ): AbsenceText['lines'] =>
-  toldOnce(missing.map(({ server, because, at }) => [server, () => words.missing(because, leader, at - now)]));
+  groupLines(missing.map(({ server, because, at }) => [server, () => strings.missing(because, leader, at - now)]));
 
-function notChanged({ wait }: Of<'changePending'>, now: Micros, words: ExplanationMessages): AbsenceText {
+function changePending({ wait }: DiagnosisOf<'changePending'>, now: Micros, strings: ExplanationMessages): AbsenceText {
   return {
-    headline: CHANGE_WAITS[wait.rule].hasStarted ? words.notOver : words.notChanged,
+    headline: CHANGE_WAITS[wait.rule].hasStarted ? strings.notOver : strings.notChanged,
     sentences: waitText(wait),
-    lines: missingText(wait, now, words),
+    lines: missingText(wait, now, strings),
   };
 }
 
-function noVoter({ server, as, wait, disturbs }: Of<'noVoter'>, now: Micros, words: ExplanationMessages): AbsenceText {
+function noVoter(
+  { server, as, wait, disturbs }: DiagnosisOf<'noVoter'>,
+  now: Micros,
+  strings: ExplanationMessages,
+): AbsenceText {
   return {
-    headline: words.noVoter[as](server),
+    headline: strings.noVoter[as](server),
     sentences: [
-      words.countsNot[as],
+      strings.countsNot[as],
       ...(wait === null ? [] : waitText(wait)),
-      ...(disturbs === '' ? [] : words.disturbs[disturbs](server)),
+      ...(disturbs === '' ? [] : strings.disturbs[disturbs](server)),
     ],
-    lines: wait === null ? [] : missingText(wait, now, words),
+    lines: wait === null ? [] : missingText(wait, now, strings),
   };
 }
 
-function otherMembers(absence: Of<'configurationDiffers'>, now: Micros, words: ExplanationMessages): AbsenceText {
-  const { server, own, since, leader, now: members, leaderSince, because, missing } = absence;
+function configurationDiffers(
+  absence: DiagnosisOf<'configurationDiffers'>,
+  now: Micros,
+  strings: ExplanationMessages,
+): AbsenceText {
+  const { server, own, since, leader, now: leaderConfiguration, leaderSince, because, missing } = absence;
   return {
-    headline: words.otherMembers(server, leader),
+    headline: strings.otherMembers(server, leader),
     sentences: [
-      words.goesBy(server, own, since),
-      words.goesBy(leader, members, leaderSince),
-      words.whyOthers[because](server, leader),
+      strings.goesBy(server, own, since),
+      strings.goesBy(leader, leaderConfiguration, leaderSince),
+      strings.whyOthers[because](server, leader),
     ],
     lines:
-      missing === null ? [] : [{ servers: [server], text: words.missing(missing.because, leader, missing.at - now) }],
+      missing === null ? [] : [{ servers: [server], text: strings.missing(missing.because, leader, missing.at - now) }],
   };
 }
 
 function linesOf(
-  absence: Of<'notCommitted' | 'commitUnknown'>,
+  absence: DiagnosisOf<'notCommitted' | 'commitUnknown'>,
   now: Micros,
-  words: ExplanationMessages,
+  strings: ExplanationMessages,
 ): AbsenceText['lines'] {
   const { leader, blocked, missing } = absence;
-  // Whoever leads without the entry sends it to nobody.
+  // A leader that doesn't have the entry can't send it.
   const sender = blocked === 'leaderLacksIt' ? 0 : leader;
-  return toldOnce(missing.map(({ server, because, at }) => [server, () => words.missing(because, sender, at - now)]));
+  return groupLines(
+    missing.map(({ server, because, at }) => [server, () => strings.missing(because, sender, at - now)]),
+  );
 }
 
-/** What is the same of several servers is said of all of them at once. */
-function toldOnce(lines: readonly (readonly [ServerId, (many: boolean) => RichText])[]): AbsenceText['lines'] {
+/** Groups the servers that have the same text into one line. `many` tells the text to use the plural. */
+function groupLines(lines: readonly (readonly [ServerId, (many: boolean) => RichText])[]): AbsenceText['lines'] {
   const same = new Map<string, { readonly servers: Set<ServerId>; readonly text: (many: boolean) => RichText }>();
   for (const [server, text] of lines) {
     const key = plainText(text(false));
@@ -177,12 +195,13 @@ function toldOnce(lines: readonly (readonly [ServerId, (many: boolean) => RichTe
   }));
 }
 
-/** Too few can talk to each other, and no candidate may still get there with votes that are on their way. */
-const nobodyCanWin = ({ most, candidates, needed }: Of<'noLeader'>): boolean =>
+/** Whether too few servers can reach each other, and no candidate can still win with votes that are in flight. */
+const isUnwinnable = ({ most, candidates, needed }: DiagnosisOf<'noLeader'>): boolean =>
   most < needed && candidates.every(({ mayWin }) => !mayWin);
 
-function noLeader(absence: Of<'noLeader'>, now: Micros, words: ExplanationMessages): AbsenceText {
-  if (absence.deadlock) return { headline: words.deadlock, sentences: words.whyDeadlock(absence.deadlock), lines: [] };
+function noLeader(absence: DiagnosisOf<'noLeader'>, now: Micros, strings: ExplanationMessages): AbsenceText {
+  if (absence.deadlock)
+    return { headline: strings.deadlock, sentences: strings.whyDeadlock(absence.deadlock), lines: [] };
   const {
     needed,
     group,
@@ -198,32 +217,36 @@ function noLeader(absence: Of<'noLeader'>, now: Micros, words: ExplanationMessag
     at,
     manual,
   } = absence;
-  const few =
-    up === 0 ? words.noneUp : up < needed ? words.fewUp(up, needed, group) : words.fewTogether(most, needed, group);
-  const waits = manual ? [words.chooseTimer] : next === 0 ? [] : [words.nextTimer(next, at - now)];
-  const isTold = candidates.some(({ missing }) => missing.some(({ because }) => because === 'sticky'));
+  const shortfall =
+    up === 0
+      ? strings.noneUp
+      : up < needed
+        ? strings.fewUp(up, needed, group)
+        : strings.fewTogether(most, needed, group);
+  const waits = manual ? [strings.chooseTimer] : next === 0 ? [] : [strings.nextTimer(next, at - now)];
+  const mentionsStickiness = candidates.some(({ missing }) => missing.some(({ because }) => because === 'sticky'));
   return {
-    headline: leader === 0 ? words.nobodyLeads : words.leadsInVain(leader, leaderTerm),
+    headline: leader === 0 ? strings.nobodyLeads : strings.leadsInVain(leader, leaderTerm),
     sentences: [
-      ...(slow === null ? [] : [words.slowVotes(slow.round, slow.shortest, slow.longest)]),
-      ...(nobodyCanWin(absence) ? [words.nobodyWins(leader !== 0, few)] : []),
-      ...inSameStand(candidates).map((same) => words.candidates(same)),
-      ...(stickyVoters.length === 0 || isTold ? [] : [words.loyal(stickyVoters, leader)]),
-      ...(stickyVoters.length === 0 ? [] : [words.unheardLeader[checksQuorum](leader)]),
+      ...(slow === null ? [] : [strings.slowVotes(slow.round, slow.shortest, slow.longest)]),
+      ...(isUnwinnable(absence) ? [strings.nobodyWins(leader !== 0, shortfall)] : []),
+      ...groupCandidates(candidates).map((same) => strings.candidates(same)),
+      ...(stickyVoters.length === 0 || mentionsStickiness ? [] : [strings.loyal(stickyVoters, leader)]),
+      ...(stickyVoters.length === 0 ? [] : [strings.unheardLeader[checksQuorum](leader)]),
       ...(up === 0 ? [] : waits),
     ],
-    lines: toldOnce(
+    lines: groupLines(
       candidates.flatMap((candidacy) =>
         candidacy.missing.map(
-          (vote) => [vote.server, (many: boolean) => words.noVote(vote, candidacy, vote.at - now, many)] as const,
+          (vote) => [vote.server, (many: boolean) => strings.noVote(vote, candidacy, vote.at - now, many)] as const,
         ),
       ),
     ),
   };
 }
 
-/** Candidates of one term with the same number of votes. */
-function inSameStand(candidates: readonly Candidacy[]): readonly (readonly Candidacy[])[] {
+/** Groups the candidates that are in the same term and have the same number of votes. */
+function groupCandidates(candidates: readonly Candidacy[]): readonly (readonly Candidacy[])[] {
   const groups = new Map<string, Candidacy[]>();
   for (const candidacy of candidates) {
     const { term, votes, needed, group, isNonVoter, isPreVote } = candidacy;

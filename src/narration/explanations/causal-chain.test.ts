@@ -30,16 +30,17 @@ const timesOut: Happening = { what: 'startsElection', term: 4, waited: 176_000, 
 const votes: Happening = { what: 'votes', candidate: 4, term: 4, again: false };
 const adopts: Happening = { what: 'adoptsTerm', term: 4, from: 4, was: 'follower' };
 
-const story = (links: readonly CausalLink[]) => links.map((one, i) => plainText(causeSentence(one, links[i + 1]).text));
+const chainText = (links: readonly CausalLink[]) =>
+  links.map((current, i) => plainText(causeSentence(current, links[i + 1]).text));
 
-describe('a chain reads as a story', () => {
-  test('of a leader that is cut off, a timer, a request, a vote', () => {
+describe('the text of a causal chain', () => {
+  test('leads from a cut link through a timeout to a vote', () => {
     const chain = [
       link(0, [commanded('cut', { a: 1, b: 4 })], 'silence'),
       link(4, [timesOut], 'message'),
       link(3, [votes, adopts], 'self'),
     ];
-    expect(story(chain)).toEqual([
+    expect(chainText(chain)).toEqual([
       'You cut the link between S1 and S4. S1’s messages can’t cross the cut link.',
       'S4 becomes a candidate in term 4 and votes for itself: it timed out after 176 ms without hearing from a current leader or granting a vote.',
       'S3 votes for S4.',
@@ -72,8 +73,8 @@ describe('a chain reads as a story', () => {
       ],
       'S2 steps down and moves to term 4. S2 stops sending heartbeats.',
     ],
-  ])('the silence after %s is said', (_, happenings, text) => {
-    expect(story([link(2, happenings, 'silence'), link(4, [timesOut], 'self')])[0]).toBe(text);
+  ])('explains the timeout that follows %s', (_, happenings, text) => {
+    expect(chainText([link(2, happenings, 'silence'), link(4, [timesOut], 'self')])[0]).toBe(text);
   });
 
   test('a partition names the server that gets no heartbeats', () => {
@@ -82,30 +83,30 @@ describe('a chain reads as a story', () => {
       [3, 4, 5],
     ];
     const cut: Happening = { what: 'commanded', name: 'partition', args: { sides }, refusal: null };
-    const [first] = story([link(0, [cut], 'silence'), link(4, [timesOut], 'self')]);
+    const [first] = chainText([link(0, [cut], 'silence'), link(4, [timesOut], 'self')]);
     expect(first).toMatch(/\. Heartbeats can no longer reach S4\.$/);
   });
 
-  test('of an event that meant several things it tells the one that decided the next', () => {
-    const refuses = (rule: 'RV-1' | 'RV-2'): CausalLink =>
+  test('describes an event with several happenings by the one that caused the next event', () => {
+    const rejects = (rule: 'RV-1' | 'RV-2'): CausalLink =>
       link(3, [{ what: 'refusesVote', candidate: 5, term: 3, rule, facts: {} }], 'self');
     const voted = link(3, [votes, adopts], 'state');
-    expect(story([voted, refuses('RV-1')])[0]).toBe(
+    expect(chainText([voted, rejects('RV-1')])[0]).toBe(
       'S3 moves to term 4: it received a message with a higher term from S4.',
     );
-    expect(story([voted, refuses('RV-2')])[0]).toMatch(/^S3 votes for S4/);
+    expect(chainText([voted, rejects('RV-2')])[0]).toMatch(/^S3 votes for S4/);
   });
 
-  test('each step is told for what it brought about, even where another comes between', () => {
-    const of = (id: number, cause: number, { row: told, by }: CausalLink): CausalLink => ({
-      row: { ...told, id, cause },
+  test('describes a step by its effect, even if an unrelated step comes in between', () => {
+    const withIds = (id: number, cause: number, { row: original, by }: CausalLink): CausalLink => ({
+      row: { ...original, id, cause },
       by,
     });
-    const refuses: Happening = { what: 'refusesEntries', leader: 1, rule: 'AE-1', facts: { term: 3, currentTerm: 4 } };
+    const rejects: Happening = { what: 'refusesEntries', leader: 1, rule: 'AE-1', facts: { term: 3, currentTerm: 4 } };
     const chain = [
-      of(5, 0, link(3, [votes, adopts], 'state')),
-      of(6, 0, link(1, [{ what: 'sendsHeartbeats', term: 3, entries: 0 }], 'message')),
-      of(7, 6, link(3, [refuses], 'self')),
+      withIds(5, 0, link(3, [votes, adopts], 'state')),
+      withIds(6, 0, link(1, [{ what: 'sendsHeartbeats', term: 3, entries: 0 }], 'message')),
+      withIds(7, 6, link(3, [rejects], 'self')),
     ];
     expect(causalChainText(chain).map(({ text }) => plainText(text))).toEqual([
       'S3 moves to term 4: it received a message with a higher term from S4.',
@@ -114,7 +115,7 @@ describe('a chain reads as a story', () => {
     ]);
   });
 
-  test('what the reader brought about stays an act of the reader', () => {
+  test('describes an event that the user triggered as the user’s action', () => {
     const delivered = link(3, [commanded('deliver', { message: 7 }), votes, adopts], 'message');
     const won = link(4, [{ what: 'becomesLeader', term: 4, votes: 3, of: 5 }], 'self');
     const { text, rule, mark } = causeSentence(delivered, won);
@@ -123,7 +124,11 @@ describe('a chain reads as a story', () => {
   });
 });
 
-const asked = (query: Explanation['query'], event: EventRow | null, diagnosis: Diagnosis | null): Explanation => ({
+const createExplanation = (
+  query: Explanation['query'],
+  event: EventRow | null,
+  diagnosis: Diagnosis | null,
+): Explanation => ({
   query,
   now: 0,
   event,
@@ -140,8 +145,8 @@ const missing: readonly MissingCopy[] = [
   { server: 4, because: 'cut', at: Infinity },
   { server: 5, because: 'down', at: Infinity },
 ];
-type Of<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
-const notCommitted: Of<'notCommitted'> = {
+type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
+const notCommitted: DiagnosisOf<'notCommitted'> = {
   kind: 'notCommitted',
   index: 6,
   term: 3,
@@ -154,7 +159,7 @@ const notCommitted: Of<'notCommitted'> = {
   own: 0,
   missing,
 };
-const told = (absence: Diagnosis, now = 0) => {
+const diagnosisLines = (absence: Diagnosis, now = 0) => {
   const { sentences, lines } = absenceText(absence, now);
   const names = (servers: readonly number[]) => servers.map((id) => `S${id}`).join(' ');
   return [
@@ -163,13 +168,17 @@ const told = (absence: Diagnosis, now = 0) => {
   ];
 };
 
-describe('the title', () => {
+describe('the title of an explanation', () => {
   const event = row([votes], { server: 3 });
-  test('is the event that answers, or what has not happened', () => {
+  test('names the event, or what has not happened, or repeats the question', () => {
     const entry = { about: 'entry', server: 1, index: 6, term: 3 } as const;
-    expect(plainText(explanationTitle(asked({ about: 'event', event: 1 }, event, null)))).toBe('S3 votes for S4');
-    expect(plainText(explanationTitle(asked(entry, event, notCommitted)))).toBe('Entry 6 is not committed');
-    expect(plainText(explanationTitle(asked({ about: 'leader' }, null, null)))).toBe('Why is there no leader?');
+    expect(plainText(explanationTitle(createExplanation({ about: 'event', event: 1 }, event, null)))).toBe(
+      'S3 votes for S4',
+    );
+    expect(plainText(explanationTitle(createExplanation(entry, event, notCommitted)))).toBe('Entry 6 is not committed');
+    expect(plainText(explanationTitle(createExplanation({ about: 'leader' }, null, null)))).toBe(
+      'Why is there no leader?',
+    );
     expect(plainText(whyQuestionText(entry))).toBe('What happened to entry 6 in S1’s log?');
   });
 });
@@ -184,9 +193,9 @@ test.each([
   expect(sentences.map(plainText).join(' ')).not.toMatch(/is not committed/);
 });
 
-describe('an entry is not committed', () => {
-  test('because acknowledgments are missing; servers with the same reason share a line', () => {
-    expect(told(notCommitted)).toEqual([
+describe('the explanation of an uncommitted entry', () => {
+  test('lists the missing acknowledgments, with one line for servers that have the same reason', () => {
+    expect(diagnosisLines(notCommitted)).toEqual([
       'Entry 6 must be stored on 3 servers, but only 2 have stored it.',
       'S3 S4: unreachable from S1',
       'S5: down',
@@ -206,8 +215,8 @@ describe('an entry is not committed', () => {
     ['paused', Infinity, 'paused'],
     ['newerTerm', Infinity, 'in a higher term, so S1’s requests are rejected'],
     ['notSent', Infinity, 'the entry has not been sent yet'],
-  ])('%s (due at %d)', (because, at, text) => {
-    expect(told({ ...notCommitted, missing: [{ server: 4, because, at }] }, 10_000)[1]).toBe(`S4: ${text}`);
+  ])('labels a server with the reason %s (due at %d)', (because, at, text) => {
+    expect(diagnosisLines({ ...notCommitted, missing: [{ server: 4, because, at }] }, 10_000)[1]).toBe(`S4: ${text}`);
   });
 
   test.each<[MissingCopy['because'], string]>([
@@ -215,14 +224,14 @@ describe('an entry is not committed', () => {
     ['lost', 'the message with the entry was lost'],
     ['refused', 'the entry was sent but not accepted'],
     ['gone', 'had the entry, but it is no longer in the log'],
-  ])('with no leader to resend the entry: %s', (because, text) => {
+  ])('labels a server with the reason %s when there is no leader to resend the entry', (because, text) => {
     const absence = {
       ...notCommitted,
       leader: 0,
       blocked: 'noLeader',
       missing: [{ server: 4, because, at: Infinity }],
     };
-    expect(told(absence as Diagnosis)[1]).toBe(`S4: ${text}`);
+    expect(diagnosisLines(absence as Diagnosis)[1]).toBe(`S4: ${text}`);
   });
 
   test.each<[typeof notCommitted.blocked, string]>([
@@ -241,110 +250,114 @@ describe('an entry is not committed', () => {
     ['overtaken', 'Too many servers have a higher term than S1 and reject its requests.'],
     ['paused', 'The leader, S1, is paused.'],
     ['noLeader', 'There is no leader to advance commitIndex.'],
-  ])('although a majority holds it: %s', (blocked, text) => {
-    const [sentences] = told({ ...notCommitted, term: 2, leaderTerm: 4, copies: 3, blocked, missing: [] });
+  ])('says what blocks an entry that a majority stores: %s', (blocked, text) => {
+    const [sentences] = diagnosisLines({ ...notCommitted, term: 2, leaderTerm: 4, copies: 3, blocked, missing: [] });
     expect(sentences).toBe(`Entry 6 is stored on 3 servers, which is a majority. ${text}`);
   });
 
   test.each([
     [false, 'A different entry is committed at index 5, so this entry will be deleted.'],
     [true, 'A server has already treated a different entry at index 5 as committed.'],
-  ])('since there is another, whatever its copies; it may stay: %s', (stays, text) =>
-    expect(told({ kind: 'superseded', index: 6, term: 2, other: 5, stays })).toEqual([text]),
+  ])('says that a conflicting entry is committed (this entry may survive: %s)', (stays, text) =>
+    expect(diagnosisLines({ kind: 'superseded', index: 6, term: 2, other: 5, stays })).toEqual([text]),
   );
 
-  test('although every server has it, which keeps it', () => {
+  test('says that an entry on every server can’t be lost', () => {
     const all = { ...notCommitted, copies: 5, leader: 0, blocked: 'noLeader', missing: [], everywhere: true } as const;
-    expect(told(all)[0]).toMatch(
+    expect(diagnosisLines(all)[0]).toMatch(
       /There is no leader to advance commitIndex\. However, every server has the entry, so it can’t be lost\.$/,
     );
   });
 
-  const notKnown: Of<'commitUnknown'> = {
+  const notKnown: DiagnosisOf<'commitUnknown'> = {
     ...{ kind: 'commitUnknown', server: 3, index: 6, term: 2, leader: 1, leaderTerm: 4, blocked: '', own: 0 },
     missing: [{ server: 3, because: 'onItsWay', at: 5000 }],
   };
   const committed = 'Entry 6 is committed, so every future leader will have it.';
-  test('or it is, and a server does not know', () => {
-    expect(told(notKnown)).toEqual([
+  test('says how a server will learn that the entry is committed', () => {
+    expect(diagnosisLines(notKnown)).toEqual([
       `${committed} S1 knows that the entry is committed and will inform S3 through leaderCommit.`,
       'S3: the message arrives in 5 ms',
     ]);
     const nextRound = { server: 3, because: 'nextRound', at: 5000 } as const;
-    expect(told({ ...notKnown, missing: [nextRound] })[1]).toBe('S3: waiting for the next heartbeat, due in 5 ms');
-    expect(told({ ...notKnown, missing: [{ ...nextRound, at: Infinity }] })[1]).toBe(
+    expect(diagnosisLines({ ...notKnown, missing: [nextRound] })[1]).toBe(
+      'S3: waiting for the next heartbeat, due in 5 ms',
+    );
+    expect(diagnosisLines({ ...notKnown, missing: [{ ...nextRound, at: Infinity }] })[1]).toBe(
       'S3: waiting for S1’s next heartbeat',
     );
   });
-  test('or its leader cannot tell it', () =>
-    expect(told({ ...notKnown, blocked: 'unreached', missing: [{ server: 3, because: 'cut', at: Infinity }] })).toEqual(
-      [`${committed} S1 knows that the entry is committed but can’t inform S3.`, 'S3: unreachable from S1'],
-    ));
-  test('or its leader does not know itself, for want of answers or of an entry of its own term', () => {
-    const answer = { server: 4, because: 'answerOnItsWay', at: 5000 } as const;
-    expect(told({ ...notKnown, blocked: 'answers', missing: [answer] })).toEqual([
+  test('says that the leader can’t reach a server to inform it', () =>
+    expect(
+      diagnosisLines({ ...notKnown, blocked: 'unreached', missing: [{ server: 3, because: 'cut', at: Infinity }] }),
+    ).toEqual([`${committed} S1 knows that the entry is committed but can’t inform S3.`, 'S3: unreachable from S1']));
+  test('says that the leader is waiting for acknowledgments or for an entry from its own term', () => {
+    const reply = { server: 4, because: 'answerOnItsWay', at: 5000 } as const;
+    expect(diagnosisLines({ ...notKnown, blocked: 'answers', missing: [reply] })).toEqual([
       `${committed} S1 hasn’t yet received acknowledgments of the entry from a majority.`,
       'S4: the reply arrives in 5 ms',
     ]);
-    expect(told({ ...notKnown, blocked: 'olderTerm', own: 7, missing: [] })).toEqual([
+    expect(diagnosisLines({ ...notKnown, blocked: 'olderTerm', own: 7, missing: [] })).toEqual([
       `${committed} The entry is from term 2, but S1 is the leader of term 4. ` +
         'A leader advances commitIndex only to an entry from its own term (§5.4.2). S1 must therefore wait until a majority has acknowledged entry 7.',
     ]);
   });
-  test('or no leader can inform it', () => {
-    const untold = { server: 3, because: 'untold', at: Infinity } as const;
-    expect(told({ ...notKnown, leader: 0, blocked: 'noLeader', missing: [untold] })).toEqual([
+  test('says that no leader can announce that the entry is committed', () => {
+    const uninformed = { server: 3, because: 'untold', at: Infinity } as const;
+    expect(diagnosisLines({ ...notKnown, leader: 0, blocked: 'noLeader', missing: [uninformed] })).toEqual([
       `${committed} Followers learn that an entry is committed from the leader, and there is no leader right now.`,
       'S3: stored the entry but never received a leaderCommit that covers it',
     ]);
-    const lost = { ...untold, because: 'newsLost' } as const;
-    expect(told({ ...notKnown, blocked: 'leaderLacksIt', missing: [lost] })).toEqual([
+    const lost = { ...uninformed, because: 'newsLost' } as const;
+    expect(diagnosisLines({ ...notKnown, blocked: 'leaderLacksIt', missing: [lost] })).toEqual([
       `${committed} S1, the leader of term 4, doesn’t have the entry and can’t announce that it is committed.`,
       'S3: stored the entry, but the message with the new leaderCommit was lost',
     ]);
-    const forgotten = { ...untold, because: 'forgotten' } as const;
-    expect(told({ ...notKnown, leader: 0, blocked: 'noLeader', missing: [forgotten] })[1]).toBe(
+    const forgotten = { ...uninformed, because: 'forgotten' } as const;
+    expect(diagnosisLines({ ...notKnown, leader: 0, blocked: 'noLeader', missing: [forgotten] })[1]).toBe(
       'S3: stored the entry but lost commitIndex in a crash',
     );
   });
 });
 
-test('an entry that has been compacted', () => {
-  const packed: Of<'compacted'> = {
+test('explains that an entry has been compacted into a snapshot', () => {
+  const compacted: DiagnosisOf<'compacted'> = {
     ...{ kind: 'compacted', server: 1, index: 3, last: 8, leads: true },
     missing: [{ server: 3, because: 'snapshotFirst', at: Infinity }],
   };
-  expect(plainText(absenceText(packed, 0).headline)).toBe('S1 can no longer send entry 3');
-  expect(told(packed)).toEqual([
+  expect(plainText(absenceText(compacted, 0).headline)).toBe('S1 can no longer send entry 3');
+  expect(diagnosisLines(compacted)).toEqual([
     [
       'A snapshot has replaced the entries up to index 8, so S1’s log starts at index 9.',
       'A follower that needs entry 3 receives the snapshot instead.',
     ].join(' '),
     'S3: must install the snapshot first',
   ]);
-  const follows = { ...packed, leads: false, missing: [] };
-  expect(plainText(absenceText(follows, 0).headline)).toBe('Entry 3 has been compacted into S1’s snapshot');
-  expect(told(follows)).toEqual(['A snapshot has replaced the entries up to index 8, so S1’s log starts at index 9.']);
+  const atFollower = { ...compacted, leads: false, missing: [] };
+  expect(plainText(absenceText(atFollower, 0).headline)).toBe('Entry 3 has been compacted into S1’s snapshot');
+  expect(diagnosisLines(atFollower)).toEqual([
+    'A snapshot has replaced the entries up to index 8, so S1’s log starts at index 9.',
+  ]);
 });
 
-test('a leader that is transferring leadership', () => {
-  const handsOver: Of<'handsOver'> = { kind: 'handsOver', leader: 1, to: 2, at: 120_000, missing: null };
-  expect(plainText(absenceText(handsOver, 0).headline)).toBe('S1 is not accepting commands');
-  expect(told(handsOver)).toEqual([
+test('explains that a leader accepts no commands during a leadership transfer', () => {
+  const transfer: DiagnosisOf<'handsOver'> = { kind: 'handsOver', leader: 1, to: 2, at: 120_000, missing: null };
+  expect(plainText(absenceText(transfer, 0).headline)).toBe('S1 is not accepting commands');
+  expect(diagnosisLines(transfer)).toEqual([
     [
       'S1 is transferring leadership to S2 and accepts no new commands during the transfer.',
       'S1 has sent TimeoutNow to S2.',
       'If S2 does not take over within 120 ms, S1 aborts the transfer and accepts commands again.',
     ].join(' '),
   ]);
-  expect(told({ ...handsOver, at: Infinity, missing: { server: 2, because: 'onItsWay', at: 5000 } })).toEqual([
+  expect(diagnosisLines({ ...transfer, at: Infinity, missing: { server: 2, because: 'onItsWay', at: 5000 } })).toEqual([
     'S1 is transferring leadership to S2 and accepts no new commands during the transfer. S2 must first catch up with S1’s log.',
     'S2: the message arrives in 5 ms',
   ]);
 });
 
-describe('there is no leader', () => {
-  const base: Of<'noLeader'> = {
+describe('the explanation of why there is no leader', () => {
+  const base: DiagnosisOf<'noLeader'> = {
     ...{ kind: 'noLeader', needed: 3, leader: 0, leaderTerm: 0, up: 5, most: 5, candidates: [], slow: null },
     ...{ next: 0, at: Infinity, manual: false, stickyVoters: [], checksQuorum: 'off' as const },
   };
@@ -353,20 +366,24 @@ describe('there is no leader', () => {
     [2, 2, 'No server can win an election, because only 2 voters are up and 3 votes are needed.'],
     [5, 2, 'No server can win an election, because 3 votes are needed and at most 2 voters can reach each other.'],
     [5, 1, 'No server can win an election, because 3 votes are needed and no two voters can reach each other.'],
-  ])('with %i up, of which %i can talk', (up, most, text) => expect(told({ ...base, up, most })).toEqual([text]));
+  ])('says why no server can win with %i servers up, of which %i can reach each other', (up, most, text) =>
+    expect(diagnosisLines({ ...base, up, most })).toEqual([text]),
+  );
 
-  test('but one still does, and can commit nothing new', () => {
-    const alone = { ...base, leader: 1, leaderTerm: 2, most: 1 };
-    expect(plainText(absenceText(alone, 0).headline)).toBe('S1 is the leader of term 2 but can’t commit new entries');
-    expect(told(alone)[0]).toMatch(
+  test('mentions a remaining leader that can’t commit new entries', () => {
+    const isolatedLeader = { ...base, leader: 1, leaderTerm: 2, most: 1 };
+    expect(plainText(absenceText(isolatedLeader, 0).headline)).toBe(
+      'S1 is the leader of term 2 but can’t commit new entries',
+    );
+    expect(diagnosisLines(isolatedLeader)[0]).toMatch(
       /^No server can win a new election, because 3 votes are needed and no two voters can reach each other/,
     );
   });
 
-  test('because of the deadlock that applying configurations late allows', () => {
+  test('describes the deadlock that is possible when configurations take effect at apply time', () => {
     const deadlock = { candidate: 2, configuration: { voters: [1, 2], outgoing: [], learners: [] }, blockers: [1] };
     expect(plainText(absenceText({ ...base, deadlock }, 0).headline)).toBe('No server can be elected');
-    const [text] = told({ ...base, next: 2, at: 1000, deadlock });
+    const [text] = diagnosisLines({ ...base, next: 2, at: 1000, deadlock });
     expect(text).toMatch(/^S2 last applied configuration \{S1, S2\}, in which it can’t get a majority without S1\./);
     expect(text).toContain(
       'S1 has a more up-to-date log than S2, so it never votes for S2. S1 never starts an election',
@@ -374,15 +391,17 @@ describe('there is no leader', () => {
     expect(text).not.toContain('timer');
   });
 
-  test('and under the manual clock no timer ends by itself', () =>
-    expect(told({ ...base, manual: true })).toEqual(['With the manual clock, a timer expires only when you fire it.']));
+  test('says that timers don’t expire by themselves under the manual clock', () =>
+    expect(diagnosisLines({ ...base, manual: true })).toEqual([
+      'With the manual clock, a timer expires only when you fire it.',
+    ]));
 
-  test('and collecting votes takes longer than a timer', () => {
+  test('says that collecting votes takes longer than the election timeout', () => {
     const slow = { round: 420_000, shortest: 150_000, longest: 300_000 };
-    expect(told({ ...base, slow })[0]).toMatch(
+    expect(diagnosisLines({ ...base, slow })[0]).toMatch(
       /^Collecting votes takes up to 420 ms, but the election timeout is at most 300 ms\./,
     );
-    expect(told({ ...base, slow: { ...slow, round: 220_000 } })[0]).toMatch(
+    expect(diagnosisLines({ ...base, slow: { ...slow, round: 220_000 } })[0]).toMatch(
       /^Collecting votes takes up to 220 ms, but the election timeout can be as short as 150 ms\./,
     );
   });
@@ -395,16 +414,16 @@ describe('there is no leader', () => {
       { ...none, server: 5, because: 'cut' },
     ],
   };
-  test('and whose votes are missing', () => {
-    const one = { ...base, candidates: [candidate] };
-    expect(told({ ...one, next: 2, at: 61_000 })).toEqual([
+  test('lists the votes that a candidate is missing', () => {
+    const singleCandidate = { ...base, candidates: [candidate] };
+    expect(diagnosisLines({ ...singleCandidate, next: 2, at: 61_000 })).toEqual([
       'S4 has 2 of the 3 votes it needs to win term 5. S2’s election timer will expire next, in 61 ms.',
       'S1: voted for S2',
       'S5: unreachable from S4',
     ]);
   });
-  test('and why a candidate does not even have its own', () =>
-    expect(told({ ...base, candidates: [{ ...candidate, votes: 0, missing: [] }] })[0]).toMatch(
+  test('says why a candidate does not have its own vote yet', () =>
+    expect(diagnosisLines({ ...base, candidates: [{ ...candidate, votes: 0, missing: [] }] })[0]).toMatch(
       /^S4 has none of the 3 votes it needs to win term 5\. A candidate’s own vote counts only once it is on disk\./,
     ));
   test.each<[MissingVote, string]>([
@@ -431,34 +450,40 @@ describe('there is no leader', () => {
     ],
     [{ ...none, server: 3, because: 'unanswered' }, 'didn’t reply to S4'],
     [{ ...none, server: 3, because: 'saidNo' }, 'rejected S4’s request'],
-  ])('because %j', (vote, text) =>
-    expect(told({ ...base, candidates: [{ ...candidate, missing: [vote] }] })[1]).toBe(`S3: ${text}`),
+  ])('labels the missing vote %j', (vote, text) =>
+    expect(diagnosisLines({ ...base, candidates: [{ ...candidate, missing: [vote] }] })[1]).toBe(`S3: ${text}`),
   );
-  test('and a leader without a majority blocks the pre-candidates (scenario 18)', () => {
-    const asks = { ...candidate, isPreVote: true, votes: 1, missing: [] };
-    const stuck = { ...base, leader: 1, leaderTerm: 4, stickyVoters: [2], candidates: [asks, { ...asks, server: 5 }] };
-    expect(told(stuck)[0]).toBe(
+  test('says that a leader without a majority blocks the pre-candidates', () => {
+    const preCandidate = { ...candidate, isPreVote: true, votes: 1, missing: [] };
+    const stuck = {
+      ...base,
+      leader: 1,
+      leaderTerm: 4,
+      stickyVoters: [2],
+      candidates: [preCandidate, { ...preCandidate, server: 5 }],
+    };
+    expect(diagnosisLines(stuck)[0]).toBe(
       [
         'S4 and S5 each have 1 of the 3 pre-votes they need to start an election for term 5.',
         'S2 still hears from S1, so it won’t vote for another server.',
         'S1 does not step down, because CheckQuorum is off.',
       ].join(' '),
     );
-    expect(told({ ...stuck, checksQuorum: 'on', candidates: [asks] })[0]).toBe(
+    expect(diagnosisLines({ ...stuck, checksQuorum: 'on', candidates: [preCandidate] })[0]).toBe(
       [
         'S4 has 1 of the 3 pre-votes it needs to start an election for term 5.',
         'S2 still hears from S1, so it won’t vote for another server.',
         'S1 will step down when its quorum check finds that it hasn’t heard from a majority.',
       ].join(' '),
     );
-    expect(told({ ...stuck, checksQuorum: 'newerTerm' })[0]).toMatch(
+    expect(diagnosisLines({ ...stuck, checksQuorum: 'newerTerm' })[0]).toMatch(
       /S1 will step down when it sees the higher term\.$/,
     );
-    expect(told({ ...stuck, checksQuorum: 'ruleOff' })[0]).toMatch(
+    expect(diagnosisLines({ ...stuck, checksQuorum: 'ruleOff' })[0]).toMatch(
       /S1 checks its quorum, but the rule that would make it step down is turned off\.$/,
     );
   });
-  test('and every server is a candidate; identical reasons share a line', () => {
+  test('uses one line for identical reasons when every server is a candidate', () => {
     const all = [1, 2, 3];
     const candidates = all.map((server) => ({
       ...{ server, isPreVote: false, term: 5, votes: 1, needed: 3, mayWin: false },
@@ -466,14 +491,14 @@ describe('there is no leader', () => {
         .filter((other) => other !== server)
         .map((other) => ({ ...none, server: other, because: 'votedFor' as const, votedFor: other })),
     }));
-    expect(told({ ...base, candidates })).toEqual([
+    expect(diagnosisLines({ ...base, candidates })).toEqual([
       'S1, S2 and S3 each have 1 of the 3 votes they need to win term 5.',
       'S1 S2 S3: each voted for itself',
     ]);
   });
-  test('and a removed candidate does not count its own vote', () => {
+  test('says that a removed candidate does not count its own vote', () => {
     const removed = { server: 1, isPreVote: false, term: 3, votes: 0, needed: 1, isNonVoter: true as const };
-    expect(told({ ...base, candidates: [{ ...removed, mayWin: true, missing: [] }] })[0]).toMatch(
+    expect(diagnosisLines({ ...base, candidates: [{ ...removed, mayWin: true, missing: [] }] })[0]).toMatch(
       /^S1 has yet to get the one vote it needs to win term 3\. A candidate that is not a voter doesn’t count its own vote\./,
     );
   });

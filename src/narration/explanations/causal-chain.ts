@@ -1,4 +1,6 @@
-/** "Why?" in words: the story that led to an event, told so that each step leads to the next. */
+/**
+ * The text of "Why?": the chain of events that led to an event, with each step described by how it led to the next.
+ */
 import type { Explanation, CausalLink, ExplanationQuery } from '../../history/index.ts';
 import type { Happening } from '../../history/describe/happening.ts';
 import type { Micros } from '../../sim/state/types.ts';
@@ -17,76 +19,86 @@ export interface CauseSentence {
   readonly mark: SentenceMark;
 }
 
-/** The whole chain, told so that each step leads to the one that it brought about. */
 export function causalChainText(
   causes: readonly CausalLink[],
-  words: ExplanationMessages = EXPLANATION_TEXT,
+  strings: ExplanationMessages = EXPLANATION_TEXT,
 ): readonly CauseSentence[] {
-  return causes.map((link, i) => causeSentence(link, followerOf(link, causes.slice(i + 1)), words));
+  return causes.map((link, i) => causeSentence(link, findEffect(link, causes.slice(i + 1)), strings));
 }
 
-/** What a step led to: not always the next one, since several may come together in one that is later. */
-function followerOf({ row, by }: CausalLink, later: readonly CausalLink[]): CausalLink | undefined {
+/**
+ * Finds the step that a step caused. That is not always the next step, because several causes may lead to one later
+ * event.
+ */
+function findEffect({ row, by }: CausalLink, later: readonly CausalLink[]): CausalLink | undefined {
   if (by === 'behind') return later.find((other) => other.row.happenings.some(({ what }) => what === 'sendsPart'));
-  // Other steps may lie between a fault and the timer that ran out for it.
+  // Other steps may come between a fault and the timeout that it caused.
   if (by === 'silence')
     return later.find(
-      (other) => other.row.kind === 'timeout' && other.row.happenings.some(({ what }) => AFTER_SILENCE.includes(what)),
+      (other) =>
+        other.row.kind === 'timeout' && other.row.happenings.some(({ what }) => TIMEOUT_HAPPENINGS.includes(what)),
     );
-  const brought = later.find((other) =>
+  const effect = later.find((other) =>
     by === 'state' || (by === 'client' && row.server !== 0)
       ? other.row.server === row.server
       : other.row.cause === row.id,
   );
-  return brought ?? later[0];
+  return effect ?? later[0];
 }
 
-/** One step of a chain; `next` is the step that it led to: the sentence tells what mattered for that. */
+/**
+ * Describes one step of a chain. `next` is the step that it caused, and the sentence covers what mattered for `next`.
+ */
 export function causeSentence(
   link: CausalLink,
   next?: CausalLink,
-  words: ExplanationMessages = EXPLANATION_TEXT,
+  strings: ExplanationMessages = EXPLANATION_TEXT,
 ): CauseSentence {
-  const sentence = next === undefined ? sentenceOf(link.row) : whatMattered(link.row, next.row);
+  const sentence = next === undefined ? sentenceOf(link.row) : relevantSentence(link.row, next.row);
   const { headline, rule, mark } = sentence;
   const { left } = link;
-  if (left !== undefined) return { text: say`${headline}. ${words.behind(left.server, left.last)}`, rule, mark };
-  const silence = link.by === 'silence' && next !== undefined ? silenceOf(link.row, next.row, words) : null;
+  if (left !== undefined) return { text: say`${headline}. ${strings.behind(left.server, left.last)}`, rule, mark };
+  const silence = link.by === 'silence' && next !== undefined ? explainTimeout(link.row, next.row, strings) : null;
   if (silence !== null) return { text: say`${headline}. ${silence}`, rule, mark };
-  // The event itself is the headline of what follows it, its rule told with its values.
-  // What a client does or is told may have no rule to speak for it.
+  // The last step needs only a headline, because its rules are shown below it with their values. A client's event may
+  // have no rules, so it keeps its reason.
   const isRuleless = link.row.fired.length === 0 && rule === '';
   return { text: link.by === 'self' && !isRuleless ? say`${headline}.` : spokenSentence(sentence), rule, mark };
 }
 
-/** The headline over a chain: what has not happened, where that was asked; else the event that answers. */
-export function explanationTitle(explanation: Explanation, words: ExplanationMessages = EXPLANATION_TEXT): RichText {
+/** Returns the title of an explanation: what has not happened if the query is about that, and otherwise the event. */
+export function explanationTitle(explanation: Explanation, strings: ExplanationMessages = EXPLANATION_TEXT): RichText {
   const { event, diagnosis, query } = explanation;
   const asksForMissing = event === null || !['event', 'role', 'message'].includes(query.about);
-  if (diagnosis !== null && asksForMissing) return absenceText(diagnosis, explanation.now, words).headline;
-  if (event === null && query.about === 'client') return words.nothingAsked(query.client);
-  return event === null ? words.question(query) : sentenceOf(event).headline;
+  if (diagnosis !== null && asksForMissing) return absenceText(diagnosis, explanation.now, strings).headline;
+  if (event === null && query.about === 'client') return strings.nothingAsked(query.client);
+  return event === null ? strings.question(query) : sentenceOf(event).headline;
 }
 
-/** The question as one would ask it: "Why is there no leader?" */
-export const whyQuestionText = (question: ExplanationQuery, words: ExplanationMessages = EXPLANATION_TEXT): RichText =>
-  words.question(question);
+/** Returns the query as a question: "Why is there no leader?" */
+export const whyQuestionText = (
+  question: ExplanationQuery,
+  strings: ExplanationMessages = EXPLANATION_TEXT,
+): RichText => strings.question(question);
 
-/** A message that an event sent and that is still in flight: "The “Vote granted” message to S4 arrives in 10 ms". */
+/**
+ * Describes a message that an event sent and that is still in flight: "The “Vote granted” message to S4 arrives in 10
+ * ms".
+ */
 export function inFlightText(
   { kind, to, deliverAt }: Explanation['inFlight'][number],
   now: Micros,
-  words: ExplanationMessages = EXPLANATION_TEXT,
+  strings: ExplanationMessages = EXPLANATION_TEXT,
 ): RichText {
-  return words.onItsWay(kind, to, deliverAt - now);
+  return strings.onItsWay(kind, to, deliverAt - now);
 }
 
 type What = Happening['what'];
 
-const AFTER_SILENCE: readonly What[] = ['startsElection', 'asksFirst', 'missesLeader', 'resigns'];
+const TIMEOUT_HAPPENINGS: readonly What[] = ['startsElection', 'asksFirst', 'missesLeader', 'resigns'];
 
-/** What must have happened for this to follow, most telling first. */
-const LED_TO: Partial<Record<What, readonly What[]>> = {
+/** For each kind of happening, the earlier happenings that can cause it, most relevant first. */
+const CAUSES: Partial<Record<What, readonly What[]>> = {
   startsElection: ['votes', 'hearsHeartbeat', 'stores', 'hasAlready', 'boots'],
   becomesLeader: ['votes', 'countsVote'],
   countsVote: ['votes', 'refusesVote'],
@@ -109,32 +121,45 @@ const LED_TO: Partial<Record<What, readonly What[]>> = {
   skipsCommand: ['stores', 'takesCommand'],
 };
 
-function whatMattered(row: EventRow, next: EventRow): Sentence {
-  const told = sentenceOf(row);
-  const then = next.happenings.find(({ what }) => what !== 'commanded');
+function relevantSentence(row: EventRow, next: EventRow): Sentence {
+  const defaultSentence = sentenceOf(row);
+  const nextHappening = next.happenings.find(({ what }) => what !== 'commanded');
   const [first] = row.happenings;
-  if (then === undefined || first?.what === 'violates') return told;
-  // It says by itself what it did.
-  if (first?.what === 'commanded' && first.name === 'compact') return told;
-  const wanted = LED_TO[then.what] ?? ('rule' in then ? RULE_TEXT[then.rule]?.rejectedAfter : undefined) ?? [];
-  // One event may answer several clients.
-  const answer = row.happenings.findIndex(
-    (h) => h.what === 'answersRead' && then.what === 'clientSees' && h.client === then.client && h.key === then.key,
+  if (nextHappening === undefined || first?.what === 'violates') return defaultSentence;
+  // The sentence of the `compact` command already describes its effect.
+  if (first?.what === 'commanded' && first.name === 'compact') return defaultSentence;
+  const wanted =
+    CAUSES[nextHappening.what] ??
+    ('rule' in nextHappening ? RULE_TEXT[nextHappening.rule]?.rejectedAfter : undefined) ??
+    [];
+  // One event may respond to several clients, so find the response to this client.
+  const responsePosition = row.happenings.findIndex(
+    (h) =>
+      h.what === 'answersRead' &&
+      nextHappening.what === 'clientSees' &&
+      h.client === nextHappening.client &&
+      h.key === nextHappening.key,
   );
-  const position = [answer, ...wanted.map((what) => row.happenings.findIndex((h) => h.what === what))].find(
+  const position = [responsePosition, ...wanted.map((what) => row.happenings.findIndex((h) => h.what === what))].find(
     (at) => at >= 0,
   );
-  if (position === undefined) return told;
+  if (position === undefined) return defaultSentence;
   const sentence = sentencesOf(row)[position]!;
-  // What the reader brought about stays the reader's act.
-  return row.happenings[0]?.what === 'commanded' ? { ...told, reason: say`${sentence.headline}.` } : sentence;
+  // An event that the user triggered keeps the user's action as its headline.
+  return row.happenings[0]?.what === 'commanded'
+    ? { ...defaultSentence, reason: say`${sentence.headline}.` }
+    : sentence;
 }
 
-/** Why `listener` then heard nothing; null where the event says it by itself. */
-function silenceOf({ happenings, server: me }: EventRow, next: EventRow, words: ExplanationMessages): RichText | null {
-  const { silence } = words;
+/** Explains how an event caused the later timeout in `next`. Returns null if the event needs no explanation. */
+function explainTimeout(
+  { happenings, server: me }: EventRow,
+  next: EventRow,
+  strings: ExplanationMessages,
+): RichText | null {
+  const { silence } = strings;
   const listener = next.server;
-  const resigns = next.happenings.some(({ what }) => what === 'resigns');
+  const stepsDown = next.happenings.some(({ what }) => what === 'resigns');
   const [first] = happenings;
   if (first?.what === 'lost') return silence.inVain(listener);
   if (happenings.some(({ what }) => what === 'changesMembers')) return silence.removed(listener);
@@ -152,7 +177,7 @@ function silenceOf({ happenings, server: me }: EventRow, next: EventRow, words: 
     case 'cutOneWay':
       return silence.stopsAtCut(from!);
     case 'partition':
-      return resigns ? silence.noAnswer(listener) : silence.noneReaches(listener);
+      return stepsDown ? silence.noAnswer(listener) : silence.noneReaches(listener);
     case 'drift':
     case 'slowLink':
       return silence.late(server ?? from!);

@@ -96,21 +96,21 @@ export const EXPLANATION_TEXT = {
     }
   },
 
-  /** The last index of a server that has fallen behind; 0 for an empty log. */
+  /** Says where the log of a lagging server ends. `last` is 0 for an empty log. */
   behind: (server: ServerId, last: Index): RichText =>
     last === 0 ? say`${S(server)}’s log is empty.` : say`${S(server)}’s log ends at index ${last}.`,
 
-  /** How a fault led to a later timeout. */
+  /** Sentences that say how a fault led to a later timeout. */
   silence: {
     deposed: (sender: ServerId): RichText => say`${S(sender)} stops sending heartbeats.`,
-    /** It may have been a candidate, which sends no heartbeats. */
+    /** The sender may have been a candidate, so this doesn't mention heartbeats. */
     stops: (sender: ServerId): RichText => say`${S(sender)} stops sending messages.`,
     stopsAtCut: (sender: ServerId): RichText => say`${S(sender)}’s messages can’t cross the cut link.`,
     noneReaches: (listener: ServerId): RichText => say`Heartbeats can no longer reach ${S(listener)}.`,
     noAnswer: (leader: ServerId): RichText => say`Replies from across the partition can no longer reach ${S(leader)}.`,
     inVain: (listener: ServerId): RichText => say`${S(listener)} doesn’t receive that message before it times out.`,
     late: (sender: ServerId): RichText => say`${S(sender)}’s messages now arrive later.`,
-    /** MC-12. */
+    /** A removed server receives no more heartbeats (MC-12). */
     removed: (listener: ServerId): RichText => say`The leader stops sending heartbeats to ${S(listener)}.`,
   },
 
@@ -139,9 +139,12 @@ export const EXPLANATION_TEXT = {
         ? say`Entry ${index} is stored on ${pluralize(copies, 'server', 'servers')}, which is a majority.`
         : say`Entry ${index} is stored on majorities of both C_old and C_new.`,
   everywhere: say`However, every server has the entry, so it can’t be lost.`,
-  /** `other`: the index of a conflicting committed entry. `stays`: this entry may survive anyway. */
-  ousted: (other: Index, stays: boolean): RichText =>
-    stays
+  /**
+   * `other` is the index of a conflicting committed entry. `maySurvive` is true if this entry may stay in the log
+   * anyway.
+   */
+  ousted: (other: Index, maySurvive: boolean): RichText =>
+    maySurvive
       ? say`A server has already treated a different entry at index ${other} as committed.`
       : say`A different entry is committed at index ${other}, so this entry will be deleted.`,
   blocked: {
@@ -149,7 +152,10 @@ export const EXPLANATION_TEXT = {
     leaderLacksIt: (_: Term, leader: ServerId, leaderTerm: Term): readonly RichText[] => [
       say`${S(leader)}, the leader of term ${T(leaderTerm)}, doesn’t have this entry and may overwrite it.`,
     ],
-    /** `own`: the entry from the leader's own term that will commit it indirectly; 0 while there is none. */
+    /**
+     * `own` is the index of the entry from the leader's term that will commit this entry indirectly, or 0 if there is
+     * none yet.
+     */
     olderTerm: (term: Term, leader: ServerId, leaderTerm: Term, own: Index): readonly RichText[] => [
       earlierTerm(term, leader, leaderTerm),
       say`A leader advances commitIndex only to an entry from its own term (§5.4.2).`,
@@ -210,7 +216,7 @@ export const EXPLANATION_TEXT = {
     newcomer: say`A new server doesn’t count toward a majority until it is a voter in the configuration.`,
     removed: say`A removed server doesn’t count toward a majority in elections or commitment.`,
   },
-  /** MC-12. */
+  /** The effect of a removed server that keeps starting elections (MC-12). */
   disturbs: {
     deposes: (server: ServerId): readonly RichText[] => [
       say`${S(server)} may not know that it was removed, and it keeps starting elections because it receives no heartbeats.`,
@@ -239,14 +245,14 @@ export const EXPLANATION_TEXT = {
 
   nobodyLeads: STATE_TEXT.nobodyLeads,
   leadsInVain: STATE_TEXT.leadsInVain,
-  /** EL-7: a round of votes takes up to `round`, and election timers expire after `shortest` to `longest`. */
+  /** Collecting votes takes up to `round`, and the election timeout ranges from `shortest` to `longest` (EL-7). */
   slowVotes: (round: Micros, shortest: Micros, longest: Micros): RichText =>
     round > longest
       ? say`Collecting votes takes up to ${formatSpan(round)}, but the election timeout is at most ${formatSpan(longest)}.`
       : say`Collecting votes takes up to ${formatSpan(round)}, but the election timeout can be as short as ${formatSpan(shortest)}.`,
-  /** `led`: an earlier term still has a leader. */
-  nobodyWins: (led: boolean, why: RichText): RichText =>
-    say`No server can win ${led ? 'a new' : 'an'} election, because ${why}.`,
+  /** `hasLeader` is true if an earlier term still has a leader. */
+  nobodyWins: (hasLeader: boolean, why: RichText): RichText =>
+    say`No server can win ${hasLeader ? 'a new' : 'an'} election, because ${why}.`,
   deadlock: say`No server can be elected`,
   whyDeadlock: ({ candidate, configuration, blockers }: ElectionDeadlock): readonly RichText[] => {
     const [me, others, many] = [S(candidate), servers(blockers), blockers.length > 1];
@@ -270,7 +276,7 @@ export const EXPLANATION_TEXT = {
       : most === 1
         ? say`${needed} votes are needed and no two voters can reach each other`
         : say`${needed} votes are needed and at most ${most} voters can reach each other`,
-  /** The servers that still hear from a leader that can't commit new entries. */
+  /** Describes the servers that still hear from a leader that can't commit new entries. */
   loyal: (ids: readonly ServerId[], leader: ServerId): RichText =>
     ids.length === 1
       ? say`${servers(ids)} still hears from ${S(leader)}, so it won’t vote for another server.`
@@ -283,16 +289,16 @@ export const EXPLANATION_TEXT = {
     ruleOff: (leader: ServerId): RichText =>
       say`${S(leader)} checks its quorum, but the rule that would make it step down is turned off.`,
   },
-  /** Candidates in the same term with the same number of votes. */
-  candidates: (same: readonly Candidacy[]): RichText => {
-    const { term, votes, needed, group, isNonVoter, isPreVote } = same[0]!;
-    const many = same.length > 1;
+  /** Describes candidates that are in the same term and have the same number of votes. */
+  candidates: (peers: readonly Candidacy[]): RichText => {
+    const { term, votes, needed, group, isNonVoter, isPreVote } = peers[0]!;
+    const many = peers.length > 1;
     const count = votesNeeded(
       { agreed: votes, needed, ...(group && { group }) },
       isPreVote ? 'pre-vote' : 'vote',
       many,
     );
-    const tally = say`${servers(same.map(({ server }) => server))} ${!many ? 'has' : votes === 0 ? 'have' : 'each have'} ${count}`;
+    const tally = say`${servers(peers.map(({ server }) => server))} ${!many ? 'has' : votes === 0 ? 'have' : 'each have'} ${count}`;
     if (isPreVote) return say`${tally} to start an election for term ${T(term)}.`;
     const note = isNonVoter
       ? ' A candidate that is not a voter doesn’t count its own vote.'

@@ -31,9 +31,9 @@ test.each<[string, string, readonly ScriptStep[]]>([
   ],
 ])('%s', (headline, support, steps) => {
   const finding = checkLinearizability(scriptedHistory(steps));
-  const told = finding.kind === 'notLinearizable' && [
+  const texts = finding.kind === 'notLinearizable' && [
     conflictHeadline(finding.conflict),
     conflictDetail(finding.conflict),
   ];
-  expect(told).toEqual([headline, support]);
+  expect(texts).toEqual([headline, support]);
 });

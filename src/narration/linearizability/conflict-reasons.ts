@@ -1,4 +1,4 @@
-/** Why some operations are not linearizable, and what the servers did to cause that. */
+/** Text that explains why some operations are not linearizable, and what the servers did to cause that. */
 import type { LinearizabilityConflict, AnomalyCause } from '../../history/client-verdict.ts';
 import { mutantName } from '../../sim/commands/settings.ts';
 import { commandSentence } from '../../sim/index.ts';
@@ -11,7 +11,7 @@ export const conflictTitle = ({ size }: LinearizabilityConflict): string =>
     ? 'This result is not linearizable'
     : `These ${['two', 'three'][size - 2] ?? size} operations are not linearizable`;
 
-/** Uses only what the clients observed. */
+/** Explains the conflict using only what the clients observed. */
 export function whyNotLinearizable({
   size,
   operations,

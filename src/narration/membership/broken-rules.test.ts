@@ -13,9 +13,9 @@ import { ruleSentence } from '../events/rule-sentence.ts';
 import { plainText } from '../core/parts.ts';
 import { sentencesOf } from '../events/event-sentence.ts';
 
-const ABOUT_MEMBERS = MUTANT_IDS.filter((id) => RULES[MUTANTS[id].rule].box === 'Changing the members');
+const MEMBERSHIP_MUTANTS = MUTANT_IDS.filter((id) => RULES[MUTANTS[id].rule].box === 'Changing the members');
 
-const ACTS = [
+const COMMAND_NAMES = [
   'changeMembers',
   'addServer',
   'removeServer',
@@ -27,31 +27,32 @@ const ACTS = [
   'restart',
 ] as const;
 
-/** Disks take time, so every event is a single step. */
-function* life(seed: number, off: MutantId): Generator<SimEvent> {
-  const dice = createRandomSource(seed);
-  const run = runWith({ loss: dice(60), diskLatency: 1000 }, 3 + dice(2), seed);
-  const switches = { checkQuorum: dice(1) === 0, preVote: dice(2) === 0, noop: dice(2) > 0 };
+/** Yields the events of a random run. Disk writes take time here, so every event is a single protocol step. */
+function* randomEvents(seed: number, off: MutantId): Generator<SimEvent> {
+  const random = createRandomSource(seed);
+  const run = runWith({ loss: random(60), diskLatency: 1000 }, 3 + random(2), seed);
+  const switches = { checkQuorum: random(1) === 0, preVote: random(2) === 0, noop: random(2) > 0 };
   const world = createWorld({ ...run, options: { ...run.options, ...switches, unsafe: [off] } });
   for (let i = 0; i < 1200; i++) {
-    const definition = commandDefinition(ACTS[dice(ACTS.length - 1)]!);
+    const definition = commandDefinition(COMMAND_NAMES[random(COMMAND_NAMES.length - 1)]!);
     const event =
-      dice(40) === 0 ? executeCommand(world, definition.id, randomArgs(world, definition, dice)) : takeEvent(world);
+      random(40) === 0 ? executeCommand(world, definition.id, randomArgs(world, definition, random)) : takeEvent(world);
     if (event !== null) yield event;
   }
 }
 
-test.each(ABOUT_MEMBERS)('%s', (off) => {
-  let told = 0;
-  for (let seed = 1; seed <= 30 || (told === 0 && seed <= 200); seed++) {
-    for (const event of life(seed, off)) {
+test.each(MEMBERSHIP_MUTANTS)('%s: reports the rule as off exactly when a server deviates from it', (off) => {
+  let reportCount = 0;
+  for (let seed = 1; seed <= 30 || (reportCount === 0 && seed <= 200); seed++) {
+    for (const event of randomEvents(seed, off)) {
       const row = describeEvent(event);
-      const against = row.fired.filter((fired) => fired.off);
-      const disobeyed = deviatesFromStandardRules(event);
-      // While a change waits for another reason, a server that does not let new servers catch up does nothing wrong yet.
-      if (disobeyed !== null && (off !== 'addsBehind' || !disobeyed)) expect(against.length > 0).toBe(disobeyed);
-      for (const fired of against) {
-        told++;
+      const violations = row.fired.filter((fired) => fired.off);
+      const deviates = deviatesFromStandardRules(event);
+      // The catch-up rule is an exception: while a change is blocked for another reason, skipping catch-up has no
+      // effect to report yet.
+      if (deviates !== null && (off !== 'addsBehind' || !deviates)) expect(violations.length > 0).toBe(deviates);
+      for (const fired of violations) {
+        reportCount++;
         expect(fired.rule).toBe(MUTANTS[off].rule);
         const text = plainText(ruleSentence(fired, row));
         expect(text.split('. ').at(-1)).toBe(`The ${MUTANTS[off].short} is turned off.`);
@@ -60,5 +61,5 @@ test.each(ABOUT_MEMBERS)('%s', (off) => {
       }
     }
   }
-  expect(told).toBeGreaterThan(0);
+  expect(reportCount).toBeGreaterThan(0);
 });

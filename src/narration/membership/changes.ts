@@ -99,7 +99,7 @@ type ChangeWaits = Record<ChangeBlocker, ChangeDelayText> &
 const entryIsPending = (index: Index): RichText =>
   say`The leader's commitIndex has not reached configuration entry ${index}.`;
 
-/** By the rule that a membership change waits for. */
+/** The text for each rule that a membership change can be waiting for. */
 export const CHANGE_WAITS: Readonly<ChangeWaits> = {
   ...TRANSFER_CHANGE_WAIT,
   'MC-4': {
@@ -151,12 +151,12 @@ interface PendingChange {
   readonly catchUp: { readonly servers: readonly ServerId[] } | null;
 }
 
-/** What a requested membership change waits for; '' if nothing blocks it. */
+/** Says what a requested membership change is waiting for. Returns '' if nothing blocks it. */
 export const pendingChangeStatus = ({ leader, waitsFor, catchUp }: PendingChange): string =>
   waitsFor === null ? '' : CHANGE_WAITS[waitsFor].status(leader, catchUp?.servers ?? []);
 
-const few = (agreed: number, of: number, outgoing: number): RichText =>
-  say`Only ${agreed} of the ${of} servers in the ${oldOrNewLabel(outgoing)} configuration ${agreed === 1 ? 'agrees' : 'agree'}`;
+const tooFewAgree = (agreed: number, total: number, outgoing: number): RichText =>
+  say`Only ${agreed} of the ${total} servers in the ${oldOrNewLabel(outgoing)} configuration ${agreed === 1 ? 'agrees' : 'agree'}`;
 
 export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
   'MC-1': {
@@ -272,8 +272,8 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
     broken: [
       ...template(
         ['agreed', 'of', 'outgoing'],
-        (me, agreed, of, outgoing) =>
-          say`${few(agreed, of, outgoing)}, but ${S(me)} counts both configurations as one group. ${ruleIsOff('countsUnion')}`,
+        (me, agreed, total, outgoing) =>
+          say`${tooFewAgree(agreed, total, outgoing)}, but ${S(me)} counts both configurations as one group. ${ruleIsOff('countsUnion')}`,
       ),
       ...template(
         ['enough'],
@@ -301,8 +301,8 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
   'JC-3': {
     broken: template(
       ['agreed', 'of', 'outgoing'],
-      (me, agreed, of, outgoing) =>
-        say`${few(agreed, of, outgoing)}, but ${S(me)} counts only the new configuration. ${ruleIsOff('newMembersDecide')}`,
+      (me, agreed, total, outgoing) =>
+        say`${tooFewAgree(agreed, total, outgoing)}, but ${S(me)} counts only the new configuration. ${ruleIsOff('newMembersDecide')}`,
     ),
     decides: ['countsVote', 'becomesLeader', 'commits', 'startsElection', 'countsPreVote', 'checksQuorum'],
   },

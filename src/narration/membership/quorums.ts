@@ -21,14 +21,15 @@ export function quorumRows({ voters, outgoing }: Configuration, agreed: readonly
   return outgoing.length === 0 ? [row('all', voters)] : [row('old', outgoing), row('new', voters)];
 }
 
-/** A longer list is too tedious to hear, so it is replaced by a count. */
-const MOST_NAMED = 9;
+/** A longer list of servers is tedious to listen to, so it is replaced by a count. */
+const MAX_NAMED_SERVERS = 9;
 const GROUPS = { all: 'Voters', old: 'Old configuration', new: 'New configuration' } as const;
 
-/** "New configuration (2 needed): S3 has agreed, but S4 and S5 have not." */
+/** Describes a row: "New configuration (2 needed): S3 has agreed, but S4 and S5 have not." */
 export function quorumSentence({ group, members, agreed, needed }: QuorumRow): string {
   const missing = members.filter((id) => !agreed.includes(id));
-  const named = (ids: readonly ServerId[]) => (ids.length > MOST_NAMED ? `${ids.length} servers` : serverNames(ids));
+  const named = (ids: readonly ServerId[]) =>
+    ids.length > MAX_NAMED_SERVERS ? `${ids.length} servers` : serverNames(ids);
   const have = (ids: readonly ServerId[]) => `${named(ids)} ${ids.length === 1 ? 'has' : 'have'}`;
   const status =
     agreed.length === 0

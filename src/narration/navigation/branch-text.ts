@@ -5,18 +5,18 @@ import { commandDefinition, type CommandName, shortMessageName } from '../../sim
 import type { MessageSummary, Micros } from '../../sim/state/types.ts';
 import { formatClock } from '../core/numbers.ts';
 
-/** At the beginning of the name: "S3’s vote". */
-function called(args: CommandArgs, message?: MessageSummary): string {
+/** Names the message that a command applies to, for use at the start of a branch name: "S3’s vote". */
+function messageLabel(args: CommandArgs, message?: MessageSummary): string {
   return message === undefined ? `m${String(args['message'])}` : shortMessageName(message);
 }
 
-/** "2", "2 and 3", "2, 3 and 4". */
+/** Joins branch numbers: "2", "2 and 3", "2, 3 and 4". */
 const listOf = (ids: readonly number[]) => ids.join(', ').replace(/, (\d+)$/, ' and $1');
 
 export const BRANCH_TEXT = {
   asItWas: 'Original run',
   act: (name: CommandName, args: CommandArgs, message?: MessageSummary): string =>
-    commandDefinition(name).summary(args, called(args, message)),
+    commandDefinition(name).summary(args, messageLabel(args, message)),
   leads: (server: ServerId, term: Term, at: Micros): string =>
     `S${server} is elected in term ${term} at ${formatClock(at)} s`,
   stays: (count: number): string =>

@@ -17,8 +17,8 @@ const branch: BranchInfo = {
   leader: null,
 };
 
-describe('a branch', () => {
-  test('is called as the reader calls it, else by what opened it', () => {
+describe('the text of a branch', () => {
+  test('uses the name that the user gave it, or else describes its first command', () => {
     expect(branchName(branch)).toBe('S5 crashes');
     expect(branchName({ ...branch, name: 'No vote' })).toBe('No vote');
     expect(branchName({ ...branch, firstCommand: null })).toBe('Original run');
@@ -27,26 +27,26 @@ describe('a branch', () => {
       'S3’s vote dropped',
     );
   });
-  test('from which the others grow stays', () => {
+  test('says why the root branch can’t be removed', () => {
     expect(branchRemovalBlocker(branch, 2)).toBe('');
     expect(branchRemovalBlocker({ ...branch, parent: 0 }, 1)).toBe('You can’t remove the only branch.');
     expect(branchRemovalBlocker({ ...branch, parent: 0 }, 3)).toBe(
       'You can’t remove this branch, because the other branches fork from it.',
     );
   });
-  test('takes those along that grow from it', () =>
+  test('lists all the branches that were removed together', () =>
     expect([[2], [2, 3], [2, 3, 4]].map((ids) => branchesRemovedText(ids))).toEqual([
       'Branch 2 removed.',
       'Branches 2 and 3 removed.',
       'Branches 2, 3 and 4 removed.',
     ]));
-  test('is told by where it parts, and by who leads or where it ends', () => {
+  test('summarizes where it forks, and which server is elected or where it ends', () => {
     expect(branchSummary(branch)).toBe('forks at 1.288 s, ends at 1.318 s');
     const leader = { server: 4, term: 4, at: 1_307_000 };
     expect(branchSummary({ ...branch, leader })).toBe('forks at 1.288 s, S4 is elected in term 4 at 1.307 s');
     expect(branchSummary({ ...branch, parent: 0, leader })).toBe('S4 is elected in term 4 at 1.307 s');
   });
-  test('gets a name from any command', () => {
+  test('has a well-formed name for every kind of first command', () => {
     const world = createWorld(defaultRun(1));
     for (const command of COMMANDS) {
       const args = randomArgs(world, command, createRandomSource(7));
@@ -62,7 +62,7 @@ const row = (difference: BranchDifference) => {
   return [what, a, b].map(plainText).join(' | ');
 };
 
-describe('what differs', () => {
+describe('a difference between branches', () => {
   test.each<[BranchDifference['what'], number[], string | number, string | number, string]>([
     ['role', [4], 'leader', 'candidate', 'S4 role | leader | candidate'],
     ['currentTerm', [4], 4, 5, 'S4 term | 4 | 5'],
@@ -87,9 +87,11 @@ describe('what differs', () => {
     ['cuts', [], 'S1-S2', 0, 'Network cuts | S1-S2 | none'],
     ['violations', [], 1, 0, 'Violations | 1 property | none'],
     ['violations', [], 'logMatching', 'electionSafety', 'Violations | Log Matching | Election Safety'],
-  ])('%s of %j', (what, servers, a, b, text) => expect(row({ what, servers, a, b })).toBe(text));
+  ])('is formatted for %s of servers %j', (what, servers, a, b, text) =>
+    expect(row({ what, servers, a, b })).toBe(text),
+  );
 
-  test('is said at a server on the stage', () => {
+  test('has a label for the server in the cluster view', () => {
     expect(otherBranchText(1, 'role', 'leader')).toBe('Branch 1: leader');
     expect(otherBranchText(1, 'role', 'preCandidate')).toBe('Branch 1: pre-candidate');
     expect(otherBranchText(1, 'leaderId', 4)).toBe('Branch 1: known leader S4');
@@ -98,7 +100,7 @@ describe('what differs', () => {
   });
 });
 
-test('what does not differ', () => {
+test('says what is the same in both branches', () => {
   const comparison: BranchComparisonResult = {
     a: 1,
     b: 3,

@@ -8,13 +8,14 @@ import { entries } from '../core/phrases.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 import type { MessageView } from '../state/cluster-view.ts';
 
-const end = (id: ServerId, client?: number) => (id !== 0 ? S(id) : client === undefined ? 'a client' : `C${client}`);
+const endpointName = (id: ServerId, client?: number) =>
+  id !== 0 ? S(id) : client === undefined ? 'a client' : `C${client}`;
 
 export const CHOICE_TEXT = {
   someMessage: (message: MessageId): RichText => say`Message m${message}`,
   message: ({ kind, from, to, count, client, asks }: MessageView): RichText => {
     const name = asks ? STATE_TEXT.names.asks[asks] : STATE_TEXT.names.message[kind];
-    return say`${kind === 'append' ? `${name} (${pluralize(count, 'entry', 'entries')})` : name} from ${end(from, client)} to ${end(to, client)}`;
+    return say`${kind === 'append' ? `${name} (${pluralize(count, 'entry', 'entries')})` : name} from ${endpointName(from, client)} to ${endpointName(to, client)}`;
   },
   diskWrite: (server: ServerId): RichText => say`${S(server)}’s disk write`,
   timer: {

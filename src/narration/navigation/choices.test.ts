@@ -15,8 +15,8 @@ import { choiceText, nameOfChoice } from './choices.ts';
 import { plainText } from '../core/parts.ts';
 import type { MessageView } from '../state/cluster-view.ts';
 
-/** A world by hand, with disks that write only when told to. */
-function byHand(servers: number, diskLatency = 5000): World {
+/** Creates a world with the manual clock, in which a disk write finishes only when the test completes it. */
+function createManualWorld(servers: number, diskLatency = 5000): World {
   const run = defaultRun(1, servers);
   const dials = { ...run.options.dials, diskLatency };
   const world = createWorld({ ...run, options: { ...run.options, dials }, clock: 'manual' });
@@ -32,20 +32,20 @@ function messageOf(world: World, id: number): MessageView {
   return { id, from, to, kind, term: messageTerm(envelope), deliverAt: Infinity, count, fate: 'held' };
 }
 
-/** What the reader is offered, and chooses by the beginning of its title. */
+/** Lists the choices that the user is offered, with their text. */
 const offered = (world: World) =>
   listChoices(world).map((choice) => {
     const { what } = choice;
     return { choice, text: choiceText(choice, what.kind === 'message' ? messageOf(world, what.message) : undefined) };
   });
-function choose(world: World, beginning: string): string {
-  const { choice, text } = offered(world).find(({ text }) => plainText(text.title).startsWith(beginning))!;
+function choose(world: World, titlePrefix: string): string {
+  const { choice, text } = offered(world).find(({ text }) => plainText(text.title).startsWith(titlePrefix))!;
   executeCommand(world, choice.acts[0]!.name, choice.acts[0]!.args);
   return `${plainText(text.title)}. ${plainText(text.then)} ${text.verbs.join(', ')}`;
 }
 
 test('an election and a commit under the manual clock are offered as choices', () => {
-  const world = byHand(3);
+  const world = createManualWorld(3);
   expect(choose(world, 'S1’s election')).toBe(
     'S1’s election timer. Then S1 becomes a candidate in term 1 and votes for itself. Fire',
   );
@@ -70,7 +70,7 @@ test('an election and a commit under the manual clock are offered as choices', (
 });
 
 test('an unknown message is named by its number', () => {
-  const world = byHand(3, 0);
+  const world = createManualWorld(3, 0);
   choose(world, 'S2’s election');
   const { choice } = offered(world)[0]!;
   const text = choiceText(choice);
@@ -79,26 +79,28 @@ test('an unknown message is named by its number', () => {
 });
 
 test('the accessible name of an action starts with its visible label', () => {
-  const { choice, text } = offered(byHand(3)).find(({ text }) => plainText(text.title).startsWith('S2’s election'))!;
+  const { choice, text } = offered(createManualWorld(3)).find(({ text }) =>
+    plainText(text.title).startsWith('S2’s election'),
+  )!;
   expect(nameOfChoice(choice, text, 'Fire')).toMatch(
     /^Fire S2’s election timer\. Then S2 becomes a candidate in term 1/,
   );
 });
 
 test('every choice and its result have well-formed text', () => {
-  const told = new Set<string>();
+  const distinctTexts = new Set<string>();
   for (const diskLatency of [0, 5000]) {
-    const world = byHand(3, diskLatency);
+    const world = createManualWorld(3, diskLatency);
     for (let i = 0; i < 250; i++) {
       for (const { text } of offered(world)) {
         const whole = `${plainText(text.title)}. ${plainText(text.then)}`;
         expect(whole).not.toMatch(/undefined|NaN|S0|Infinity/);
-        told.add(whole.replace(/\d+/g, '#'));
+        distinctTexts.add(whole.replace(/\d+/g, '#'));
       }
       if (i % 20 === 19) executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 0 });
       const next = randomChoice(world);
       if (next !== null) executeCommand(world, next.name, next.args);
     }
   }
-  expect(told.size).toBeGreaterThan(15);
+  expect(distinctTexts.size).toBeGreaterThan(15);
 });

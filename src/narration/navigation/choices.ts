@@ -9,24 +9,24 @@ import { sentencesOf } from '../events/event-sentence.ts';
 import type { MessageView } from '../state/cluster-view.ts';
 
 export interface ChoiceText {
-  /** "AppendEntries (1 entry) from S2 to S4" */
+  /** For example, "AppendEntries (1 entry) from S2 to S4". */
   readonly title: RichText;
-  /** "Then S4 stores entry 2." */
+  /** The result of the event, for example "Then S4 writes entry 2 to disk." */
   readonly then: RichText;
-  /** In the order of the choice's acts: "Deliver", "Drop". */
+  /** The button labels, in the same order as the choice's commands: "Deliver", "Drop". */
   readonly verbs: readonly string[];
 }
 
-/** `message`: the message that the choice is about, where it is known. */
+/** `message` is the message that the choice is about, if the page knows it. */
 export function choiceText(
   choice: NextEventChoice,
   message?: MessageView,
-  words: ChoiceMessages = CHOICE_TEXT,
+  strings: ChoiceMessages = CHOICE_TEXT,
 ): ChoiceText {
   return {
-    title: title(choice.what, message, words),
-    then: then(choice.then, words),
-    verbs: choice.acts.map(({ name }) => words.verb(name)),
+    title: title(choice.what, message, strings),
+    then: describeResult(choice.then, strings),
+    verbs: choice.acts.map(({ name }) => strings.verb(name)),
   };
 }
 
@@ -38,26 +38,26 @@ export function nameOfChoice({ what }: NextEventChoice, text: ChoiceText, verb: 
   return `${verb}${what.kind === 'timer' ? '' : ':'} ${plainText(text.title)}. ${plainText(text.then)}`;
 }
 
-function title(what: ChoiceSubject, message: MessageView | undefined, words: ChoiceMessages): RichText {
-  switch (what.kind) {
+function title(subject: ChoiceSubject, message: MessageView | undefined, strings: ChoiceMessages): RichText {
+  switch (subject.kind) {
     case 'message':
-      if (message === undefined) return words.someMessage(what.message);
-      return words.message(message);
+      if (message === undefined) return strings.someMessage(subject.message);
+      return strings.message(message);
     case 'write':
-      return words.diskWrite(what.server);
+      return strings.diskWrite(subject.server);
     case 'timer':
-      return words.timer[what.timer](what.server);
+      return strings.timer[subject.timer](subject.server);
   }
 }
 
-/** What the act would bring about besides itself, most telling first; for a disk write what waits for it. */
-function then(row: EventRow, words: ChoiceMessages): RichText {
+/** Describes the most relevant result of the choice. For a disk write, it describes what was waiting for the write. */
+function describeResult(row: EventRow, strings: ChoiceMessages): RichText {
   const { happenings, server } = row;
   const stored = happenings.find((happening) => happening.what === 'stores');
-  // Whoever has a slow disk answers only when it has written (PS-3).
-  if (stored !== undefined && acknowledgesAfterWrite(row)) return words.writes(server, stored.first, stored.last);
+  // A follower with a slow disk replies only after its write has finished (PS-3).
+  if (stored !== undefined && acknowledgesAfterWrite(row)) return strings.writes(server, stored.first, stored.last);
   const first = happenings.findIndex(({ what }) => what !== 'commanded' && what !== 'writesDisk');
-  if (first >= 0) return words.then(sentencesOf(row)[first]!.headline);
-  if (!happenings.some(({ what }) => what === 'writesDisk')) return words.nothing;
-  return countsOwnCopy(row) ? words.ownCopyCounts(server) : words.speaks(server);
+  if (first >= 0) return strings.then(sentencesOf(row)[first]!.headline);
+  if (!happenings.some(({ what }) => what === 'writesDisk')) return strings.nothing;
+  return countsOwnCopy(row) ? strings.ownCopyCounts(server) : strings.speaks(server);
 }

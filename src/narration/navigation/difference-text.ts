@@ -8,14 +8,15 @@ import { listOf, type RichText, plainText, S, say } from '../core/parts.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 
 const servers = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
-const count = (n: number, one: string, many: string): string => (n === 0 ? 'none' : `${n} ${n === 1 ? one : many}`);
-const someone = (id: string | number): RichText => (id === 0 ? say`none` : say`${S(Number(id))}`);
+const count = (n: number, singular: string, pluralForm: string): string =>
+  n === 0 ? 'none' : `${n} ${n === 1 ? singular : pluralForm}`;
+const serverOrNone = (id: string | number): RichText => (id === 0 ? say`none` : say`${S(Number(id))}`);
 const text = (value: string | number): RichText => say`${value}`;
 
 interface Kind {
-  /** Beside the servers that it is about, or alone. */
+  /** The row label. It follows the names of the servers that differ, if there are any. */
   readonly what: string;
-  /** In "Same in both branches: ...". */
+  /** The name in the list "Same in both branches: ...". */
   readonly same: string;
   readonly value: (value: string | number) => RichText;
 }
@@ -29,8 +30,8 @@ export const DIFFERENCE_TEXT = {
       same: 'votes received',
       value: (votes) => say`${count(Number(votes), 'vote', 'votes')}`,
     },
-    votedFor: { what: 'votedFor', same: 'votes cast', value: someone },
-    leaderId: { what: 'known leader', same: 'known leaders', value: someone },
+    votedFor: { what: 'votedFor', same: 'votes cast', value: serverOrNone },
+    leaderId: { what: 'known leader', same: 'known leaders', value: serverOrNone },
     status: { what: 'status', same: 'server statuses', value: text },
     log: { what: 'log', same: 'logs', value: (log) => say`${logText(String(log))}` },
     commitIndex: { what: 'commitIndex', same: 'commitIndex', value: text },
@@ -40,7 +41,7 @@ export const DIFFERENCE_TEXT = {
       same: 'snapshots',
       value: (last) => say`${last === 0 ? 'none' : formatUpTo(Number(last))}`,
     },
-    answers: { what: 'Clients', same: 'client results', value: (told) => text(told || 'no other results') },
+    answers: { what: 'Clients', same: 'client results', value: (results) => text(results || 'no other results') },
     members: { what: 'Configuration', same: 'configuration', value: text },
     messages: { what: 'In flight', same: 'messages in flight', value: (messages) => say`${messagesText(messages)}` },
     cuts: {
@@ -59,49 +60,51 @@ export const DIFFERENCE_TEXT = {
   part: (at: Micros): string => `The branches diverge at ${formatClock(at)} s.`,
   /** The label at a server in the cluster view: its value in the other branch. */
   otherwise: (branch: number, what: BranchDifference['what'], value: RichText): string => {
-    const said = plainText(value);
+    const valueText = plainText(value);
     const name = what === 'role' || what === 'status' ? '' : `${DIFFERENCE_TEXT.kinds[what].what} `;
-    return `Branch ${branch}: ${name}${said}`;
+    return `Branch ${branch}: ${name}${valueText}`;
   },
 };
 
 export type DifferenceMessages = typeof DIFFERENCE_TEXT;
 
-/** So many terms of a log are shown; what differs is mostly at its end. */
-const SHOWN = 8;
+/** The number of terms to show from the end of a log, which is where logs usually differ. */
+const MAX_TERMS_SHOWN = 8;
 
 function logText(log: string): string {
   const all = log.split(' ').filter(Boolean);
   if (all.length === 0) return 'empty';
-  const shown = all.slice(-SHOWN).join(' ');
-  const terms = all.length > SHOWN ? `… ${shown}` : shown;
+  const shown = all.slice(-MAX_TERMS_SHOWN).join(' ');
+  const terms = all.length > MAX_TERMS_SHOWN ? `… ${shown}` : shown;
   return `${count(all.length, 'entry', 'entries')} (${all.length === 1 ? 'term' : 'terms'} ${terms})`;
 }
 
-/** A number of them, or what only this branch has: "voteGranted S3-S4 t4". */
+/**
+ * Formats either a count of messages or a list of those that only this branch has, given as "voteGranted S3-S4 t4".
+ */
 function messagesText(messages: string | number): string {
   if (typeof messages === 'number') return count(messages, 'message', 'messages');
   return messages.replace(
     /(^|, )([a-zA-Z]+) (\w+)-(\w+)( t\d+)?/g,
-    (_, joint: string, kind: string, from: string, to: string) => {
+    (_, separator: string, kind: string, from: string, to: string) => {
       const name =
         kind in STATE_TEXT.names.message
           ? STATE_TEXT.names.message[kind as keyof typeof STATE_TEXT.names.message]
           : kind;
       const endpoint = (id: string) => (id === 'client' ? 'a client' : id);
-      return `${joint}${name} from ${endpoint(from)} to ${endpoint(to)}`;
+      return `${separator}${name} from ${endpoint(from)} to ${endpoint(to)}`;
     },
   );
 }
 
-/** Those that are broken in this branch only. */
+/** Formats the ids of the properties that only this branch violates. */
 const propertiesText = (ids: string): string =>
   ids
     .split(', ')
     .map((id) => CHECKS.find((check) => check.id === id)?.label ?? id)
     .join(', ');
 
-/** Sides, "1 2 | 3 4 5", or single links as they are named. */
+/** Formats the sides of a partition, given as "1 2 | 3 4 5". A list of single links is returned unchanged. */
 function cutsText(cuts: string): RichText {
   if (!cuts.includes('|')) return say`${cuts}`;
   const sides = cuts.split(' | ').map((side) => servers(side.split(' ').map(Number)));

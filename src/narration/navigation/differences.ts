@@ -1,10 +1,10 @@
-/** What differs between two branches, in words. */
+/** Describes the differences between two branches. */
 import type { BranchComparisonResult, BranchDifference } from '../../history/index.ts';
 import { type DifferenceMessages, DIFFERENCE_TEXT } from './difference-text.ts';
 import { type RichText, S, say } from '../core/parts.ts';
 
 export interface DifferenceText {
-  /** "S4 role", "S3, S5 known leader", "In flight" */
+  /** The row label: "S4 role", "S3, S5 known leader", "In flight". */
   readonly what: RichText;
   readonly a: RichText;
   readonly b: RichText;
@@ -12,9 +12,9 @@ export interface DifferenceText {
 
 export function differenceText(
   { what, servers, a, b }: BranchDifference,
-  words: DifferenceMessages = DIFFERENCE_TEXT,
+  strings: DifferenceMessages = DIFFERENCE_TEXT,
 ): DifferenceText {
-  const kind = words.kinds[what];
+  const kind = strings.kinds[what];
   const names: RichText = servers.flatMap((id, i) => (i === 0 ? [S(id)] : [', ', S(id)]));
   return {
     what: servers.length === 0 ? say`${kind.what}` : say`${names} ${kind.what}`,
@@ -23,25 +23,33 @@ export function differenceText(
   };
 }
 
-/** What a server is in the other branch, `value` being `a` or `b` of the difference: "Branch 1: known leader S4". */
+/**
+ * Labels a server with its value in the other branch: "Branch 1: known leader S4". `value` is the difference's `a` or
+ * `b`.
+ */
 export function otherBranchText(
   branch: number,
   what: BranchDifference['what'],
   value: string | number,
-  words: DifferenceMessages = DIFFERENCE_TEXT,
+  strings: DifferenceMessages = DIFFERENCE_TEXT,
 ): string {
-  return words.otherwise(branch, what, words.kinds[what].value(value));
+  return strings.otherwise(branch, what, strings.kinds[what].value(value));
 }
 
-/** "Same in both branches: terms, votes cast and logs."; '' when nothing is. */
-export function sameInBothText({ same }: BranchComparisonResult, words: DifferenceMessages = DIFFERENCE_TEXT): string {
-  return same.length === 0 ? '' : words.same(same.map((what) => words.kinds[what].same));
+/** Returns a sentence such as "Same in both branches: terms, votes cast and logs.", or '' if nothing is the same. */
+export function sameInBothText(
+  { same }: BranchComparisonResult,
+  strings: DifferenceMessages = DIFFERENCE_TEXT,
+): string {
+  return same.length === 0 ? '' : strings.same(same.map((what) => strings.kinds[what].same));
 }
 
-/** "The branches are identical at 1.285 s." Before the fork, a second sentence says when they diverge. */
+/**
+ * Returns a sentence such as "The branches are identical at 1.285 s." Before the fork, it also says when they diverge.
+ */
 export function noDifferenceText(
   { at, divergesAt }: BranchComparisonResult,
-  words: DifferenceMessages = DIFFERENCE_TEXT,
+  strings: DifferenceMessages = DIFFERENCE_TEXT,
 ): string {
-  return at < divergesAt ? `${words.none(at)} ${words.part(divergesAt)}` : words.none(at);
+  return at < divergesAt ? `${strings.none(at)} ${strings.part(divergesAt)}` : strings.none(at);
 }

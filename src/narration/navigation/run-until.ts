@@ -1,4 +1,4 @@
-/** What a search for a condition is called. Loaded when needed, because the registry of conditions comes along. */
+/** The text for "Run until". It is loaded on demand, because it imports the registry of conditions. */
 import type { CommandArgs } from '../../sim/commands/params.ts';
 import type { ConditionDefinition } from '../../sim/conditions/define.ts';
 import { findCondition, CONDITIONS } from '../../sim/conditions/index.ts';
@@ -6,7 +6,7 @@ import type { Micros } from '../../sim/state/types.ts';
 
 export { parseCondition } from '../../sim/conditions/parse.ts';
 
-/** What a run can be run until, as a menu needs it. */
+/** The parts of a condition's definition that the "Run until" menu needs. */
 export type OfferedCondition = Omit<ConditionDefinition, 'holds'>;
 export const OFFERED_CONDITIONS: readonly OfferedCondition[] = CONDITIONS;
 
@@ -17,9 +17,9 @@ export const RUN_UNTIL_TEXT = {
 };
 export type RunUntilMessages = typeof RUN_UNTIL_TEXT;
 
-/** On the search that is under way: "Run until S3 applies an entry at index 4". */
-export function runUntilText(condition: string, args: CommandArgs, words: RunUntilMessages = RUN_UNTIL_TEXT): string {
-  return words.runUntil(sentenceOf(condition, args));
+/** Returns the label of a search in progress: "Run until S3 applies an entry at index 4". */
+export function runUntilText(condition: string, args: CommandArgs, strings: RunUntilMessages = RUN_UNTIL_TEXT): string {
+  return strings.runUntil(sentenceOf(condition, args));
 }
 
 /** The notice for a search that reached its time limit. */
@@ -27,9 +27,9 @@ export function conditionNotReachedText(
   condition: string,
   args: CommandArgs,
   within: Micros,
-  words: RunUntilMessages = RUN_UNTIL_TEXT,
+  strings: RunUntilMessages = RUN_UNTIL_TEXT,
 ): string {
-  return words.notWithin(String(within / 60_000_000), sentenceOf(condition, args));
+  return strings.notWithin(String(within / 60_000_000), sentenceOf(condition, args));
 }
 
 const sentenceOf = (condition: string, args: CommandArgs): string =>

@@ -1,4 +1,4 @@
-/** What is announced when the reader moves in time: a live region says it once. */
+/** The screen-reader announcements for when the user moves through time. */
 import type { Micros } from '../../sim/state/types.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 import { formatClock } from '../core/numbers.ts';
@@ -14,20 +14,24 @@ export const SEEK_TEXT = {
 };
 export type SeekMessages = typeof SEEK_TEXT;
 
-/** After a seek or a step back: "Moved back to 1.283 s. S3 votes for S4." `last` is the newest event of the state shown. */
+/**
+ * Announces a seek or a step back: "Moved back to 1.283 s. S3 votes for S4." `last` is the latest event at the new
+ * time.
+ */
 export function seekAnnouncement(
   direction: 'back' | 'forward',
   now: Micros,
   last: EventRow | null,
-  words: SeekMessages = SEEK_TEXT,
+  strings: SeekMessages = SEEK_TEXT,
 ): string {
-  const where = words[direction](formatClock(now));
-  return last === null ? where : `${where} ${plainText(words.last(sentenceOf(last).headline))}`;
+  const where = strings[direction](formatClock(now));
+  return last === null ? where : `${where} ${plainText(strings.last(sentenceOf(last).headline))}`;
 }
 
-/** An act in the past has opened a branch. */
-export const newBranchText = (at: Micros, words: SeekMessages = SEEK_TEXT): string => words.newBranch(formatClock(at));
+/** Announces that an action in the past has started a new branch. */
+export const newBranchText = (at: Micros, strings: SeekMessages = SEEK_TEXT): string =>
+  strings.newBranch(formatClock(at));
 
-/** A bookmark's name: its note, or its time. */
-export const bookmarkName = (note: string, at: Micros, words: SeekMessages = SEEK_TEXT): string =>
-  note || words.bookmark(formatClock(at));
+/** Names a bookmark by its note, or by its time if it has no note. */
+export const bookmarkName = (note: string, at: Micros, strings: SeekMessages = SEEK_TEXT): string =>
+  note || strings.bookmark(formatClock(at));

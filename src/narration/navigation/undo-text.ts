@@ -5,12 +5,12 @@ import type { WhatIfSwitch, Undoable } from '../../history/index.ts';
 import { commandDefinition, commandSentence, shortMessageName } from '../../sim/index.ts';
 import { optionOf } from '../../sim/settings/options.ts';
 
-/** A longer action is named by its command's label instead. */
-const LONGEST_ACT = 32;
+/** An action with a longer description is named by its command's label instead. */
+const MAX_ACTION_LENGTH = 32;
 
 /**
- * "Undo crash S3": the command's sentence without its "You" if that is short, and otherwise its label. A switch is named
- * by its new state: "Undo “PreVote on”".
+ * Returns a label such as "Undo crash S3". It uses the command's sentence without "You" if that is short, and otherwise
+ * the command's label. A rule or option is named by its new state: "Undo “PreVote on”".
  */
 export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): string {
   if (undoable === null) return '';
@@ -21,8 +21,8 @@ export function undoText(verb: 'Undo' | 'Redo', undoable: Undoable | null): stri
   const { label, summary, shortSummary } = commandDefinition(command.name);
   if ('state' in command.args) return `${verb} “${shortSummary?.(command.args) ?? summary(command.args, '')}”`;
   const sentence = commandSentence(command.name, command.args, message && shortMessageName(message));
-  const [, act] = /^You (.*)\.$/.exec(sentence) ?? [];
-  return `${verb} ${act !== undefined && act.length <= LONGEST_ACT ? act : label.toLowerCase()}`;
+  const [, action] = /^You (.*)\.$/.exec(sentence) ?? [];
+  return `${verb} ${action !== undefined && action.length <= MAX_ACTION_LENGTH ? action : label.toLowerCase()}`;
 }
 
 export const switchName = (id: WhatIfSwitch): string =>

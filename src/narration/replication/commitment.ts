@@ -10,10 +10,11 @@ const countsReplicas = (me: ServerId, copies: number, index: Index): RichText =>
   say`${S(me)} counts ${pluralize(copies, 'replica', 'replicas')} of entry ${index}`;
 
 export const COMMITMENT_SENTENCES = {
-  countsCopy: ({ from, index, copies, needed, group, as }, me, { fired }) => {
-    // CM-1 reports only on entries that are not committed yet. Any other reply only acknowledges a replica.
+  countsCopy: ({ from, index, copies, needed, group, as: senderStatus }, me, { fired }) => {
+    // The commit rule (CM-1) reports only on entries that are not committed yet. Any other reply is a plain
+    // acknowledgment.
     const waits = fired.some(({ rule, verdict }) => rule === 'CM-1' && verdict === 'refused') && copies < needed;
-    if (waits && as === undefined)
+    if (waits && senderStatus === undefined)
       return hollowMarkSentence(
         'CM-1',
         say`${S(me)} cannot advance commitIndex to ${index} yet`,
@@ -28,20 +29,20 @@ export const COMMITMENT_SENTENCES = {
     return solidMarkSentence(
       'LR-4',
       say`${S(me)} receives ${S(from)}'s acknowledgment of entry ${index}`,
-      as === undefined
+      senderStatus === undefined
         ? say`${countsReplicas(me, copies, index)}${inConfiguration(group)}.`
-        : say`${S(from)} is ${as === 'learner' ? 'a learner' : 'not a member'}, so its replica does not count toward a majority.`,
+        : say`${S(from)} is ${senderStatus === 'learner' ? 'a learner' : 'not a member'}, so its replica does not count toward a majority.`,
     );
   },
-  commits: ({ last, copies, of, term, both }, me) =>
+  commits: ({ last, copies, of: voters, term, both: isJoint }, me) =>
     solidMarkSentence(
       'CM-1',
       say`${S(me)} advances commitIndex to ${last}`,
-      both
+      isJoint
         ? say`Entry ${last} is from the current term and is stored on a majority of both the old and the new configuration.`
-        : of === 1
+        : voters === 1
           ? say`The cluster's only voter has stored entry ${last}.`
-          : say`${S(me)} knows that ${copies} of ${of} servers store entry ${last}, which is from its current term (term ${T(term)}).`,
+          : say`${S(me)} knows that ${copies} of ${voters} servers store entry ${last}, which is from its current term (term ${T(term)}).`,
     ),
   mustNotCommit: ({ index, term }, me) =>
     hollowMarkSentence(
@@ -70,8 +71,8 @@ export const COMMITMENT_SENTENCES = {
 const advances = (me: ServerId, from: Index, to: Index, term: Term): RichText =>
   say`Entry ${to} is from the current term (term ${T(term)}), so ${S(me)} advances commitIndex to ${to}${from === to ? '' : say`, which covers ${entries(from, to)}`}.`;
 
-const waitsForOwnTerm = (me: ServerId, index: Index, term: Term, now: Term): RichText =>
-  say`Because entry ${index} is from term ${T(term)}, ${S(me)} cannot advance commitIndex until a majority stores an entry from term ${T(now)}.`;
+const waitsForOwnTerm = (me: ServerId, index: Index, term: Term, currentTerm: Term): RichText =>
+  say`Because entry ${index} is from term ${T(term)}, ${S(me)} cannot advance commitIndex until a majority stores an entry from term ${T(currentTerm)}.`;
 
 export const COMMITMENT_RULE_TEXT: RuleNarrations = {
   'CM-1': {
@@ -90,8 +91,8 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
     refused: [
       ...template(
         ['index', 'copies', 'needed', 'term', 'currentTerm', 'outgoing'],
-        (me, index, copies, needed, term, now) =>
-          say`${countsReplicas(me, copies, index)} in the new configuration, where a majority requires ${needed}. ${waitsForOwnTerm(me, index, term, now)}`,
+        (me, index, copies, needed, term, currentTerm) =>
+          say`${countsReplicas(me, copies, index)} in the new configuration, where a majority requires ${needed}. ${waitsForOwnTerm(me, index, term, currentTerm)}`,
       ),
       ...template(
         ['index', 'copies', 'needed', 'outgoing'],
@@ -100,8 +101,8 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
       ),
       ...template(
         ['index', 'copies', 'needed', 'term', 'currentTerm'],
-        (me, index, copies, needed, term, now) =>
-          say`${countsReplicas(me, copies, index)}, and a majority requires ${needed}. ${waitsForOwnTerm(me, index, term, now)}`,
+        (me, index, copies, needed, term, currentTerm) =>
+          say`${countsReplicas(me, copies, index)}, and a majority requires ${needed}. ${waitsForOwnTerm(me, index, term, currentTerm)}`,
       ),
       ...template(
         ['index', 'copies', 'needed'],
@@ -112,22 +113,22 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
     broken: [
       ...template(
         ['to', 'copies', 'term', 'currentTerm'],
-        (me, to, copies, term, now) =>
-          say`${countsReplicas(me, copies, to)}, but the entry is from term ${T(term)} and the current term is ${T(now)}. ${ruleIsOff('commitsByCount')}`,
+        (me, to, copies, term, currentTerm) =>
+          say`${countsReplicas(me, copies, to)}, but the entry is from term ${T(term)} and the current term is ${T(currentTerm)}. ${ruleIsOff('commitsByCount')}`,
       ),
       ...template(
         ['to', 'copies', 'of'],
-        (me, to, copies, of) =>
-          say`${S(me)} counts replicas of entry ${to} on only ${copies} of ${of} servers, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
+        (me, to, copies, voters) =>
+          say`${S(me)} counts replicas of entry ${to} on only ${copies} of ${voters} servers, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
       ),
     ],
     decides: ['commits'],
   },
   'CM-2': {
-    acted: template(['from', 'term', 'to', 'lastTerm', 'currentTerm'], (me, from, term, to, lastTerm, now) =>
-      lastTerm === now
-        ? say`${S(me)}'s commitIndex reaches entry ${to}, which is from term ${T(now)}, so it also covers entry ${from}, which is from term ${T(term)}.`
-        : say`${S(me)} advances commitIndex to entry ${to}, which is from term ${T(lastTerm)} rather than term ${T(now)}. ${ruleIsOff('commitsByCount')}`,
+    acted: template(['from', 'term', 'to', 'lastTerm', 'currentTerm'], (me, from, term, to, lastTerm, currentTerm) =>
+      lastTerm === currentTerm
+        ? say`${S(me)}'s commitIndex reaches entry ${to}, which is from term ${T(currentTerm)}, so it also covers entry ${from}, which is from term ${T(term)}.`
+        : say`${S(me)} advances commitIndex to entry ${to}, which is from term ${T(lastTerm)} rather than term ${T(currentTerm)}. ${ruleIsOff('commitsByCount')}`,
     ),
   },
   'CM-3': {

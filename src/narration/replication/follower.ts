@@ -33,11 +33,11 @@ export const FOLLOWER_SENTENCES = {
         ? say`The AppendEntries request contains no entries.`
         : say`${S(me)} already has the leader's entries through index ${last}.`,
     ),
-  refusesEntries: (h, me, { reasonFor }) =>
+  refusesEntries: (rejection, me, { reasonFor }) =>
     hollowMarkSentence(
-      h.rule,
-      say`${S(me)} rejects ${S(h.leader)}'s ${h.rule === 'SN-4' ? 'InstallSnapshot' : 'AppendEntries'}`,
-      reasonFor(h, h.leader),
+      rejection.rule,
+      say`${S(me)} rejects ${S(rejection.leader)}'s ${rejection.rule === 'SN-4' ? 'InstallSnapshot' : 'AppendEntries'}`,
+      reasonFor(rejection, rejection.leader),
     ),
   removes: ({ first, last, terms }, me) =>
     solidMarkSentence(
@@ -57,7 +57,7 @@ export const FOLLOWER_SENTENCES = {
 export const stepsDownAndRemoves = (me: ServerId, first: Index, last: Index): RichText =>
   say`${S(me)} steps down and deletes ${entries(first, last)} from its log`;
 
-/** The headline of a follower that advances commitIndex against a rule. */
+/** The headline of a follower that advances commitIndex in violation of a rule. */
 export const treatsAsCommitted = (me: ServerId, first: Index, last: Index): RichText =>
   say`${S(me)} treats ${entries(first, last)} as committed`;
 
@@ -73,15 +73,15 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
   'AE-1': {
     refused: template(
       ['term', 'currentTerm', 'leaderId'],
-      (me, term, now, leader) =>
-        say`${S(me)} is already in term ${T(now)}, so it rejects ${S(leader)}'s AppendEntries from term ${T(term)} and does not reset its election timer.`,
+      (me, term, currentTerm, leader) =>
+        say`${S(me)} is already in term ${T(currentTerm)}, so it rejects ${S(leader)}'s AppendEntries from term ${T(term)} and does not reset its election timer.`,
     ),
     reason: OLD_TERM_REASON,
     rejectedAfter: ['adoptsTerm', 'startsElection'],
     broken: template(
       ['leaderId', 'term', 'currentTerm'],
-      (me, leader, term, now) =>
-        say`${S(leader)}'s AppendEntries is from term ${T(term)}, but ${S(me)} is already in term ${T(now)}. ${ruleIsOff('acceptsOldLeader')}`,
+      (me, leader, term, currentTerm) =>
+        say`${S(leader)}'s AppendEntries is from term ${T(term)}, but ${S(me)} is already in term ${T(currentTerm)}. ${ruleIsOff('acceptsOldLeader')}`,
     ),
     decides: [
       'followsLeader',

@@ -6,15 +6,15 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const LEADER_SENTENCES = {
-  sendsHeartbeats: ({ term, entries: carried, alone }, me) => {
-    const rule = carried === 0 ? 'AE-6' : 'LR-3';
+  sendsHeartbeats: ({ term, entries: entryCount, alone }, me) => {
+    const rule = entryCount === 0 ? 'AE-6' : 'LR-3';
     if (alone)
       return solidMarkSentence(
         rule,
         say`${S(me)} remains the leader`,
         say`${S(me)} is the only server, so it has no heartbeats to send.`,
       );
-    return carried === 0
+    return entryCount === 0
       ? solidMarkSentence(
           rule,
           say`${S(me)} sends heartbeats`,
@@ -52,7 +52,8 @@ export const LEADER_RULE_TEXT: RuleNarrations = {
         ['nextIndex', 'to'],
         (me, next, to) => say`${S(me)} sends ${entries(next, to)}, starting at the follower's nextIndex.`,
       ),
-      // In the same event, the leader has stepped down (MC-9) or learned that every entry has arrived.
+      // There are no values if the leader stepped down (MC-9), or learned that every entry has arrived, in the same
+      // event.
       ...template([], (me) => say`${S(me)} sends the entries that its followers have not acknowledged.`),
     ],
   },

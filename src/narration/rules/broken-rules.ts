@@ -12,11 +12,14 @@ export function brokenRuleText(id: MutantId): BrokenRuleText {
   return { id, ...mutant };
 }
 
-/** The ways in which a rule can be broken. Most rules have none. */
+/** Returns the ways in which a rule can be broken. Most rules have none. */
 export const mutantsOfRule = (rule: RuleId): readonly BrokenRuleText[] =>
   MUTANT_IDS.filter((id) => MUTANTS[id].rule === rule).map(brokenRuleText);
 
-/** "Rule off: election restriction (RV-3)". This is in the first download, so it does not use the rule catalog. */
+/**
+ * Returns a summary such as "Rule off: election restriction (RV-3)". This is in the first download, so it avoids the
+ * rule catalog.
+ */
 export function brokenRulesSummary(ids: readonly MutantId[]): string {
   const [first] = ids;
   if (first === undefined) return '';

@@ -2,7 +2,7 @@
 import { type RuleBox, type RuleEntry, type RuleId, RULES } from '../../raft/catalog/index.ts';
 
 export interface RuleText {
-  /** "Consistency check" */
+  /** For example, "Consistency check". */
   readonly name: string;
   /** The sections of the extended paper and of the dissertation: "§5.3, diss. §3.5". */
   readonly section: string;
@@ -16,12 +16,12 @@ export function ruleText(rule: string): RuleText | undefined {
 
 export interface RuleRow extends RuleText {
   readonly id: RuleId;
-  /** Why no event reports the rule; '' for rules that events do report. */
+  /** Explains why no event reports the rule. It is '' for rules that events do report. */
   readonly byConstruction: string;
 }
 
 export interface RulesOfBox {
-  /** A key, not for display. */
+  /** An internal key. Show `title` instead. */
   readonly box: RuleBox;
   readonly title: string;
   readonly rules: readonly RuleRow[];
@@ -38,7 +38,7 @@ const BOX_TITLES: Readonly<Record<RuleBox, string>> = {
   'Clients and reads': 'Client interaction',
 };
 
-/** The boxes of Figure 2 and then the extensions, each with its rules. */
+/** Returns the rules grouped into the boxes of Figure 2, followed by the extensions. */
 export function rulesByBox(): readonly RulesOfBox[] {
   const all = Object.entries(RULES) as [RuleId, RuleEntry][];
   return (Object.entries(BOX_TITLES) as [RuleBox, string][]).map(([box, title]) => ({

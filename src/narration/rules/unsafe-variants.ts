@@ -3,19 +3,19 @@ import { type CommandArgs, commandDefinition, type CommandName, commandSentence 
 
 export interface UnsafeVariant {
   readonly args: CommandArgs;
-  /** "Restart S2 with its vote erased from disk" */
+  /** For example, "Restart S2 with its vote erased from disk". */
   readonly label: string;
 }
 
-/** One variant for each choice that the command declares unsafe. `args` identifies the command's target. */
+/** Returns one variant for each choice that the command declares unsafe. `args` identifies the command's target. */
 export function unsafeVariants(name: CommandName, args: CommandArgs): UnsafeVariant[] {
   return commandDefinition(name).params.flatMap((param) => {
     if (param.type !== 'choice' || param.unsafe !== true) return [];
     const choices = param.choices.filter((choice) => choice !== param.default);
     return choices.map((choice) => {
       const chosen = { ...args, [param.name]: choice };
-      const act = commandSentence(name, chosen).slice('You '.length, -1);
-      return { args: chosen, label: `${act[0]!.toUpperCase()}${act.slice(1)}` };
+      const action = commandSentence(name, chosen).slice('You '.length, -1);
+      return { args: chosen, label: `${action[0]!.toUpperCase()}${action.slice(1)}` };
     });
   });
 }

@@ -1,11 +1,11 @@
-/** Two decisions that exclude each other, in words (Figure 10). */
+/** Tests the text for two conflicting quorum decisions (Figure 10). */
 import { expect, test } from 'vitest';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import type { QuorumDecision } from '../../sim/analysis/quorum-decisions.ts';
 import type { QuorumConflict } from '../../history/explain/types.ts';
 import { disjointQuorumsText } from './disjoint-quorums.ts';
 
-const members = (voters: readonly ServerId[], outgoing: readonly ServerId[] = []): Configuration => ({
+const configurationOf = (voters: readonly ServerId[], outgoing: readonly ServerId[] = []): Configuration => ({
   voters,
   outgoing,
   learners: [],
@@ -19,15 +19,18 @@ const election = (server: ServerId, configuration: Configuration, agreed: readon
   configuration,
   agreed,
 });
-const clash = (decisions: readonly QuorumDecision[], overlap: QuorumConflict['overlap'] = []): QuorumConflict => ({
+const conflict = (decisions: readonly QuorumDecision[], overlap: QuorumConflict['overlap'] = []): QuorumConflict => ({
   violation: { check: 'electionSafety', event: 9, against: 5, servers: [2, 4], index: 7, term: 2, facts: {} },
   decisions,
   overlap,
 });
 
-test('two majorities that do not meet', () => {
+test('describes two disjoint majorities', () => {
   const text = disjointQuorumsText(
-    clash([election(2, members([1, 2, 3]), [2, 3]), election(4, members([1, 2, 3, 4, 5]), [1, 4, 5])]),
+    conflict([
+      election(2, configurationOf([1, 2, 3]), [2, 3]),
+      election(4, configurationOf([1, 2, 3, 4, 5]), [1, 4, 5]),
+    ]),
   );
   expect(text.title).toBe('Two disjoint majorities');
   expect(text.sentences).toEqual([
@@ -42,17 +45,21 @@ test('two majorities that do not meet', () => {
   ]);
 });
 
-test('who is in both, and what it did', () => {
-  const same = members([1, 2, 3]);
-  const both = [{ server: 3, because: 'votedTwice' }] as const;
-  const text = disjointQuorumsText(clash([election(1, same, [1, 3]), election(2, same, [2, 3])], both));
+test('names the server that is in both quorums, and what it did wrong', () => {
+  const same = configurationOf([1, 2, 3]);
+  const overlap = [{ server: 3, because: 'votedTwice' }] as const;
+  const text = disjointQuorumsText(conflict([election(1, same, [1, 3]), election(2, same, [2, 3])], overlap));
   expect(text.title).toBe('Overlapping majorities made conflicting decisions');
   expect(text.sentences.at(-1)).toBe('S3 is in both quorums, but it voted twice.');
 });
 
-test('a decision that lacks a majority: of the old members too', () => {
-  const commit = { ...election(1, members([3, 4, 5], [1, 2, 3]), [3, 4, 5]), kind: 'commit' as const, index: 8 };
-  const text = disjointQuorumsText(clash([commit]));
+test('describes a decision in joint consensus that lacks a majority of the old configuration', () => {
+  const commit = {
+    ...election(1, configurationOf([3, 4, 5], [1, 2, 3]), [3, 4, 5]),
+    kind: 'commit' as const,
+    index: 8,
+  };
+  const text = disjointQuorumsText(conflict([commit]));
   expect(text.title).toBe('A decision without a majority');
   expect(text.sentences).toEqual(['Only 1 server in {S1, S2, S3} stored S1’s entry 7, but a majority requires 2.']);
   expect(text.decisions[0]!.rows.map(({ group }) => group)).toEqual(['old', 'new']);

@@ -1,4 +1,6 @@
-/** Why a safety property was violated: the two quorums that should have overlapped, as text and as rows (Figure 10). */
+/**
+ * Explains a safety violation by the two quorums that should have overlapped, as text and as table rows (Figure 10).
+ */
 import { allVotersIn } from '../../raft/core/configuration.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { QuorumDecision } from '../../sim/analysis/quorum-decisions.ts';
@@ -7,21 +9,24 @@ import { pluralize, serverSet } from '../../sim/util/english.ts';
 import { type QuorumRow, quorumRows } from '../membership/quorums.ts';
 
 export interface DisjointQuorumsText {
-  /** "Two disjoint majorities". */
+  /** For example, "Two disjoint majorities". */
   readonly title: string;
-  /** "A majority of {S1, S2, S3} elected S2.", then the other decision, then their overlap. */
+  /**
+   * One sentence for each decision ("A majority of {S1, S2, S3} elected S2."), followed by sentences about their
+   * overlap.
+   */
   readonly sentences: readonly string[];
   readonly decisions: readonly DecisionText[];
-  /** The voters of either decision, in ascending order. They are the columns. */
+  /** The voters of either decision, in ascending order. They are the table's columns. */
   readonly servers: readonly ServerId[];
   /** The servers in both quorums, each with the reason why the overlap did not prevent the violation. */
   readonly both: readonly { readonly server: ServerId; readonly text: string }[];
 }
 export interface DecisionText {
   readonly decision: QuorumDecision;
-  /** "for S2", "for S2's entry 3". */
+  /** The row label: "for S2" or "for S2's entry 3". */
   readonly name: string;
-  /** Two rows during joint consensus. */
+  /** One row, or two during joint consensus. */
   readonly rows: readonly QuorumRow[];
 }
 
@@ -32,39 +37,42 @@ export function disjointQuorumsText({ violation, decisions, overlap }: QuorumCon
       decision.kind === 'election' ? `for S${decision.server}` : `for S${decision.server}’s entry ${violation.index}`,
     rows: quorumRows(decision.configuration, decision.agreed),
   }));
-  const asked = decisions.flatMap(({ configuration }) => allVotersIn(configuration));
+  const voters = decisions.flatMap(({ configuration }) => allVotersIn(configuration));
   return {
     title: titleOf(texts, overlap),
     sentences: [
-      ...texts.map((text) => decided(text, violation.index)),
-      ...(texts.length === 1 ? [] : meeting(overlap)),
+      ...texts.map((text) => decisionSentence(text, violation.index)),
+      ...(texts.length === 1 ? [] : overlapSentences(overlap)),
     ],
     decisions: texts,
-    servers: [...new Set(asked)].sort((a, b) => a - b),
+    servers: [...new Set(voters)].sort((a, b) => a - b),
     both: overlap.map(({ server, because }) => ({ server, text: OVERLAP_FAILURES[because] })),
   };
 }
 
 const isMajority = ({ rows }: DecisionText): boolean => rows.every(({ agreed, needed }) => agreed.length >= needed);
 
-function titleOf(texts: readonly DecisionText[], both: readonly QuorumOverlap[]): string {
+function titleOf(texts: readonly DecisionText[], overlap: readonly QuorumOverlap[]): string {
   if (!texts.every(isMajority)) return 'A decision without a majority';
-  return both.length === 0 ? 'Two disjoint majorities' : 'Overlapping majorities made conflicting decisions';
+  return overlap.length === 0 ? 'Two disjoint majorities' : 'Overlapping majorities made conflicting decisions';
 }
 
-/** "A majority of {S1, S2, S3} elected S2."; "Only 1 server in {S2, S3, S4} stored S1’s entry 3, but a majority requires 2." */
-function decided({ decision, rows }: DecisionText, index: Index): string {
-  const did =
+/**
+ * Describes a decision: "A majority of {S1, S2, S3} elected S2." or "Only 1 server in {S2, S3, S4} stored S1’s entry 3,
+ * but a majority requires 2."
+ */
+function decisionSentence({ decision, rows }: DecisionText, index: Index): string {
+  const action =
     decision.kind === 'election' ? `elected S${decision.server}` : `stored S${decision.server}’s entry ${index}`;
   const short = rows.find(({ agreed, needed }) => agreed.length < needed);
   if (short !== undefined)
-    return `${short.agreed.length === 0 ? 'No server' : `Only ${pluralize(short.agreed.length, 'server', 'servers')}`} in ${serverSet(short.members)} ${did.replace('elected', 'voted for')}, but a majority requires ${short.needed}.`;
-  return `A majority of ${rows.map(({ members }) => serverSet(members)).join(' and a majority of ')} ${did}.`;
+    return `${short.agreed.length === 0 ? 'No server' : `Only ${pluralize(short.agreed.length, 'server', 'servers')}`} in ${serverSet(short.members)} ${action.replace('elected', 'voted for')}, but a majority requires ${short.needed}.`;
+  return `A majority of ${rows.map(({ members }) => serverSet(members)).join(' and a majority of ')} ${action}.`;
 }
 
-function meeting(both: readonly QuorumOverlap[]): readonly string[] {
-  if (both.length === 0) return ['No server is in both quorums.'];
-  return both.map(({ server, because }) => `S${server} is in both quorums, but ${OVERLAP_FAILURES[because]}.`);
+function overlapSentences(overlap: readonly QuorumOverlap[]): readonly string[] {
+  if (overlap.length === 0) return ['No server is in both quorums.'];
+  return overlap.map(({ server, because }) => `S${server} is in both quorums, but ${OVERLAP_FAILURES[because]}.`);
 }
 
 const OVERLAP_FAILURES: Readonly<Record<OverlapFailure, string>> = {

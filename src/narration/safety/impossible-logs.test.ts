@@ -11,7 +11,7 @@ const start = (...logs: readonly (readonly number[])[]) => ({
 
 const reasonFor = (run: Run) => impossibleStartWarning(run).replace(WARNING, '');
 
-test('each reason is one sentence that names servers and entry', () => {
+test('each reason is one sentence that names the servers and the entry', () => {
   expect(reasonFor(start([2, 1], []))).toBe(
     'Terms in a log never decrease, but S1’s entry 2 has term 1 and follows an entry with a higher term.',
   );

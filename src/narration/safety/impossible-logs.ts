@@ -1,4 +1,4 @@
-/** Why a set of logs is impossible, in one sentence that names the servers and the entry. */
+/** Explains why Raft could not have produced a set of logs, in sentences that name the servers and the entry. */
 import {
   type ServerLog,
   type StartingLogProblem,
@@ -20,24 +20,24 @@ export {
   withCurrentTerms,
 } from '../../sim/starting-logs/validity.ts';
 
-export function impossibleLogsText(why: StartingLogProblem): string {
-  switch (why.kind) {
+export function impossibleLogsText(problem: StartingLogProblem): string {
+  switch (problem.kind) {
     case 'falls':
-      return `Terms in a log never decrease, but S${why.server}’s entry ${why.index} has term ${why.term} and follows an entry with a higher term.`;
+      return `Terms in a log never decrease, but S${problem.server}’s entry ${problem.index} has term ${problem.term} and follows an entry with a higher term.`;
     case 'ahead':
-      return `S${why.server} has not reached term ${why.term}, so its entry ${why.index} can’t be from that term.`;
+      return `S${problem.server} has not reached term ${problem.term}, so its entry ${problem.index} can’t be from that term.`;
     case 'mismatch':
-      return `S${why.servers[0]} and S${why.servers[1]} both have entry ${why.index} from term ${why.term}, so all their earlier entries must match, but their logs differ at index ${why.differs}.`;
+      return `S${problem.servers[0]} and S${problem.servers[1]} both have entry ${problem.index} from term ${problem.term}, so all their earlier entries must match, but their logs differ at index ${problem.differs}.`;
     case 'twoLeaders':
-      return `Term ${why.term} would need two leaders, because its first entry is at index ${why.begins[0]} on S${why.servers[0]} but at index ${why.begins[1]} on S${why.servers[1]}.`;
+      return `Term ${problem.term} would need two leaders, because its first entry is at index ${problem.begins[0]} on S${problem.servers[0]} but at index ${problem.begins[1]} on S${problem.servers[1]}.`;
     case 'unwon':
-      return `S${why.server}’s entry ${why.index} is from term ${why.term}, but with these logs and terms, no majority could have elected a leader in that term.`;
+      return `S${problem.server}’s entry ${problem.index} is from term ${problem.term}, but with these logs and terms, no majority could have elected a leader in that term.`;
   }
 }
 
 /** The warning that the page and the command line show for impossible starting logs; '' if no problem is found. */
-export function impossibleLogsWarning(holders: readonly ServerLog[]): string {
-  const reasons = findLogProblems(holders).map(impossibleLogsText);
+export function impossibleLogsWarning(logs: readonly ServerLog[]): string {
+  const reasons = findLogProblems(logs).map(impossibleLogsText);
   return reasons.length === 0 ? '' : `Raft can’t produce these starting logs and terms. ${reasons.join(' ')}`;
 }
 

@@ -1,11 +1,14 @@
-/** Broken properties in words, for the headline and for events: the headline needs no others. */
+/**
+ * The short text for a safety violation. It is a separate module so that the headline doesn't import the event
+ * sentences.
+ */
 import { checkOf } from '../../sim/checks/index.ts';
 import type { Violation } from '../../sim/state/types.ts';
 import { type RichText, T } from '../core/parts.ts';
 
-/** What is wrong, in a few words; the whole sentence stands beside the check that found it. */
+/** Describes the violation in a few words. The full sentence is defined with the check that found it. */
 export function violationText(violation: Violation): RichText {
-  // A term is drawn as everywhere else.
+  // Mark the term number, so that views draw it like any other term.
   const [before, term] = checkOf(violation.check)
     .headline(violation)
     .split(/(?<=\bterm )(?=\d)/);

@@ -14,8 +14,8 @@ export const SNAPSHOT_SENTENCES = {
       say`${S(me)} takes a snapshot of ${covered(last)}`,
       say`${S(me)} saves the state machine's data and discards the log ${last === 1 ? 'entry' : 'entries'} that the snapshot covers.`,
     ),
-  // The follower may already have entry `next`, if the leader has not received its response.
-  sendsPart: ({ to, next, last, part, of, again }, me) =>
+  // The text doesn't say that the follower is missing entry `next`: it may have the entry if its reply hasn't arrived.
+  sendsPart: ({ to, next, last, part, of: chunkCount, again }, me) =>
     part === 1 && !again
       ? solidMarkSentence(
           'SN-3',
@@ -24,7 +24,7 @@ export const SNAPSHOT_SENTENCES = {
         )
       : solidMarkSentence(
           'SN-5',
-          say`${S(me)} ${again ? 'resends' : 'sends'} snapshot chunk ${part} of ${of} to ${S(to)}`,
+          say`${S(me)} ${again ? 'resends' : 'sends'} snapshot chunk ${part} of ${chunkCount} to ${S(to)}`,
           again
             ? say`${S(me)} has not received an acknowledgment for chunk ${part}.`
             : say`${S(to)} has acknowledged the previous chunk.`,
@@ -75,7 +75,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
         (me, follower, next, last) =>
           say`${S(follower)}'s nextIndex is ${next}, but ${S(me)} has compacted ${covered(last)}, so ${S(me)} sends InstallSnapshot instead of AppendEntries.`,
       ),
-      // The leader has since stepped down and no longer has a nextIndex (MC-9).
+      // There are no values if the leader stepped down in the same event and no longer has a nextIndex (MC-9).
       ...template(
         [],
         (me) => say`${S(me)} has compacted the entries that a follower needs next, so it sends InstallSnapshot.`,
@@ -90,8 +90,8 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
     ),
     refused: template(
       ['leaderId', 'term', 'currentTerm'],
-      (me, leader, term, now) =>
-        say`${S(me)} is already in term ${T(now)}, so it rejects ${S(leader)}'s InstallSnapshot from term ${T(term)}.`,
+      (me, leader, term, currentTerm) =>
+        say`${S(me)} is already in term ${T(currentTerm)}, so it rejects ${S(leader)}'s InstallSnapshot from term ${T(term)}.`,
     ),
     reason: OLD_TERM_REASON,
   },

@@ -4,7 +4,10 @@ import type { Micros } from '../../sim/state/types.ts';
 import { STATE_TEXT, type StateMessages } from './state-text.ts';
 import { type MessageView, type ServerView, votersFor } from './cluster-view.ts';
 
-/** `quorum`: the votes that a candidate needs. `timer`: what is left of the election timer, 0 to 1; null when none runs. */
+/**
+ * `quorum` is the number of votes that a candidate needs. `timer` is the fraction of the election timeout that is left,
+ * or null if the timer is not running.
+ */
 export function nameOfServer(
   server: ServerView,
   quorum: number,
@@ -21,25 +24,25 @@ export function nameOfServer(
     role === 'preCandidate' ? names.preVotes(votersFor(server).length, quorum) : '',
     server.heard ? names.heard(server.heard.length, quorum) : '',
     server.transferee ? names.handsOver(server.transferee) : '',
-    ...(server.sending ?? []).map(({ to, part, of }) => names.sends(to, part, of)),
+    ...(server.sending ?? []).map(({ to, part, of: chunkCount }) => names.sends(to, part, chunkCount)),
     role === 'follower' && votedFor !== 0 ? names.votedFor(votedFor) : '',
     timer === null ? '' : names.timer(Math.round(timer * 100)),
     server.reads ? names.reads(server.reads) : '',
     server.clockRate ? names.clockRate(server.clockRate) : '',
     names.logTo(server.lastIndex),
-    // Kept to be drawn, but a crash has taken it (PS-4).
+    // The view keeps a crashed server's commitIndex for drawing, but the server has lost it (PS-4).
     status === 'down' ? '' : names.committedTo(server.commitIndex),
   ];
   return `${facts.filter(Boolean).join(', ')}.`;
 }
 
 export function nameOfMessage(message: MessageView, now: Micros, { names }: StateMessages = STATE_TEXT): string {
-  const end = (id: ServerId) => (id === 0 ? names.client(message.client) : `S${id}`);
+  const endpointName = (id: ServerId) => (id === 0 ? names.client(message.client) : `S${id}`);
   const facts = [
     names.fromTo(
       message.asks ? names.asks[message.asks] : names.message[message.kind],
-      end(message.from),
-      end(message.to),
+      endpointName(message.from),
+      endpointName(message.to),
     ),
     message.term > 0 ? names.term(message.term) : '',
     message.count > 0 ? names.count(message.kind, message.count) : '',

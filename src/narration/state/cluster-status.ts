@@ -1,6 +1,6 @@
 /**
- * How things stand, judged once: the headline, the lines of the stage, the inspector and what is read aloud say what is said
- * here. The rules of it are the simulator's own; here they are asked about what a page knows.
+ * Assesses the state of the cluster in one place, so that the headline, the cluster view, the inspector and the spoken
+ * state agree. It applies the simulator's own analysis functions to the state that the page has.
  */
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import { allVotersIn } from '../../raft/core/configuration.ts';
@@ -24,7 +24,7 @@ import {
   serversOf,
 } from './cluster-view.ts';
 
-/** What of the state is judged. */
+/** The parts of the state that the assessment uses. */
 type Situation = Pick<ClusterView, 'size' | 'servers' | 'members' | 'network' | 'logs' | 'unsafe'>;
 
 function networkOf(view: Situation): Connectivity {
@@ -38,11 +38,14 @@ function networkOf(view: Situation): Connectivity {
 
 export const serverReachability = (view: Situation, id: ServerId): Reachability => reachIn(networkOf(view), id);
 
-/** What keeps a leader from committing anything new; what it has heard already may still complete an older commit. */
+/**
+ * Returns what keeps a leader from committing new entries, or '' if nothing does. Acknowledgments that it has already
+ * received may still commit an older entry.
+ */
 export const whyLeaderIsIsolated = (view: Situation, leader: ServerView): IsolationReason =>
   whyAloneIn(networkOf(view), leader);
 
-/** Who leads: whoever can commit, else the running leader of the highest term. */
+/** Returns the leader that can commit new entries, or else the running leader with the highest term. */
 export function leaderOf(view: Situation): ServerView | undefined {
   const leaders = serversOf(view)
     .filter(({ status, role }) => status === 'up' && role === 'leader')
@@ -64,13 +67,13 @@ export function canWin(view: Situation, { id, lastTerm, lastIndex }: ServerView)
   );
 }
 
-/** Whether somebody leads a majority. */
+/** Whether there is a leader that can commit new entries. */
 export function hasWorkingLeader(view: Situation): boolean {
   const leader = leaderOf(view);
   return leader !== undefined && whyLeaderIsIsolated(view, leader) === '';
 }
 
-/** Who has stored the entry at `place` of the logs that are shown; nobody where they have none. */
+/** Returns the servers that have `logs.entries[place]` on disk. The result is empty if there is no such entry. */
 export function holdersOf({ logs, ...view }: Omit<Situation, 'network'>, place: number): readonly ServerId[] {
   const index = logs.entries[place]?.index ?? Infinity;
   return serversOf(view)
@@ -78,24 +81,28 @@ export function holdersOf({ logs, ...view }: Omit<Situation, 'network'>, place: 
     .map(({ id }) => id);
 }
 
-/** Who has stored the entry that a server holds at `index`. */
+/** Returns the servers whose disks have the entry that server `id` has at `index`. */
 export const holdersAt = (view: Omit<Situation, 'network'>, id: ServerId, index: Index): readonly ServerId[] =>
   holdersOf(view, placeOf(view.logs, id, index));
 
-/** Of a server's entry among all; -1 where the logs that are shown do not reach there. */
+/**
+ * Returns the position of a server's entry in `logs.entries`, or -1 if the entry is not in the visible part of the
+ * logs.
+ */
 const placeOf = ({ first, rows }: Situation['logs'], id: ServerId, index: Index): number =>
   rows[id]?.[index - first] ?? -1;
 
 const termOf = (logs: Situation['logs'], id: ServerId, index: Index): Term =>
   logs.entries[placeOf(logs, id, index)]?.term ?? 0;
 
-/** Whether all that a server has is the beginning of the leader's log, as far as the logs that are shown tell. */
+/** Whether a server's log is a proper prefix of the leader's log, as far as the visible part of the logs shows. */
 export const isBehind = ({ logs }: Situation, leader: ServerView, { lastIndex, lastTerm }: ServerView): boolean =>
   lastIndex < leader.lastIndex &&
-  // Where they begin later, an entry of the same term there says so too (Log Matching).
+  // If the server's last entry is before the visible part, a first visible entry from the same term also proves that
+  // the logs match (Log Matching).
   (lastIndex === 0 || termOf(logs, leader.id, Math.max(lastIndex, logs.first)) === lastTerm);
 
-/** What a leader needs before it commits more. */
+/** Returns what a leader needs before it can advance commitIndex. */
 export function progressOfLeader(view: Situation, leader: ServerView): CommitProgress {
   return commitProgressOf({
     ...leader,

@@ -1,4 +1,4 @@
-/** What the narration of a state reads of the state: any frame that has these fields will do. */
+/** The parts of the cluster's state that the narration reads. Any object with these fields will do. */
 import {
   type Configuration,
   type Index,
@@ -19,7 +19,7 @@ import type { MessageId, MessageKind, Micros, Violation } from '../../sim/state/
 export interface ServerView {
   readonly id: ServerId;
   readonly status: 'up' | 'down' | 'paused';
-  /** Time of the last change of status. */
+  /** The time at which `status` last changed. */
   readonly since: Micros;
   readonly role: RoleName;
   readonly currentTerm: Term;
@@ -27,33 +27,36 @@ export interface ServerView {
   readonly commitIndex: Index;
   readonly lastIndex: Index;
   readonly lastTerm: Term;
-  /** Its own snapshot covers all up to here; left out, it has none. */
+  /** The last index that the server's snapshot covers. Absent if it has no snapshot. */
   readonly snapshotIndex?: Index;
-  /** By server id, slot 0 unused: 0 none, 1 granted, 2 refused; empty unless candidate or pre-candidate. */
+  /**
+   * The replies to a candidate or pre-candidate, by server id: 0 for none, 1 for granted, 2 for denied. Empty in other
+   * roles.
+   */
   readonly votes: readonly number[];
-  /** Of a leader that counts them: who has answered lately. */
+  /** For a leader with CheckQuorum, the servers that have replied since its last check. */
   readonly heard?: readonly ServerId[] | null;
-  /** To whom a leader is handing over; 0 for nobody. */
+  /** The target of the leader's leadership transfer, or 0 if there is none. */
   readonly transferee?: ServerId;
-  /** The snapshots that a leader sends. */
+  /** The snapshots that the leader is sending. */
   readonly sending?: readonly SnapshotView[];
-  /** Of a follower: it has heard its leader lately, so it wants no other. */
+  /** Whether a follower has heard from its leader recently, and therefore won't vote for another server. */
   readonly hearsLeader?: boolean;
-  /** How many reads wait here, and for what the oldest does. */
+  /** The number of pending reads at this server, and what the oldest one is waiting for. */
   readonly reads?: Pick<WaitingRead, 'waitsFor' | 'readIndex'> & { readonly count: number };
-  /** When its last lease ends, in true time. */
+  /** The end of the server's latest lease, in simulated time rather than on its own clock. */
   readonly lease?: { readonly ends: Micros };
-  /** Of a clock that drifts, in per cent of the right speed. */
+  /** The speed of a drifting clock, as a percentage of normal speed. */
   readonly clockRate?: number;
-  /** It is paused, but its clock runs on. */
+  /** Set if the server is paused but its clock keeps running. */
   readonly stalled?: true;
-  /** Up to which index its disk holds the very log that it has. */
+  /** `sameTo` is the last index up to which the log on disk matches the log in memory. */
   readonly durable: { readonly sameTo: Index };
 }
 
 interface SnapshotView {
   readonly to: ServerId;
-  /** It covers all entries up to here. */
+  /** The last index that the snapshot covers. */
   readonly last: Index;
   readonly part: number;
   readonly of: number;
@@ -68,7 +71,7 @@ export interface MessageView {
   readonly deliverAt: Micros;
   readonly count: number;
   readonly fate: 'arrive' | 'lose' | 'held';
-  /** The client at the end that is 0, and what it asks for unless that is a write. */
+  /** The client that sends or receives the message, if `from` or `to` is 0. `asks` is absent for a write. */
   readonly client?: number;
   readonly asks?: 'read' | 'session';
 }
@@ -77,19 +80,22 @@ export interface LogView {
   readonly first: Index;
   readonly last: Index;
   readonly entries: readonly { readonly index: Index; readonly term: Term }[];
-  /** By server id: for each index of the window the position in `entries`, -1 where the log has none. */
+  /**
+   * For each server id and each index from `first` to `last`, the entry's position in `entries`, or -1 if there is no
+   * entry.
+   */
   readonly rows: readonly ArrayLike<number>[];
 }
 
-/** Who decides: every server goes by the latest change in its own log (MC-2). */
+/** The configurations in use. Each server uses the latest configuration in its own log (MC-2), so they can differ. */
 export interface MembershipView {
-  /** Whom the leader of the newest term goes by. */
+  /** The configuration of the leader with the highest term. */
   readonly now: Configuration;
-  /** By server id: which of `known` it goes by. */
+  /** For each server id, the position in `known` of the configuration that the server uses. */
   readonly goesBy: readonly number[];
-  /** `index`: the entry that says so; 0 for what the run began with. */
+  /** `index` is the configuration's log entry, or 0 for the initial configuration. */
   readonly known: readonly { readonly index: Index; readonly configuration: Configuration }[];
-  /** What the leader has been asked for, and is not through with. */
+  /** The membership change that the leader has been asked to make and has not finished. */
   readonly change?: ChangeView | null;
 }
 interface ChangeView {
@@ -101,83 +107,83 @@ interface ChangeView {
 
 export interface ClusterView {
   readonly size: number;
-  /** Left out: all servers are members, and always were. */
+  /** If absent, every server is a voter and always has been. */
   readonly members?: MembershipView;
-  /** By id; slot 0 is not looked at. */
+  /** Indexed by server id. Element 0 is unused. */
   readonly servers: readonly ServerView[];
   readonly messages: readonly MessageView[];
-  /** More messages are in flight than are listed. */
+  /** The number of messages that are in flight but not listed in `messages`. */
   readonly messagesLeftOut: number;
   readonly network: {
     readonly cuts: readonly (readonly [ServerId, ServerId])[];
     readonly sides: readonly (readonly ServerId[])[];
-    /** What servers follow beyond Figure 2; left out, nothing. */
+    /** The protocol options beyond Figure 2. If absent, they are all off. */
     readonly options?: Partial<OptionValues>;
   };
   readonly logs: LogView;
   readonly violations: readonly Violation[];
   readonly verdict?: ClientVerdict;
-  /** Rules that are off; left out, servers follow Raft as published. */
+  /** The rules that are turned off. If absent, servers follow Raft as published. */
   readonly unsafe?: readonly MutantId[];
   readonly clock: Micros;
   readonly playing: boolean;
-  /** Nothing happens unless chosen; `choices`: how many things can happen next, where that is known. */
+  /** Whether the clock is manual. `choices` is the number of events that can happen next, if that is known. */
   readonly manual?: boolean;
   readonly choices?: number | undefined;
-  /** How much of the future is known already: the state stands so far before the end of what is known. */
+  /** How far this state is before the end of the recorded run. It is 0 or absent at the end. */
   readonly behind?: Micros;
-  /** The branch that is shown and how many there are; left out while the run has no branches. */
+  /** The branch that is shown, and the number of branches (`of`). Absent if the run has only one branch. */
   readonly branch?: { readonly number: number; readonly of: number; readonly name: string } | undefined;
 }
 
-/** Whom a server goes by. */
+/** Returns the configuration that a server uses, and the index of its entry. */
 export function configurationKnownTo(
   { members, size }: Pick<ClusterView, 'members' | 'size'>,
   id: ServerId,
-): KnownMembers {
+): KnownConfiguration {
   const known = members?.known[members.goesBy[id] ?? -1];
-  return known ?? { index: 0, configuration: members?.now ?? everybody(size) };
+  return known ?? { index: 0, configuration: members?.now ?? allVoters(size) };
 }
-type KnownMembers = MembershipView['known'][number];
+type KnownConfiguration = MembershipView['known'][number];
 
-const everybody = (size: number): Configuration => ({
+const allVoters = (size: number): Configuration => ({
   voters: Array.from({ length: size }, (_, i) => i + 1),
   outgoing: [],
   learners: [],
 });
 
 /**
- * The votes and copies that servers ask for: a majority of the members, or what they take for enough where that rule is off
- * (EL-3). While old and new members both decide, of the new ones: see `quorumStatusForServer`.
+ * Returns the number of votes or replicas that servers require. That is a majority of the voters, unless the majority
+ * rule (EL-3) is turned off. During joint consensus it covers only C_new, so use `quorumStatusForServer` for decisions.
  */
 export const quorumOf = ({ size, members, unsafe = [] }: Pick<ClusterView, 'size' | 'members' | 'unsafe'>): number =>
-  rulesWith(unsafe).quorum((members?.now ?? everybody(size)).voters);
+  rulesWith(unsafe).quorum((members?.now ?? allVoters(size)).voters);
 
-/** How far these servers are enough to decide something with server `id`, by the members that it goes by. */
+/** Counts the `agreed` servers against the quorum of the configuration that server `id` uses. */
 export const quorumStatusForServer = (
   view: Pick<ClusterView, 'size' | 'members' | 'unsafe'>,
   id: ServerId,
   agreed: readonly ServerId[],
 ): QuorumStatus =>
   quorumStatusOf(rulesWith(view.unsafe ?? []), configurationKnownTo(view, id).configuration, id, agreed);
-/** The same for the cluster as a whole. */
+/** Counts the `agreed` servers against the quorum of the cluster's current configuration. */
 export const quorumStatusForCluster = (
   { members, size, unsafe = [] }: Pick<ClusterView, 'size' | 'members' | 'unsafe'>,
   agreed: readonly ServerId[],
-): QuorumStatus => quorumStatusOf(rulesWith(unsafe), members?.now ?? everybody(size), NOBODY, agreed);
+): QuorumStatus => quorumStatusOf(rulesWith(unsafe), members?.now ?? allVoters(size), NOBODY, agreed);
 
-/** Whether one of `rules` is off, and what they guarantee must not be claimed. */
+/** Whether any of `rules` is turned off, in which case the text must not claim what that rule guarantees. */
 export const isRuleOff = ({ unsafe = [] }: Pick<ClusterView, 'unsafe'>, ...rules: readonly MutantId[]): boolean =>
   rules.some((rule) => unsafe.includes(rule));
 export const serversOf = (view: Pick<ClusterView, 'size' | 'servers'>): readonly ServerView[] =>
   view.servers.slice(1, view.size + 1);
-/** Who has voted for it, or would. */
+/** Returns the servers that have granted this server a vote or a pre-vote. */
 export const votersFor = ({ votes }: ServerView): readonly ServerId[] =>
   votes.flatMap((vote, id) => (vote === 1 ? [id] : []));
 
 export const isCut = (view: Pick<ClusterView, 'network'>, from: ServerId, to: ServerId): boolean =>
   view.network.cuts.some(([a, b]) => a === from && b === to);
 
-/** The side of the partition that `id` is on, -1 when there is no partition. */
+/** Returns the index of the side of the partition that `id` is on, or -1 if there is no partition. */
 export const sideOf = (view: ClusterView, id: ServerId): number =>
   view.network.sides.findIndex((side) => side.includes(id));

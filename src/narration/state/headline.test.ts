@@ -8,42 +8,45 @@ import { cases } from '../../dev/testing/cases.ts';
 const follower = (id: number, currentTerm = 1, votedFor = 0) => server(id, { currentTerm, votedFor });
 const leader = (id: number, currentTerm = 1, commitIndex = 0) =>
   server(id, { role: 'leader', currentTerm, votedFor: id, commitIndex });
-const say = (view: ClusterView) => {
+const headlineText = (view: ClusterView) => {
   const { text, support } = headlineOf(view);
   return `${text}. ${support}`;
 };
-const five = (...servers: readonly ServerView[]) => [
+const fiveServers = (...servers: readonly ServerView[]) => [
   ...servers,
   ...[1, 2, 3, 4, 5].slice(servers.length).map((id) => follower(id)),
 ];
 const down = (id: number) => server(id, { status: 'down', currentTerm: 1 });
 
-describe('the headline says', () => {
-  test('at the start, that timers run', () => {
+describe('the headline', () => {
+  test('says at the start that the cluster is waiting for the first election', () => {
     const view = cluster([1, 2, 3, 4, 5].map((id) => server(id)));
-    expect(say(view)).toBe('Waiting for the first election. The first server to time out will start an election.');
+    expect(headlineText(view)).toBe(
+      'Waiting for the first election. The first server to time out will start an election.',
+    );
     expect(headlineOf(view).term).toBe(0);
   });
 
-  test('who asks for votes, and once answers come, how many are missing', () => {
-    const servers = five(candidate(1, 2, [1, 0, 0, 0, 0]));
-    expect(say(cluster(servers))).toBe('S1 is requesting votes. S1 has 1 of the 3 votes it needs.');
+  test('names the candidate, and counts the missing votes once replies are in flight', () => {
+    const servers = fiveServers(candidate(1, 2, [1, 0, 0, 0, 0]));
+    expect(headlineText(cluster(servers))).toBe('S1 is requesting votes. S1 has 1 of the 3 votes it needs.');
     const answering = cluster(servers, { messages: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })] });
-    expect(say(answering)).toBe('Election: S1 needs 2 more votes. S1 has 1 of the 3 votes it needs.');
-    const answered = cluster(five(candidate(1, 2, [1, 1, 0, 0, 0])));
-    expect(say(answered)).toBe('Election: S1 needs 1 more vote. S1 has 2 of the 3 votes it needs.');
+    expect(headlineText(answering)).toBe('Election: S1 needs 2 more votes. S1 has 1 of the 3 votes it needs.');
+    const answered = cluster(fiveServers(candidate(1, 2, [1, 1, 0, 0, 0])));
+    expect(headlineText(answered)).toBe('Election: S1 needs 1 more vote. S1 has 2 of the 3 votes it needs.');
   });
 
-  test('what reads wait for, and what a replaced leader does with them', () => {
+  test('says what pending reads are waiting for, including at a replaced leader', () => {
     const reads = { count: 1, waitsFor: 'round', readIndex: 0 } as const;
-    expect(say(cluster(five({ ...leader(1), reads })))).toContain(
+    expect(headlineText(cluster(fiveServers({ ...leader(1), reads })))).toContain(
       'At S1, a read is waiting for heartbeat replies from a majority.',
     );
     const behind: ServerView = { ...follower(2), reads: { count: 2, waitsFor: 'apply', readIndex: 4 } };
-    expect(say(cluster(five(leader(1), behind)))).toContain(
+    expect(headlineText(cluster(fiveServers(leader(1), behind)))).toContain(
       'At S2, the oldest of 2 reads is waiting for entry 4 to be applied.',
     );
-    const replaced = (changes: Partial<ServerView>) => say(cluster(five({ ...leader(1), ...changes }, leader(2, 2))));
+    const replaced = (changes: Partial<ServerView>) =>
+      headlineText(cluster(fiveServers({ ...leader(1), ...changes }, leader(2, 2))));
     expect(replaced({ reads })).toContain(
       'S1 is still acting as leader of term 1. At S1, a read is waiting for heartbeat replies from a majority.',
     );
@@ -51,114 +54,124 @@ describe('the headline says', () => {
     expect(replaced({ lease: { ends: 1_288_000 } })).not.toContain('lease');
   });
 
-  test('that two ask, and how they stand', () => {
-    const view = cluster(five(candidate(1, 2, [1, 0, 0, 0, 0]), candidate(2, 2, [0, 1, 1, 0, 0])));
-    expect(say(view)).toBe('Election: S1 and S2 are requesting votes. S1 has 1 vote and S2 has 2.');
+  test('names competing candidates and their vote counts', () => {
+    const view = cluster(fiveServers(candidate(1, 2, [1, 0, 0, 0, 0]), candidate(2, 2, [0, 1, 1, 0, 0])));
+    expect(headlineText(view)).toBe('Election: S1 and S2 are requesting votes. S1 has 1 vote and S2 has 2.');
   });
 
-  test('why a candidate does not even have its own vote', () => {
-    const asks = cluster(five(candidate(1, 2, [0, 0, 0, 0, 0])));
+  test('says why a candidate does not have its own vote yet', () => {
+    const requesting = cluster(fiveServers(candidate(1, 2, [0, 0, 0, 0, 0])));
     const none = 'A candidate’s own vote counts only once it is on disk.';
-    expect(say(asks)).toBe(`S1 is starting an election. S1 has none of the 3 votes it needs. ${none}`);
-    const rivals = cluster(five(...[1, 2].map((id) => candidate(id, 2, [0, 0, 0, 0, 0]))));
-    expect(say(rivals)).toBe(`Election: S1 and S2 are candidates. S1 and S2 have no votes yet. ${none}`);
+    expect(headlineText(requesting)).toBe(`S1 is starting an election. S1 has none of the 3 votes it needs. ${none}`);
+    const rivals = cluster(fiveServers(...[1, 2].map((id) => candidate(id, 2, [0, 0, 0, 0, 0]))));
+    expect(headlineText(rivals)).toBe(`Election: S1 and S2 are candidates. S1 and S2 have no votes yet. ${none}`);
     const both = cluster([1, 2].map((id) => candidate(id, 2, [0, 0])));
-    expect(say(both)).toBe(`Split vote in term 2. S1 and S2 have no votes yet. ${none}`);
+    expect(headlineText(both)).toBe(`Split vote in term 2. S1 and S2 have no votes yet. ${none}`);
   });
 
-  test('that a vote is split as soon as it is, wherever the answers have got to', () => {
-    const spent = [candidate(1, 5, [1, 0, 0, 0]), candidate(2, 5, [0, 1, 0, 0]), follower(3, 5, 1), follower(4, 5, 2)];
-    expect(say(cluster(spent))).toBe('Split vote in term 5. S1 and S2 have 1 vote each.');
-    const open = [...spent.slice(0, 3), follower(4, 4)];
-    expect(say(cluster(open))).toBe('Election: S1 and S2 are requesting votes. S1 and S2 have 1 vote each.');
+  test('reports a split vote as soon as the votes are cast, before the replies arrive', () => {
+    const allVoted = [
+      candidate(1, 5, [1, 0, 0, 0]),
+      candidate(2, 5, [0, 1, 0, 0]),
+      follower(3, 5, 1),
+      follower(4, 5, 2),
+    ];
+    expect(headlineText(cluster(allVoted))).toBe('Split vote in term 5. S1 and S2 have 1 vote each.');
+    const open = [...allVoted.slice(0, 3), follower(4, 4)];
+    expect(headlineText(cluster(open))).toBe('Election: S1 and S2 are requesting votes. S1 and S2 have 1 vote each.');
   });
 
-  test('nothing of a split where somebody led the term, and a disk has lost a vote since', () => {
-    const led = { ...server(1, { status: 'down', currentTerm: 1, votedFor: 1 }), lastIndex: 1, lastTerm: 1 };
+  test('does not report a split vote if the term had a leader and a server has since lost its vote', () => {
+    const withLeader = { ...server(1, { status: 'down', currentTerm: 1, votedFor: 1 }), lastIndex: 1, lastTerm: 1 };
     const others = [
       follower(2, 1, 1),
       follower(3, 1, 4),
       candidate(4, 1, [0, 0, 1, 1, 0]),
       candidate(5, 1, [0, 0, 0, 0, 1]),
     ];
-    expect(say(cluster([led, ...others]))).not.toMatch(/Split vote/);
+    expect(headlineText(cluster([withLeader, ...others]))).not.toMatch(/Split vote/);
   });
 
-  test('that a refused candidate cannot win', () => {
-    const view = cluster(five(candidate(1, 2, [1, 2, 2, 2, 0])));
-    expect(say(view)).toBe('S1 can’t win the election in term 2. S1’s RequestVote was rejected by 3 of 5 servers.');
+  test('says that a candidate rejected by a majority cannot win', () => {
+    const view = cluster(fiveServers(candidate(1, 2, [1, 2, 2, 2, 0])));
+    expect(headlineText(view)).toBe(
+      'S1 can’t win the election in term 2. S1’s RequestVote was rejected by 3 of 5 servers.',
+    );
   });
 
-  test('who leads, and how far the log has spread', () => {
+  test('names the leader and says how far its log is replicated', () => {
     const logs = ['1 1', '1 1', '1 1', '1', '1'];
-    const servers = five(leader(1, 1, 1));
-    expect(say(cluster(servers, { logs }))).toBe(
+    const servers = fiveServers(leader(1, 1, 1));
+    expect(headlineText(cluster(servers, { logs }))).toBe(
       'S1 is the leader of term 1. Entry 2 is stored on 3 of 5 servers, but S1 hasn’t received enough acknowledgments yet.',
     );
-    const everywhere = cluster(five(leader(1, 1, 2)), { logs: logs.map(() => '1 1') });
-    expect(say(everywhere)).toBe('S1 is the leader of term 1. Every server has stored every entry.');
-    expect(say(cluster(five(leader(1, 1, 2)), { logs }))).toBe(
+    const everywhere = cluster(fiveServers(leader(1, 1, 2)), { logs: logs.map(() => '1 1') });
+    expect(headlineText(everywhere)).toBe('S1 is the leader of term 1. Every server has stored every entry.');
+    expect(headlineText(cluster(fiveServers(leader(1, 1, 2)), { logs }))).toBe(
       'S1 is the leader of term 1. S4 and S5 are behind the leader.',
     );
-    expect(say(cluster(servers))).toBe('S1 is the leader of term 1. All logs are empty.');
+    expect(headlineText(cluster(servers))).toBe('S1 is the leader of term 1. All logs are empty.');
     const left = cluster(servers, { logs: ['', '', '', '', '1'] });
-    expect(say(left)).toBe('S1 is the leader of term 1. S5’s log differs from S1’s.');
+    expect(headlineText(left)).toBe('S1 is the leader of term 1. S5’s log differs from S1’s.');
   });
 
-  test('that a disk still writes, and that a shorter log may differ too', () => {
+  test('mentions a pending disk write, and a shorter log that conflicts with the leader’s', () => {
     const stored = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '2 2'] });
-    const servers = stored.servers.map((one) => (one.id === 3 ? { ...one, durable: { sameTo: 1 } } : one));
-    expect(say({ ...stored, servers })).toBe('S1 is the leader of term 2. S3 is still writing to disk.');
+    const servers = stored.servers.map((entry) => (entry.id === 3 ? { ...entry, durable: { sameTo: 1 } } : entry));
+    expect(headlineText({ ...stored, servers })).toBe('S1 is the leader of term 2. S3 is still writing to disk.');
     const other = cluster([leader(1, 2, 2), follower(2, 2), follower(3, 2)], { logs: ['2 2', '2 2', '1'] });
-    expect(say(other)).toBe('S1 is the leader of term 2. S3’s log differs from S1’s.');
+    expect(headlineText(other)).toBe('S1 is the leader of term 2. S3’s log differs from S1’s.');
   });
 
-  test('that logs differ where one is longer, and that an inherited entry must wait (Figure 8)', () => {
-    const longer = cluster(five(leader(1, 3, 1)), { logs: ['1', '1', '1', '1', '1 2'] });
-    expect(say(longer)).toBe('S1 is the leader of term 3. S5’s log differs from S1’s.');
-    const figure8 = cluster(five(leader(1, 4, 1)), { logs: ['1 2 4', '1 2', '1 2', '1', '1 3'] });
-    expect(say(figure8)).toBe(
+  test('mentions a longer conflicting log, and an entry from an earlier term that must wait (Figure 8)', () => {
+    const longer = cluster(fiveServers(leader(1, 3, 1)), { logs: ['1', '1', '1', '1', '1 2'] });
+    expect(headlineText(longer)).toBe('S1 is the leader of term 3. S5’s log differs from S1’s.');
+    const figure8 = cluster(fiveServers(leader(1, 4, 1)), { logs: ['1 2 4', '1 2', '1 2', '1', '1 3'] });
+    expect(headlineText(figure8)).toBe(
       'S1 is the leader of term 4. Entry 2 from term 2 is stored on 3 of 5 servers. S1 can’t advance commitIndex until a majority stores entry 3 from term 4.',
     );
-    // Figure 7: all ten are inherited, and the last is told.
+    // In Figure 7, all ten entries are from earlier terms, and the headline mentions the last one.
     const inherited = Array<string>(5).fill('1 1 1 4 4 5 5 6 6 6');
     const stored = 'S1 is the leader of term 8. Entry 10 from term 6 is stored on 5 of 5 servers.';
-    expect(say(cluster(five(leader(1, 8)), { logs: inherited }))).toBe(
+    expect(headlineText(cluster(fiveServers(leader(1, 8)), { logs: inherited }))).toBe(
       `${stored} S1 can’t advance commitIndex until it replicates an entry from its own term.`,
     );
     const own = [`${inherited[0]} 8`, ...inherited.slice(1)];
-    expect(say(cluster(five(leader(1, 8)), { logs: own }))).toBe(
+    expect(headlineText(cluster(fiveServers(leader(1, 8)), { logs: own }))).toBe(
       `${stored} S1 can’t advance commitIndex until a majority stores entry 11 from term 8.`,
     );
   });
 
-  test('nothing that only a rule guarantees that is off', () => {
-    const inherited = cluster(five(leader(1, 4)), { logs: ['1', '1', '1', '1', '1'], unsafe: ['commitsByCount'] });
-    expect(say(inherited)).toBe(
+  test('does not claim a guarantee of a rule that is turned off', () => {
+    const inherited = cluster(fiveServers(leader(1, 4)), {
+      logs: ['1', '1', '1', '1', '1'],
+      unsafe: ['commitsByCount'],
+    });
+    expect(headlineText(inherited)).toBe(
       'S1 is the leader of term 4. Entry 1 is stored on 5 of 5 servers, but S1 hasn’t received enough acknowledgments yet.',
     );
 
     const network = sides([1, 2], [3, 4]);
     const half = [follower(1), follower(2), candidate(3, 2, [0, 0, 1, 0]), follower(4, 2)];
-    expect(say(cluster(half, { network }))).toBe(
+    expect(headlineText(cluster(half, { network }))).toBe(
       'No majority: too few servers can reach each other. No server can win an election.',
     );
-    expect(say(cluster(half, { network, unsafe: ['halfIsEnough'] }))).toBe(
+    expect(headlineText(cluster(half, { network, unsafe: ['halfIsEnough'] }))).toBe(
       'S3 is requesting votes. S3 has 1 of the 2 votes it needs.',
     );
-    const led = [follower(1), follower(2), leader(3, 2), follower(4, 2)];
-    expect(say(cluster(led, { network }))).toMatch(/^No majority/);
-    expect(say(cluster(led, { network, unsafe: ['halfIsEnough'] }))).toBe(
+    const withLeader = [follower(1), follower(2), leader(3, 2), follower(4, 2)];
+    expect(headlineText(cluster(withLeader, { network }))).toMatch(/^No majority/);
+    expect(headlineText(cluster(withLeader, { network, unsafe: ['halfIsEnough'] }))).toBe(
       'S3 is the leader of term 2. All logs are empty.',
     );
 
-    const refused = [candidate(1, 2, [1, 2, 2]), follower(2, 2, 3), server(3, { currentTerm: 2, votedFor: 3 })];
-    expect(say(cluster(refused))).toMatch(/^Split vote in term 2|^S1 can’t win/);
+    const rejected = [candidate(1, 2, [1, 2, 2]), follower(2, 2, 3), server(3, { currentTerm: 2, votedFor: 3 })];
+    expect(headlineText(cluster(rejected))).toMatch(/^Split vote in term 2|^S1 can’t win/);
     for (const off of ['votesTwice', 'forgetsVote', 'countsLateVotes'] as const)
-      expect(say(cluster(refused, { unsafe: [off] }))).toMatch(/^Election: S1 needs 1 more vote/);
+      expect(headlineText(cluster(rejected, { unsafe: [off] }))).toMatch(/^Election: S1 needs 1 more vote/);
   });
 
-  test('that the network is cut and who leads on the other side', () => {
+  test('mentions an old leader and whether it is across a partition', () => {
     const network = sides([1, 2], [3, 4, 5]);
     const candidacy = cluster(
       [leader(1, 3), follower(2, 3), follower(3, 4, 4), candidate(4, 4, [0, 0, 0, 1, 0]), follower(5, 3)],
@@ -167,54 +180,54 @@ describe('the headline says', () => {
         messages: [message({ from: 3, to: 4, kind: 'voteGranted', term: 4 })],
       },
     );
-    expect(say(candidacy)).toBe(
+    expect(headlineText(candidacy)).toBe(
       'Election: S4 needs 2 more votes. S1 is still acting as leader of term 3 on the other side of the partition.',
     );
     const won = cluster([leader(1, 3), follower(2, 3), follower(3, 4), leader(4, 4), follower(5, 4)], { network });
-    expect(say(won)).toBe(
+    expect(headlineText(won)).toBe(
       'S4 is the leader of term 4. S1 is still acting as leader of term 3 on the other side of the partition.',
     );
     const healed = cluster([leader(1, 3), follower(2, 3), follower(3, 4), leader(4, 4), follower(5, 4)]);
-    expect(say(healed)).toBe(
+    expect(headlineText(healed)).toBe(
       'S4 is the leader of term 4. S1 is still acting as leader of term 3, because it hasn’t seen a higher term yet.',
     );
-    expect(say({ ...healed, unsafe: ['ignoresTermOfReplies'] })).toBe(
+    expect(headlineText({ ...healed, unsafe: ['ignoresTermOfReplies'] })).toBe(
       'S4 is the leader of term 4. S1 is still acting as leader of term 3.',
     );
     const three = { ...won, network: sides([1], [2], [3, 4, 5]) };
-    expect(say(three)).toBe(
+    expect(headlineText(three)).toBe(
       'S4 is the leader of term 4. S1 is still acting as leader of term 3 on another side of the partition.',
     );
   });
 
-  test('that a leader without a majority is alone, and that an isolated candidate cannot win', () => {
+  test('says that a leader or candidate can’t reach a majority', () => {
     const network = sides([1, 2], [3, 4, 5]);
-    expect(say(cluster(five(leader(1, 3)), { network }))).toBe(
+    expect(headlineText(cluster(fiveServers(leader(1, 3)), { network }))).toBe(
       'S1 is the leader of term 3 but can’t commit new entries. S1 can reach only 2 of 5 servers, including itself, but it needs 3.',
     );
     const left = cluster([leader(1, 3), follower(2, 4), follower(3, 4), follower(4, 4), follower(5, 3)]);
-    expect(say(left)).toBe(
+    expect(headlineText(left)).toBe(
       'S1 is the leader of term 3 but can’t commit new entries. Too many servers have a higher term than S1 and reject its requests.',
     );
-    const lonely = cluster(
+    const isolated = cluster(
       [candidate(1, 9, [1, 0, 0, 0, 0]), follower(2, 3), leader(3, 3), follower(4, 3), follower(5, 3)],
       {
         network,
       },
     );
-    expect(say(lonely)).toBe(
+    expect(headlineText(isolated)).toBe(
       'S3 is the leader of term 3. S1 is a candidate, but it can’t exchange messages with a majority.',
     );
   });
 
-  test('that messages arrive and answers do not, where a link is cut one way', () => {
-    const deaf = (...from: readonly number[]) => ({ cuts: from.map((id) => [id, 3] as const), sides: [] });
-    const asks = [follower(1, 2, 3), follower(2, 2, 3), candidate(3, 2, [0, 0, 1])];
-    expect(say(cluster(asks, { network: deaf(1, 2) }))).toBe(
+  test('says that replies can’t get back across a one-way cut', () => {
+    const oneWayCuts = (...from: readonly number[]) => ({ cuts: from.map((id) => [id, 3] as const), sides: [] });
+    const requesting = [follower(1, 2, 3), follower(2, 2, 3), candidate(3, 2, [0, 0, 1])];
+    expect(headlineText(cluster(requesting, { network: oneWayCuts(1, 2) }))).toBe(
       'S3 is requesting votes. S1 and S2 voted for S3, but their replies can’t reach S3.',
     );
-    const notYet = [follower(1, 1), ...asks.slice(1)];
-    expect(say(cluster(notYet, { network: deaf(1, 2) }))).toBe(
+    const notYet = [follower(1, 1), ...requesting.slice(1)];
+    expect(headlineText(cluster(notYet, { network: oneWayCuts(1, 2) }))).toBe(
       'S3 is requesting votes. S1 and S2 can receive messages from S3, but their replies can’t reach S3.',
     );
     const heard = [
@@ -224,49 +237,51 @@ describe('the headline says', () => {
       follower(4, 2, 3),
       follower(5, 2, 3),
     ];
-    expect(say(cluster(heard, { network: deaf(1, 2, 4, 5) }))).toBe(
+    expect(headlineText(cluster(heard, { network: oneWayCuts(1, 2, 4, 5) }))).toBe(
       'S3 is requesting votes. S1, S2, S4 and S5 can receive messages from S3, but their replies can’t reach S3.',
     );
-    const leads = [follower(1), follower(2), leader(3)];
-    expect(say(cluster(leads, { network: deaf(1, 2) }))).toBe(
+    const withOldLeader = [follower(1), follower(2), leader(3)];
+    expect(headlineText(cluster(withOldLeader, { network: oneWayCuts(1, 2) }))).toBe(
       'S3 is the leader of term 1 but can’t commit new entries. S1 and S2 can receive messages from S3, but their replies can’t reach S3.',
     );
   });
 
-  test('that no server can win without a majority', () => {
+  test('says that no server can win without a majority', () => {
     const view = cluster([follower(1), follower(2), down(3), down(4), down(5)]);
-    expect(say(view)).toBe('No majority: only 2 of 5 servers are up. No server can win an election.');
+    expect(headlineText(view)).toBe('No majority: only 2 of 5 servers are up. No server can win an election.');
     const cut = cluster(
       [1, 2, 3, 4].map((id) => follower(id)),
       { network: sides([1, 2], [3, 4]) },
     );
-    expect(say(cut)).toBe('No majority: too few servers can reach each other. No server can win an election.');
+    expect(headlineText(cut)).toBe('No majority: too few servers can reach each other. No server can win an election.');
   });
 
-  test('nothing of the kind while a vote on its way could still decide', () => {
+  test('does not report “No majority” while a vote in flight could still decide the election', () => {
     const servers = [candidate(1, 2, [1, 1, 0, 0, 0]), follower(2, 2, 1), down(3), down(4), down(5)];
-    expect(say(cluster(servers))).toMatch(/^No majority/);
+    expect(headlineText(cluster(servers))).toMatch(/^No majority/);
     const coming = cluster(servers, { messages: [message({ from: 3, to: 1, kind: 'voteGranted', term: 2 })] });
-    expect(say(coming)).toMatch(/^Election: S1 needs 1 more vote/);
+    expect(headlineText(coming)).toMatch(/^Election: S1 needs 1 more vote/);
     const known = cluster(servers, { messages: [message({ from: 2, to: 1, kind: 'voteGranted', term: 2 })] });
-    expect(say(known)).toMatch(/^No majority/);
+    expect(headlineText(known)).toMatch(/^No majority/);
   });
 
-  test('nor of whoever has voted for another in that term: that vote is gone', () => {
+  test('does not count on a server that has already voted for another candidate in the term', () => {
     const rivals = [candidate(1, 2, [1, 1, 0, 0]), { ...follower(2, 2, 1), status: 'down' }, down(4)] as const;
-    const among = (third: ServerView) => say(cluster([rivals[0], rivals[1], third, rivals[2]]));
+    const among = (third: ServerView) => headlineText(cluster([rivals[0], rivals[1], third, rivals[2]]));
     expect(among(candidate(3, 2, [0, 0, 1, 0]))).toBe(
       'No majority: only 2 of 4 servers are up. No server can win an election.',
     );
     expect(among(follower(3, 1, 3))).toMatch(/^Election: S1 needs 1 more vote/);
   });
 
-  test('under the manual clock, that it is the reader who moves', () => {
-    const timers = cluster(five(follower(1)), { manual: true });
-    expect(say(timers)).toBe('Your move: choose what happens next. The clock is stopped. The cluster has no leader.');
+  test('asks the user to choose the next event under the manual clock', () => {
+    const timers = cluster(fiveServers(follower(1)), { manual: true });
+    expect(headlineText(timers)).toBe(
+      'Your move: choose what happens next. The clock is stopped. The cluster has no leader.',
+    );
     const logs = ['1 1', '1', '1', '1', '1'];
-    const writing = cluster(five(leader(1, 1, 1)), { logs, manual: true, choices: 9 });
-    expect(say(writing)).toBe(
+    const writing = cluster(fiveServers(leader(1, 1, 1)), { logs, manual: true, choices: 9 });
+    expect(headlineText(writing)).toBe(
       'Your move: 9 events can happen next. The clock is stopped. S1, the leader of term 1, needs entry 2 to be stored on 3 of 5 servers.',
     );
     const inherited = cluster([leader(1, 2), follower(2, 2), follower(3, 2)], { logs: ['1', '1', '1'], manual: true });
@@ -278,116 +293,124 @@ describe('the headline says', () => {
       'The clock is stopped. Entry 1 is stored on 2 of 3 servers, but S1 hasn’t received enough acknowledgments yet.',
     );
     const dead = cluster([1, 2, 3].map(down), { manual: true, choices: 0 });
-    expect(say(dead)).toBe('No event can happen next. The clock is stopped. Resume or restart a server to continue.');
-    expect(headlineOf(cluster(five(leader(1)), { manual: true, choices: 1 })).text).toBe(
+    expect(headlineText(dead)).toBe(
+      'No event can happen next. The clock is stopped. Resume or restart a server to continue.',
+    );
+    expect(headlineOf(cluster(fiveServers(leader(1)), { manual: true, choices: 1 })).text).toBe(
       'Your move: 1 event can happen next',
     );
   });
 
-  test('which branch is shown, and how far the run is recorded', () => {
+  test('says which branch is shown, and how far the run is recorded', () => {
     const branch = { number: 2, of: 3, name: 'S5 crashes' };
-    const past = cluster(five(leader(1)), { branch, behind: 1_912_000 });
+    const past = cluster(fiveServers(leader(1)), { branch, behind: 1_912_000 });
     expect(headlineOf(past).support).toBe('Branch 2 of 3. All logs are empty. The run is recorded up to 3.200 s.');
-    expect(headlineOf(cluster(five(leader(1)), { branch: { ...branch, number: 7 } })).support).toBe(
+    expect(headlineOf(cluster(fiveServers(leader(1)), { branch: { ...branch, number: 7 } })).support).toBe(
       'Branch 7. All logs are empty.',
     );
-    const alone = [leader(1, 3), follower(2, 3), down(3), down(4), down(5)];
-    expect(headlineOf(cluster(alone, { branch, behind: 1 })).support).toBe(
+    const minority = [leader(1, 3), follower(2, 3), down(3), down(4), down(5)];
+    expect(headlineOf(cluster(minority, { branch, behind: 1 })).support).toBe(
       'Branch 2 of 3. S1 is the leader of term 3 but can’t commit new entries, and no server can win a new election. The run is recorded up to 1.288 s.',
     );
   });
 
-  test('that a server is requesting pre-votes', () => {
-    const asks = (id: number, ...yes: number[]) =>
+  test('says that a server is requesting pre-votes', () => {
+    const requesting = (id: number, ...yes: number[]) =>
       server(id, {
         role: 'preCandidate',
         currentTerm: 2,
         votes: [0, 1, 2, 3, 4, 5].map((n) => (n === id || yes.includes(n) ? 1 : 0)),
       });
-    const [one, two, , , five] = [1, 2, 3, 4, 5].map((id) => follower(id, 2));
-    expect(say(cluster([one!, two!, follower(3, 2), follower(4, 2), asks(5, 1)]))).toBe(
+    const [s1, s2, , , s5] = [1, 2, 3, 4, 5].map((id) => follower(id, 2));
+    expect(headlineText(cluster([s1!, s2!, follower(3, 2), follower(4, 2), requesting(5, 1)]))).toBe(
       'S5 is requesting pre-votes. S5 has 2 of the 3 pre-votes it needs to start an election for term 3.',
     );
-    expect(say(cluster([one!, two!, asks(3), asks(4), five!]))).toBe(
+    expect(headlineText(cluster([s1!, s2!, requesting(3), requesting(4), s5!]))).toBe(
       'S3 and S4 are requesting pre-votes. A server starts an election once it has 3 pre-votes, which is a majority.',
     );
-    // Who hears a leader wants no other, be it one that leads or one that only blocks.
-    const loyal = [2, 3, 4].map((id) => ({ ...follower(id, 2), hearsLeader: true }));
-    expect(say(cluster([leader(1, 2), ...loyal, asks(5)]))).toBe(
+    // A follower that hears from a leader denies pre-votes, whether or not that leader can commit.
+    const stickyFollowers = [2, 3, 4].map((id) => ({ ...follower(id, 2), hearsLeader: true }));
+    expect(headlineText(cluster([leader(1, 2), ...stickyFollowers, requesting(5)]))).toBe(
       'S5 is requesting pre-votes, but S1 remains the leader. S5 can’t start an election, because too few servers would vote for it.',
     );
-    expect(say(cluster([leader(1, 2), loyal[0]!, follower(3, 2), follower(4, 2), asks(5)]))).toBe(
-      'S1 is the leader of term 2. All logs are empty.',
-    );
-    expect(say(cluster([leader(1, 2), ...loyal, { ...asks(5), currentTerm: 3 }]))).toBe(
+    expect(
+      headlineText(cluster([leader(1, 2), stickyFollowers[0]!, follower(3, 2), follower(4, 2), requesting(5)])),
+    ).toBe('S1 is the leader of term 2. All logs are empty.');
+    expect(headlineText(cluster([leader(1, 2), ...stickyFollowers, { ...requesting(5), currentTerm: 3 }]))).toBe(
       'S1 is the leader of term 2. All logs are empty.',
     );
     const cuts = [3, 4, 5].flatMap((id) => [[1, id] as const, [id, 1] as const]);
-    const stuck = cluster([leader(1, 2), loyal[0]!, asks(3), asks(4), down(5)], { network: { cuts, sides: [] } });
-    expect(say(stuck)).toBe(
+    const stuck = cluster([leader(1, 2), stickyFollowers[0]!, requesting(3), requesting(4), down(5)], {
+      network: { cuts, sides: [] },
+    });
+    expect(headlineText(stuck)).toBe(
       'S1 is the leader of term 2 but can’t commit new entries. S2 still hears from S1 and won’t vote for another server, so S3 and S4 can’t be elected.',
     );
-    const lonely = cluster([leader(1, 2), ...loyal, asks(5)], { network: sides([1, 2, 3, 4], [5]) });
-    expect(say(lonely)).toBe(
+    const isolated = cluster([leader(1, 2), ...stickyFollowers, requesting(5)], { network: sides([1, 2, 3, 4], [5]) });
+    expect(headlineText(isolated)).toBe(
       'S1 is the leader of term 2. S5 is requesting pre-votes, but it can’t exchange messages with a majority.',
     );
   });
 
-  test('that a leader is transferring leadership, and to which server', () => {
-    const handsOver = { ...leader(1, 2), transferee: 2 };
+  test('says that a leader is transferring leadership, and to which server', () => {
+    const transferring = { ...leader(1, 2), transferee: 2 };
     const others = [2, 3].map((id) => follower(id, 2));
-    expect(say(cluster([handsOver, ...others], { logs: ['1', '1', '1'] }))).toBe(
+    expect(headlineText(cluster([transferring, ...others], { logs: ['1', '1', '1'] }))).toBe(
       'S1 is transferring leadership to S2. S1 accepts no new commands while it waits for S2 to start an election.',
     );
-    expect(say(cluster([handsOver, ...others], { logs: ['1', '', '1'] }))).toBe(
+    expect(headlineText(cluster([transferring, ...others], { logs: ['1', '', '1'] }))).toBe(
       'S1 is transferring leadership to S2. S1 accepts no new commands while it waits for S2 to catch up and start an election.',
     );
-    expect(say(cluster([handsOver, candidate(2, 3, [0, 1, 0]), follower(3, 2)]))).toBe(
+    expect(headlineText(cluster([transferring, candidate(2, 3, [0, 1, 0]), follower(3, 2)]))).toBe(
       'S2 is requesting votes. S1 is transferring leadership to S2.',
     );
   });
 
-  test('that a leader sends a snapshot, to whom, and what follows it', () => {
+  test('says that a leader is sending a snapshot, to which servers, and what follows it', () => {
     const sends = (...to: number[]) => ({
       ...leader(1, 2, 10),
-      sending: to.map((one) => ({ to: one, last: 8, part: 1, of: 4 })),
+      sending: to.map((entry) => ({ to: entry, last: 8, part: 1, of: 4 })),
     });
     const [full, short] = [Array(10).fill(2).join(' '), '2 2'];
-    const told = (from: ServerView, ...logs: string[]) =>
-      say(cluster([from, ...[2, 3].map((id) => follower(id, 2))], { logs: [full, ...logs] }));
-    expect(told(sends(3), full, short)).toBe(
+    const headlineFor = (from: ServerView, ...logs: string[]) =>
+      headlineText(cluster([from, ...[2, 3].map((id) => follower(id, 2))], { logs: [full, ...logs] }));
+    expect(headlineFor(sends(3), full, short)).toBe(
       'S1 is sending a snapshot to S3, which is too far behind. The snapshot covers entries 1 to 8. Entries 9 and 10 will follow in AppendEntries.',
     );
-    expect(told(sends(2, 3), short, short)).toMatch(
+    expect(headlineFor(sends(2, 3), short, short)).toMatch(
       /^S1 is sending a snapshot to S2 and S3, which are too far behind\./,
     );
-    // By now the leader has dropped entry 9 as well.
-    expect(told({ ...sends(3), snapshotIndex: 9 }, full, short)).toMatch(
+    // The leader has since compacted entry 9 as well.
+    expect(headlineFor({ ...sends(3), snapshotIndex: 9 }, full, short)).toMatch(
       /covers entries 1 to 8\. The leader will send a newer snapshot next\.$/,
     );
-    // It has arrived, and the leader has not heard so yet.
-    expect(told(sends(3), full, full)).toBe('S1 is the leader of term 2. Every server has stored every entry.');
+    // The snapshot has arrived, but the leader has not received the reply yet.
+    expect(headlineFor(sends(3), full, full)).toBe('S1 is the leader of term 2. Every server has stored every entry.');
   });
 
-  test('that a leader which checks for answers will step down without them', () => {
+  test('says that an isolated leader with CheckQuorum will step down', () => {
     const network = { ...sides([1, 2], [3, 4, 5]), options: { checkQuorum: true, stickiness: false } };
-    expect(say(cluster(five(leader(1, 3)), { network }))).toBe(
+    expect(headlineText(cluster(fiveServers(leader(1, 3)), { network }))).toBe(
       'S1 is the leader of term 3 but can’t commit new entries. S1 can reach only 2 of 5 servers, including itself, but it needs 3. S1 will step down unless it hears from a majority soon.',
     );
     const unsafe = ['leadsUnheard'] as const;
-    expect(say(cluster(five(leader(1, 3)), { network, unsafe }))).toMatch(/including itself, but it needs 3\.$/);
+    expect(headlineText(cluster(fiveServers(leader(1, 3)), { network, unsafe }))).toMatch(
+      /including itself, but it needs 3\.$/,
+    );
   });
 
-  test('that a paused leader is paused', () => {
+  test('says that the leader is paused', () => {
     const view = cluster([{ ...leader(1, 2), status: 'paused' }, ...[2, 3].map((id) => follower(id, 2))]);
-    expect(say(view)).toBe('S1, the leader of term 2, is paused. The first server to time out will start an election.');
+    expect(headlineText(view)).toBe(
+      'S1, the leader of term 2, is paused. The first server to time out will start an election.',
+    );
     const options = { preVote: true, checkQuorum: false, stickiness: false };
-    expect(say({ ...view, network: { ...view.network, options } })).toMatch(
+    expect(headlineText({ ...view, network: { ...view.network, options } })).toMatch(
       /\. The first server to time out will request pre-votes\.$/,
     );
   });
 
-  test('that safety is broken, before all else', () => {
+  test('reports a safety violation in preference to anything else', () => {
     const violation = {
       check: 'electionSafety',
       event: 7,
@@ -397,7 +420,7 @@ describe('the headline says', () => {
       term: 4,
       facts: {},
     } as const;
-    const headline = headlineOf(cluster(five(leader(1, 5)), { violations: [violation] }));
+    const headline = headlineOf(cluster(fiveServers(leader(1, 5)), { violations: [violation] }));
     expect(headline).toEqual({
       term: 4,
       text: 'Safety violation: two leaders in term 4',
@@ -406,20 +429,20 @@ describe('the headline says', () => {
     });
   });
 
-  test('that the commit rule is broken, until one of the five properties is', () => {
+  test('reports a commit rule violation only until one of the five safety properties is violated', () => {
     const place = { event: 7, against: -1, index: 2, term: 2 };
     const early = { ...place, check: 'commitRule', servers: [1], facts: { unacknowledged: 1 } } as const;
     const applied = { ...place, check: 'stateMachineSafety', servers: [5, 1], facts: {} } as const;
-    expect(headlineOf(cluster(five(leader(1, 5)), { violations: [early] })).text).toBe(
+    expect(headlineOf(cluster(fiveServers(leader(1, 5)), { violations: [early] })).text).toBe(
       'Commit rule violation: premature commit of entry 2',
     );
-    expect(headlineOf(cluster(five(leader(1, 5)), { violations: [early, applied] })).text).toBe(
+    expect(headlineOf(cluster(fiveServers(leader(1, 5)), { violations: [early, applied] })).text).toBe(
       'Safety violation: different entries applied at index 2',
     );
   });
 });
 
-/** Any state at all, possible or not: what is claimed must hold in it. */
+/** Generates arbitrary server states, including unreachable ones. The headline must be true of all of them. */
 const anyServer = (id: number, size: number): fc.Arbitrary<ServerView> =>
   fc
     .record({
@@ -437,7 +460,7 @@ const anyServer = (id: number, size: number): fc.Arbitrary<ServerView> =>
     } as const)
     .map((s) => {
       const role = s.status === 'down' ? 'follower' : s.role;
-      // With a majority it would lead.
+      // Keep the votes below a majority, because a candidate with a majority would be the leader.
       let granted = 1;
       const votes = s.votes.map((vote, i) =>
         i + 1 === id ? 1 : vote === 1 && ++granted > Math.floor(size / 2) ? 0 : vote,
@@ -493,9 +516,9 @@ describe('in any state', () => {
           expect(byRole('leader')).toEqual([]);
           expect(byRole('preCandidate').length > 1).toBe(text.includes(' are '));
         } else if (/remains the leader/.test(text)) {
-          const [, rival, leads] = /^S(\d) .* S(\d) remains/.exec(text)!.map(Number);
-          expect(byRole('leader').map(({ id }) => id)).toContain(leads);
-          expect(byRole('preCandidate').map(({ id }) => id)).toContain(rival);
+          const [, preCandidateId, leaderId] = /^S(\d) .* S(\d) remains/.exec(text)!.map(Number);
+          expect(byRole('leader').map(({ id }) => id)).toContain(leaderId);
+          expect(byRole('preCandidate').map(({ id }) => id)).toContain(preCandidateId);
           expect(servers.filter((s) => s.role !== 'leader' && !s.hearsLeader && s.status === 'up').length).toBeLessThan(
             quorum + view.network.cuts.length,
           );

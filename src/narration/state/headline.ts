@@ -1,6 +1,6 @@
 /**
- * The headline: one sentence that is true of the very state it is made from, the most telling one first. What cannot be
- * known from the state (an answer that may be on its way) is never claimed.
+ * The headline: the most important thing to say about a state, with a supporting sentence. It claims only what follows
+ * from the state, so it allows for replies that may be in flight.
  */
 import { allVotersIn, membersIn } from '../../raft/core/configuration.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
@@ -34,69 +34,76 @@ export interface Headline {
   readonly broken: boolean;
 }
 
-export function headlineOf(view: ClusterView, words: StateMessages = STATE_TEXT): Headline {
-  const scene = sceneOf(view);
-  const said =
-    broken(view, scene, words) ??
-    misled(view, scene) ??
-    noMajority(view, scene, words) ??
-    election(view, scene, words) ??
-    leading(view, scene, words) ??
-    asking(view, scene, words) ??
-    waiting(view, scene, words);
-  // Behind the end of what is known a run is told as it went; there it is the reader's move.
-  const asks = view.manual === true && (view.behind ?? 0) === 0 && !said.broken;
-  const now = asks ? yourMove(view, scene, said, words) : said;
-  return { ...now, support: withPlace(view, now.support, words) };
+export function headlineOf(view: ClusterView, strings: StateMessages = STATE_TEXT): Headline {
+  const overview = overviewOf(view);
+  const stateHeadline =
+    violationHeadline(view, overview, strings) ??
+    notLinearizableHeadline(view, overview) ??
+    noMajority(view, overview, strings) ??
+    election(view, overview, strings) ??
+    leading(view, overview, strings) ??
+    preVoting(view, overview, strings) ??
+    waiting(view, overview, strings);
+  // The user chooses the next event only at the end of the recorded run. Earlier states get the normal headline.
+  const isUsersTurn = view.manual === true && (view.behind ?? 0) === 0 && !stateHeadline.broken;
+  const shown = isUsersTurn ? yourMove(view, overview, stateHeadline, strings) : stateHeadline;
+  return { ...shown, support: withPosition(view, shown.support, strings) };
 }
 
-/** Under the manual clock the reader is asked; how things stand is said below. */
-function yourMove(view: ClusterView, scene: Scene, { term, text }: Headline, words: StateMessages): Headline {
+/** Under the manual clock, the headline asks the user to choose, and the supporting line describes the state. */
+function yourMove(view: ClusterView, overview: Overview, { term, text }: Headline, strings: StateMessages): Headline {
   const { choices } = view;
   const leader = leaderOf(view);
-  // Of a leader with something to commit, what it wants tells more than that it leads.
-  const isTold = leader !== undefined && leader.currentTerm === term && whyLeaderIsIsolated(view, leader) === '';
-  const stands = isTold && leader.lastIndex > leader.commitIndex ? wants(view, scene, leader, words) : say`${text}.`;
+  // If the leader has entries to commit, saying what it needs is more useful than saying that it is the leader.
+  const hasWorkingLeader =
+    leader !== undefined && leader.currentTerm === term && whyLeaderIsIsolated(view, leader) === '';
+  const status =
+    hasWorkingLeader && leader.lastIndex > leader.commitIndex
+      ? leaderNeeds(view, overview, leader, strings)
+      : say`${text}.`;
   return headline(
     term,
-    words.yourMove(choices),
-    say`${words.standsStill} ${choices === 0 ? words.nothingCan : stands}`,
+    strings.yourMove(choices),
+    say`${strings.standsStill} ${choices === 0 ? strings.nothingCan : status}`,
   );
 }
 
-function wants(view: ClusterView, scene: Scene, leader: ServerView, words: StateMessages): RichText {
+function leaderNeeds(view: ClusterView, overview: Overview, leader: ServerView, strings: StateMessages): RichText {
   const progress = progressOfLeader(view, leader);
   return progress.needs === 'copies'
-    ? words.wants(leader.id, leader.currentTerm, progress.next, view.size)
-    : replication(view, scene, leader, words);
+    ? strings.wants(leader.id, leader.currentTerm, progress.next, view.size)
+    : replication(view, overview, leader, strings);
 }
 
 /** Adds the branch that is shown and, when looking at the past, how far the run is recorded. */
-function withPlace({ branch, behind = 0, clock }: ClusterView, support: string, words: StateMessages): string {
-  const placed = branch === undefined ? support : `${words.branch(branch.number, branch.of)} ${support}`;
-  return behind > 0 ? `${placed} ${words.knownUpTo(clock + behind)}` : placed;
+function withPosition({ branch, behind = 0, clock }: ClusterView, support: string, strings: StateMessages): string {
+  const placed = branch === undefined ? support : `${strings.branch(branch.number, branch.of)} ${support}`;
+  return behind > 0 ? `${placed} ${strings.knownUpTo(clock + behind)}` : placed;
 }
 
-interface Scene {
-  /** One vote in a term, counted in that term only (PS-1, PS-2, RV-2, TM-3): who has lost an election cannot win it. */
+interface Overview {
+  /**
+   * Whether a server votes once per term and a vote counts only in that term (PS-1, PS-2, RV-2, TM-3). If so, a
+   * candidate that too many voters have rejected cannot win.
+   */
   readonly votesAreFinal: boolean;
   readonly all: readonly ServerView[];
   readonly up: readonly ServerView[];
   readonly highest: Term;
-  /** Running leaders and candidates, highest term first. */
+  /** The running leaders and candidates, highest term first. */
   readonly leaders: readonly ServerView[];
   readonly candidates: readonly ServerView[];
-  /** Running servers that ask who would vote for them (PV-1). */
+  /** The running servers that are requesting pre-votes (PV-1). */
   readonly preCandidates: readonly ServerView[];
-  /** How many of those that must agree it can talk with, itself included. */
+  /** Counts the voters that a server can exchange messages with, including itself. */
   readonly reach: (server: ServerView) => QuorumStatus;
   readonly isHeard: (server: ServerView) => boolean;
-  /** With the votes that are already on their way it may get there, whatever is cut or down. */
+  /** Whether the candidate can still win, counting votes that are in flight despite cut links and crashes. */
   readonly mayStillWin: (candidate: ServerView) => boolean;
   readonly answersOnTheWay: (to: ServerId) => boolean;
 }
 
-function sceneOf(view: ClusterView): Scene {
+function overviewOf(view: ClusterView): Overview {
   const all = serversOf(view);
   const up = all.filter(({ status }) => status === 'up');
   const byTerm = (role: ServerView['role']) =>
@@ -119,23 +126,24 @@ function sceneOf(view: ClusterView): Scene {
 }
 
 /**
- * With the votes that it has, those on their way, and those that may still be given: a voter that runs must be able
- * to answer, and have the request, or be about to get it.
+ * Whether a candidate can still win with the votes that it has, those in flight, and those that may yet be granted. A
+ * voter may yet grant its vote if it is up, can reply, and has received or can still receive the request.
  */
 function mayStillWin(view: ClusterView, { id, currentTerm, votes }: ServerView): boolean {
-  // Not all messages are known, or votes of other terms count too, or somebody has resumed at this very instant and is about to read what waited for it.
+  // Assume that it can win if some messages are not listed, if votes from other terms count, or if a server has just
+  // resumed and is about to process its queued messages.
   const resumes = serversOf(view).some(({ status, since }) => status === 'up' && since === view.clock);
   if (view.messagesLeftOut > 0 || resumes || isRuleOff(view, 'countsLateVotes')) return true;
-  const isFlying = (kind: MessageKind, from: ServerId, to: ServerId) =>
+  const isInFlight = (kind: MessageKind, from: ServerId, to: ServerId) =>
     view.messages.some((m) => m.kind === kind && m.from === from && m.to === to && m.term === currentTerm);
-  const canGive = (voter: ServerView) => {
+  const canGrantVote = (voter: ServerView) => {
     const votedFor = voter.currentTerm === currentTerm ? voter.votedFor : 0;
     const mayVote = votedFor === 0 || isRuleOff(view, 'votesTwice');
-    const hears = !isCut(view, id, voter.id) || isFlying('voteRequest', id, voter.id);
+    const hears = !isCut(view, id, voter.id) || isInFlight('voteRequest', id, voter.id);
     return voter.status === 'up' && !isCut(view, voter.id, id) && (votedFor === id || (mayVote && hears));
   };
   const possible = serversOf(view).filter(
-    (voter) => votes[voter.id] === 1 || isFlying('voteGranted', voter.id, id) || canGive(voter),
+    (voter) => votes[voter.id] === 1 || isInFlight('voteGranted', voter.id, id) || canGrantVote(voter),
   );
   return hasQuorum(quorumStatusForServer(view, id, idsOf(possible)));
 }
@@ -147,84 +155,88 @@ const headline = (term: Term, text: RichText, support: RichText): Headline => ({
   broken: false,
 });
 
-function broken({ violations }: ClusterView, { highest }: Scene, words: StateMessages): Headline | undefined {
+function violationHeadline(
+  { violations }: ClusterView,
+  { highest }: Overview,
+  strings: StateMessages,
+): Headline | undefined {
   const first = mainViolation(violations);
   if (first === undefined) return undefined;
   const name = isEarlyCheck(first.check) ? checkOf(first.check).label : undefined;
   return {
     term: first.check === 'electionSafety' ? first.term : highest,
-    text: plainText(words.broken(words.violation(first), name)),
+    text: plainText(strings.broken(strings.violation(first), name)),
     support: violationSentence(first),
     broken: true,
   };
 }
 
-function misled({ verdict }: ClusterView, { highest }: Scene): Headline | undefined {
+function notLinearizableHeadline({ verdict }: ClusterView, { highest }: Overview): Headline | undefined {
   if (verdict?.kind !== 'notLinearizable') return undefined;
   const { conflict } = verdict;
   return { term: highest, text: conflictHeadline(conflict), support: conflictDetail(conflict), broken: true };
 }
 
-/** Too few servers run, or too few can talk to each other, and no vote on its way can change that. */
-function noMajority(view: ClusterView, scene: Scene, words: StateMessages): Headline | undefined {
-  const { up, highest, leaders, candidates } = scene;
-  if (candidates.some(scene.mayStillWin) || up.some(scene.isHeard)) return undefined;
+/** The headline for when too few servers are up or can reach each other, and no vote in flight can change that. */
+function noMajority(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
+  const { up, highest, leaders, candidates } = overview;
+  if (candidates.some(overview.mayStillWin) || up.some(overview.isHeard)) return undefined;
   const running = quorumStatusForCluster(view, idsOf(up));
-  const text = hasQuorum(running) ? words.fewLinks : words.fewServers(running, view.size);
+  const text = hasQuorum(running) ? strings.fewLinks : strings.fewServers(running, view.size);
   const [leader] = leaders;
-  const support = leader === undefined ? words.nobodyCanWin : words.nobodyCanWinBut(leader.id, leader.currentTerm);
-  // The bullet is of no one in particular: the newest term that still runs.
+  const support = leader === undefined ? strings.nobodyCanWin : strings.nobodyCanWinBut(leader.id, leader.currentTerm);
+  // The headline is about no particular server, so show the highest term among the running servers.
   const newest = Math.max(0, ...up.map(({ currentTerm }) => currentTerm));
   return headline(up.length === 0 ? highest : newest, text, support);
 }
 
-/** Someone asks for votes in a newer term than any running leader's, and may win or has just failed to. */
-function election(view: ClusterView, scene: Scene, words: StateMessages): Headline | undefined {
-  const { candidates, leaders } = scene;
+/** The headline for a candidate whose term is higher than that of any running leader. */
+function election(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
+  const { candidates, leaders } = overview;
   const term = candidates[0]?.currentTerm ?? 0;
   const running = candidates.filter(({ currentTerm }) => currentTerm === term);
-  const able = running.filter((server) => scene.isHeard(server) || scene.mayStillWin(server));
+  const viable = running.filter((server) => overview.isHeard(server) || overview.mayStillWin(server));
   const [leader] = leaders;
   if (running.length === 0 || (leader !== undefined && leader.currentTerm >= term)) return undefined;
-  // A leader with a majority is the better story than a candidate that cannot be heard.
-  if (able.length === 0 && leader !== undefined && scene.isHeard(leader)) return undefined;
+  // A leader with a majority matters more than a candidate that can't reach one.
+  if (viable.length === 0 && leader !== undefined && overview.isHeard(leader)) return undefined;
 
-  if (isSplit(view, scene, term))
-    return headline(term, words.split(term), words.votesEach(running.map((server) => tally(view, server))));
-  const [first, ...others] = able.length > 0 ? able : running;
-  const support = otherLeader(view, first!, leader, words);
+  if (isSplit(view, overview, term))
+    return headline(term, strings.split(term), strings.votesEach(running.map((server) => tally(view, server))));
+  const [first, ...others] = viable.length > 0 ? viable : running;
+  const support = otherLeader(view, first!, leader, strings);
   if (others.length > 0)
     return headline(
       term,
-      words.rivals(
+      strings.rivals(
         [first!, ...others].map(({ id }) => id),
-        [first!, ...others].every(hasAsked),
+        [first!, ...others].every(hasRequestedVotes),
       ),
-      support ?? words.votesEach(running.map((server) => tally(view, server))),
+      support ?? strings.votesEach(running.map((server) => tally(view, server))),
     );
-  const asks = hasAsked(first!) ? words.asks(first!.id) : words.wantsVotes(first!.id);
-  if (able.length === 0) return headline(term, asks, howFar(view, scene, first!, words));
+  const candidateText = hasRequestedVotes(first!) ? strings.asks(first!.id) : strings.wantsVotes(first!.id);
+  if (viable.length === 0) return headline(term, candidateText, explainNoMajority(view, overview, first!, strings));
   const votes = quorumStatusForServer(view, first!.id, votersFor(first!));
-  const asked = allVotersIn(configurationKnownTo(view, first!.id).configuration);
-  const refused = asked.filter((id) => first!.votes[id] === 2);
+  const voters = allVotersIn(configurationKnownTo(view, first!.id).configuration);
+  const rejecters = voters.filter((id) => first!.votes[id] === 2);
   const left = quorumStatusForServer(
     view,
     first!.id,
-    asked.filter((id) => !refused.includes(id)),
+    voters.filter((id) => !rejecters.includes(id)),
   );
-  if (scene.votesAreFinal && !hasQuorum(left))
+  if (overview.votesAreFinal && !hasQuorum(left))
     return headline(
       term,
-      words.cannotWin(first!.id, term),
-      words.refusals(first!.id, refused.length, asked.length, view.size),
+      strings.cannotWin(first!.id, term),
+      strings.refusals(first!.id, rejecters.length, voters.length, view.size),
     );
-  const answered = first!.votes.filter((vote) => vote !== 0).length > 1 || scene.answersOnTheWay(first!.id);
-  const text = answered ? words.needs(first!.id, votes) : asks;
-  return headline(term, text, support ?? words.votesSoFar(first!.id, votes, asked.includes(first!.id)));
+  const answered = first!.votes.filter((vote) => vote !== 0).length > 1 || overview.answersOnTheWay(first!.id);
+  const text = answered ? strings.needs(first!.id, votes) : candidateText;
+  return headline(term, text, support ?? strings.votesSoFar(first!.id, votes, voters.includes(first!.id)));
 }
 
-/** Its own vote counts once it is on disk, and only then do its requests leave (PS-1). */
-const hasAsked = ({ id, votes }: ServerView): boolean => votes[id] === 1;
+/** Whether a candidate has sent RequestVote. It does so when its own vote is on disk and starts to count (PS-1). */
+const hasRequestedVotes = ({ id, votes }: ServerView): boolean => votes[id] === 1;
 function tally(view: ClusterView, server: ServerView) {
   const members = allVotersIn(configurationKnownTo(view, server.id).configuration);
   const votes = votersFor(server).filter((id) => members.includes(id)).length;
@@ -232,12 +244,13 @@ function tally(view: ClusterView, server: ServerView) {
 }
 
 /**
- * Nobody won this term and nobody can: counted over the votes cast, wherever they have got to, and the votes that
- * are still free. A server in a newer term may have voted in this one before, so then nothing is claimed; nor where a
- * log holds an entry of the term: somebody led it, though a disk may have lost a vote since; nor while servers go by
- * different members, since whoever learns of others may count on them.
+ * Whether no server has won this term and none can. It counts the votes that were cast, delivered or not, and the votes
+ * that are still free. It returns false when it can't be sure:
+ * - A server is in a higher term, so its vote in this term is unknown.
+ * - A log has an entry from this term, so the term had a leader, although a server may since have lost its vote.
+ * - Servers use different configurations, so a candidate may gain other voters.
  */
-function isSplit(view: ClusterView, { all, highest, candidates, votesAreFinal }: Scene, term: Term): boolean {
+function isSplit(view: ClusterView, { all, highest, candidates, votesAreFinal }: Overview, term: Term): boolean {
   if (new Set(view.members?.goesBy.slice(1)).size > 1) return false;
   if (term !== highest || !votesAreFinal || all.some(({ lastTerm }) => lastTerm === term)) return false;
   const mayVote = (id: ServerId) =>
@@ -247,133 +260,145 @@ function isSplit(view: ClusterView, { all, highest, candidates, votesAreFinal }:
   );
 }
 
-/** How far the messages of a server get that can talk to too few, and whose answers do not get back. */
-function howFar(view: ClusterView, { all }: Scene, server: ServerView, words: StateMessages): RichText {
+/**
+ * Explains why a server has no majority: either its messages reach too few servers, or their replies can't get back.
+ */
+function explainNoMajority(view: ClusterView, { all }: Overview, server: ServerView, strings: StateMessages): RichText {
   const { there, back } = serverReachability(view, server.id);
   const reached = quorumStatusForServer(view, server.id, there);
-  if (!hasQuorum(reached)) return words.reaches(server.id, reached, view.size);
+  if (!hasQuorum(reached)) return strings.reaches(server.id, reached, view.size);
   const { id, currentTerm, role, votes } = server;
-  const mute = all.filter((other) => there.includes(other.id) && !back.includes(other.id));
-  const voted = mute.every((other) => {
+  const unheardServers = all.filter((other) => there.includes(other.id) && !back.includes(other.id));
+  const voted = unheardServers.every((other) => {
     return other.votedFor === id && other.currentTerm === currentTerm && votes[other.id] !== 1;
   });
-  return words.unheard(
+  return strings.unheard(
     id,
-    mute.map((other) => other.id),
+    unheardServers.map((other) => other.id),
     role === 'candidate' && voted,
   );
 }
 
-function otherLeader(view: ClusterView, first: ServerView, leader: ServerView | undefined, words: StateMessages) {
+function otherLeader(view: ClusterView, first: ServerView, leader: ServerView | undefined, strings: StateMessages) {
   if (leader === undefined) return undefined;
-  if (leader.transferee === first.id) return words.wantedBy(leader.id, first.id);
+  if (leader.transferee === first.id) return strings.wantedBy(leader.id, first.id);
   const apart = sideOf(view, leader.id) !== sideOf(view, first.id);
   const { id, currentTerm, reads, lease } = leader;
-  if (reads !== undefined) return words.holdsReads(id, currentTerm, reads);
-  if (lease !== undefined && lease.ends > view.clock) return words.trustsLease(id, currentTerm);
+  if (reads !== undefined) return strings.holdsReads(id, currentTerm, reads);
+  if (lease !== undefined && lease.ends > view.clock) return strings.trustsLease(id, currentTerm);
   return apart
-    ? words.leadsElsewhere(id, currentTerm, view.network.sides.length)
-    : words.stillLeads(id, currentTerm, !isRuleOff(view, 'ignoresTermOfReplies'));
+    ? strings.leadsElsewhere(id, currentTerm, view.network.sides.length)
+    : strings.stillLeads(id, currentTerm, !isRuleOff(view, 'ignoresTermOfReplies'));
 }
 
-function leading(view: ClusterView, scene: Scene, words: StateMessages): Headline | undefined {
-  const { leaders, candidates, preCandidates } = scene;
+function leading(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
+  const { leaders, candidates, preCandidates } = overview;
   const leader = leaderOf(view);
   if (leader === undefined) return undefined;
   const { id, currentTerm } = leader;
   if (whyLeaderIsIsolated(view, leader) !== '')
-    return headline(currentTerm, words.leadsInVain(id, currentTerm), whyInVain(view, scene, leader, words));
+    return headline(
+      currentTerm,
+      strings.leadsInVain(id, currentTerm),
+      explainStuckLeader(view, overview, leader, strings),
+    );
   const rival = leaders.find((server) => server !== leader);
-  const moment =
+  const activity =
     rival === undefined
-      ? (membershipActivityOf(view, leader, words) ?? leaderActivityOf(view, leader, words))
+      ? (membershipActivityOf(view, leader, strings) ?? leaderActivityOf(view, leader, strings))
       : undefined;
-  if (moment !== undefined) return headline(currentTerm, moment.text, moment.support);
-  const lonely = [...candidates, ...preCandidates].find(
-    (server) => (server.role === 'preCandidate' || server.currentTerm > currentTerm) && !scene.isHeard(server),
+  if (activity !== undefined) return headline(currentTerm, activity.text, activity.support);
+  const isolated = [...candidates, ...preCandidates].find(
+    (server) => (server.role === 'preCandidate' || server.currentTerm > currentTerm) && !overview.isHeard(server),
   );
   const support =
-    (rival && otherLeader(view, leader, rival, words)) ??
-    (lonely && words.asksInVain(lonely.id, lonely.role === 'preCandidate')) ??
-    waitingReads(scene, words) ??
-    replication(view, scene, leader, words);
-  return headline(currentTerm, words.leads(id, currentTerm), support);
+    (rival && otherLeader(view, leader, rival, strings)) ??
+    (isolated && strings.asksInVain(isolated.id, isolated.role === 'preCandidate')) ??
+    waitingReads(overview, strings) ??
+    replication(view, overview, leader, strings);
+  return headline(currentTerm, strings.leads(id, currentTerm), support);
 }
 
-/** A follower's read waits for what the leader's does, so the leader comes first. */
-function waitingReads({ leaders, up }: Scene, words: StateMessages): RichText | undefined {
+/** Describes pending reads. The leader's come first, because a follower's read depends on the leader. */
+function waitingReads({ leaders, up }: Overview, strings: StateMessages): RichText | undefined {
   const server = [...leaders, ...up].find(({ reads }) => reads !== undefined);
-  return server?.reads && words.readsWait(server.id, server.reads);
+  return server?.reads && strings.readsWait(server.id, server.reads);
 }
 
-/** What keeps a leader from committing anything new, and others from taking its place. */
-function whyInVain(view: ClusterView, scene: Scene, leader: ServerView, words: StateMessages): RichText {
-  const held = rivalsBlockedBy(view, leader);
-  if (held !== undefined) return words.inTheWay(held.loyal, leader.id, held.rivals);
+/** Explains what keeps a leader from committing new entries, or what keeps other servers from replacing it. */
+function explainStuckLeader(
+  view: ClusterView,
+  overview: Overview,
+  leader: ServerView,
+  strings: StateMessages,
+): RichText {
+  const blocked = rivalsBlockedBy(view, leader);
+  if (blocked !== undefined) return strings.inTheWay(blocked.loyal, leader.id, blocked.rivals);
   const why =
     whyLeaderIsIsolated(view, leader) === 'overtaken'
-      ? words.leftBehind(leader.id)
-      : howFar(view, scene, leader, words);
+      ? strings.leftBehind(leader.id)
+      : explainNoMajority(view, overview, leader, strings);
   const checks = view.network.options?.checkQuorum === true && !isRuleOff(view, 'leadsUnheard');
-  if (checks) return say`${why} ${words.stepsDownSoon(leader.id)}`;
-  return leader.reads ? say`${why} ${words.readsWait(leader.id, leader.reads)}` : why;
+  if (checks) return say`${why} ${strings.stepsDownSoon(leader.id)}`;
+  return leader.reads ? say`${why} ${strings.readsWait(leader.id, leader.reads)}` : why;
 }
 
-/** PV-1: nobody leads, and no term has begun yet. */
-function asking(view: ClusterView, { preCandidates }: Scene, words: StateMessages): Headline | undefined {
+/** The headline for when there is no leader and servers are still requesting pre-votes (PV-1). */
+function preVoting(view: ClusterView, { preCandidates }: Overview, strings: StateMessages): Headline | undefined {
   const [first] = preCandidates;
   if (first === undefined) return undefined;
   const ids = [...idsOf(preCandidates)].sort((a, b) => a - b);
   const votes = quorumStatusForServer(view, first.id, votersFor(first));
-  const support = ids.length === 1 ? words.countsOn(first.id, votes, first.currentTerm + 1) : words.eachNeeds(votes);
-  return headline(first.currentTerm, words.asksFirst(ids), support);
+  const support =
+    ids.length === 1 ? strings.countsOn(first.id, votes, first.currentTerm + 1) : strings.eachNeeds(votes);
+  return headline(first.currentTerm, strings.asksFirst(ids), support);
 }
 
-/** How far the leader's log has spread, and what it needs to commit more. */
-function replication(view: ClusterView, scene: Scene, leader: ServerView, words: StateMessages): RichText {
+/** Says how far the leader's log is replicated, and what the leader needs to commit more. */
+function replication(view: ClusterView, overview: Overview, leader: ServerView, strings: StateMessages): RichText {
   const { size } = view;
   const { id, lastIndex, commitIndex } = leader;
-  if (scene.all.every((server) => server.lastIndex === 0)) return words.noEntries;
+  if (overview.all.every((server) => server.lastIndex === 0)) return strings.noEntries;
   const progress = progressOfLeader(view, leader);
   switch (progress.needs) {
     case 'nothing':
-      return followers(view, leader, words);
+      return followers(view, leader, strings);
     case 'unknown':
-      return words.uncommitted(lastIndex - commitIndex);
+      return strings.uncommitted(lastIndex - commitIndex);
     case 'ownEntry':
-      return words.needsOwnEntry(id, progress.inherited, size);
+      return strings.needsOwnEntry(id, progress.inherited, size);
     case 'copies': {
       const { next, inherited } = progress;
-      return inherited === null ? words.copies(next, size) : words.waitsFor(id, inherited, size, next);
+      return inherited === null ? strings.copies(next, size) : strings.waitsFor(id, inherited, size, next);
     }
     case 'answers':
-      return words.storedUnheard(progress.next, size, id);
+      return strings.storedUnheard(progress.next, size, id);
   }
 }
 
-/** Who has not yet what the leader has. */
-function followers(view: ClusterView, leader: ServerView, words: StateMessages): RichText {
+/** Says which followers don't have the leader's whole log yet. */
+function followers(view: ClusterView, leader: ServerView, strings: StateMessages): RichText {
   const { id, lastIndex, lastTerm } = leader;
-  // Whoever is no member is sent nothing.
+  // The leader sends nothing to servers that are not members.
   const members = membersIn(configurationKnownTo(view, id).configuration);
   const all = serversOf(view).filter((server) => members.includes(server.id));
-  const unlike = all.filter((server) => server.lastIndex !== lastIndex || server.lastTerm !== lastTerm);
-  if (unlike.length > 0)
-    return unlike.every((server) => isBehind(view, leader, server))
-      ? words.behind(unlike.map((server) => ({ id: server.id, missing: lastIndex - server.lastIndex })))
-      : words.differ(idsOf(unlike), id);
+  const different = all.filter((server) => server.lastIndex !== lastIndex || server.lastTerm !== lastTerm);
+  if (different.length > 0)
+    return different.every((server) => isBehind(view, leader, server))
+      ? strings.behind(different.map((server) => ({ id: server.id, missing: lastIndex - server.lastIndex })))
+      : strings.differ(idsOf(different), id);
   const writing = all.filter(({ durable }) => durable.sameTo < lastIndex);
-  if (writing.length > 0) return words.writing(idsOf(writing));
-  return all.length === view.size ? words.everyoneStored : words.membersStored;
+  if (writing.length > 0) return strings.writing(idsOf(writing));
+  return all.length === view.size ? strings.everyoneStored : strings.membersStored;
 }
 const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.map(({ id }) => id);
 
-function waiting({ network }: ClusterView, { all, highest }: Scene, words: StateMessages): Headline {
-  const next = words.firstTimer(network.options?.preVote === true);
+function waiting({ network }: ClusterView, { all, highest }: Overview, strings: StateMessages): Headline {
+  const next = strings.firstTimer(network.options?.preVote === true);
   const [paused] = all
     .filter((server) => server.status === 'paused' && server.role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm);
   if (paused !== undefined)
-    return headline(paused.currentTerm, words.leaderPaused(paused.id, paused.currentTerm, paused.stalled), next);
-  return headline(highest, highest === 0 ? words.waiting : words.nobodyLeads, next);
+    return headline(paused.currentTerm, strings.leaderPaused(paused.id, paused.currentTerm, paused.stalled), next);
+  return headline(highest, highest === 0 ? strings.waiting : strings.nobodyLeads, next);
 }

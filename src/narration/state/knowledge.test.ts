@@ -36,7 +36,7 @@ test.each<[Partial<LastHeard>, string, string]>([
     'in term 3',
   ],
   [{ event: NO_EVENT }, 'No message has arrived from S1.', 'no messages received'],
-])('what was last heard: %j', (changes, sentence, short) => {
+])('describes the last message received from a server: %j', (changes, sentence, short) => {
   expect(plainText(lastHeardText({ ...heard, ...changes }, now))).toBe(sentence);
   expect(plainText(believedText({ ...heard, ...changes }))).toBe(short);
 });

@@ -6,11 +6,13 @@ import { type RichText, S, say, T } from '../core/parts.ts';
 
 export const KNOWLEDGE_TEXT = {
   nothing: (from: number): RichText => say`No message has arrived from ${S(from)}.`,
-  heard: (from: number, ago: Micros, showed: RichText, log: RichText): RichText =>
-    say`The last message from ${S(from)} arrived ${ago === 0 ? 'just now' : say`${formatSpan(ago)} ago`} (${showed}${log}).`,
+  heard: (from: number, ago: Micros, role: RichText, log: RichText): RichText =>
+    say`The last message from ${S(from)} arrived ${ago === 0 ? 'just now' : say`${formatSpan(ago)} ago`} (${role}${log}).`,
   never: say`no messages received`,
   logTo: (index: number): RichText => say`, last log index ${index}`,
-  /** Only a vote request says exactly where its sender's log ends. */
+  /**
+   * Only RequestVote and PreVote requests say exactly where the sender's log ends. Other messages give a lower bound.
+   */
   logToAtLeast: (index: number): RichText => say`, last log index at least ${index}`,
   role: {
     leader: (term: number): RichText => say`leader of term ${T(term)}`,
@@ -23,18 +25,19 @@ export const KNOWLEDGE_TEXT = {
 };
 export type KnowledgeMessages = typeof KNOWLEDGE_TEXT;
 
-/** A whole sentence: "The last message from S1 arrived 12 ms ago (leader of term 3, last log index at least 5)." */
+/** Returns a sentence: "The last message from S1 arrived 12 ms ago (leader of term 3, last log index at least 5)." */
 export function lastHeardText(
   { server, event, at, term, role, lastIndex }: LastHeard,
   now: Micros,
-  words: KnowledgeMessages = KNOWLEDGE_TEXT,
+  strings: KnowledgeMessages = KNOWLEDGE_TEXT,
 ): RichText {
-  if (event === NO_EVENT) return words.nothing(server);
-  const log = role === 'candidate' || role === 'preCandidate' ? words.logTo(lastIndex) : words.logToAtLeast(lastIndex);
-  return words.heard(server, now - at, words.role[role](term), lastIndex === 0 ? [] : log);
+  if (event === NO_EVENT) return strings.nothing(server);
+  const log =
+    role === 'candidate' || role === 'preCandidate' ? strings.logTo(lastIndex) : strings.logToAtLeast(lastIndex);
+  return strings.heard(server, now - at, strings.role[role](term), lastIndex === 0 ? [] : log);
 }
 
-/** A label for the cluster view: "leader of term 3", "no messages received". */
-export function believedText({ event, role, term }: LastHeard, words: KnowledgeMessages = KNOWLEDGE_TEXT): RichText {
-  return event === NO_EVENT ? words.never : words.role[role](term);
+/** Returns a label for the cluster view: "leader of term 3" or "no messages received". */
+export function believedText({ event, role, term }: LastHeard, strings: KnowledgeMessages = KNOWLEDGE_TEXT): RichText {
+  return event === NO_EVENT ? strings.never : strings.role[role](term);
 }

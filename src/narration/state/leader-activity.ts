@@ -1,6 +1,6 @@
 /**
- * What a leader is about besides its log, for the headline: it hands over, it sends a snapshot, or somebody wants to lead in
- * its place whom the others do not hear out.
+ * Headlines for a leader that is doing more than replicating its log: transferring leadership, sending a snapshot, or
+ * keeping its position while another server fails to get pre-votes.
  */
 import type { ServerId } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
@@ -14,48 +14,50 @@ export interface LeaderActivity {
   readonly support: RichText;
 }
 
-/** Of a leader that a majority follows; undefined where its log tells most. */
+/** Describes a leader that has a majority. Returns undefined if the leader is only replicating its log. */
 export const leaderActivityOf = (
   view: ClusterView,
   leader: ServerView,
-  words: StateMessages,
+  strings: StateMessages,
 ): LeaderActivity | undefined =>
-  handover(view, leader, words) ?? snapshot(view, leader, words) ?? rivalry(view, leader, words);
+  transfer(view, leader, strings) ?? snapshot(view, leader, strings) ?? rivalry(view, leader, strings);
 
-function handover(view: ClusterView, { id, lastIndex, transferee = 0 }: ServerView, words: StateMessages) {
-  const successor = view.servers[transferee];
-  if (transferee === 0 || successor === undefined) return undefined;
+function transfer(view: ClusterView, { id, lastIndex, transferee = 0 }: ServerView, strings: StateMessages) {
+  const target = view.servers[transferee];
+  if (transferee === 0 || target === undefined) return undefined;
   return {
-    text: words.handsOver(id, transferee),
-    support: words.untilItLeads(id, transferee, successor.lastIndex < lastIndex),
+    text: strings.handsOver(id, transferee),
+    support: strings.untilItLeads(id, transferee, target.lastIndex < lastIndex),
   };
 }
 
 function snapshot(
   view: ClusterView,
   { id, lastIndex, snapshotIndex = 0, sending = [] }: ServerView,
-  words: StateMessages,
+  strings: StateMessages,
 ) {
-  const near = serverReachability(view, id).back;
-  const behind = sending.filter(({ to, last }) => near.includes(to) && (view.servers[to]?.lastIndex ?? last) < last);
+  const reachable = serverReachability(view, id).back;
+  const behind = sending.filter(
+    ({ to, last }) => reachable.includes(to) && (view.servers[to]?.lastIndex ?? last) < last,
+  );
   const [first] = behind;
   if (first === undefined) return undefined;
   const ids = behind.map(({ to }) => to).sort((a, b) => a - b);
   return {
-    text: words.sendsSnapshot(id, ids),
-    support: words.snapshotCovers(first.last, snapshotIndex + 1, lastIndex),
+    text: strings.sendsSnapshot(id, ids),
+    support: strings.snapshotCovers(first.last, snapshotIndex + 1, lastIndex),
   };
 }
 
-/** Whoever is in a newer term ends the leadership by that alone, when the leader hears of it (TM-1). */
-function rivalry(view: ClusterView, { id, currentTerm }: ServerView, words: StateMessages) {
-  const rival = rivalsOf(view).find((one) => {
-    return one.role === 'preCandidate' && one.currentTerm <= currentTerm && isHeldBack(view, one);
+/** Ignores a pre-candidate in a higher term, because the leader steps down as soon as it sees that term (TM-1). */
+function rivalry(view: ClusterView, { id, currentTerm }: ServerView, strings: StateMessages) {
+  const rival = rivalsOf(view).find((server) => {
+    return server.role === 'preCandidate' && server.currentTerm <= currentTerm && isBlocked(view, server);
   });
-  return rival && { text: words.keepsLeading(id, rival.id), support: words.tooFewWould(rival.id) };
+  return rival && { text: strings.keepsLeading(id, rival.id), support: strings.tooFewWould(rival.id) };
 }
 
-/** Who wants to lead and can talk with a majority. */
+/** Returns the candidates and pre-candidates that can exchange messages with a majority. */
 const rivalsOf = (view: ClusterView): readonly ServerView[] =>
   serversOf(view).filter(
     ({ id, status, role }) =>
@@ -64,26 +66,33 @@ const rivalsOf = (view: ClusterView): readonly ServerView[] =>
       hasQuorum(quorumStatusForServer(view, id, serverReachability(view, id).back)),
   );
 
-/** Whom a leader keeps from being replaced although it can commit nothing itself, and who still hears it (scenario 18). */
+/**
+ * For a leader that can't commit, returns the followers that still hear from it and the rivals that they keep from
+ * being elected. Returns undefined if no rival is blocked.
+ */
 export function rivalsBlockedBy(view: ClusterView, { id, currentTerm }: ServerView) {
-  const loyal = serversOf(view).filter((one) => {
+  const sticky = serversOf(view).filter((server) => {
     return (
-      one.status === 'up' && one.hearsLeader === true && one.currentTerm === currentTerm && !isCut(view, id, one.id)
+      server.status === 'up' &&
+      server.hearsLeader === true &&
+      server.currentTerm === currentTerm &&
+      !isCut(view, id, server.id)
     );
   });
-  const rivals = rivalsOf(view).filter((rival) => isHeldBack(view, rival));
-  return loyal.length === 0 || rivals.length === 0 ? undefined : { loyal: idsOf(loyal), rivals: idsOf(rivals) };
+  const rivals = rivalsOf(view).filter((rival) => isBlocked(view, rival));
+  return sticky.length === 0 || rivals.length === 0 ? undefined : { loyal: idsOf(sticky), rivals: idsOf(rivals) };
 }
 const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.map(({ id }) => id);
 
 /**
- * PV-2, CQ-3: so many hear a leader that the others are no majority. Who has begun a term is ignored by loyal voters only.
+ * Whether so many servers hear from a leader that the rest are not a majority (PV-2, CQ-3). Those servers always deny a
+ * pre-vote, but they ignore RequestVote only with leader stickiness.
  */
-function isHeldBack(view: ClusterView, rival: ServerView): boolean {
+function isBlocked(view: ClusterView, rival: ServerView): boolean {
   if (rival.role !== 'preCandidate' && view.network.options?.stickiness !== true) return false;
-  const near = serverReachability(view, rival.id).back;
-  const may = serversOf(view).filter(({ id, role, hearsLeader = false }) => {
-    return rival.votes[id] === 1 || (near.includes(id) && role !== 'leader' && !hearsLeader);
+  const reachable = serverReachability(view, rival.id).back;
+  const possibleVoters = serversOf(view).filter(({ id, role, hearsLeader = false }) => {
+    return rival.votes[id] === 1 || (reachable.includes(id) && role !== 'leader' && !hearsLeader);
   });
-  return !hasQuorum(quorumStatusForServer(view, rival.id, idsOf(may)));
+  return !hasQuorum(quorumStatusForServer(view, rival.id, idsOf(possibleVoters)));
 }

@@ -1,4 +1,4 @@
-/** The headline while the members change: who decides is told, and nobody else is counted. */
+/** Tests the headline during membership changes, in which only voters count toward a majority. */
 import { expect, test } from 'vitest';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 import { headlineOf } from './headline.ts';
@@ -12,84 +12,97 @@ const members = (voters: readonly ServerId[], changes: Partial<Configuration> = 
   ...changes,
 });
 
-/** All servers go by the same members, which entry `index` names. */
-const goBy = (
-  now: Configuration,
+/** Creates a view in which all servers use the same configuration, from the entry at `index`. */
+const sharedConfiguration = (
+  configuration: Configuration,
   size: number,
   index = 0,
   change: MembershipView['change'] = null,
 ): MembershipView => ({
-  now,
+  now: configuration,
   goesBy: [-1, ...Array<number>(size).fill(0)],
-  known: [{ index, configuration: now }],
+  known: [{ index, configuration }],
   change,
 });
 
 const leader = (id: number, commitIndex = 0) =>
   server(id, { role: 'leader', currentTerm: 2, votedFor: id, commitIndex });
 const followers = (...ids: readonly number[]) => ids.map((id) => server(id, { currentTerm: 2 }));
-const say = (view: ClusterView) => {
+const headlineText = (view: ClusterView) => {
   const { text, support } = headlineOf(view);
   return `${text}. ${support}`;
 };
 
-const BOTH = 'During joint consensus, every decision needs a majority of C_old and a majority of C_new.';
+const JOINT_NOTE = 'During joint consensus, every decision needs a majority of C_old and a majority of C_new.';
 
 test('an entry needs two majorities, and the missing one is named', () => {
-  const now = members([3, 4, 5], { outgoing: [1, 2, 3] });
-  const told = (...logs: readonly string[]) =>
-    say(cluster([leader(1, 1), ...followers(2, 3, 4, 5)], { members: goBy(now, 5, 2), logs }));
-  expect(told('2 2', '2 2', '2 2', '2', '2')).toBe(`Entry 2 still needs a majority of C_new. ${BOTH}`);
-  expect(told('2 2', '2', '2', '2 2', '2 2')).toBe(`Entry 2 still needs a majority of C_old. ${BOTH}`);
-  expect(told('2 2', '2', '2', '2', '2')).toBe(`Entry 2 still needs majorities of both C_old and C_new. ${BOTH}`);
-  expect(told('2 2', '2 2', '2 2', '2 2', '2')).toBe(
+  const configuration = members([3, 4, 5], { outgoing: [1, 2, 3] });
+  const headlineFor = (...logs: readonly string[]) =>
+    headlineText(
+      cluster([leader(1, 1), ...followers(2, 3, 4, 5)], { members: sharedConfiguration(configuration, 5, 2), logs }),
+    );
+  expect(headlineFor('2 2', '2 2', '2 2', '2', '2')).toBe(`Entry 2 still needs a majority of C_new. ${JOINT_NOTE}`);
+  expect(headlineFor('2 2', '2', '2', '2 2', '2 2')).toBe(`Entry 2 still needs a majority of C_old. ${JOINT_NOTE}`);
+  expect(headlineFor('2 2', '2', '2', '2', '2')).toBe(
+    `Entry 2 still needs majorities of both C_old and C_new. ${JOINT_NOTE}`,
+  );
+  expect(headlineFor('2 2', '2 2', '2 2', '2 2', '2')).toBe(
     'S1 is the leader of term 2. Entry 2 is stored on majorities of both C_old and C_new, but S1 hasn’t received enough acknowledgments yet.',
   );
 });
 
 test('learners and removed servers do not count toward a majority', () => {
-  const now = members([1, 2, 3], { learners: [4] });
+  const configuration = members([1, 2, 3], { learners: [4] });
   const servers = [leader(1), ...followers(2, 3, 4, 5)];
   const logs = ['2', '2', '', '2', '2'];
-  expect(say(cluster(servers, { members: goBy(now, 5), logs: ['2', '', '', '2', '2'] }))).toBe(
-    'S1 is the leader of term 2. Entry 1 is stored on 1 of 3 voters.',
+  expect(
+    headlineText(cluster(servers, { members: sharedConfiguration(configuration, 5), logs: ['2', '', '', '2', '2'] })),
+  ).toBe('S1 is the leader of term 2. Entry 1 is stored on 1 of 3 voters.');
+  expect(headlineText(cluster(servers, { members: sharedConfiguration(configuration, 5), logs }))).toMatch(
+    /stored on 2 of 3 voters, but S1/,
   );
-  expect(say(cluster(servers, { members: goBy(now, 5), logs }))).toMatch(/stored on 2 of 3 voters, but S1/);
-  const alone = [leader(1), ...[2, 3].map((id) => server(id, { status: 'down' })), ...followers(4, 5)];
-  expect(say(cluster(alone, { members: goBy(now, 5) }))).toMatch(/^No majority: only 1 of 3 voters is up\./);
+  const minority = [leader(1), ...[2, 3].map((id) => server(id, { status: 'down' })), ...followers(4, 5)];
+  expect(headlineText(cluster(minority, { members: sharedConfiguration(configuration, 5) }))).toMatch(
+    /^No majority: only 1 of 3 voters is up\./,
+  );
 });
 
 test('a removed leader remains leader until the change is committed', () => {
   const servers = [leader(1, 3), ...followers(2, 3, 4)];
   const logs = Array<string>(4).fill('2 2 2 2');
-  expect(say(cluster(servers, { members: goBy(members([2, 3, 4]), 4, 4), logs }))).toBe(
+  expect(headlineText(cluster(servers, { members: sharedConfiguration(members([2, 3, 4]), 4, 4), logs }))).toBe(
     'S1 is still the leader but is not in the new configuration. S1 will step down when its commitIndex reaches configuration entry 4.',
   );
-  const demoted = goBy(members([2, 3, 4], { learners: [1] }), 4, 4);
-  expect(say(cluster(servers, { members: demoted, logs }))).toMatch(
+  const demoted = sharedConfiguration(members([2, 3, 4], { learners: [1] }), 4, 4);
+  expect(headlineText(cluster(servers, { members: demoted, logs }))).toMatch(
     /^S1 is still the leader but is only a learner in the new configuration\./,
   );
 });
 
 test('names the servers that are catching up, and what a change is waiting for', () => {
-  const now = members([1, 2, 3]);
+  const configuration = members([1, 2, 3]);
   const wanted = [members([1, 2, 3, 4])];
-  const told = (change: Partial<NonNullable<MembershipView['change']>>) => {
-    const asked = { leader: 1, wanted, catchUp: null, waitsFor: null, ...change };
-    return say(cluster([leader(1), ...followers(2, 3, 4)], { members: goBy(now, 4, 5, asked), logs: ['2', '2', '2'] }));
+  const headlineFor = (change: Partial<NonNullable<MembershipView['change']>>) => {
+    const pending = { leader: 1, wanted, catchUp: null, waitsFor: null, ...change };
+    return headlineText(
+      cluster([leader(1), ...followers(2, 3, 4)], {
+        members: sharedConfiguration(configuration, 4, 5, pending),
+        logs: ['2', '2', '2'],
+      }),
+    );
   };
-  expect(told({ catchUp: { servers: [4], round: 2, upTo: 7 }, waitsFor: 'MC-7' })).toBe(
+  expect(headlineFor({ catchUp: { servers: [4], round: 2, upTo: 7 }, waitsFor: 'MC-7' })).toBe(
     'S4 is catching up before becoming a voter. In catch-up round 2, S1 is replicating its log up to index 7.',
   );
-  expect(told({ waitsFor: 'MC-4' })).toBe(
+  expect(headlineFor({ waitsFor: 'MC-4' })).toBe(
     'The next membership change can’t start yet. The leader’s commitIndex must first reach configuration entry 5.',
   );
-  expect(told({ waitsFor: 'MC-5' })).toMatch(/S1’s commitIndex must first reach an entry from its own term\.$/);
+  expect(headlineFor({ waitsFor: 'MC-5' })).toMatch(/S1’s commitIndex must first reach an entry from its own term\.$/);
 });
 
 test('a removed candidate cannot count its own vote', () => {
   const servers = [candidate(1, 3, [1, 1, 0]), ...followers(2, 3)];
-  expect(say(cluster(servers, { members: goBy(members([2, 3]), 3) }))).toBe(
+  expect(headlineText(cluster(servers, { members: sharedConfiguration(members([2, 3]), 3) }))).toBe(
     'Election: S1 needs 1 more vote. S1 has 1 of the 2 votes it needs. S1 is not a voter, so its own vote doesn’t count.',
   );
 });

@@ -1,4 +1,4 @@
-/** What a leader is about while the members change, for the headline (§6, diss. §4). */
+/** Headlines for a leader during a membership change (§6, diss. §4). */
 import { isVoterIn, isJoint } from '../../raft/core/configuration.ts';
 import type { LeaderActivity } from './leader-activity.ts';
 import { holdersAt, progressOfLeader } from './cluster-status.ts';
@@ -6,26 +6,30 @@ import type { StateMessages } from './state-text.ts';
 import { quorumRows } from '../membership/quorums.ts';
 import { type ClusterView, configurationKnownTo, type ServerView } from './cluster-view.ts';
 
-/** Of a leader that a majority follows; undefined where the members stay as they are, or its log tells most. */
+/** Describes a leader that has a majority. Returns undefined if there is nothing to say about a membership change. */
 export const membershipActivityOf = (
   view: ClusterView,
   leader: ServerView,
-  words: StateMessages,
+  strings: StateMessages,
 ): LeaderActivity | undefined =>
-  removal(view, leader, words) ?? bothNeeded(view, leader, words) ?? preparation(view, leader, words);
+  removal(view, leader, strings) ?? jointConsensus(view, leader, strings) ?? preparation(view, leader, strings);
 
-/** MC-9: it leads until that is committed. */
-function removal(view: ClusterView, { id, commitIndex }: ServerView, words: StateMessages): LeaderActivity | undefined {
+/** Describes a leader that is removing itself. It remains the leader until the change is committed (MC-9). */
+function removal(
+  view: ClusterView,
+  { id, commitIndex }: ServerView,
+  strings: StateMessages,
+): LeaderActivity | undefined {
   const { configuration, index } = configurationKnownTo(view, id);
   if (isVoterIn(configuration, id) || index <= commitIndex) return undefined;
   return {
-    text: words.leadsRemoved(id, configuration.learners.includes(id)),
-    support: words.untilCommitted(id, index),
+    text: strings.leadsRemoved(id, configuration.learners.includes(id)),
+    support: strings.untilCommitted(id, index),
   };
 }
 
-/** JC-1: which of the two majorities the next entry lacks. */
-function bothNeeded(view: ClusterView, leader: ServerView, words: StateMessages): LeaderActivity | undefined {
+/** Says which of the two majorities of joint consensus the next entry still needs (JC-1). */
+function jointConsensus(view: ClusterView, leader: ServerView, strings: StateMessages): LeaderActivity | undefined {
   const { configuration } = configurationKnownTo(view, leader.id);
   const progress = progressOfLeader(view, leader);
   if (!isJoint(configuration) || progress.needs !== 'copies') return undefined;
@@ -34,22 +38,22 @@ function bothNeeded(view: ClusterView, leader: ServerView, words: StateMessages)
     (row) => row.agreed.length < row.needed,
   );
   const group = short.length === 1 && short[0]!.group !== 'all' ? short[0]!.group : 'both';
-  return { text: words.waitsForGroup(index, group), support: words.bothAgree };
+  return { text: strings.waitsForGroup(index, group), support: strings.bothAgree };
 }
 
-/** What a change waits for that the leader has been asked for. */
-function preparation({ members }: ClusterView, { id }: ServerView, words: StateMessages): LeaderActivity | undefined {
+/** Says what a requested change is waiting for before it can start. */
+function preparation({ members }: ClusterView, { id }: ServerView, strings: StateMessages): LeaderActivity | undefined {
   const change = members?.change;
   if (!change || change.leader !== id) return undefined;
   const { catchUp, waitsFor } = change;
   if (catchUp !== null)
-    return { text: words.catchesUp(catchUp.servers), support: words.round(id, catchUp.round, catchUp.upTo) };
+    return { text: strings.catchesUp(catchUp.servers), support: strings.round(id, catchUp.round, catchUp.upTo) };
   if (waitsFor !== 'MC-4' && waitsFor !== 'MC-5') return undefined;
   return {
-    text: words.changeWaits,
+    text: strings.changeWaits,
     support:
       waitsFor === 'MC-4'
-        ? words.waitsForConfiguration(configurationKnownTo({ members, size: 0 }, id).index)
-        : words.waitsForOwnTermEntry(id),
+        ? strings.waitsForConfiguration(configurationKnownTo({ members, size: 0 }, id).index)
+        : strings.waitsForOwnTermEntry(id),
   };
 }

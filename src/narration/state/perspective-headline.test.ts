@@ -9,23 +9,23 @@ const heard = (changes: Partial<LastHeard>): LastHeard => ({
 });
 const self = { id: 3, role: 'follower', status: 'up', currentTerm: 1, leaderId: 1 } as const;
 
-test('a follower knows the leader that it hears', () => {
+test('names the leader that a follower hears from', () => {
   const { term, text, support } = perspectiveHeadline(self, [heard({})], 1000);
   expect([term, text]).toEqual([1, 'S3’s view: S1 is the leader of term 1']);
   expect(support).toContain('S1');
 });
 
-test('its leader stays its leader when an older request for votes comes late', () =>
+test('still names the leader if an old RequestVote from it arrives late', () =>
   expect(perspectiveHeadline(self, [heard({ role: 'candidate' })], 1000).text).toBe(
     'S3’s view: S1 is the leader of term 1',
   ));
 
-test('a leader of an older term is none', () =>
+test('does not name a leader from an earlier term', () =>
   expect(perspectiveHeadline({ ...self, currentTerm: 2, leaderId: 0 }, [heard({})], 1000).text).toBe(
     'S3’s view: it doesn’t know of a leader in term 2',
   ));
 
-test('who has heard nothing knows nothing but itself', () => {
+test('describes only the server itself if it has received no messages', () => {
   const nothing = [heard({ event: NO_EVENT })];
   expect(perspectiveHeadline({ ...self, leaderId: 0 }, nothing, 1000)).toMatchObject({
     text: 'S3 hasn’t received any messages',
@@ -36,7 +36,7 @@ test('who has heard nothing knows nothing but itself', () => {
   );
 });
 
-test('a server that is down hears nothing', () =>
+test('says that a server that is down processes no messages', () =>
   expect(perspectiveHeadline({ ...self, status: 'down' }, [heard({})], 1000).text).toBe(
     'S3 is down and isn’t processing messages',
   ));

@@ -8,7 +8,7 @@ import type { Headline } from './headline.ts';
 import type { ServerView } from './cluster-view.ts';
 
 export const PERSPECTIVE_TEXT = {
-  by: (id: number, told: RichText): RichText => say`${S(id)}’s view: ${told}`,
+  by: (id: number, belief: RichText): RichText => say`${S(id)}’s view: ${belief}`,
   leads: (id: number, term: number): RichText => say`${S(id)} is the leader of term ${T(term)}`,
   itself: {
     leader: (term: number): RichText => say`it is the leader of term ${T(term)}`,
@@ -22,22 +22,22 @@ export const PERSPECTIVE_TEXT = {
 export type PerspectiveMessages = typeof PERSPECTIVE_TEXT;
 
 /**
- * `others`: what it has heard of them (`ServerKnowledge`). The term is its own: of newer ones it does not know. So is leaderId:
- * what it heard last from its leader may be an older request for votes.
+ * `others` holds the last message from each other server. The term and the leader come from the server's own state,
+ * because the last message from its leader may be a delayed RequestVote.
  */
 export function perspectiveHeadline(
   self: Pick<ServerView, 'id' | 'role' | 'status' | 'currentTerm'> & { readonly leaderId: ServerId },
   others: readonly LastHeard[],
   now: Micros,
-  words: PerspectiveMessages = PERSPECTIVE_TEXT,
+  strings: PerspectiveMessages = PERSPECTIVE_TEXT,
 ): Headline {
   const { id, role, status, currentTerm, leaderId } = self;
   const heard = others.filter(({ event }) => event !== NO_EVENT).sort((a, b) => b.event - a.event);
   const text = (): RichText => {
-    if (status !== 'up') return words.asleep(id, status);
-    if (role !== 'follower') return words.by(id, words.itself[role](currentTerm));
-    if (leaderId !== 0) return words.by(id, words.leads(leaderId, currentTerm));
-    return heard.length === 0 ? words.heardNothing(id) : words.by(id, words.noLeader(currentTerm));
+    if (status !== 'up') return strings.asleep(id, status);
+    if (role !== 'follower') return strings.by(id, strings.itself[role](currentTerm));
+    if (leaderId !== 0) return strings.by(id, strings.leads(leaderId, currentTerm));
+    return heard.length === 0 ? strings.heardNothing(id) : strings.by(id, strings.noLeader(currentTerm));
   };
   const [last] = heard;
   return {

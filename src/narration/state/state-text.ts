@@ -10,22 +10,25 @@ import type { ServerView } from './cluster-view.ts';
 import { violationText } from '../safety/violation-text.ts';
 
 /** Longer lists of servers are replaced by their count. */
-const MOST_NAMED = 4;
+const MAX_NAMED_SERVERS = 4;
 
 const servers = (ids: readonly ServerId[]): RichText => listOf(ids.map(S), 'and');
 const named = (ids: readonly ServerId[]): RichText =>
-  ids.length <= MOST_NAMED ? servers(ids) : [`${ids.length} servers`];
+  ids.length <= MAX_NAMED_SERVERS ? servers(ids) : [`${ids.length} servers`];
 const isOrAre = (ids: readonly ServerId[]): string => plural(ids.length, 'is', 'are');
 const votes = (n: number): string => (n === 0 ? 'no votes' : pluralize(n, 'vote', 'votes'));
-const leads = (id: ServerId, term: Term): RichText => say`${S(id)} is the leader of term ${T(term)}`;
+const isLeaderOf = (id: ServerId, term: Term): RichText => say`${S(id)} is the leader of term ${T(term)}`;
 const stillLeads = (id: ServerId, term: Term): RichText => say`${S(id)} is still acting as leader of term ${T(term)}`;
 
-/** Why a candidate that has voted for itself can have no votes. */
-const whyNone = (n: number): string => (n === 0 ? ' A candidate’s own vote counts only once it is on disk.' : '');
+/** Returns a note that explains how a candidate that has voted for itself can have no votes, or '' if it has some. */
+const noVotesNote = (n: number): string => (n === 0 ? ' A candidate’s own vote counts only once it is on disk.' : '');
 
 type VoteCount = Pick<QuorumStatus, 'agreed' | 'needed' | 'group'>;
 
-/** "2 of the 3 votes it needs", "1 of the 2 pre-votes it needs from C_old". `many`: the count of each of several servers. */
+/**
+ * Formats a count: "2 of the 3 votes it needs" or "1 of the 2 pre-votes it needs from C_old". `many` makes it "they
+ * need".
+ */
 function votesNeeded({ agreed, needed, group }: VoteCount, noun: 'vote' | 'pre-vote', many = false): string {
   const count =
     needed === 1
@@ -46,26 +49,29 @@ function readsWait({ count, waitsFor, readIndex }: Reads): string {
 }
 const readsWaitAt = (id: ServerId, reads: Reads): RichText => say`At ${S(id)}, ${readsWait(reads)}.`;
 
-/** What a quorum is counted among: all servers, the voters, or the voters of one configuration in joint consensus. */
-const among = ({ of, group }: Pick<QuorumStatus, 'of' | 'group'>, size: number, count = of): string =>
-  group === undefined && of === size
+/**
+ * Returns the noun for what a quorum is counted among: "servers", "voters", or "voters in C_old" during joint
+ * consensus.
+ */
+const quorumNoun = ({ of: total, group }: Pick<QuorumStatus, 'of' | 'group'>, size: number, count = total): string =>
+  group === undefined && total === size
     ? plural(count, 'server', 'servers')
     : `${plural(count, 'voter', 'voters')}${group === undefined ? '' : ` in C_${group}`}`;
-/** "2 of 5 servers", "1 of 3 voters in C_old", "the only server" */
-const share = (count: Pick<QuorumStatus, 'agreed' | 'of' | 'group'>, size: number): string =>
-  `${count.agreed === 1 && count.of === 1 ? 'the only' : `${count.agreed} of ${count.of}`} ${among(count, size)}`;
+/** Formats a count: "2 of 5 servers", "1 of 3 voters in C_old" or "the only server". */
+const formatShare = (count: Pick<QuorumStatus, 'agreed' | 'of' | 'group'>, size: number): string =>
+  `${count.agreed === 1 && count.of === 1 ? 'the only' : `${count.agreed} of ${count.of}`} ${quorumNoun(count, size)}`;
 const storedOn = (entry: EntryReplication, size: number): string =>
   entry.agreed === 0
-    ? `hasn’t been written to disk by any ${among(entry, size, 1)} yet`
-    : `is stored on ${share(entry, size)}`;
+    ? `hasn’t been written to disk by any ${quorumNoun(entry, size, 1)} yet`
+    : `is stored on ${formatShare(entry, size)}`;
 const inheritedOn = (entry: EntryReplication, size: number): RichText =>
   say`Entry ${entry.index} from term ${T(entry.term)} ${storedOn(entry, size)}`;
-const bothAgree = say`During joint consensus, every decision needs a majority of C_old and a majority of C_new.`;
+const jointConsensusNote = say`During joint consensus, every decision needs a majority of C_old and a majority of C_new.`;
 
 interface Tally {
   readonly id: ServerId;
   readonly votes: number;
-  /** It is a voter, so its own vote counts as soon as it is on disk. */
+  /** Whether the candidate is a voter, so that its own vote counts as soon as it is on disk. */
   readonly counts: boolean;
 }
 const messageKinds: Readonly<Record<MessageKind, string>> = {
@@ -95,57 +101,60 @@ export const STATE_TEXT = {
   broken: (what: RichText, name = 'Safety'): RichText => say`${name} violation: ${lowercaseFirst(what)}`,
   fewServers: (up: QuorumStatus, size: number): RichText =>
     up.agreed === 0
-      ? say`No majority: no ${among(up, size, 1)} is up`
-      : say`No majority: only ${share(up, size)} ${plural(up.agreed, 'is', 'are')} up`,
+      ? say`No majority: no ${quorumNoun(up, size, 1)} is up`
+      : say`No majority: only ${formatShare(up, size)} ${plural(up.agreed, 'is', 'are')} up`,
   fewLinks: say`No majority: too few servers can reach each other`,
   nobodyCanWin: say`No server can win an election.`,
   nobodyCanWinBut: (leader: ServerId, term: Term): RichText =>
-    say`${leads(leader, term)} but can’t commit new entries, and no server can win a new election.`,
+    say`${isLeaderOf(leader, term)} but can’t commit new entries, and no server can win a new election.`,
 
   asks: (id: ServerId): RichText => say`${S(id)} is requesting votes`,
-  /** Its requests may still be waiting for its disk (PS-1). */
+  /** For a candidate whose requests may still be waiting for its disk write (PS-1). */
   wantsVotes: (id: ServerId): RichText => say`${S(id)} is starting an election`,
   needs: (id: ServerId, { agreed, needed }: QuorumStatus): RichText =>
     say`Election: ${S(id)} needs ${needed - agreed} more ${plural(needed - agreed, 'vote', 'votes')}`,
-  /** `ask`: all of them have sent RequestVote, and none is waiting for its disk. */
-  rivals: (ids: readonly ServerId[], ask: boolean): RichText =>
-    say`Election: ${named(ids)} are ${ask ? 'requesting votes' : 'candidates'}`,
+  /** `haveRequested` is true if all the candidates have sent RequestVote, and none is waiting for its disk. */
+  rivals: (ids: readonly ServerId[], haveRequested: boolean): RichText =>
+    say`Election: ${named(ids)} are ${haveRequested ? 'requesting votes' : 'candidates'}`,
   cannotWin: (id: ServerId, term: Term): RichText => say`${S(id)} can’t win the election in term ${T(term)}`,
-  /** `of`: the number of voters. */
-  refusals: (id: ServerId, refused: number, of: number, size: number): RichText =>
-    say`${S(id)}’s RequestVote was rejected by ${share({ agreed: refused, of }, size)}.`,
+  refusals: (id: ServerId, rejections: number, total: number, size: number): RichText =>
+    say`${S(id)}’s RequestVote was rejected by ${formatShare({ agreed: rejections, of: total }, size)}.`,
   split: (term: Term): RichText => say`Split vote in term ${T(term)}`,
   votesEach: (tallies: readonly Tally[]): RichText => {
     const [first, ...rest] = tallies;
     if (rest.length > 0 && rest.every((other) => other.votes === first!.votes))
-      return say`${servers(tallies.map(({ id }) => id))} have ${votes(first!.votes)} ${first!.votes === 0 ? 'yet' : 'each'}.${tallies.every(({ counts }) => counts) ? whyNone(first!.votes) : ''}`;
+      return say`${servers(tallies.map(({ id }) => id))} have ${votes(first!.votes)} ${first!.votes === 0 ? 'yet' : 'each'}.${tallies.every(({ counts }) => counts) ? noVotesNote(first!.votes) : ''}`;
     const each = tallies.map(
       (tally, i) => say`${S(tally.id)} has ${i === 0 ? votes(tally.votes) : tally.votes || 'none'}`,
     );
     return say`${listOf(each, 'and')}.`;
   },
-  /** `counts`: as in `Tally`. Otherwise the candidate has been removed and may not know it (MC-10). */
+  /**
+   * `counts` is false if the candidate has been removed from the configuration, so its own vote doesn't count (MC-10).
+   */
   votesSoFar: (id: ServerId, votes: QuorumStatus, counts: boolean): RichText =>
     counts
-      ? say`${S(id)} has ${votesNeeded(votes, 'vote')}.${votes.group === undefined ? whyNone(votes.agreed) : ''}`
+      ? say`${S(id)} has ${votesNeeded(votes, 'vote')}.${votes.group === undefined ? noVotesNote(votes.agreed) : ''}`
       : say`${S(id)} has ${votesNeeded(votes, 'vote')}. ${S(id)} is not a voter, so its own vote doesn’t count.`,
   reaches: (id: ServerId, reach: QuorumStatus, size: number): RichText =>
     reach.group === undefined && reach.of === size
       ? reach.agreed === 1
         ? say`${S(id)} can’t reach any other server, and a majority requires ${reach.needed} of the ${size} servers.`
-        : say`${S(id)} can reach only ${share(reach, size)}, including itself, but it needs ${reach.needed}.`
+        : say`${S(id)} can reach only ${formatShare(reach, size)}, including itself, but it needs ${reach.needed}.`
       : reach.agreed === 0
-        ? say`${S(id)} can’t reach any ${among(reach, size, 1)}.`
-        : say`${S(id)} can reach only ${share(reach, size)}, but it needs ${reach.needed}.`,
-  /** Its messages arrive at `ids`, but the links back are cut. `voted`: all of them have voted for it. */
+        ? say`${S(id)} can’t reach any ${quorumNoun(reach, size, 1)}.`
+        : say`${S(id)} can reach only ${formatShare(reach, size)}, but it needs ${reach.needed}.`,
+  /**
+   * The server's messages reach `ids`, but the links back are cut. `voted` is true if all of them have voted for it.
+   */
   unheard: (id: ServerId, ids: readonly ServerId[], voted: boolean): RichText =>
     say`${named(ids)} ${voted ? 'voted for' : 'can receive messages from'} ${S(id)}, but ${plural(ids.length, 'its', 'their')} ${voted && ids.length === 1 ? 'reply' : 'replies'} can’t reach ${S(id)}.`,
 
-  leads,
-  leadsInVain: (id: ServerId, term: Term): RichText => say`${leads(id, term)} but can’t commit new entries`,
+  leads: isLeaderOf,
+  leadsInVain: (id: ServerId, term: Term): RichText => say`${isLeaderOf(id, term)} but can’t commit new entries`,
   leftBehind: (id: ServerId): RichText =>
     say`Too many servers have a higher term than ${S(id)} and reject its requests.`,
-  /** CQ-1: it doesn't hear from a majority. */
+  /** For a leader with CheckQuorum that doesn't hear from a majority (CQ-1). */
   stepsDownSoon: (id: ServerId): RichText => say`${S(id)} will step down unless it hears from a majority soon.`,
   /** Servers that still hear from a leader without a majority keep `rivals` from replacing it. */
   inTheWay: (sticky: readonly ServerId[], leader: ServerId, rivals: readonly ServerId[]): RichText =>
@@ -157,16 +166,19 @@ export const STATE_TEXT = {
   eachNeeds: ({ needed, group }: QuorumStatus): RichText =>
     group === undefined
       ? say`A server starts an election once it has ${pluralize(needed, 'pre-vote', 'pre-votes')}, which is a majority.`
-      : bothAgree,
+      : jointConsensusNote,
 
   handsOver: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} is transferring leadership to ${S(to)}`,
-  /** `behind`: the target doesn't have the whole log yet. */
+  /** `behind` is true if the target doesn't have the whole log yet. */
   untilItLeads: (leader: ServerId, to: ServerId, behind: boolean): RichText =>
     say`${S(leader)} accepts no new commands while it waits for ${S(to)} to ${behind ? 'catch up and ' : ''}start an election.`,
   wantedBy: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} is transferring leadership to ${S(to)}.`,
   sendsSnapshot: (leader: ServerId, behind: readonly ServerId[]): RichText =>
     say`${S(leader)} is sending a snapshot to ${named(behind)}, which ${isOrAre(behind)} too far behind`,
-  /** `next`: the first index of the leader's log, which may follow a newer snapshot. */
+  /**
+   * `next` is the first index in the leader's log. It is past `covered + 1` if the leader has since taken a newer
+   * snapshot.
+   */
   snapshotCovers: (covered: Index, next: Index, last: Index): RichText => {
     const follows =
       next > covered + 1
@@ -185,9 +197,9 @@ export const STATE_TEXT = {
 
   leadsElsewhere: (id: ServerId, term: Term, sides: number): RichText =>
     say`${stillLeads(id, term)} on ${sides > 2 ? 'another' : 'the other'} side of the partition.`,
-  /** `listens`: the rule that makes a leader step down for a higher term is on. */
-  stillLeads: (id: ServerId, term: Term, listens: boolean): RichText =>
-    say`${stillLeads(id, term)}${listens ? ', because it hasn’t seen a higher term yet' : ''}.`,
+  /** `obeysHigherTerm` is true if the rule that makes a leader step down for a higher term is on. */
+  stillLeads: (id: ServerId, term: Term, obeysHigherTerm: boolean): RichText =>
+    say`${stillLeads(id, term)}${obeysHigherTerm ? ', because it hasn’t seen a higher term yet' : ''}.`,
   asksInVain: (id: ServerId, isPreVote: boolean): RichText =>
     say`${S(id)} is ${isPreVote ? 'requesting pre-votes' : 'a candidate'}, but it can’t exchange messages with a majority.`,
   leaderPaused: (id: ServerId, term: Term, stalled = false): RichText =>
@@ -205,7 +217,7 @@ export const STATE_TEXT = {
   waitsFor: (leader: ServerId, inherited: EntryReplication, size: number, next: EntryReplication): RichText =>
     say`${inheritedOn(inherited, size)}. ${S(leader)} can’t advance commitIndex until a majority stores entry ${next.index} from term ${T(next.term)}.`,
   storedUnheard: (entry: EntryReplication, size: number, leader: ServerId): RichText =>
-    say`Entry ${entry.index} is stored on ${entry.group === undefined ? share(entry, size) : 'majorities of both C_old and C_new'}, but ${S(leader)} hasn’t ${entry.of === 1 && entry.group === undefined ? 'advanced commitIndex' : 'received enough acknowledgments'} yet.`,
+    say`Entry ${entry.index} is stored on ${entry.group === undefined ? formatShare(entry, size) : 'majorities of both C_old and C_new'}, but ${S(leader)} hasn’t ${entry.of === 1 && entry.group === undefined ? 'advanced commitIndex' : 'received enough acknowledgments'} yet.`,
   uncommitted: (count: number): RichText =>
     say`${count} ${plural(count, 'entry is', 'entries are')} not yet known to be committed.`,
   writing: (ids: readonly ServerId[]): RichText => say`${servers(ids)} ${isOrAre(ids)} still writing to disk.`,
@@ -226,11 +238,11 @@ export const STATE_TEXT = {
   firstTimer: (hasPreVote: boolean): RichText =>
     say`The first server to time out will ${hasPreVote ? 'request pre-votes' : 'start an election'}.`,
 
-  /** JC-1: the next entry is missing the majority of one configuration, or of both. */
+  /** In joint consensus, the next entry lacks the majority of one configuration or of both (JC-1). */
   waitsForGroup: (index: Index, group: 'old' | 'new' | 'both'): RichText =>
     say`Entry ${index} still needs ${group === 'both' ? 'majorities of both C_old and C_new' : `a majority of C_${group}`}`,
-  bothAgree,
-  /** MC-9. */
+  bothAgree: jointConsensusNote,
+  /** For a leader that is removing or demoting itself (MC-9). */
   leadsRemoved: (id: ServerId, isLearner: boolean): RichText =>
     say`${S(id)} is still the leader but is ${isLearner ? 'only a learner' : 'not'} in the new configuration`,
   untilCommitted: (id: ServerId, index: Index): RichText =>
@@ -254,13 +266,14 @@ export const STATE_TEXT = {
   standsStill: say`The clock is stopped.`,
   nothingCan: say`Resume or restart a server to continue.`,
   wants: (leader: ServerId, term: Term, entry: EntryReplication, size: number): RichText =>
-    say`${S(leader)}, the leader of term ${T(term)}, needs entry ${entry.index} to be stored on ${share({ ...entry, agreed: entry.needed }, size)}.`,
-  branch: (number: number, of: number): string => (number <= of ? `Branch ${number} of ${of}.` : `Branch ${number}.`),
+    say`${S(leader)}, the leader of term ${T(term)}, needs entry ${entry.index} to be stored on ${formatShare({ ...entry, agreed: entry.needed }, size)}.`,
+  branch: (number: number, total: number): string =>
+    number <= total ? `Branch ${number} of ${total}.` : `Branch ${number}.`,
   knownUpTo: (at: Micros): string => `The run is recorded up to ${formatClock(at)} s.`,
 
   servers,
   votesNeeded,
-  whyNone,
+  whyNone: noVotesNote,
 
   /** The parts of accessible names. */
   names: {
@@ -276,7 +289,8 @@ export const STATE_TEXT = {
     heard: (have: number, needed: number): string =>
       `recently heard from ${pluralize(have, 'server', 'servers')} (needs ${needed})`,
     handsOver: (to: ServerId): string => `transferring leadership to S${to}`,
-    sends: (to: ServerId, part: number, of: number): string => `sending snapshot chunk ${part} of ${of} to S${to}`,
+    sends: (to: ServerId, part: number, total: number): string =>
+      `sending snapshot chunk ${part} of ${total} to S${to}`,
     votedFor: (id: ServerId): string => `voted for S${id}`,
     timer: (percent: number): string => `${percent}% of election timeout left`,
     logTo: (index: Index): string => (index === 0 ? 'empty log' : `last log index ${index}`),

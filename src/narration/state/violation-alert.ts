@@ -1,13 +1,13 @@
-/** A violation is announced immediately, so this uses none of the text that loads later. */
+/** The alert for a safety violation. It must be announced immediately, so it uses no text that is loaded on demand. */
 import { checkName, violationSentence } from '../../sim/checks/index.ts';
 import type { Violation } from '../../sim/state/types.ts';
 import { type RichText, plainText } from '../core/parts.ts';
 import { STATE_TEXT } from './state-text.ts';
 
-/** What is wrong, in a few words: "Two leaders in term 4". */
+/** Describes the violation in a few words: "Two leaders in term 4". */
 export const violationHeadline = (violation: Violation): RichText => STATE_TEXT.violation(violation);
 
-/** A broken property, to interrupt with. */
+/** Returns the text with which a screen reader interrupts the user. */
 export function violationAlert(violation: Violation): string {
   return `${plainText(violationHeadline(violation))}. ${violationSentence(violation)} ${STATE_TEXT.isBroken(checkName(violation.check))}`;
 }

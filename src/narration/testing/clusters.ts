@@ -1,4 +1,4 @@
-/** Clusters to be described, drawn in a few words. */
+/** Builders for the cluster states that the narration tests describe. */
 import type { ClusterView, MessageView, ServerView } from '../state/cluster-view.ts';
 
 export function server(id: number, changes: Partial<ServerView> = {}): ServerView {
@@ -25,7 +25,7 @@ export function message(changes: Partial<MessageView>): MessageView {
   return { id: 1, from: 1, to: 2, kind: 'heartbeat', term: 1, deliverAt: 5000, count: 0, fate: 'arrive', ...changes };
 }
 
-/** `logs` are drawn as in the paper, one string of terms a server: '1 1 4'. */
+/** `logs` has one string for each server, which lists the terms of its entries as in the paper's figures: '1 1 4'. */
 export function cluster(
   servers: readonly ServerView[],
   changes: Partial<Omit<ClusterView, 'logs'>> & { readonly logs?: readonly string[] } = {},
@@ -58,7 +58,7 @@ export function cluster(
   };
 }
 
-/** Cuts between every two servers of different sides, both ways. */
+/** Creates a partition: it cuts the links between servers in different groups, in both directions. */
 export function sides(...groups: readonly (readonly number[])[]): ClusterView['network'] {
   const side = (id: number) => groups.findIndex((group) => group.includes(id));
   const ids = groups.flat();

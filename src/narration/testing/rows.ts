@@ -1,4 +1,4 @@
-/** Events to be told. */
+/** A builder for the event rows that the narration tests describe. */
 import type { Happening } from '../../history/describe/happening.ts';
 import type { EventRow } from '../../history/describe/types.ts';
 

@@ -5,7 +5,7 @@ import { createRpcHandler } from '../rpc/server.ts';
 import type { RpcCall } from '../rpc/types.ts';
 import type { ExperimentApi } from './protocol.ts';
 
-/** How often the page gets new results. */
+/** The wall time that one request may take, which determines how often the page gets new results. */
 const SLICE_MS = 60;
 
 /** `wall` returns wall time in milliseconds. It only limits how many trials one reply holds. */

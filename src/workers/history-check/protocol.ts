@@ -5,7 +5,7 @@ import type { LinearizabilityVerdict, RegisterValue } from '../../linearizabilit
 
 export interface HistoryCheckApi {
   checkHistory(params: { readonly bytes: Uint8Array; readonly initial: RegisterValue }): HistoryCheckOutcome;
-  /** Another part of the history that was checked. */
+  /** Returns another part of the history that was last checked. */
   getExcerpt(params: { readonly query: ExcerptQuery }): HistoryExcerpt;
 }
 
@@ -15,7 +15,7 @@ export type HistoryCheckOutcome =
 
 export interface HistoryCheckSummary {
   readonly verdict: LinearizabilityVerdict['kind'];
-  /** "4 operations on 1 key" */
+  /** For example, "4 operations on 1 key". */
   readonly size: string;
   /** Sentences about the conflict, or about where the search stopped. */
   readonly explanation: readonly string[];

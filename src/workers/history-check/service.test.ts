@@ -42,7 +42,7 @@ test('pages through a linearizable history in linearization order', async () => 
   );
 });
 
-test('opens with only the conflict, and finds it among all operations', async () => {
+test('first shows only the conflict, and can then locate it among all operations', async () => {
   const waiting = Array.from({ length: 300 }, (_, i): HistoryOperation => ({
     client: 1,
     op: 'get',
@@ -68,7 +68,7 @@ test('opens with only the conflict, and finds it among all operations', async ()
   expect(all.operations).toContainEqual(excerpt.operations[2]);
 });
 
-test('reports the line of bytes that are not text', async () =>
+test('reports the line number of bytes that are not valid UTF-8', async () =>
   expect(
     (await createHistoryCheckService()({ type: 'checkHistory', bytes: Uint8Array.of(10, 0xc3), initial: null })).value,
   ).toMatchObject({

@@ -15,11 +15,11 @@ import type {
   DescribedStep,
 } from '../../model-checker/types.ts';
 
-/** Where a search begins. `off`: a rule that is switched off there, for the search alone. */
+/** The state in which a search begins. `off` is a rule to turn off for this search only. */
 export type ModelCheckStart = { readonly off?: MutantId | undefined } & (
   | { readonly kind: 'moment'; readonly run: Run; readonly moment: Moment }
   | { readonly kind: 'small' }
-  /** Where the lack of a rule shows; with `on`, the same cluster with all rules on. */
+  /** A cluster in which turning off `rule` leads to a violation. With `on`, the same cluster has all rules on. */
   | { readonly kind: 'rule'; readonly rule: MutantId; readonly on?: boolean }
   | { readonly kind: 'logs'; readonly logs: readonly (readonly Term[])[] }
   | { readonly kind: 'claim'; readonly claim: ClaimId }
@@ -34,7 +34,7 @@ export interface ModelCheckRequest {
 }
 
 export interface ModelCheckerApi {
-  /** Suggests bounds for a query. If `question` is null, it uses the query that comes with the start. */
+  /** Suggests bounds for a query. If `question` is null, it uses the start state's default query. */
   proposeCheck(params: {
     readonly start: ModelCheckStart;
     readonly question: ModelCheckQuery | null;
@@ -47,7 +47,7 @@ export interface ModelCheckerApi {
   getNextOutcomes(params: { readonly start: ModelCheckStart }): readonly NextOutcome[];
   playChoices(params: { readonly start: ModelCheckStart; readonly choices: readonly ModelChoice[] }): RunDiagram;
   getGameLevels(): readonly GameLevel[];
-  /** The position after the player has taken the steps in `after`. */
+  /** Returns the position in the "Break it" game after the player has taken the steps in `after`. */
   getGamePosition(params: ModelCheckRequest): GamePosition;
 }
 
@@ -61,7 +61,7 @@ export interface ModelCheckProposal {
 
 export interface ModelCheckUpdate {
   readonly progress: ModelCheckProgress;
-  /** Wall milliseconds of searching since it was opened. */
+  /** The wall time spent searching so far, in milliseconds. */
   readonly took: number;
   readonly found: RunDiagram | null;
 }
@@ -69,7 +69,7 @@ export interface ModelCheckUpdate {
 export interface GameLevel {
   readonly rule: MutantId;
   readonly property: string;
-  /** The steps of a shortest run that breaks it. */
+  /** The number of steps in a shortest run that violates the property. */
   readonly par: number;
   readonly question: ModelCheckQuery;
   readonly bounds: ModelCheckBounds;
@@ -81,11 +81,11 @@ export interface GamePosition {
   readonly next: readonly DescribedStep[];
 }
 
-/** Steps of a search with all that their picture shows. */
+/** The steps of a run that the model checker found, with everything needed to draw them. */
 export interface RunDiagram extends Pick<WitnessRun, 'run' | 'start' | 'decisive'> {
-  /** What `run` has more than the run of its start had at that moment. */
+  /** The commands that the steps add to the run that the search started from. */
   readonly added: readonly RunCommand[];
-  /** How its steps break a safety property; '' where they do not. */
+  /** A sentence that says how the steps violate a safety property, or '' if they don't. */
   readonly broken: string;
   readonly before: RunDiagramCluster;
   readonly steps: readonly RunDiagramStep[];
@@ -93,21 +93,21 @@ export interface RunDiagram extends Pick<WitnessRun, 'run' | 'start' | 'decisive
 
 export interface RunDiagramStep extends DescribedStep {
   readonly end: Moment;
-  /** The events in which a rule acted or refused. */
+  /** The events of this step in which a rule fired. */
   readonly rows: readonly EventRow[];
-  /** What arrived at servers from servers: a request, then perhaps its answer. */
+  /** The messages delivered between servers in this step: a request, and possibly its reply. */
   readonly messages: readonly (MessageSummary & { readonly term: Term })[];
   readonly after: RunDiagramCluster;
 }
 
 export interface RunDiagramCluster {
-  /** S1 stands first. */
+  /** In order of id, starting with S1. */
   readonly servers: readonly RunDiagramServer[];
   /** The length of the longest log. */
   readonly longest: Index;
 }
 
-/** Of longer logs the end is told. */
+/** A diagram shows at most this many entries from the end of the logs. */
 export const MAX_DIAGRAM_ENTRIES = 12;
 
 export interface RunDiagramServer {
@@ -115,6 +115,6 @@ export interface RunDiagramServer {
   readonly status: ServerStatus;
   readonly role: RoleName;
   readonly term: Term;
-  /** What it has at the last indices of the longest log. */
+  /** The server's entries at the last `MAX_DIAGRAM_ENTRIES` indices of the longest log. */
   readonly entries: readonly LogCell[];
 }

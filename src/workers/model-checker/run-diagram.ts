@@ -1,4 +1,6 @@
-/** The picture of a found run is read off the simulator, so it shows what playing the run will show. */
+/**
+ * Builds the diagram of a run that the model checker found. It uses the simulator, so the diagram matches the playback.
+ */
 import { lastIndex } from '../../raft/index.ts';
 import { type Moment, describeEvent } from '../../history/index.ts';
 import {
@@ -30,7 +32,7 @@ export function buildRunDiagram(from: World, { run, start, steps, decisive }: Wi
   world.run = run;
   takeUntil(world, start);
   const before = buildDiagramCluster(world);
-  const drawn = steps.map(({ choice, description, end }): RunDiagramStep => {
+  const diagramSteps = steps.map(({ choice, description, end }): RunDiagramStep => {
     const events = takeUntil(world, end);
     const violations = toArray(world.violations);
     const rows = events
@@ -49,7 +51,7 @@ export function buildRunDiagram(from: World, { run, start, steps, decisive }: Wi
       .reverse(),
   );
   const broken = violation === undefined ? '' : namedViolationSentence(violation);
-  return { run, start, decisive, broken, added: run.commands.slice(from.nextCommand), before, steps: drawn };
+  return { run, start, decisive, broken, added: run.commands.slice(from.nextCommand), before, steps: diagramSteps };
 }
 
 function takeUntil(world: World, end: Moment): readonly SimEvent[] {

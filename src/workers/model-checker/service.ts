@@ -19,71 +19,75 @@ import { createStartState, type StartState } from './start-states.ts';
 const STATES_PER_CLOCK_CHECK = 500;
 
 export function createModelCheckerService(wall: () => number): RpcCall<ModelCheckerApi> {
-  let last: { readonly key: string; readonly begun: StartState } | null = null;
-  let opened: {
+  let cached: { readonly key: string; readonly begun: StartState } | null = null;
+  let activeCheck: {
     readonly search: ModelCheck;
     readonly start: ModelCheckStart;
     readonly question: ModelCheckQuery;
     took: number;
   } | null = null;
 
-  /** A long run takes seconds to live again, and the page asks about the same start many times. */
-  function at(start: ModelCheckStart): StartState {
+  /**
+   * Caches the last start state, because replaying a long run takes seconds and the page sends the same start many
+   * times.
+   */
+  function startStateFor(start: ModelCheckStart): StartState {
     const key = JSON.stringify(start);
-    if (last?.key !== key) last = { key, begun: createStartState(start) };
-    return last.begun;
+    if (cached?.key !== key) cached = { key, begun: createStartState(start) };
+    return cached.begun;
   }
 
   return createRpcHandler<ModelCheckerApi>({
-    proposeCheck({ start, question: asked }) {
-      const { searched, inquiry } = at(start);
-      const question = asked ?? inquiry?.query ?? { kind: 'committedLost' };
-      const isOwn = inquiry !== null && JSON.stringify(question) === JSON.stringify(inquiry.query);
-      const bounds = isOwn ? inquiry.bounds : defaultBoundsFor(searched, question);
+    proposeCheck({ start, question: requested }) {
+      const { searched, inquiry } = startStateFor(start);
+      const question = requested ?? inquiry?.query ?? { kind: 'committedLost' };
+      const isDefaultQuery = inquiry !== null && JSON.stringify(question) === JSON.stringify(inquiry.query);
+      const bounds = isDefaultQuery ? inquiry.bounds : defaultBoundsFor(searched, question);
       return { cluster: buildDiagramCluster(searched), unsafe: searched.unsafe, question, bounds };
     },
     getRuleNecessity: ({ rule }) => getRuleNecessity(rule),
     startCheck({ start, question, bounds, after = [] }) {
-      const { search } = accepted(startModelCheck(at(start).searched, question, bounds, { after }));
-      opened = { search, start, question, took: 0 };
-      const need = start.kind === 'rule' ? getRuleNecessity(start.rule) : null;
-      const begins = need?.kind === 'search' ? [`The search starts with ${need.from}.`] : [];
-      return [...begins, ...search.notes, ...search.assumptions];
+      const { search } = unwrap(startModelCheck(startStateFor(start).searched, question, bounds, { after }));
+      activeCheck = { search, start, question, took: 0 };
+      const necessity = start.kind === 'rule' ? getRuleNecessity(start.rule) : null;
+      const startNotes = necessity?.kind === 'search' ? [`The search starts with ${necessity.from}.`] : [];
+      return [...startNotes, ...search.notes, ...search.assumptions];
     },
     continueCheck({ budgetMs }) {
-      if (opened === null) throw new Error('No search is in progress.');
-      const began = wall();
-      let progress = opened.search.advance(STATES_PER_CLOCK_CHECK);
-      while (progress.result === null && wall() - began < budgetMs)
-        progress = opened.search.advance(STATES_PER_CLOCK_CHECK);
-      opened.took += wall() - began;
+      if (activeCheck === null) throw new Error('No search is in progress.');
+      const startedAt = wall();
+      let progress = activeCheck.search.advance(STATES_PER_CLOCK_CHECK);
+      while (progress.result === null && wall() - startedAt < budgetMs)
+        progress = activeCheck.search.advance(STATES_PER_CLOCK_CHECK);
+      activeCheck.took += wall() - startedAt;
       const { result } = progress;
-      const found = result?.kind === 'found' ? buildRunDiagram(at(opened.start).world, result.witness) : null;
-      // On the way to given logs no step matters more than another.
-      const drawn = found && opened.question.kind === 'logs' ? { ...found, decisive: null } : found;
-      return { progress, took: opened.took, found: drawn };
+      const found =
+        result?.kind === 'found' ? buildRunDiagram(startStateFor(activeCheck.start).world, result.witness) : null;
+      // When the goal is to reach given logs, no single step is the decisive one.
+      const diagram = found && activeCheck.question.kind === 'logs' ? { ...found, decisive: null } : found;
+      return { progress, took: activeCheck.took, found: diagram };
     },
-    getNextOutcomes: ({ start }) => accepted(listNextOutcomes(at(start).searched)).prospects,
+    getNextOutcomes: ({ start }) => unwrap(listNextOutcomes(startStateFor(start).searched)).prospects,
     playChoices({ start, choices }) {
-      const { world, searched } = at(start);
+      const { world, searched } = startStateFor(start);
       return buildRunDiagram(world, playSteps(searched, choices));
     },
     getGameLevels: () =>
       BREAK_IT_LEVELS.flatMap((rule): GameLevel[] => {
-        const need = getRuleNecessity(rule);
-        if (need.kind !== 'search') return [];
-        const { query, bounds } = need.problem;
-        return [{ rule, property: need.property, par: need.steps, question: query, bounds }];
+        const necessity = getRuleNecessity(rule);
+        if (necessity.kind !== 'search') return [];
+        const { query, bounds } = necessity.problem;
+        return [{ rule, property: necessity.property, par: necessity.steps, question: query, bounds }];
       }),
     getGamePosition({ start, question, bounds, after = [] }) {
-      const { world, searched } = at(start);
-      const { witness, reachesGoal, next } = accepted(walkSteps(searched, question, bounds, after)).walk;
+      const { world, searched } = startStateFor(start);
+      const { witness, reachesGoal, next } = unwrap(walkSteps(searched, question, bounds, after)).walk;
       return { run: buildRunDiagram(world, witness), isBroken: reachesGoal, next };
     },
   });
 }
 
-function accepted<Value extends object>(parsed: ParseResult<Value>): Value {
+function unwrap<Value extends object>(parsed: ParseResult<Value>): Value {
   if (!parsed.ok) throw new Error(parsed.problem);
   return parsed;
 }

@@ -1,4 +1,4 @@
-/** From a start as the page names it to the world that is searched. */
+/** Turns the page's description of a start state into the world that the model checker searches. */
 import { catchUp, createHistory } from '../../history/index.ts';
 import { executeCommand, forkWorld, type World } from '../../sim/index.ts';
 import {
@@ -14,9 +14,9 @@ import type { ModelCheckStart } from './protocol.ts';
 
 export interface StartState {
   readonly world: World;
-  /** The same, with the rule off that the start names. */
+  /** A copy of `world` without its future commands, and with the start's `off` rule turned off. */
   readonly searched: World;
-  /** What the start comes with; null for a moment of a run. */
+  /** The start's default query and bounds, or null if the start is a moment in a run. */
   readonly inquiry: ModelCheckProblem | null;
 }
 
@@ -31,17 +31,17 @@ export function createStartState(start: ModelCheckStart): StartState {
 
 function worldOf(start: ModelCheckStart): Omit<StartState, 'searched'> {
   if (start.kind !== 'moment') {
-    const inquiry = inquiryOf(start);
+    const inquiry = problemFor(start);
     return { world: worldAfter(inquiry.run), inquiry };
   }
   const { run, moment } = start;
   const history = createHistory(run);
-  // Nothing can be chosen before all servers have started.
+  // The model checker has no steps to choose from until every server has booted.
   catchUp(history, { ...moment, events: Math.max(moment.events, run.options.servers) }, () => false);
   return { world: history.world, inquiry: null };
 }
 
-function inquiryOf(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelCheckProblem {
+function problemFor(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelCheckProblem {
   switch (start.kind) {
     case 'small':
       return SMALL_CLUSTER_PROBLEM;
@@ -50,9 +50,9 @@ function inquiryOf(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelCh
     case 'claim':
       return problemForClaim(start.claim);
     case 'rule': {
-      const need = getRuleNecessity(start.rule);
-      if (need.kind !== 'search') throw new Error(need.why);
-      return start.on ? withAllRules(need.problem) : need.problem;
+      const necessity = getRuleNecessity(start.rule);
+      if (necessity.kind !== 'search') throw new Error(necessity.why);
+      return start.on ? withAllRules(necessity.problem) : necessity.problem;
     }
   }
 }

@@ -17,7 +17,9 @@ export function connectWorker<Api, Kind extends string = never>(
   /** Treats the worker as crashed, for example because it has stopped replying. */
   crash(): void;
 } {
-  /** By request id. A reply's type depends on its request, so it is not known here. */
+  /**
+   * The resolvers of pending requests, by request id. A reply's type depends on its request, so it is not known here.
+   */
   const pending = new Map<number, (reply: null) => void>();
   let lastId = 0;
   let isOpen = true;

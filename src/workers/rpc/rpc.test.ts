@@ -115,7 +115,7 @@ describe('a client', () => {
     expect(worker.terminated).toBe(true);
   });
 
-  test('on demand starts a worker with the first request, and another after a crash or close', () => {
+  test('created on demand starts a worker with the first request, and a new one after a crash or close', () => {
     const workers: FakeWorker<TestApi>[] = [];
     const onCrash = vi.fn<() => void>();
     const client = connectWorkerOnDemand<TestApi>(() => workers[workers.push(new FakeWorker()) - 1]!, onCrash);

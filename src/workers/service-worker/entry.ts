@@ -1,4 +1,4 @@
-/** What the browser starts as a service worker. The build puts in what it is made of. */
+/** The entry point of the service worker. The build replaces `BUILD` with the list of files to cache. */
 import { SKIP_WAITING_MESSAGE } from './messages.ts';
 import { type PrecacheManifest, createPrecache } from './precache.ts';
 
@@ -11,12 +11,13 @@ const precache = createPrecache(BUILD, {
   fetch: (request) => worker.fetch(request),
 });
 
-// A newer version waits until the reader wants it: an open page must find the parts of its own.
+// A new version doesn't activate until the user asks for it, because an open page must still be able to load its own
+// chunks.
 worker.addEventListener('install', (event) => event.waitUntil(precache.install()));
 worker.addEventListener('activate', (event) => event.waitUntil(precache.tidy().then(() => worker.clients.claim())));
 worker.addEventListener('fetch', (event) => {
-  const answer = precache.answer(event.request);
-  if (answer !== null) event.respondWith(answer);
+  const response = precache.answer(event.request);
+  if (response !== null) event.respondWith(response);
 });
 worker.addEventListener('message', ({ data }) => {
   if (data === SKIP_WAITING_MESSAGE) void worker.skipWaiting();

@@ -1,2 +1,4 @@
-/** What the page tells a newer version that waits: take over, the reader wants it. */
+/**
+ * The message with which the page tells a waiting service worker to activate, after the user has accepted the update.
+ */
 export const SKIP_WAITING_MESSAGE = 'take over';

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { createPrecache, type PrecacheManifest } from './precache.ts';
 
-// The browser's caches and a host, both in memory: what is asked for, what is kept, and for whom.
+// Tests the cache against in-memory fakes of the browser's CacheStorage and of a web server.
 
 const SCOPE = 'http://host/raft/';
 const build = (version: string): PrecacheManifest => ({
@@ -15,12 +15,12 @@ const build = (version: string): PrecacheManifest => ({
 
 let stored: Map<string, Map<string, Response>>;
 let published: Map<string, string>;
-let asked: string[];
+let requestedUrls: string[];
 
 beforeEach(() => {
   stored = new Map();
   published = new Map();
-  asked = [];
+  requestedUrls = [];
 });
 
 const caches = {
@@ -28,20 +28,22 @@ const caches = {
     const entries = stored.get(name) ?? new Map<string, Response>();
     stored.set(name, entries);
     return {
-      match: async (address: string) => {
-        const kept = entries.get(address);
-        return kept && Object.defineProperty(kept.clone(), 'redirected', { value: kept.redirected });
+      match: async (url: string) => {
+        const cached = entries.get(url);
+        return cached && Object.defineProperty(cached.clone(), 'redirected', { value: cached.redirected });
       },
-      put: async (address: string, response: Response) => void entries.set(address, response),
+      put: async (url: string, response: Response) => void entries.set(url, response),
     };
   },
   keys: async () => [...stored.keys()],
   delete: async (name: string) => stored.delete(name),
 } as unknown as CacheStorage;
 
-/** Refuses, as a browser does, what has another hash than was asked for. */
+/**
+ * Like a browser, rejects a response that doesn't match the request's integrity hash. Here, the hash of "x" is "of x".
+ */
 async function fetch(request: Request): Promise<Response> {
-  asked.push(request.url);
+  requestedUrls.push(request.url);
   const text = published.get(request.url);
   if (text === undefined) return new Response(null, { status: 404 });
   if (request.integrity !== '' && request.integrity !== `of ${text}`) throw new TypeError('Failed to fetch');
@@ -53,20 +55,20 @@ function publish(version: string, scope = SCOPE): void {
 }
 const precacheOf = (version: string, scope = SCOPE) => createPrecache(build(version), { scope, caches, fetch });
 const get = async (precache: ReturnType<typeof precacheOf>, url: string, init?: RequestInit) => {
-  const answer = precache.answer(new Request(url, init));
-  return answer === null ? null : (await answer).text();
+  const response = precache.answer(new Request(url, init));
+  return response === null ? null : (await response).text();
 };
 
-test('after an install nothing is asked of the host, whatever stands behind the address', async () => {
+test('after an install, serves every file from the cache, whatever the URL’s query or fragment', async () => {
   publish('1');
   const precache = precacheOf('1');
   await precache.install();
-  asked = [];
+  requestedUrls = [];
   expect(await get(precache, SCOPE)).toBe('the page of 1');
   expect(await get(precache, `${SCOPE}?embed&theme=dark#figure-8`)).toBe('the page of 1');
   expect(await get(precache, `${SCOPE}index.html`)).toBe('the page of 1');
   expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('a of 1');
-  expect(asked).toEqual([]);
+  expect(requestedUrls).toEqual([]);
 });
 
 test.each([
@@ -74,14 +76,14 @@ test.each([
   ['of another copy below this one', `${SCOPE}two/`, {}],
   ['of another host', 'http://other/raft/', {}],
   ['of another method', SCOPE, { method: 'POST' }],
-])('a request %s is left alone', async (_, url, init) => {
+])('does not handle a request %s', async (_, url, init) => {
   publish('1');
   const precache = precacheOf('1');
   await precache.install();
   expect(precache.answer(new Request(url, init))).toBe(null);
 });
 
-test('a build of which a file is missing, or is of another build, is not installed, and leaves nothing', async () => {
+test('an install fails and leaves no cache behind if a required file is missing or is from another build', async () => {
   publish('1');
   await precacheOf('1').install();
   publish('2');
@@ -93,7 +95,7 @@ test('a build of which a file is missing, or is of another build, is not install
   expect([...stored.keys()]).toEqual([`raftarium ${SCOPE} 1`]);
 });
 
-test('a file that the page works without may be missing or another one', async () => {
+test('an install succeeds if an optional file is missing or has the wrong content', async () => {
   publish('1');
   published.delete(`${SCOPE}icon.svg`);
   const precache = precacheOf('1');
@@ -104,19 +106,19 @@ test('a file that the page works without may be missing or another one', async (
   expect(await get(precache, `${SCOPE}assets/a-1.js`)).toBe('a of 1');
 });
 
-test('what came by a redirect is kept as if it had not: browsers open no other page', async () => {
+test('caches a redirected response without its redirect flag, which browsers reject for a page', async () => {
   publish('1');
   const redirecting = async (request: Request) =>
     Object.defineProperty(await fetch(request), 'redirected', { value: true });
   const precache = createPrecache(build('1'), { scope: SCOPE, caches, fetch: redirecting });
   await precache.install();
-  const answer = await precache.answer(new Request(SCOPE));
-  expect(answer?.redirected).toBe(false);
-  expect(answer?.headers.get('Content-Type')).toMatch('text/plain');
-  expect(await answer?.text()).toBe('the page of 1');
+  const response = await precache.answer(new Request(SCOPE));
+  expect(response?.redirected).toBe(false);
+  expect(response?.headers.get('Content-Type')).toMatch('text/plain');
+  expect(await response?.text()).toBe('the page of 1');
 });
 
-test('the version before stays for the tabs that show it; older ones go', async () => {
+test('keeps the previous version for tabs that still use it, and deletes older versions', async () => {
   for (const version of ['1', '2', '3']) {
     published.clear();
     publish(version);
@@ -129,7 +131,7 @@ test('the version before stays for the tabs that show it; older ones go', async 
   expect(await get(precache, SCOPE)).toBe('the page of 3');
 });
 
-test('copies on one host tidy only after themselves', async () => {
+test('copies on the same host delete only their own caches', async () => {
   const inner = `${SCOPE}two/`;
   publish('1');
   publish('1', inner);
@@ -140,7 +142,7 @@ test('copies on one host tidy only after themselves', async () => {
   expect([...stored.keys()]).toEqual([`raftarium ${SCOPE} 1`, `raftarium ${inner} 1`]);
 });
 
-test('a file that the browser has thrown away is asked of the host', async () => {
+test('fetches a file from the server if the browser has evicted it', async () => {
   publish('1');
   const precache = precacheOf('1');
   await precache.install();

@@ -1,65 +1,71 @@
-/** The files of one build, kept by the browser: with them the page needs no server any more. */
+/** Caches the files of one build in the browser, so that the page works offline. */
 
-/** What the build knows of itself. */
+/** The description of a build, which the build script generates. */
 export interface PrecacheManifest {
-  /** Another one for any change in any file. */
+  /** Changes whenever any file changes. */
   readonly version: string;
-  /** Addresses relative to the service worker, '' for the page itself, each with the hash of its content. */
+  /**
+   * Each file's path relative to the service worker ('' for the page itself) and the integrity hash of its content.
+   */
   readonly files: readonly (readonly [path: string, integrity: string])[];
 }
 
-/** What of the browser it works with. */
+/** The browser APIs that the cache uses, so that tests can substitute their own. */
 export interface PrecacheEnvironment {
-  /** Where the build lies, with a slash at its end. */
+  /** The URL of the build's folder, with a trailing slash. */
   readonly scope: string;
   readonly caches: CacheStorage;
   fetch(request: Request): Promise<Response>;
 }
 
 export interface Precache {
-  /** Rejects where a needed file is missing or of another build: then the version before goes on. */
+  /** Rejects if a required file is missing or is from another build. The previous version then stays active. */
   install(): Promise<void>;
   tidy(): Promise<void>;
-  /** Null: not a file of this page. */
+  /** Returns null if the request is not for one of this page's files. */
   answer(request: Request): Promise<Response> | null;
 }
 
-/** Their names change with their content, so any version's will do. */
+/** Files in this folder have a content hash in their name, so they can be served from any version's cache. */
 const ASSETS = 'assets/';
-/** Some hosts refuse fonts or the manifest, whose endings they do not know: the page works without them. */
-const isNeeded = (path: string): boolean => path === '' || /\.(js|css)$/.test(path);
+/**
+ * Whether a file is required. Some servers won't serve fonts or the web manifest, and the page works without those.
+ */
+const isRequired = (path: string): boolean => path === '' || /\.(js|css)$/.test(path);
 
 export function createPrecache(
   { version, files }: PrecacheManifest,
   { scope, caches, fetch }: PrecacheEnvironment,
 ): Precache {
-  // Two copies of the page on one host share its caches: the name tells them apart.
-  const ours = `raftarium ${scope} `;
-  const name = ours + version;
-  const addresses = new Set(files.map(([path]) => scope + path));
+  // Copies of the page on the same host share its caches, so the cache name includes the scope.
+  const prefix = `raftarium ${scope} `;
+  const name = prefix + version;
+  const urls = new Set(files.map(([path]) => scope + path));
 
   async function fetchInto(cache: Cache, path: string, integrity: string): Promise<void> {
-    const address = scope + path;
-    // A host in the middle of an update has files of two builds: the hash takes none of the wrong one.
-    const response = await fetch(new Request(address, { cache: 'no-cache', integrity }));
-    if (!response.ok) throw new Error(`${address}: ${response.status}`);
-    await cache.put(address, response.redirected ? await asIfFromHere(response) : response);
+    const url = scope + path;
+    // During a deployment a server may have files from two builds. The integrity check rejects those from the wrong
+    // one.
+    const response = await fetch(new Request(url, { cache: 'no-cache', integrity }));
+    if (!response.ok) throw new Error(`${url}: ${response.status}`);
+    await cache.put(url, response.redirected ? await withoutRedirectFlag(response) : response);
   }
 
-  async function find(address: string, request: Request): Promise<Response> {
-    const kept = await (await caches.open(name)).match(address);
-    return kept ?? (await inVersionBefore(address)) ?? fetch(request);
+  async function find(url: string, request: Request): Promise<Response> {
+    const cached = await (await caches.open(name)).match(url);
+    return cached ?? (await findInOlderVersions(url)) ?? fetch(request);
   }
-  async function inVersionBefore(address: string): Promise<Response | undefined> {
-    if (!address.startsWith(scope + ASSETS)) return undefined;
-    for (const one of await olderNames()) {
-      const kept = await (await caches.open(one)).match(address);
-      if (kept) return kept;
+  async function findInOlderVersions(url: string): Promise<Response | undefined> {
+    if (!url.startsWith(scope + ASSETS)) return undefined;
+    for (const cacheName of await olderNames()) {
+      const cached = await (await caches.open(cacheName)).match(url);
+      if (cached) return cached;
     }
     return undefined;
   }
-  /** In the order in which they were made. */
-  const olderNames = async () => (await caches.keys()).filter((one) => one.startsWith(ours) && one !== name);
+  /** Lists the caches of this copy's other versions, oldest first. */
+  const olderNames = async () =>
+    (await caches.keys()).filter((cacheName) => cacheName.startsWith(prefix) && cacheName !== name);
 
   return {
     async install() {
@@ -68,7 +74,7 @@ export function createPrecache(
         await Promise.all(
           files.map(([path, integrity]) =>
             fetchInto(cache, path, integrity).catch((error: unknown) => {
-              if (isNeeded(path)) throw error;
+              if (isRequired(path)) throw error;
             }),
           ),
         );
@@ -77,20 +83,24 @@ export function createPrecache(
         throw error;
       }
     },
-    /** The version before stays: another tab may still show it, and load its parts. */
+    /**
+     * Deletes old caches, except that of the previous version: another tab may still be running it and load its chunks.
+     */
     async tidy() {
-      for (const one of (await olderNames()).slice(0, -1)) await caches.delete(one);
+      for (const cacheName of (await olderNames()).slice(0, -1)) await caches.delete(cacheName);
     },
     answer(request) {
       if (request.method !== 'GET') return null;
-      const address = request.url.replace(/[?#].*$/s, '').replace(`${scope}index.html`, scope);
-      if (!addresses.has(address) && !address.startsWith(scope + ASSETS)) return null;
-      return find(address, request);
+      const url = request.url.replace(/[?#].*$/s, '').replace(`${scope}index.html`, scope);
+      if (!urls.has(url) && !url.startsWith(scope + ASSETS)) return null;
+      return find(url, request);
     },
   };
 }
 
-/** For a page that is opened browsers refuse an answer that came by a redirect. */
-async function asIfFromHere(response: Response): Promise<Response> {
+/**
+ * Copies a response to clear its `redirected` flag, because browsers reject a redirected response for a navigation.
+ */
+async function withoutRedirectFlag(response: Response): Promise<Response> {
   return new Response(await response.blob(), { headers: response.headers });
 }

@@ -204,16 +204,18 @@ export interface EventSearchSlice extends WithViewport {
 
 export interface OpenRunOptions {
   readonly run: unknown;
-  /** Where the present stands; after so many events of the line, where that is known. */
+  /**
+   * The time to open the run at. `events` is the total number of events before that moment, if the caller knows it.
+   */
   readonly at: Micros;
   readonly events?: number;
-  /** Events taken at exactly `at`, where that is known instead. */
+  /** An alternative to `events`: the number of events that have happened at exactly `at`. */
   readonly taken?: number;
   /** How far to replay the run, when that is further than `at`. */
   readonly known?: Moment;
 }
 
-/** Where to seek to. What lies beyond what is known is clamped to the end. */
+/** Where to seek to. A target beyond the recorded part of the branch is clamped to its end. */
 export type SeekTarget =
   | { readonly kind: 'time'; readonly at: Micros }
   | { readonly kind: 'before' | 'after'; readonly event: EventId }
@@ -221,34 +223,36 @@ export type SeekTarget =
   | { readonly kind: 'start' | 'end' };
 
 export type EventSearchGoal =
-  /** An event with one of these bits of `Mark`. */
+  /** An event that has one of these `EventMark` bits. */
   | { readonly kind: 'marks'; readonly marks: number }
-  /** A message that arrives or is lost, by itself or by hand. */
+  /** An event in which a message is delivered or lost, whether by the network or by a command. */
   | { readonly kind: 'message' }
-  /** No event: the time `until` itself. */
+  /** The time `until` itself, rather than an event. */
   | { readonly kind: 'time' };
 
 export type BranchChange =
-  /** Look at it, at the present time where it has one, else at its end. */
+  /** Shows the branch at the current time, or at its end if that is earlier. */
   | { readonly op: 'show'; readonly branch: BranchId }
   | { readonly op: 'rename'; readonly branch: BranchId; readonly name: string }
-  /** With every branch that forks from it; `undo` brings it back. The last one stays. */
+  /**
+   * Removes the branch and every branch that forks from it. `undo` restores them. The root branch can't be removed.
+   */
   | { readonly op: 'remove'; readonly branch: BranchId };
 
-/** Firings of a rule up to the present, newest first. */
+/** Selects the firings of a rule up to the current moment, newest first. */
 export interface FiringsQuery {
   readonly rule: RuleId;
   readonly verdict: 'acted' | 'refused' | 'both';
-  /** Older than this event id (exclusive); Infinity = newest. */
+  /** Only events with a lower id are included. Infinity starts with the newest event. */
   readonly before: EventId;
   readonly limit: number;
 }
 
 export interface EventsQuery {
   readonly filter: 'key' | 'all' | 'faults' | 'refused';
-  /** Only this server; 0 = all. */
+  /** Only this server's events are included. 0 includes all servers. */
   readonly server: ServerId;
-  /** Rows older than this event id (exclusive); Infinity = newest. */
+  /** Only events with a lower id are included. Infinity starts with the newest event. */
   readonly before: EventId;
   readonly limit: number;
 }
@@ -263,7 +267,7 @@ export interface InvalidScenario {
   readonly problems: readonly TextProblem[];
 }
 
-/** The end of a scenario, as a picture needs it; `end` is the time up to which its timeline reaches. */
+/** The final state of a scenario, for its thumbnail. `end` is the time at which its timeline ends. */
 export interface ScenarioPreview {
   readonly size: number;
   readonly end: Micros;
@@ -272,19 +276,19 @@ export interface ScenarioPreview {
   readonly servers: readonly ServerState[];
 }
 
-/** One event, and the server it happened at before and after it. */
+/** An event, with the state of its server before and after it. */
 export interface EventDetail {
   readonly row: EventRow;
   readonly before: ServerState | null;
   readonly after: ServerState | null;
-  /** Election timer before and after: what was left of it, Infinity when none runs. */
+  /** The time left on the election timer before and after the event. Infinity if the timer isn't running. */
   readonly timerBefore: Micros;
   readonly timerAfter: Micros;
-  /** The logs before and after, as the terms of their last entries, from index `logFirst` on. */
+  /** The index at which `logBefore` and `logAfter` start. They list the terms of the log's last entries. */
   readonly logFirst: Index;
   readonly logBefore: readonly Term[];
   readonly logAfter: readonly Term[];
 }
 
-/** What a message says, under its name in Figure 2; the entries of AppendEntries as their short texts. */
+/** One field of a message, with its name from Figure 2. The entries of AppendEntries are given as short strings. */
 export type MessageField = readonly [name: string, value: string | number | boolean | readonly string[]];

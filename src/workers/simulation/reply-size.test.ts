@@ -5,10 +5,10 @@ import type { SimulationReply } from './protocol.ts';
 import { createSimulationService } from './service.ts';
 import { TEST_VIEWPORT } from './testing/test-client.ts';
 
-// What a frame may weigh at most, through structured cloning, while everything happens at once.
+// Checks the maximum size of replies after structured cloning, under heavy load and many faults.
 
-/** How the engine holds a whole number depends on what it has compiled by then; in a copy it is always the same. */
-const weightOf = (value: unknown): number => serialize(structuredClone(value)).byteLength;
+/** Measures a copy, because V8's representation of integers in the original depends on which code it has optimized. */
+const sizeOf = (value: unknown): number => serialize(structuredClone(value)).byteLength;
 
 const cases = [
   { servers: 5, bytes: 32_000, frames: 100 },
@@ -17,8 +17,8 @@ const cases = [
   { servers: 51, bytes: 50_000, frames: 30 },
 ];
 
-/** Half of them: the next change has as many others as can be. */
-const evenOf = (servers: number) => Array.from({ length: servers >> 1 }, (_, i) => 2 * i + 2);
+/** Returns the even server ids. Changing to only those replaces as much of the configuration as possible. */
+const evenIds = (servers: number) => Array.from({ length: servers >> 1 }, (_, i) => 2 * i + 2);
 
 describe.each(cases)(
   'a frame of $servers servers is at most $bytes bytes',
@@ -31,19 +31,19 @@ describe.each(cases)(
     ])('at %dx with %d clients, under writes and faults', async (speed, clients) => {
       const handle = createSimulationService(() => 0);
       let largest = { bytes: 0, what: '' };
-      const weigh = (what: string, reply: SimulationReply<object>) => {
-        const size = weightOf(reply);
+      const measure = (what: string, reply: SimulationReply<object>) => {
+        const size = sizeOf(reply);
         if (size > largest.bytes) {
-          const weights = Object.entries(reply.value ?? reply.error).map(([name, part]) => `${name} ${weightOf(part)}`);
-          largest = { bytes: size, what: `${what}: ${weights.join(', ')}` };
+          const partSizes = Object.entries(reply.value ?? reply.error).map(([name, part]) => `${name} ${sizeOf(part)}`);
+          largest = { bytes: size, what: `${what}: ${partSizes.join(', ')}` };
         }
       };
       await handle({ type: 'openRun', run: defaultRun(7, servers), at: 0 });
       const command = async (name: string, args: CommandArgs) =>
-        weigh(name, await handle({ type: 'runCommand', name, args, view: TEST_VIEWPORT }));
+        measure(name, await handle({ type: 'runCommand', name, args, view: TEST_VIEWPORT }));
       if (clients > 1) {
-        for (const [dial, value] of Object.entries({ clients, readRate: 10, writeRate: 5, retries: 2 }))
-          await command('setDial', { dial, value });
+        for (const [setting, value] of Object.entries({ clients, readRate: 10, writeRate: 5, retries: 2 }))
+          await command('setDial', { dial: setting, value });
         await command('setOption', { option: 'sessions', state: 'on' });
         await command('setReads', { way: 'follower' });
       }
@@ -52,7 +52,7 @@ describe.each(cases)(
       for (let i = 0; i < (clients > 1 ? 30 : frames); i++) {
         now += Math.floor((speed * 1_000_000) / 60);
         const frame = await handle({ type: 'advance', to: now, budgetMs: 1, stopOnKey: false, view });
-        weigh('frame', frame);
+        measure('frame', frame);
         for (const write of [1, 2])
           await command('write', { op: 'set', key: `k${(i * write) % 40}`, value: 'v'.repeat(16), target: 0 });
         if (i % 10 === 3) await command('crash', { server: 1 + (i % servers) });
@@ -62,14 +62,14 @@ describe.each(cases)(
         if (i % 10 === 1) await command('addServer', {});
         if (i % 10 === 4) await command('removeServer', { server: 1 + (i % servers) });
         if (i % 10 === 6) await command('demote', { server: 1 + ((i + 1) % servers) });
-        if (i % 20 === 8) await command('changeMembers', { voters: evenOf(servers), learners: [] });
+        if (i % 20 === 8) await command('changeMembers', { voters: evenIds(servers), learners: [] });
         if (i === 8) await command('setDial', { dial: 'compactAfter', value: 4 });
         if (i === 12) for (const id of ['loss', 'duplication']) await command('setDial', { dial: id, value: 200 });
         if (i === 22) await command('setDial', { dial: 'latency', value: 50_000 });
         if (i % 10 === 0) {
           const query = { filter: 'all', server: 0, before: Infinity, limit: 1000 } as const;
-          weigh('events', await handle({ type: 'getEvents', query }));
-          weigh(
+          measure('events', await handle({ type: 'getEvents', query }));
+          measure(
             'timeline',
             await handle({
               type: 'getTimeline',
@@ -84,24 +84,24 @@ describe.each(cases)(
   },
 );
 
-test('a stretch of the space-time diagram is at most 220 kB, however much is asked for', async () => {
+test('the data for the space-time diagram is at most 220 kB, however much is requested', async () => {
   const handle = createSimulationService(() => 0);
   const run = defaultRun(7, 9);
-  const dials = { ...run.options.dials, latency: 100_000, heartbeatInterval: 20_000 };
-  // Hours into the run the numbers of messages and events have grown.
-  await handle({ type: 'openRun', run: { ...run, options: { ...run.options, dials } }, at: 120_000_000 });
+  const settings = { ...run.options.dials, latency: 100_000, heartbeatInterval: 20_000 };
+  // Start late in the run, where message and event ids take more bytes.
+  await handle({ type: 'openRun', run: { ...run, options: { ...run.options, dials: settings } }, at: 120_000_000 });
   let largest = 0;
-  const most = { strokes: 0, dots: 0 };
+  const maxCounts = { strokes: 0, dots: 0 };
   for (const span of [500_000, 800_000, 1_100_000, 1_300_000, 1_500_000, 2_500_000]) {
     const query = { from: 120_000_000 - span, to: 120_000_000, maxMessages: 1e6, maxEvents: 1e6 };
     const reply = await handle({ type: 'getTimeline', query });
     if (!reply.ok) throw new Error(reply.error.message);
     const { messages, events } = reply.value;
-    most.strokes = Math.max(most.strokes, messages.length);
-    most.dots = Math.max(most.dots, events.length);
-    largest = Math.max(largest, weightOf(reply));
+    maxCounts.strokes = Math.max(maxCounts.strokes, messages.length);
+    maxCounts.dots = Math.max(maxCounts.dots, events.length);
+    largest = Math.max(largest, sizeOf(reply));
   }
   expect(largest).toBeLessThanOrEqual(220_000);
-  expect(most.strokes).toBeGreaterThan(900);
-  expect(most.dots).toBeGreaterThan(1000);
+  expect(maxCounts.strokes).toBeGreaterThan(900);
+  expect(maxCounts.dots).toBeGreaterThan(1000);
 });

@@ -34,7 +34,7 @@ describe('over a real channel', () => {
     expect(replied).toEqual(['openRun', 'getEvents', 'getTimeline', 'getMessageFields', 'nothingToUndo', 'step']);
   });
 
-  test('a frame tells what changed and nothing else', async () => {
+  test('a frame contains only what has changed', async () => {
     const first = await open();
     expect(first).toMatchObject({ keyframe: true, now: 0 });
     expect(first.run).toEqual(defaultRun(1, 5));
@@ -65,7 +65,7 @@ describe('over a real channel', () => {
     expect(cut.servers).toEqual([]);
   });
 
-  test('a revision grows with each change of a server', async () => {
+  test('a server’s revision increases with each change', async () => {
     await open();
     const seen = new Map<number, number>();
     for (let at = 0; at < 3 * SECOND; at += 20_000)
@@ -76,7 +76,7 @@ describe('over a real channel', () => {
     expect(seen.size).toBe(5);
   });
 
-  test('advancing ends when the wall time is used up, and goes on with the next credit', async () => {
+  test('advancing stops when its time budget is used up, and continues with the next request', async () => {
     await open();
     const first = await until(60 * SECOND, { budgetMs: 3 });
     expect(first.now).toBeGreaterThan(0);
@@ -85,7 +85,7 @@ describe('over a real channel', () => {
     expect(second.now).toBeGreaterThan(first.now);
   });
 
-  test('under Follow it stops where a message worth watching is sent', async () => {
+  test('stopOnKey stops at each event that sends a message other than a heartbeat or acknowledgment', async () => {
     await open();
     const stops = [];
     let frame = await until(SECOND, { stopOnKey: true });
@@ -97,7 +97,7 @@ describe('over a real channel', () => {
     expect(stops.length).toBeGreaterThan(5);
   });
 
-  test('it stops at the first event with one of the marks that are asked for, and says which', async () => {
+  test('stopOnMarks stops at the first event with one of the marks, and reports its marks', async () => {
     await open();
     const roles = [];
     for (let now = 0; now < SECOND;) {
@@ -111,7 +111,7 @@ describe('over a real channel', () => {
     expect((await until(2 * SECOND)).stoppedOn).toBe(0);
   });
 
-  test('opening, undo and redo begin a new epoch with a keyframe, everything else goes on in it', async () => {
+  test('opening, undo and redo start a new epoch with a keyframe, and advancing does not', async () => {
     expect(await open()).toMatchObject({ epoch: 1, keyframe: true });
     expect(await until(SECOND)).toMatchObject({ epoch: 1, keyframe: false });
     await command('crash', { server: 1 });
@@ -132,24 +132,24 @@ describe('over a real channel', () => {
 describe('undo and redo', () => {
   const crashOf = (server: number) => ({ kind: 'command', command: { name: 'crash', args: { server } } });
 
-  test('name the act, and come back to the very same state', async () => {
+  test('report the command that they apply to, and restore exactly the same state', async () => {
     await open();
     const leader = leaderIn(await until(SECOND));
     const crashed = await command('crash', { server: leader });
-    const act = crashOf(leader);
-    expect(crashed.canUndo).toMatchObject(act);
+    const undoable = crashOf(leader);
+    expect(crashed.canUndo).toMatchObject(undoable);
     await until(2 * SECOND);
     const undone = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    expect(undone).toMatchObject({ now: SECOND, canUndo: null, canRedo: act });
+    expect(undone).toMatchObject({ now: SECOND, canUndo: null, canRedo: undoable });
     expect(undone.commands).toMatchObject({ keep: 0, added: [] });
     expect(leaderIn(undone)).toBe(leader);
     const redone = await client.frame({ type: 'redo', view: TEST_VIEWPORT });
-    expect(redone).toMatchObject({ now: SECOND, canUndo: act, canRedo: null });
+    expect(redone).toMatchObject({ now: SECOND, canUndo: undoable, canRedo: null });
     expect(redone.servers[leader - 1]).toMatchObject({ status: 'down' });
     expect(redone.events).toBe(crashed.events);
   });
 
-  test('redo finds the moment of the act again after time has gone on', async () => {
+  test('redo returns to the time of the command even after time has advanced', async () => {
     await open();
     await until(SECOND);
     await command('pause', { server: 1 });
@@ -162,7 +162,7 @@ describe('undo and redo', () => {
     expect(after.messages).toEqual(before.messages);
   });
 
-  test('a new act gives up what was undone', async () => {
+  test('a new command discards the undone command', async () => {
     await open();
     await command('crash', { server: 1 });
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
@@ -172,7 +172,7 @@ describe('undo and redo', () => {
     });
   });
 
-  test('several acts are undone one after the other', async () => {
+  test('several commands are undone in reverse order', async () => {
     await open();
     await command('crash', { server: 1 });
     await until(SECOND);
@@ -191,7 +191,7 @@ describe('undo and redo', () => {
 });
 
 describe('bad input', () => {
-  test('a run that cannot be opened is refused with a sentence, and the old one goes on', async () => {
+  test('an invalid run is rejected with a message, and the current run stays open', async () => {
     await open();
     const before = await until(SECOND);
     for (const run of [
@@ -201,16 +201,16 @@ describe('bad input', () => {
       { ...defaultRun(1), seed: -1 },
       { ...defaultRun(1), commands: [{ name: 'fly' }] },
     ]) {
-      const answer = await client.request({ type: 'openRun', run, at: 0 });
-      expect(answer).toMatchObject({ error: { kind: 'badRun' } });
-      expect(answer.error?.message).toMatch(/\.$/);
+      const reply = await client.request({ type: 'openRun', run, at: 0 });
+      expect(reply).toMatchObject({ error: { kind: 'badRun' } });
+      expect(reply.error?.message).toMatch(/\.$/);
     }
     expect(await until(SECOND)).toMatchObject({ now: before.now, epoch: before.epoch, events: before.events });
   });
 
-  test('a time that is none is refused, and one that is too far away is approached', async () => {
-    let looks = 0;
-    const handle = createSimulationService(() => 1000 * looks++);
+  test('an invalid time is rejected, and a very distant time is approached until the deadline', async () => {
+    let clockReads = 0;
+    const handle = createSimulationService(() => 1000 * clockReads++);
     const run = defaultRun(1);
     for (const at of [Number.NaN, Infinity, -1, 0.5]) {
       expect(await handle({ type: 'openRun', run, at })).toMatchObject({ error: { kind: 'badRun' } });
@@ -220,11 +220,11 @@ describe('bad input', () => {
     expect(frame?.now).toBeLessThan(1000 * SECOND);
   });
 
-  test('what cannot be done now is a refusal, what cannot be done at all a problem; neither becomes part of the run', async () => {
+  test('an inapplicable command is rejected in the frame, a malformed one is an error, and neither is added to the run', async () => {
     await open();
-    const refused = await command('restart', { server: 1 });
-    expect(refused.refusal).toMatchObject({ reason: 'serverIsNotDown' });
-    expect(refused.commands).toBeNull();
+    const rejected = await command('restart', { server: 1 });
+    expect(rejected.refusal).toMatchObject({ reason: 'serverIsNotDown' });
+    expect(rejected.commands).toBeNull();
     const wrong = await client.request({
       type: 'runCommand',
       name: 'crash',
@@ -235,7 +235,7 @@ describe('bad input', () => {
     expect((await until(0)).canUndo).toBeNull();
   });
 
-  test('before any run is open, and on an exception inside, it answers all the same', async () => {
+  test('replies with an error if no run is open or a method throws', async () => {
     const handle = createSimulationService(() => 0);
     expect(await handle({ type: 'step', view: TEST_VIEWPORT })).toMatchObject({
       error: { kind: 'badRequest' },
@@ -249,8 +249,8 @@ describe('bad input', () => {
     await open(1);
     await until(SECOND);
     await command('crash', { server: 1 });
-    let answer = await client.request({ type: 'step', view: TEST_VIEWPORT });
-    for (let i = 0; i < 20 && answer.ok; i++) answer = await client.request({ type: 'step', view: TEST_VIEWPORT });
-    expect(answer).toMatchObject({ error: { kind: 'nothingHappensNext' } });
+    let reply = await client.request({ type: 'step', view: TEST_VIEWPORT });
+    for (let i = 0; i < 20 && reply.ok; i++) reply = await client.request({ type: 'step', view: TEST_VIEWPORT });
+    expect(reply).toMatchObject({ error: { kind: 'nothingHappensNext' } });
   });
 });

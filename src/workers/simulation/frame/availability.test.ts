@@ -3,7 +3,7 @@ import { defaultRun } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
-// What the page is told of a leader that checks its quorum, or hands over.
+// Tests what frames report about a leader that uses CheckQuorum or is transferring leadership.
 
 let client: TestClient;
 beforeEach(() => (client = openTestClient()));
@@ -15,17 +15,17 @@ const command = (name: string, args = {}) => client.frame({ type: 'runCommand', 
 const heardIn = ({ servers }: Awaited<ReturnType<typeof until>>) =>
   servers.find(({ role }) => role === 'leader')?.heard ?? null;
 
-test('who has answered a leader is told as long as it checks that, and for nothing else', async () => {
+test('a frame lists the servers that a leader has heard from only while CheckQuorum is on', async () => {
   await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
   const { servers } = await until(SECOND);
   const { id } = servers.find(({ role }) => role === 'leader')!;
   expect(servers.map(({ heard }) => heard)).toEqual(Array(5).fill(undefined));
   expect(heardIn(await command('setOption', { option: 'checkQuorum', state: 'on' }))).toEqual([id]);
   expect(heardIn(await until(1.1 * SECOND))).toHaveLength(5);
-  // Nothing else changes at the leader, and it is told all the same.
+  // The frame includes the leader although only the option has changed.
   const after = await command('setOption', { option: 'checkQuorum', state: 'off' });
   expect(after.servers.filter((server) => server.id === id).map(({ heard }) => heard)).toEqual([undefined]);
-  // Its election timer runs for the transfer alone.
+  // During a transfer the leader's election timer runs, but not for a quorum check.
   const to = id === 1 ? 2 : 1;
   await command('crash', { server: to === 1 ? 3 : 4 });
   expect(heardIn(await command('transfer', { server: id, to }))).toBe(null);

@@ -1,4 +1,4 @@
-/** One bounded message about the state at one instant, without what the page has been told already. */
+/** Builds a frame: a message of bounded size about the state at one instant, without what the page already has. */
 import type { Log } from '../../../raft/index.ts';
 import {
   type BranchId,
@@ -37,7 +37,7 @@ interface FrameContext {
   readonly epoch: number;
   readonly branch: BranchId;
   readonly view: FrameViewport;
-  /** Which events are news. */
+  /** Selects the events that the frame reports in `news`. */
   readonly news: EventFilter;
   readonly stoppedOn: number;
   readonly refusal: CommandRejection | null;
@@ -48,15 +48,15 @@ interface FrameContext {
   readonly canRedo: Undoable | null;
 }
 
-/** Changes `told`, since the page knows what the frame says once it is sent. */
+/** Builds the next frame, and updates `sent` to record that the page has its contents. */
 export function buildFrame(
   history: History,
   branches: readonly BranchInfo[],
   sent: SentState,
-  occasion: FrameContext,
+  context: FrameContext,
 ): Frame {
   const { world } = history;
-  const { view, news, ...rest } = occasion;
+  const { view, news, ...rest } = context;
   const { messages, leftOut } = selectMessagesInFlight(world, view);
   const { keyframe } = sent;
   sent.keyframe = false;
@@ -92,15 +92,18 @@ export function buildFrame(
   };
 }
 
-/** Of what may not be known yet, no more than that it does not come before the end. */
+/**
+ * Returns the time of the next event. For a held history it returns at most the hold's time, so as not to reveal what
+ * follows.
+ */
 function nextAt({ world, end, closed }: History): Micros {
   if (!closed || world.events < end.events) return nextEventTime(world);
   return world.now < end.now ? end.now : Infinity;
 }
 
-const MOST_NEWS = 4;
+const MAX_NEWS_ROWS = 4;
 
-/** What has happened since the page was told; of a moment that it comes to anew, the event that made it. */
+/** Returns the events since the last frame. A keyframe has at most the one event that led to its state. */
 function newsOf(
   sent: SentState,
   history: History,
@@ -113,7 +116,7 @@ function newsOf(
   if (keyframe) return filter === 'all' ? { news: lastEvent(history), skipped: 0 } : NO_NEWS;
   const happened = filter === 'all' ? now - before : keyEventsBetween(history, before, now);
   if (happened === 0) return NO_NEWS;
-  const { rows } = listEvents(history, { filter, after: before - 1, limit: MOST_NEWS });
+  const { rows } = listEvents(history, { filter, after: before - 1, limit: MAX_NEWS_ROWS });
   return { news: rows, skipped: Math.max(0, happened - rows.length) };
 }
 
@@ -122,7 +125,7 @@ function lastEvent(history: History): readonly EventRow[] {
   return event === undefined ? [] : [describeRecordedEvent(history, event)];
 }
 
-/** Counted where they are: of a moment in the past the count since the start would take a replay. */
+/** Counts by scanning the range, because getting the running total at a past moment would require a replay. */
 function keyEventsBetween(history: History, from: EventId, before: EventId): number {
   let count = 0;
   if (from >= before) return count;
@@ -141,7 +144,7 @@ function newBranches(sent: SentState, branches: readonly BranchInfo[]): Frame['b
 }
 
 function newServers(sent: SentState, world: World, { inspected }: FrameViewport, revision: number): Frame['servers'] {
-  // Whoever is inspected now may have been told with a part of its store.
+  // A newly inspected server must be sent again, because earlier frames had only part of its key-value store.
   if (sent.inspected !== inspected) sent.servers[inspected] = [];
   sent.inspected = inspected;
   const nodes = takeChangedNodes(sent, world);
@@ -159,13 +162,15 @@ function newServers(sent: SentState, world: World, { inspected }: FrameViewport,
 function newCommands(sent: SentState, { run: { commands } }: World): Frame['commands'] {
   const before = sent.commands;
   if (commands === before) return null;
-  const parted = commands.findIndex((command, i) => command !== before[i]);
-  const keep = parted === -1 ? commands.length : parted;
+  const firstDifference = commands.findIndex((command, i) => command !== before[i]);
+  const keep = firstDifference === -1 ? commands.length : firstDifference;
   sent.commands = commands;
   return keep === before.length && keep === commands.length ? null : { keep, added: commands.slice(keep) };
 }
 
-/** [setAt, deadline] of each server's election timer; one that a pause has frozen keeps its distance from now. */
+/**
+ * Returns [setAt, deadline] for each server's election timer. A paused server's times move along with the current time.
+ */
 function timersOf({ nodes, now }: World): Float64Array {
   const timers = new Float64Array(2 * nodes.length).fill(NaN);
   nodes.forEach(({ status, since, election: { setAt, deadline, remaining } }, i) => {
@@ -194,10 +199,10 @@ function newMembers(sent: SentState, world: World): Frame['members'] {
 
 function newLogs(sent: SentState, world: World, view: FrameViewport, revision: number): Frame['logs'] {
   const logs: (Log | undefined)[] = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
-  // What is committed and on a majority may change without any of these logs.
+  // An entry can become committed or reach a majority of disks without a change to any in-memory log.
   const committed = [world.ghost?.ledger.length, world.violations.length > 0];
-  const truth = [...world.nodes.map(({ durable }) => durable.log), ...committed];
-  const parts = [...logs, ...truth, view.logEnd, view.logColumns];
+  const durableState = [...world.nodes.map(({ durable }) => durable.log), ...committed];
+  const parts = [...logs, ...durableState, view.logEnd, view.logColumns];
   if (sameList(sent.logParts, parts)) return null;
   sent.logParts = parts;
   return logWindow(logs, world, view, revision);
@@ -210,7 +215,7 @@ function newClients(sent: SentState, world: World): Frame['clients'] {
   return operations.map((operation) => clientOperation(world, operation));
 }
 
-/** A world shares the list with its forks, and gets another one when a rule is switched. */
+/** Compares by identity: a world shares the list with its forks and replaces it when a rule is turned on or off. */
 function newUnsafe(sent: SentState, { unsafe }: World): Frame['unsafe'] {
   if (sent.unsafe === unsafe) return null;
   sent.unsafe = unsafe;
@@ -221,8 +226,8 @@ function newViolations(sent: SentState, { violations }: World): Frame['violation
   if (sent.violations === violations.length) return null;
   sent.violations = violations.length;
   const all = toArray(violations);
-  return all.filter(({ check }, i) => i < MOST_VIOLATIONS || all.findIndex((other) => other.check === check) === i);
+  return all.filter(({ check }, i) => i < MAX_VIOLATIONS || all.findIndex((other) => other.check === check) === i);
 }
 
 /** A broken rule may fail the same check at every event. Past this many, only each check's first violation is sent. */
-const MOST_VIOLATIONS = 8;
+const MAX_VIOLATIONS = 8;

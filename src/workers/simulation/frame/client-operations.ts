@@ -1,23 +1,29 @@
-/** The clients' operations as the page sees them: the newest, those without an outcome among them. */
+/** Selects and describes the client operations that a frame includes: the newest ones, whether finished or pending. */
 import { isStale } from '../../../sim/clients/stale-reads.ts';
 import { clientStatusOf, type SimOperation, type World } from '../../../sim/index.ts';
 import type { ClientOperationState } from './types.ts';
 
-const NEWEST = 8;
-/** A client's last outcome is looked for among so many: a frame must not cost more as the run grows. */
-const SEARCHED = 400;
+const MAX_OPERATIONS = 8;
+/** Limits the search for each client's last operation, so that frames don't get slower as the run grows. */
+const MAX_SEARCHED_OPERATIONS = 400;
 
-/** The last one of each client, and the newest others as far as there is room; oldest first. */
+/** Returns each client's last operation, plus the newest other operations up to `MAX_OPERATIONS`, oldest first. */
 export function newestOperations({ clients }: World): readonly SimOperation[] {
   const { open, closed, all } = clients;
   const last = new Map(open.map((operation) => [operation.client, operation]));
-  for (let i = closed.length - 1; i >= Math.max(0, closed.length - SEARCHED) && last.size < all.length; i--) {
+  for (
+    let i = closed.length - 1;
+    i >= Math.max(0, closed.length - MAX_SEARCHED_OPERATIONS) && last.size < all.length;
+    i--
+  ) {
     const operation = closed.items[i]!;
     if (!last.has(operation.client)) last.set(operation.client, operation);
   }
   const sent = new Set(last.values());
-  const others = [...closed.items.slice(Math.max(0, closed.length - NEWEST), closed.length), ...open].sort(byAge);
-  while (sent.size < NEWEST && others.length > 0) sent.add(others.pop()!);
+  const others = [...closed.items.slice(Math.max(0, closed.length - MAX_OPERATIONS), closed.length), ...open].sort(
+    byAge,
+  );
+  while (sent.size < MAX_OPERATIONS && others.length > 0) sent.add(others.pop()!);
   return [...sent].sort(byAge);
 }
 

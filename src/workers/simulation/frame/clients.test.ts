@@ -4,7 +4,7 @@ import { MS } from '../../../sim/util/time.ts';
 import type { Frame } from './types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
-// What the page is told of clients, and of the servers that serve them. With this seed S1 leads.
+// Tests what frames report about clients and the servers that serve them. With this seed, S1 is the leader.
 
 const view = { ...TEST_VIEWPORT, inspected: 1 };
 let client: TestClient;
@@ -22,7 +22,7 @@ beforeEach(async () => {
 });
 afterEach(() => client.close());
 
-test('a read is told at each stop: on its way, waiting for its heartbeats, answered', async () => {
+test('frames show a read while it is in flight, while it waits for heartbeats, and when it is done', async () => {
   const { messages } = await command('read', { key: 'x', target: 1, client: 2 });
   expect(messages.at(-1)).toMatchObject({ client: 2, asks: 'read' });
   expect(await client.request({ type: 'getMessageFields', message: messages.at(-1)!.id })).toMatchObject({
@@ -39,7 +39,7 @@ test('a read is told at each stop: on its way, waiting for its heartbeats, answe
   expect(answered.clients).toMatchObject([{ client: 2, outcome: 'done', way: 'readIndex', remark: 'noValue' }]);
 });
 
-test('a busy client does not push out what a quiet one was told', async () => {
+test('a busy client’s operations do not displace the last operation of a quiet client', async () => {
   await command('write', { key: 'q', value: '1', target: 1, client: 2 });
   await command('setClientDial', { dial: 'writeRate', value: 50 });
   const { clients } = await until(2000);
@@ -49,7 +49,7 @@ test('a busy client does not push out what a quiet one was told', async () => {
 test.each([
   [-1, 'done'],
   [1, 'pending'],
-])('a read %i ms from the told end of a slow clock’s lease is %s', async (offset, outcome) => {
+])('with a slow clock, a read %i ms from the reported end of the lease is %s', async (offset, outcome) => {
   await command('setReads', { way: 'lease' });
   await until(700);
   await command('partition', { sides: [[1]] });
@@ -57,20 +57,20 @@ test.each([
   expect(clockRate).toBe(25);
   const sent = lease!.ends / MS + offset - 5;
   await until(sent);
-  const asked = await command('read', { key: 'x', target: 1 });
-  expect((await until(sent + 11)).clients ?? asked.clients).toMatchObject([{ outcome }]);
+  const afterRequest = await command('read', { key: 'x', target: 1 });
+  expect((await until(sent + 11)).clients ?? afterRequest.clients).toMatchObject([{ outcome }]);
 });
 
 test.each([
   ['pause', false],
   ['stall', true],
-])('after %s the lease runs on: %s', async (name, runsOn) => {
+])('after %s, the lease still has an end time: %s', async (name, hasEndTime) => {
   await command('setReads', { way: 'lease' });
   await until(700);
-  expect(Number.isFinite(leaderIn(await command(name, { server: 1 })).lease!.ends)).toBe(runsOn);
+  expect(Number.isFinite(leaderIn(await command(name, { server: 1 })).lease!.ends)).toBe(hasEndTime);
 });
 
-test('a command that is in the log twice is marked there, and its session has one answer', async () => {
+test('a duplicate command is marked in the log, and its session has one saved response', async () => {
   await command('setOption', { option: 'sessions', state: 'on' });
   await command('write', { op: 'increment', key: 'n', target: 1 });
   const { messages } = await until(521);

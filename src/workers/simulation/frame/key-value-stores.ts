@@ -1,25 +1,28 @@
-/** How much of each key-value store fits into a frame: the inspected one nearly whole, of the others what room is left. */
+/** Limits how much of each key-value store a frame includes. The inspected server gets more keys than the others. */
 import type { ServerId } from '../../../raft/index.ts';
 import type { SimNode, StateMachine } from '../../../sim/index.ts';
 import type { KeyValues } from './types.ts';
 
-const KEYS_INSPECTED = 60;
-/** Shared by all other stores of the frame that differ from each other. */
-const KEYS_OF_OTHERS = 48;
+const MAX_INSPECTED_KEYS = 60;
+/** The total for all other servers, divided among their distinct stores. */
+const MAX_OTHER_KEYS = 48;
 
-/** Servers with the same machine get the same value. */
+/**
+ * Returns a function that picks a server's keys. Servers with the same state machine share one array, which is sent
+ * only once.
+ */
 export function createKeyValueSampler(nodes: readonly SimNode[], inspected: ServerId): (node: SimNode) => KeyValues {
   const others = new Set(nodes.filter(({ id }) => id !== inspected).map(({ machine }) => machine));
-  const room = Math.floor(KEYS_OF_OTHERS / Math.max(1, others.size));
-  const made = new Map<StateMachine, KeyValues>();
+  const keysPerStore = Math.floor(MAX_OTHER_KEYS / Math.max(1, others.size));
+  const cache = new Map<StateMachine, KeyValues>();
   return ({ id, machine }) => {
-    if (id === inspected) return firstKeys(machine, KEYS_INSPECTED);
-    const known = made.get(machine) ?? firstKeys(machine, room);
-    made.set(machine, known);
+    if (id === inspected) return firstKeys(machine, MAX_INSPECTED_KEYS);
+    const known = cache.get(machine) ?? firstKeys(machine, keysPerStore);
+    cache.set(machine, known);
     return known;
   };
 }
 
-function firstKeys({ keys, values }: StateMachine, most: number): KeyValues {
-  return keys.slice(0, most).map((key, i) => [key, values[i]!] as const);
+function firstKeys({ keys, values }: StateMachine, limit: number): KeyValues {
+  return keys.slice(0, limit).map((key, i) => [key, values[i]!] as const);
 }

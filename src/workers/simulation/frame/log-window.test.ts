@@ -4,7 +4,7 @@ import { entryAt } from '../../../raft/index.ts';
 import { advanceTo, createWorld, defaultRun, executeCommand, isOnMajority, newestLeader } from '../../../sim/index.ts';
 import { pageViewOf } from '../testing/page-view.ts';
 
-test('an entry that servers start with is one entry, at all of them', () => {
+test('an entry in several starting logs is a single cell', () => {
   const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: id === 3 ? [1] : [1, 1] }));
   const world = createWorld({ ...defaultRun(1, 3), clock: 'manual', initial });
   advanceTo(world, 1000);
@@ -19,7 +19,7 @@ test('an entry that servers start with is one entry, at all of them', () => {
   ]);
 });
 
-test('an entry within a snapshot is still the entry that the others hold', () => {
+test('an entry that one server has compacted is still the same cell as in the other logs', () => {
   const world = createWorld(defaultRun(1, 3));
   advanceTo(world, 1_000_000);
   for (const value of ['1', '2', '3']) executeCommand(world, 'write', { op: 'set', key: 'x', value, target: 0 });

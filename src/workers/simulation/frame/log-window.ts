@@ -1,6 +1,6 @@
 /**
- * The part of the logs that the page shows: the same entry at several servers is one cell, also where one of them has it
- * within its snapshot.
+ * Builds the part of the logs that the page shows. An entry that several servers have is one cell, even if a server has
+ * compacted it into its snapshot.
  */
 import { type Entry, lastIndex, type Log } from '../../../raft/index.ts';
 import { sameEntry } from '../../../raft/core/log.ts';
@@ -8,21 +8,21 @@ import { entryHeldAt, type World } from '../../../sim/index.ts';
 import { logCell, type LogCell } from '../../../sim/analysis/log-cell.ts';
 import type { LogWindow, FrameViewport } from './types.ts';
 
-/** `logs` by server id, slot 0 unused. */
+/** `logs` is indexed by server id, and element 0 is unused. */
 export function logWindow(
   logs: readonly (Log | undefined)[],
   world: World,
-  port: FrameViewport,
+  viewport: FrameViewport,
   revision: number,
 ): LogWindow {
   const longest = Math.max(0, ...logs.map((log) => (log ? lastIndex(log) : 0)));
-  const last = port.logEnd === 0 ? longest : Math.min(port.logEnd, longest);
-  const first = Math.max(1, last - port.logColumns + 1);
+  const last = viewport.logEnd === 0 ? longest : Math.min(viewport.logEnd, longest);
+  const first = Math.max(1, last - viewport.logColumns + 1);
   const entries: LogCell[] = [];
-  const places = new Map<Entry, number>();
-  /** Servers may hold one entry as several objects: those they start with, or were sent again. */
-  const placeOf = (entry: Entry, log: Log): number => {
-    for (const [other, place] of places) if (sameEntry(other, entry)) return place;
+  const positions = new Map<Entry, number>();
+  /** Compares by content, because one entry can be several objects if it was in the starting logs or was resent. */
+  const positionOf = (entry: Entry, log: Log): number => {
+    for (const [other, position] of positions) if (sameEntry(other, entry)) return position;
     return entries.push(logCell(entry, log, world)) - 1;
   };
   const rows = logs.map((log) => {
@@ -30,12 +30,12 @@ export function logWindow(
     for (let index = first; log && index <= Math.min(last, lastIndex(log)); index++) {
       const entry = entryHeldAt(world, log, index);
       if (entry === undefined) continue;
-      let place = places.get(entry);
-      if (place === undefined) {
-        place = placeOf(entry, log);
-        places.set(entry, place);
+      let position = positions.get(entry);
+      if (position === undefined) {
+        position = positionOf(entry, log);
+        positions.set(entry, position);
       }
-      row[index - first] = place;
+      row[index - first] = position;
     }
     return row;
   });

@@ -3,7 +3,7 @@ import { advance, createHistory, issueCommand, stepEvent } from '../../../histor
 import { defaultRun, newestLeader } from '../../../sim/index.ts';
 import { membershipDependencies, membershipState, displayedConfiguration } from './membership-state.ts';
 
-/** A cluster of three that somebody leads, and the steps that a change of its members goes through. */
+/** Changes a cluster of three to these voters, and returns the phases that the change goes through. */
 function stepsOf(voters: readonly number[]): readonly string[] {
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
@@ -11,22 +11,22 @@ function stepsOf(voters: readonly number[]): readonly string[] {
   const steps: string[] = [];
   for (let event = 0; event < 400; event++) {
     const { step } = membershipState(history.world);
-    const told = step === null ? 'none' : `${step.now}${step.isJoint ? ', joint' : ''}`;
-    if (told !== steps.at(-1)) steps.push(told);
+    const phase = step === null ? 'none' : `${step.now}${step.isJoint ? ', joint' : ''}`;
+    if (phase !== steps.at(-1)) steps.push(phase);
     stepEvent(history);
   }
   return steps;
 }
 
-test('JC-1: a change of several members leads through the time in which both must agree', () => {
+test('JC-1: a change of several servers goes through joint consensus', () => {
   expect(stepsOf([1, 2, 3, 4, 5])).toEqual(['old, joint', 'both, joint', 'new, joint', 'none']);
 });
 
-test('MC-1: one member more is a single step', () => {
+test('MC-1: adding one server is a single step', () => {
   expect(stepsOf([1, 2, 3, 4])).toEqual(['old', 'new', 'none']);
 });
 
-test('while nobody changes the members there is nothing new to tell of them', () => {
+test('the membership state has the same dependencies as long as the configuration does not change', () => {
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
   const parts = membershipDependencies(history.world);
@@ -35,14 +35,14 @@ test('while nobody changes the members there is nothing new to tell of them', ()
   expect(later.every((part, i) => part === parts[i])).toBe(true);
 });
 
-test('with a rule off, whoever newer members count is not called a stranger (Figure 10)', () => {
+test('with a rule off, servers in a newer configuration than the leader’s are shown as members (Figure 10)', () => {
   const history = createHistory(defaultRun(7, 3));
   advance(history, 1_000_000);
   const first = newestLeader(history.world)!;
   issueCommand(history, 'setRule', { rule: 'switchesDirectly', state: 'off' });
   issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: first.id });
   while (membershipState(history.world).now.voters.length < 5) stepEvent(history);
-  // Nobody has heard of it yet, and the others elect a leader of their own.
+  // The other original servers haven't received the new configuration, so they elect their own leader.
   issueCommand(history, 'partition', { sides: [[first.id, 4, 5]] });
   while (newestLeader(history.world)!.id === first.id) stepEvent(history);
   expect(membershipState(history.world).now.voters).toEqual([1, 2, 3]);

@@ -1,4 +1,7 @@
-/** Who decides, what each server believes of it, and the change that is under way. */
+/**
+ * Builds the membership part of a frame: the current configuration, the one that each server uses, and any change in
+ * progress.
+ */
 import {
   changeIndexOf,
   configurationAt,
@@ -21,17 +24,17 @@ export function membershipState(world: World): MembershipState {
   const goesBy = nodes.map(({ server }) => {
     const configuration = configurationOf(server, options);
     const index = activeConfigurationIndex(server, options);
-    const place = known.findIndex((one) => sameConfiguration(one.configuration, configuration));
-    if (place < 0) return known.push({ index, configuration }) - 1;
-    if (index < known[place]!.index) known[place] = { index, configuration };
-    return place;
+    const position = known.findIndex((entry) => sameConfiguration(entry.configuration, configuration));
+    if (position < 0) return known.push({ index, configuration }) - 1;
+    if (index < known[position]!.index) known[position] = { index, configuration };
+    return position;
   });
   const now = currentConfiguration(world);
   return { now, goesBy: [-1, ...goesBy], known, change: changeState(world), step: changeStep(world) };
 }
 
-/** Who would be asked for a change, and what it has been asked for; null while nobody leads. */
-function askedIn(world: World): { readonly server: Server; readonly extras: LeaderExtras } | null {
+/** Returns the leader with the highest term and its requested changes, or null if there is no leader. */
+function currentLeader(world: World): { readonly server: Server; readonly extras: LeaderExtras } | null {
   const server = newestLeader(world)?.server;
   const role = server?.volatile.role;
   return role?.name === 'leader' ? { server: server!, extras: extrasIn(role) } : null;
@@ -39,9 +42,9 @@ function askedIn(world: World): { readonly server: Server; readonly extras: Lead
 
 function changeStep(world: World): MembershipChangeStep | null {
   const { options } = world;
-  const asked = askedIn(world);
-  if (asked === null) return null;
-  const { server, extras } = asked;
+  const leader = currentLeader(world);
+  if (leader === null) return null;
+  const { server, extras } = leader;
   const { log } = server.persistent;
   const [now, latest] = [configurationOf(server, options), latestConfiguration(log, options)];
   if (isJoint(now)) return { now: 'both', isJoint: true };
@@ -49,16 +52,16 @@ function changeStep(world: World): MembershipChangeStep | null {
   if (since > server.volatile.commitIndex) {
     return { now: 'new', isJoint: isJoint(configurationAt(log, since - 1, options)) };
   }
-  // With `membersAtApply` it is in the log, and not yet in force.
+  // If configurations take effect at apply time, the latest one can be in the log but not yet in effect.
   if (!sameConfiguration(now, latest)) return { now: 'old', isJoint: isJoint(latest) };
   const [wanted] = extras.changes;
   return wanted === undefined ? null : { now: 'old', isJoint: options.rules.needsBoth(now.voters, wanted.voters) };
 }
 
 function changeState(world: World): MembershipChangeState | null {
-  const asked = askedIn(world);
-  if (asked === null || asked.extras.changes.length === 0) return null;
-  const { server, extras } = asked;
+  const leader = currentLeader(world);
+  if (leader === null || leader.extras.changes.length === 0) return null;
+  const { server, extras } = leader;
   const { role } = server.volatile;
   const { changes, catchUp } = extras;
   const catchUpRule = role.name === 'leader' ? catchUpBlockerOf(role) : null;
@@ -73,8 +76,8 @@ function changeState(world: World): MembershipChangeState | null {
 }
 
 /**
- * Who counts as a member. Where a rule is off, servers may go by newer members than the newest leader does, and may elect a
- * leader of their own: nobody can say then that they are none (Figure 10).
+ * Returns the configuration that determines which servers are drawn as members. With a rule off, some servers may use a
+ * newer configuration than the leader and elect their own leader, so its voters are included too (Figure 10).
  */
 export function displayedConfiguration(world: World): Configuration {
   const { nodes, options, unsafe } = world;
@@ -87,7 +90,9 @@ export function displayedConfiguration(world: World): Configuration {
   return { ...now, voters: [...now.voters, ...[...others].filter((id) => memberStatusIn(now, id) === 'none')] };
 }
 
-/** What it is made from: while all of it is the same, there is nothing new to tell. */
+/**
+ * Lists the values that the membership state is built from. If they are all identical, the state needn't be sent again.
+ */
 export const membershipDependencies = (world: World): readonly unknown[] => [
   ...listsOf(currentConfiguration(world)),
   ...world.nodes.flatMap(({ server }) => [
@@ -97,13 +102,13 @@ export const membershipDependencies = (world: World): readonly unknown[] => [
   ...changeParts(world),
 ];
 
-/** A configuration that no entry has changed is made anew whenever somebody asks; its lists stay the same. */
+/** The initial configuration is a new object on every call, but its arrays keep their identity. */
 const listsOf = ({ voters, outgoing, learners }: Configuration): readonly unknown[] => [voters, outgoing, learners];
 
 function changeParts(world: World): readonly unknown[] {
-  const asked = askedIn(world);
-  if (asked === null) return [];
-  const { server, extras } = asked;
+  const leader = currentLeader(world);
+  if (leader === null) return [];
+  const { server, extras } = leader;
   const { changes, catchUp } = extras;
   const latest = changeIndexOf(server.persistent.log);
   const rule = changes.length > 0 && changeBlockerOf(server, world.options);

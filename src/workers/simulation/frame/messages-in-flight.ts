@@ -1,4 +1,7 @@
-/** Messages in flight as the page sees them, the most interesting ones when there are too many. */
+/**
+ * Selects and describes the messages in flight that a frame includes. If there are too many, it keeps the most
+ * interesting.
+ */
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import { type Envelope, messageKind, messagesInFlight, messageTerm, type World } from '../../../sim/index.ts';
@@ -30,12 +33,12 @@ function messageState(world: World, envelope: Envelope): MessageInFlight {
     fate,
     duplicate: duplicateOf !== 0,
     ...('client' in body && { client: body.client }),
-    ...(body.type === 'ClientRequest' && ASKS[String(body.command['op'])]),
+    ...(body.type === 'ClientRequest' && REQUEST_KINDS[String(body.command['op'])]),
     ...(isForRead(world, envelope) && { forRead: true }),
   };
 }
 
-const ASKS: Readonly<Record<string, Pick<MessageInFlight, 'asks'>>> = {
+const REQUEST_KINDS: Readonly<Record<string, Pick<MessageInFlight, 'asks'>>> = {
   get: { asks: 'read' },
   register: { asks: 'session' },
 };
@@ -49,24 +52,24 @@ function isForRead({ nodes }: World, { from, to, body }: Envelope): boolean {
   );
 }
 
-/** Entries that it carries, or the index that it acknowledges. */
+/** Returns the number of entries in an AppendEntries request, or the index that a reply acknowledges. */
 function countOf(body: Envelope['body']): number {
   if (body.type === 'AppendEntriesRequest') return body.entries.length;
   return body.type === 'AppendEntriesResponse' ? body.matchIndex : 0;
 }
 
-/** Heartbeats and the answers to appends: what flows all the time. */
+/** Whether a message is a heartbeat or a successful AppendEntries reply. Those are sent all the time. */
 export function isRoutineMessage(envelope: Envelope): boolean {
   const kind = messageKind(envelope);
   return kind === 'heartbeat' || kind === 'stored';
 }
 
-/** The routine gives way first, then what arrives last. */
-function mostInteresting(envelopes: readonly Envelope[], most: number): Envelope[] {
+/** Keeps `limit` messages. It drops routine messages first, and then those that arrive last. */
+function mostInteresting(envelopes: readonly Envelope[], limit: number): Envelope[] {
   return [...envelopes]
     .sort(
       (a, b) => Number(isRoutineMessage(a)) - Number(isRoutineMessage(b)) || a.deliverAt - b.deliverAt || a.id - b.id,
     )
-    .slice(0, most)
+    .slice(0, limit)
     .sort((a, b) => a.id - b.id);
 }

@@ -1,4 +1,7 @@
-/** The network as the page sees it: which links are cut, whether that makes a partition, and what servers and clients follow. */
+/**
+ * Builds the network part of a frame: the cut links, any partition that they form, and the settings of servers and
+ * clients.
+ */
 import { optionValuesOf, partitionSides, type World } from '../../../sim/index.ts';
 import { isCut } from '../../../sim/state/world.ts';
 import type { NetworkState } from './types.ts';
@@ -24,7 +27,9 @@ export function networkState(world: World, revision: number): NetworkState {
   };
 }
 
-/** What it is made from: two worlds that agree in all of it have the same. */
+/**
+ * Lists the values that the network state is built from. If they are all identical, the state needn't be sent again.
+ */
 export function networkDependencies({ dials, options, cut, poorLinks, clients }: World): readonly unknown[] {
   const parts = [dials, options, poorLinks, clients.reads, ...cut];
   return [...parts, ...clients.all.flatMap((client) => [client.cutFrom, client.dials])];

@@ -1,4 +1,4 @@
-/** How a server stands towards its clients. Each part is absent where there is nothing to tell. */
+/** The client-related part of a server's state. Each field is absent if it doesn't apply. */
 import { knowsCommitIndex, waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import { roundsOf, usesLeases } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { Index, WaitingRead } from '../../../raft/core/types.ts';
@@ -7,23 +7,26 @@ import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
 import { leaseDuration, serverTime, realDuration } from '../../../sim/engine/server-clock.ts';
 
 export interface ReadsAndSessionsState {
-  /** How many reads wait here, and for what the oldest does. */
+  /** The number of pending reads at this server, and what the oldest one is waiting for. */
   readonly reads?: Pick<WaitingRead, 'waitsFor' | 'readIndex' | 'round'> & { readonly count: number };
-  /** LL-1, in true time: when its last lease ends (Infinity while its clock stands), and how long a whole one lasts. */
+  /**
+   * When the latest lease ends (Infinity while the server's clock is stopped), and how long a full lease lasts. Both
+   * are in simulated time, not on the server's own clock (LL-1).
+   */
   readonly lease?: { readonly ends: Micros; readonly lasts: Micros };
-  /** Of a clock that drifts, in per cent of the right speed. */
+  /** The speed of a drifting clock, as a percentage of normal speed. */
   readonly clockRate?: number;
-  /** It is paused, but its clock runs on. */
+  /** Set if the server is paused but its clock keeps running. */
   readonly stalled?: true;
-  /** The most recently used first, of `count` in all: told of the inspected server alone. */
+  /** The most recently used sessions, newest first, and the total number. Sent only for the inspected server. */
   readonly sessions?: { readonly newest: readonly ClientSessionState[]; readonly count: number };
 }
 
 interface ClientSessionState {
   readonly clientId: Index;
-  /** Who uses it; 0 while no client knows it as its own. */
+  /** The client that uses the session, or 0 if no client has learned its id. */
   readonly client: number;
-  /** Of the last command executed; 0 and '' before the first. */
+  /** The sequence number and response of the last command executed, or 0 and '' if there was none. */
   readonly sequenceNum: number;
   readonly response: string;
 }
@@ -42,7 +45,7 @@ function waiting(reads: readonly WaitingRead[]): Pick<ReadsAndSessionsState, 're
   return { reads: { count: reads.length, waitsFor, readIndex, round } };
 }
 
-/** LL-2, LL-3: a lease that no read may use is not told. */
+/** Omits a lease that reads are not allowed to use (LL-2, LL-3). */
 function leaseOf(world: World, node: SimNode): Pick<ReadsAndSessionsState, 'lease'> {
   const { server, clock, status, stalled } = node;
   const { leaseUntil } = roundsOf(server);
@@ -52,14 +55,14 @@ function leaseOf(world: World, node: SimNode): Pick<ReadsAndSessionsState, 'leas
   return { lease: { ends, lasts: realDuration(node, leaseDuration(world.dials)) } };
 }
 
-const MOST_SESSIONS = 8;
+const MAX_SESSIONS = 8;
 
 export function sessionsAt(
   { clients }: World,
   { machine: { sessions } }: SimNode,
 ): Pick<ReadsAndSessionsState, 'sessions'> {
   if (sessions.length === 0) return {};
-  const newest = sessions.slice(-MOST_SESSIONS).map(({ clientId, responses }) => ({
+  const newest = sessions.slice(-MAX_SESSIONS).map(({ clientId, responses }) => ({
     clientId,
     client: clients.all.find((client) => client.clientId === clientId)?.id ?? 0,
     ...(responses.at(-1) ?? { sequenceNum: 0, response: '' }),

@@ -1,4 +1,4 @@
-/** What the page has been told on this channel, so that a frame can leave out what has not changed. */
+/** Records what has been sent to the page, so that a frame can leave out what has not changed. */
 import type { MutantId } from '../../../raft/mutants/index.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import type { BranchInfo } from '../../../history/index.ts';
@@ -7,11 +7,14 @@ import { displayedConfiguration } from './membership-state.ts';
 import { serverDependencies } from './server-state.ts';
 
 export interface SentState {
-  /** Grows with every frame, so that what carries it differs from everything before. */
+  /** Increases with every frame, so an object stamped with it differs from all earlier versions. */
   revision: number;
-  /** The next frame tells the whole state. */
+  /** Whether the next frame must contain the whole state. */
   keyframe: boolean;
-  /** What each server's state was made from, by id; likewise below. */
+  /**
+   * The values that each server's state was last built from, by server id. The `...Parts` fields below work the same
+   * way.
+   */
   readonly servers: (readonly unknown[])[];
   inspected: number;
   networkParts: readonly unknown[];
@@ -22,9 +25,9 @@ export interface SentState {
   branches: readonly BranchInfo[] | null;
   unsafe: readonly MutantId[] | null;
   verdict: ClientVerdict | null;
-  /** How many; -1 when not even that there are none. */
+  /** The number of violations sent, or -1 if not even an empty list has been sent. */
   violations: number;
-  /** Events taken. */
+  /** The number of events that had happened at the last frame. */
   events: number;
 }
 
@@ -48,14 +51,14 @@ export function createSentState(): SentState {
 }
 
 /**
- * The state is told anew; the run's commands and branches, which may be many, are told as they change, and so are the
- * rules that are off.
+ * Makes the next frame a keyframe. The commands and branches, which can be large, and the rules that are off are still
+ * sent only when they change.
  */
 export function resetSentState({ revision, commands, branches, unsafe }: SentState): SentState {
   return { ...createSentState(), revision, commands, branches, unsafe };
 }
 
-/** The nodes that look different from what was told, which are then told. */
+/** Returns the nodes that have changed since they were last sent, and records them as sent. */
 export function takeChangedNodes(sent: SentState, world: World): SimNode[] {
   const members = displayedConfiguration(world);
   return world.nodes.filter((node) => {

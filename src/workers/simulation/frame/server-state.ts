@@ -1,4 +1,4 @@
-/** A server of the world as the page sees it. While it is down the page sees what its disk has kept (PS-4). */
+/** Builds a server's state for a frame. While the server is down, the page sees what is on its disk (PS-4). */
 import {
   type Configuration,
   type Follower,
@@ -19,7 +19,9 @@ import type { KeyValues, SnapshotTransferState, ServerState } from './types.ts';
 
 const NONE: readonly number[] = [];
 
-/** `checkQuorum`: of the options that all servers follow; `members`: who counts as one, for whoever sees all servers. */
+/**
+ * `members` is the configuration that determines whether the server is drawn as a voter, a learner or a non-member.
+ */
 export function serverState(
   node: SimNode,
   { checkQuorum }: Options,
@@ -32,18 +34,18 @@ export function serverState(
   const { currentTerm, votedFor, log } = persistentStateOf(node);
   const { volatile } = server;
   const role: Role = down ? { name: 'follower' } : volatile.role;
-  const standing = memberStatusIn(members, node.id);
+  const memberStatus = memberStatusIn(members, node.id);
   return {
     id: node.id,
     revision,
     status,
     since: node.since,
     role: role.name,
-    ...(standing !== 'voter' && { standing }),
+    ...(memberStatus !== 'voter' && { standing: memberStatus }),
     currentTerm,
     votedFor,
     leaderId: down ? 0 : volatile.leaderId,
-    // Kept while down: the page draws hollow what the crash took.
+    // A crash loses these two values, but they are still sent so that the page can draw what was lost.
     commitIndex: volatile.commitIndex,
     lastApplied: volatile.lastApplied,
     lastIndex: lastIndex(log),
@@ -52,8 +54,8 @@ export function serverState(
     votes: 'votes' in role ? role.votes : NONE,
     nextIndex: role.name === 'leader' ? role.nextIndex : NONE,
     matchIndex: role.name === 'leader' ? role.matchIndex : NONE,
-    ...(role.name === 'leader' && ofLeader(role, node.id, checkQuorum === true)),
-    ...(role.name === 'follower' && ofFollower(role)),
+    ...(role.name === 'leader' && leaderExtras(role, node.id, checkQuorum === true)),
+    ...(role.name === 'follower' && followerExtras(role)),
     durable: {
       currentTerm: durable.currentTerm,
       votedFor: durable.votedFor,
@@ -67,34 +69,34 @@ export function serverState(
   };
 }
 
-/** Beyond Figure 2 most servers have nothing to tell, and in large clusters nothing is what a frame has room for. */
-function ofLeader(leader: Leader, id: ServerId, checks: boolean): Partial<ServerState> {
+/** Returns a leader's state beyond Figure 2. Unused fields are omitted to keep frames small in large clusters. */
+function leaderExtras(leader: Leader, id: ServerId, checksQuorum: boolean): Partial<ServerState> {
   const { transferee, sending } = leader.extras;
   return {
-    ...(checks && { heard: heardBy(leader, id) }),
+    ...(checksQuorum && { heard: heardBy(leader, id) }),
     ...(transferee !== NOBODY && { transferee }),
     ...(sending.length > 0 && { sending: sending.map(sendingState) }),
   };
 }
 
-function ofFollower({ hearsLeader, receiving }: Follower): Partial<ServerState> {
+function followerExtras({ hearsLeader, receiving }: Follower): Partial<ServerState> {
   return {
     ...(hearsLeader === true && { hearsLeader }),
     ...(receiving && { receiving: { last: receiving.lastIncludedIndex, size: receiving.data.length } }),
   };
 }
 
-/** CQ-2: the leader counts itself. */
+/** Lists the servers that the leader has heard from, including itself (CQ-2). */
 function heardBy({ matchIndex, extras }: Leader, id: ServerId): readonly ServerId[] {
   return matchIndex.flatMap((_, server) => (server === id || extras.heard.includes(server) ? [server] : []));
 }
 
 function sendingState({ to, snapshot, offset, size }: Sending): SnapshotTransferState {
-  const of = Math.max(1, Math.ceil(snapshot.data.length / size));
-  return { to, last: snapshot.index, part: offset / size + 1, of, size };
+  const chunkCount = Math.max(1, Math.ceil(snapshot.data.length / size));
+  return { to, last: snapshot.index, part: offset / size + 1, of: chunkCount, size };
 }
 
-/** What a frame has no room to tell of all servers. */
+/** Returns the details of a server's snapshot. They are too large to send for any but the inspected server. */
 export function inspectedSnapshot(node: SimNode): Pick<ServerState, 'snapshot'> {
   const snapshot = snapshotOf(persistentStateOf(node).log);
   if (snapshot === null) return {};
@@ -103,7 +105,10 @@ export function inspectedSnapshot(node: SimNode): Pick<ServerState, 'snapshot'> 
   };
 }
 
-/** Last index up to which two versions of one server's log agree: where they do, they agree in all before it. */
+/**
+ * Returns the last index at which two versions of a server's log have the same term. By Log Matching, they agree up to
+ * there.
+ */
 function sameTo(log: Log, other: Log): number {
   let index = Math.min(lastIndex(log), lastIndex(other));
   while (index > 0 && termAt(log, index) !== termAt(other, index)) index--;
@@ -114,7 +119,9 @@ export function persistentStateOf({ status, durable, server }: SimNode) {
   return status === 'down' ? durable : server.persistent;
 }
 
-/** What of a node the page can see; two nodes that agree in all of it look the same. */
+/**
+ * Lists the values that a server's state is built from. If they are all identical, the state needn't be sent again.
+ */
 export function serverDependencies(node: SimNode, options: Options, members: Configuration): readonly unknown[] {
   const { server, durable, machine, status, since, writes, inbox } = node;
   return [

@@ -27,61 +27,71 @@ import type {
 } from '../../../sim/state/types.ts';
 import type { ReadModeId } from '../../../sim/index.ts';
 
-/** What of the state the page shows: bounds the size of a frame. */
+/** The part of the state that the page shows. It limits the size of a frame. */
 export interface FrameViewport {
-  /** Last log index wanted in the window; 0 = follow the longest log. */
+  /** The last log index to include, or 0 to follow the end of the longest log. */
   readonly logEnd: Index;
-  /** Number of log columns wanted. */
+  /** The number of log indices to include. */
   readonly logColumns: number;
-  /** In big clusters messages are sent for the selection only; 0 = all. */
+  /** Only this server's messages are included, which large clusters need. 0 includes all messages. */
   readonly selected: ServerId;
-  /** The server that is inspected, whose key-value store is wanted whole; 0 = none. */
+  /** The server in the inspector, for which the frame has more detail, or 0 for none. */
   readonly inspected: ServerId;
-  /** At most so many messages in flight. */
+  /** The maximum number of messages in flight to include. */
   readonly maxMessages: number;
 }
 
-/** The state at one instant; what has not changed since the last frame on this channel is left out. */
+/** The state at one instant. Parts that have not changed since the last frame are null or left out. */
 export interface Frame {
   readonly now: Micros;
-  /** Events taken so far. */
+  /** The number of events that have happened so far. */
   readonly events: number;
-  /** Nothing happens unless chosen. */
+  /** Whether the clock is manual, so that the user chooses each event. */
   readonly manual: boolean;
-  /** When the next event is due, Infinity when nothing is scheduled, or may be known of it. */
+  /** When the next event is due. Infinity if nothing is scheduled, or if a hold hides what comes next. */
   readonly nextAt: Micros;
-  /** Events taken at exactly `now`: with it, the place of a command (`after`). */
+  /** The number of events that have happened at exactly `now`. A command issued now gets this as its `after`. */
   readonly takenNow: number;
-  /** How far this branch is known; its `events` equal ours where we stand at its end. */
+  /** The end of the recorded part of this branch. At the end, `end.events` equals `events`. */
   readonly end: Moment;
-  /** Where it is held, which is its end then; null: nowhere. */
+  /** The moment at which the branch is held (see `setHold`), which then equals `end`. Null if it is not held. */
   readonly hold: Moment | null;
-  /** The condition that is watched has come true. */
+  /** Whether the condition given to `watchCondition` has become true. */
   readonly conditionMet: boolean;
-  /** True for the first frame after open, seek, step back, undo, redo or another branch: forget the state known before. */
+  /**
+   * Whether the frame has the whole state, as after opening, seeking, stepping back, undo, redo or switching branches.
+   */
   readonly keyframe: boolean;
   /**
-   * Grows when another line of events is shown: open, undo, redo, another branch, a fork. Answers of an older epoch are
-   * dropped. A seek shows another moment of the same line: what is known of its events still holds.
+   * Increases when a different sequence of events is shown: after opening, undo, redo, forking or switching branches.
+   * The page drops replies from an older epoch. A seek keeps the epoch, because the events stay the same.
    */
   readonly epoch: number;
   /** The branch that is shown. */
   readonly branch: BranchId;
-  /** All of them when one came, went, or changed in more than its end; the present one's end is `end`. */
+  /**
+   * All branches, if one was added, removed or changed other than by growing. The shown branch's current end is `end`.
+   */
   readonly branches: readonly BranchInfo[] | null;
-  /** After `findEvent` and `runUntil`: whether the goal was met; `over` when there is no more to search; else ask on. */
+  /**
+   * Set after `findEvent` and `runUntil`. `found` says whether the goal was met. Until `over` is true, the page
+   * requests more slices.
+   */
   readonly search: { readonly found: boolean; readonly over: boolean } | null;
-  /** After `openRun` and `restoreRun` only: the run as it was understood. */
+  /** The run as the worker parsed it. Set only after `openRun` and `restoreRun`. */
   readonly run: Run | null;
-  /** After `restoreRun`: what could not be had again, in sentences. */
+  /** After `restoreRun`, sentences that describe what could not be restored. */
   readonly lost: readonly string[];
-  /** How the commands of the run changed since: the first `keep` stand, `added` follow. */
+  /** The change to the run's commands since the last frame: keep the first `keep` commands, and append `added`. */
   readonly commands: { readonly keep: number; readonly added: readonly RunCommand[] } | null;
-  /** Servers whose revision changed, whole. */
+  /** The complete state of each server that has changed. */
   readonly servers: readonly ServerState[];
-  /** By server, all of them: [setAt, deadline] of the election timer, NaN when none runs; frozen ones move with `now`. */
+  /**
+   * [setAt, deadline] of each server's election timer, or NaN if it isn't running. A paused server's times move with
+   * `now`.
+   */
   readonly timers: Float64Array;
-  /** In flight. */
+  /** The messages in flight. */
   readonly messages: readonly MessageInFlight[];
   readonly messagesLeftOut: number;
   readonly network: NetworkState | null;
@@ -89,23 +99,26 @@ export interface Frame {
   readonly logs: LogWindow | null;
   readonly clients: readonly ClientOperationState[] | null;
   readonly violations: readonly Violation[] | null;
-  /** On the clients' answers so far; null = unchanged. */
+  /** Whether the client history so far is linearizable. Null if unchanged. */
   readonly verdict: ClientVerdict | null;
-  /** The rules that are off now; null = unchanged. */
+  /** The rules that are turned off. Null if unchanged. */
   readonly unsafe: readonly MutantId[] | null;
-  /** A property or linearizability broke on the way to this frame, which is why it may have stopped early. */
+  /**
+   * Whether a safety property or linearizability was violated since the last frame. Playback stops early at a
+   * violation.
+   */
   readonly hasNewViolation: boolean;
   /**
-   * For the narration, newest first: the key events since the last frame, after a step or a command every event; at
-   * most 4, `skipped` more there were. In a keyframe at most the event that made the present.
+   * Up to four events since the last frame, newest first, for the narration. `skipped` counts the rest. They are key
+   * events only, except after a step or a command. A keyframe has at most the event that led to its state.
    */
   readonly news: readonly EventRow[];
   readonly skipped: number;
-  /** Marks of the event at which `stopOnMarks` stopped; else 0. */
+  /** The marks of the event at which `stopOnMarks` stopped playback, or 0. */
   readonly stoppedOn: number;
-  /** A command of this request that was refused. */
+  /** Why the request's command was rejected, or null if it wasn't. */
   readonly refusal: CommandRejection | null;
-  /** What undo would take back, and redo have again. */
+  /** The actions that Undo and Redo would apply to, or null if there are none. */
   readonly canUndo: Undoable | null;
   readonly canRedo: Undoable | null;
 }
@@ -114,10 +127,10 @@ export interface ServerState extends ReadsAndSessionsState {
   readonly id: ServerId;
   readonly revision: number;
   readonly status: 'up' | 'down' | 'paused';
-  /** Time of the last change of status. */
+  /** The time at which `status` last changed. */
   readonly since: Micros;
   readonly role: RoleName;
-  /** Its place in the cluster, as the newest leader has it; absent for a voter. */
+  /** The server's membership status in the newest leader's configuration. Absent for a voter. */
   readonly standing?: Exclude<MemberStatus, 'voter'>;
   readonly currentTerm: Term;
   readonly votedFor: ServerId;
@@ -126,26 +139,37 @@ export interface ServerState extends ReadsAndSessionsState {
   readonly lastApplied: Index;
   readonly lastIndex: Index;
   readonly lastTerm: Term;
-  /** Its log begins behind a snapshot that ends here; 0 for none. */
+  /** The last index that the server's snapshot covers, or 0 if it has no snapshot. */
   readonly snapshotIndex: Index;
-  /** What that snapshot holds: told of the inspected server alone. */
+  /** The contents of that snapshot. Sent only for the inspected server. */
   readonly snapshot?: SnapshotState;
-  /** By server id, slot 0 unused: 0 none, 1 granted, 2 refused; empty unless candidate or pre-candidate. */
+  /**
+   * The replies to a candidate or pre-candidate, by server id: 0 for none, 1 for granted, 2 for denied. Empty in other
+   * roles.
+   */
   readonly votes: readonly number[];
-  /** By server id, slot 0 unused; empty unless leader. */
+  /** Indexed by server id, like `matchIndex`. Element 0 is unused. Empty unless the server is a leader. */
   readonly nextIndex: readonly Index[];
   readonly matchIndex: readonly Index[];
-  /** CQ-1: who has answered this leader since its last check, itself included; absent unless it checks. */
+  /**
+   * The servers that have replied to this leader since its last quorum check, including itself. Absent without
+   * CheckQuorum.
+   */
   readonly heard?: readonly ServerId[];
-  /** LT-1: to whom this leader is handing over; absent while it does not. */
+  /** The target of this leader's leadership transfer, if one is in progress. */
   readonly transferee?: ServerId;
-  /** SN-5: the snapshots that this leader sends, with the part that is on its way; absent for none. */
+  /** The snapshots that this leader is sending, each with its current chunk. Absent if there are none. */
   readonly sending?: readonly SnapshotTransferState[];
-  /** What this follower has so far of a snapshot of all up to `last`, in characters; absent for nothing. */
+  /**
+   * The snapshot that this follower is receiving, if any: its last index, and the number of characters received so far.
+   */
   readonly receiving?: { readonly last: Index; readonly size: number };
-  /** CQ-3: this follower heard its leader within the shortest election timeout; absent where it did not, or no option asks. */
+  /**
+   * Set if this follower has heard from its leader within the minimum election timeout and an option such as PreVote
+   * tracks that.
+   */
   readonly hearsLeader?: boolean;
-  /** What the disk holds; up to `sameTo` it has the very log that the server has. */
+  /** The state on disk. `sameTo` is the last index up to which the log on disk matches the log in memory. */
   readonly durable: {
     readonly currentTerm: Term;
     readonly votedFor: ServerId;
@@ -154,30 +178,33 @@ export interface ServerState extends ReadsAndSessionsState {
   };
   readonly writesUnderWay: number;
   readonly inbox: number;
-  /** The first keys in ascending order, `storeSize` there are in all; nearly all of them at the inspected server. */
+  /**
+   * The first keys of the key-value store, in ascending order. `storeSize` is the total. The inspected server gets more
+   * keys.
+   */
   readonly store: KeyValues;
   readonly storeSize: number;
 }
 export interface SnapshotState {
-  /** Of the last entry that it covers. */
+  /** The term of the last entry that the snapshot covers. */
   readonly term: Term;
   readonly members: Configuration;
-  /** How many keys the store had then. */
+  /** The number of keys in the snapshot. */
   readonly keys: number;
 }
 export interface SnapshotTransferState {
   readonly to: ServerId;
-  /** It covers all entries up to here. */
+  /** The last index that the snapshot covers. */
   readonly last: Index;
-  /** Counted from 1. */
+  /** The number of the current chunk, starting at 1. `of` is the total number of chunks. */
   readonly part: number;
   readonly of: number;
-  /** Characters in a part; the last may have fewer. */
+  /** The number of characters in a chunk. The last chunk may have fewer. */
   readonly size: number;
 }
 export type KeyValues = readonly (readonly [string, string])[];
 
-/** Log cells of all servers for indices `first`..`last`; the same entry at several servers travels once. */
+/** The log cells of all servers from index `first` to `last`. An entry that several servers have is sent once. */
 export interface LogWindow {
   readonly revision: number;
   readonly first: Index;
@@ -185,62 +212,72 @@ export interface LogWindow {
   readonly longest: Index;
   readonly entries: readonly LogCell[];
   /**
-   * By server id (slot 0 unused): for each index of the window the position in `entries`, -1 where the log has none. Up to
-   * its `snapshotIndex` a server has them within its snapshot.
+   * For each server id (element 0 is unused) and each index in the window, the entry's position in `entries`, or -1 if
+   * there is no entry. Entries that a server has compacted into its snapshot are included.
    */
   readonly rows: readonly Int16Array[];
 }
 
 export interface MembershipState {
-  /** Whom the leader of the newest term goes by. */
+  /** The configuration of the leader with the highest term. */
   readonly now: Configuration;
-  /** By server id, slot 0 unused: which of `known` the server goes by. That they differ is the whole difficulty. */
+  /** For each server id (element 0 is unused), the position in `known` of the configuration that the server uses. */
   readonly goesBy: readonly number[];
   readonly known: readonly KnownConfiguration[];
-  /** What the leader has been asked for and is not through with; null for nothing. */
+  /** The change that the leader has been asked to make and has not finished, or null if there is none. */
   readonly change: MembershipChangeState | null;
-  /** How far the change under way is; null while the members stay as they are. */
+  /** The phase of the change in progress, or null if there is none. */
   readonly step: MembershipChangeStep | null;
 }
 export interface MembershipChangeStep {
-  /** Who decides: one group, or old and new members, each with a majority of its own. */
+  /** The configuration that makes decisions: C_old, C_old,new ('both') or C_new. */
   readonly now: 'old' | 'both' | 'new';
-  /** JC-1: it leads, or has led, through the time of both. */
+  /** Whether the change uses joint consensus (JC-1). */
   readonly isJoint: boolean;
 }
 export interface KnownConfiguration {
-  /** The first that says so, of all that servers go by: an entry, or where a snapshot ends; 0 for what the run began with. */
+  /**
+   * The lowest index from which any server has this configuration: a log entry or the end of a snapshot. 0 for the
+   * initial configuration.
+   */
   readonly index: Index;
   readonly configuration: Configuration;
 }
 export interface MembershipChangeState {
   readonly leader: ServerId;
-  /** One after the other. */
+  /** The requested configurations, in the order in which they will be applied. */
   readonly wanted: readonly Configuration[];
-  /** MC-7: the round that is under way; null when nobody has to catch up. */
+  /** The catch-up round in progress (MC-7), or null if no server has to catch up. */
   readonly catchUp: { readonly servers: readonly ServerId[]; readonly round: number; readonly upTo: Index } | null;
-  /** The rule that the first of them waits for; null while nothing keeps it. */
+  /** The rule that the first requested change is waiting for, or null if nothing blocks it. */
   readonly waitsFor: ChangeBlocker | CatchUpBlocker | null;
 }
 
 export interface NetworkState {
   readonly revision: number;
-  /** Directed cuts [from, to]. */
+  /** The cut links, one [from, to] pair for each direction. */
   readonly cuts: readonly (readonly [ServerId, ServerId])[];
-  /** Connected sides when the cuts form a partition (two or more groups with no link between), else empty. */
+  /**
+   * The groups of servers if the cuts form a partition (two or more groups with no link between them). Otherwise empty.
+   */
   readonly sides: readonly (readonly ServerId[])[];
+  /** The settings, such as latency and timeouts. The field has the same name as in a stored run. */
   readonly dials: Settings;
-  /** What is on beyond Figure 2. */
+  /** The protocol options beyond Figure 2. */
   readonly options: OptionValues;
-  /** Directions that are flaky or slow. */
+  /** The one-way links that are lossy or slow. */
   readonly poor: readonly DegradedLink[];
-  /** How clients read unless they are told another way. */
+  /** The default read mode of clients. */
   readonly reads: ReadModeId;
-  /** Client i at position i - 1: all that have been there so far. The first `dials.clients` are at work. */
+  /**
+   * Every client that has existed so far, starting with C1. The `clients` setting says how many of them are active.
+   */
   readonly clients: readonly ClientSettings[];
 }
 
-/** What sets one client apart; each is absent where nothing does. */
+/**
+ * The ways in which one client differs from the defaults: the servers it can't reach, and its own settings (`dials`).
+ */
 export interface ClientSettings {
   readonly cutFrom?: readonly ServerId[];
   readonly dials?: Partial<Settings>;
@@ -250,18 +287,18 @@ export interface ClientOperationState extends ClientStatus {
   readonly client: number;
   readonly request: number;
   readonly invokedAt: Micros;
-  /** When it came to know this. */
+  /** When the client sent its latest request if the operation is pending, and otherwise when the operation ended. */
   readonly since: Micros;
   readonly returnedAt: Micros;
   readonly outcome: 'pending' | 'done' | 'unknown' | 'gaveUp';
   readonly result: string;
   readonly attempts: number;
-  /** How a read is served; absent for a write. */
+  /** The read mode. Absent for a write. */
   readonly way?: ReadModeId;
   readonly remark?: Exclude<ResultRemark, ''>;
-  /** CL-2: what it asks for now is a session. */
+  /** Set while the client is requesting a session for this operation (CL-2). */
   readonly registers?: true;
-  /** A read that missed what a client knew already. Its client cannot know that. */
+  /** Set for a read that returned an older value than some client had already seen. The reading client can't tell. */
   readonly stale?: true;
 }
 
@@ -273,16 +310,16 @@ export interface MessageInFlight {
   readonly kind: MessageKind;
   readonly term: Term;
   readonly sentAt: Micros;
-  /** Infinity while held. */
+  /** Infinity while the message is held. */
   readonly deliverAt: Micros;
-  /** Number of entries (append), index acknowledged (stored). */
+  /** The number of entries in an AppendEntries request, or the index that a successful reply acknowledges. */
   readonly count: number;
   readonly fate: 'arrive' | 'lose' | 'held';
   readonly duplicate: boolean;
-  /** The client at the end that is 0; absent between servers. */
+  /** The client that sends or receives the message, if `from` or `to` is 0. */
   readonly client?: number;
-  /** What a client asks for; absent for a write. */
+  /** The kind of client request. Absent for a write. */
   readonly asks?: 'read' | 'session';
-  /** RI-3: a heartbeat for whose answer a read waits. */
+  /** Set for a heartbeat whose reply a pending read is waiting for (RI-3). */
   readonly forRead?: true;
 }

@@ -1,4 +1,4 @@
-/** The methods on the clients' history. This chunk contains the linearizability checker. */
+/** The methods that examine the client history. This chunk contains the linearizability checker. */
 import { serializeHistory } from '../../../linearizability/serialization.ts';
 import { operationBarsIn, linearizationTail } from '../../../history/linearizability-check/bars.ts';
 import { checkLinearizabilityIn, checkLinearizability } from '../../../history/linearizability-check/verdict.ts';

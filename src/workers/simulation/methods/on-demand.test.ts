@@ -5,7 +5,7 @@ import type { SimulationRequest } from '../protocol.ts';
 import { createSimulationService } from '../service.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
-// What is asked about the present and the past of a run. The answers' contents are the simulator's own tests' business.
+// Tests that the on-demand methods are wired up. The simulator's own tests check the contents of the replies.
 
 let client: TestClient;
 beforeEach(() => (client = openTestClient()));
@@ -43,7 +43,7 @@ describe('the methods that are loaded on demand', () => {
     expect(move.error?.kind).toBe('crashed');
   });
 
-  test('why: a chain that ends at the event, and answers to the other questions', async () => {
+  test('explain returns a causal chain that ends at the event, and accepts other kinds of query', async () => {
     await open();
     const { events } = await until(SECOND);
     const explanation = await client.value({ type: 'explain', question: { about: 'event', event: events - 1 } });
@@ -57,7 +57,7 @@ describe('the methods that are loaded on demand', () => {
       expect((await client.value({ type: 'explain', question })).query).toEqual(question);
   });
 
-  test('an event with its server before and after it', async () => {
+  test('getEventDetail returns the server’s state before and after an event', async () => {
     await open();
     const found = await runUntil('leaderElected');
     const id = found.value!.events - 1;
@@ -69,7 +69,7 @@ describe('the methods that are loaded on demand', () => {
     expect(await client.value({ type: 'getEventDetail', event: 1e9 })).toBeNull();
   });
 
-  test('rules, their firings, what a server knows, what can happen next', async () => {
+  test('return rule counts, rule firings, a server’s knowledge and the possible next events', async () => {
     await open();
     await until(SECOND);
     const counts = await client.value({ type: 'getRuleCounts' });
@@ -82,7 +82,7 @@ describe('the methods that are loaded on demand', () => {
     expect((await client.value({ type: 'getNextEventChoices' })).length).toBeGreaterThan(0);
   });
 
-  test('two branches beside each other, nothing for one that is none', async () => {
+  test('compareBranches returns the differences, or null for an unknown branch', async () => {
     await open();
     await until(2 * SECOND);
     await client.frame({ type: 'seek', to: { kind: 'time', at: SECOND }, view: TEST_VIEWPORT });
@@ -93,18 +93,18 @@ describe('the methods that are loaded on demand', () => {
     expect(await client.value({ type: 'compareBranches', with: 9 })).toBeNull();
   });
 
-  test('the dice of the manual clock fall the same way at the same moment', async () => {
+  test('takeRandomChoice makes the same choice at the same moment', async () => {
     await open('manual');
-    const throwDice = () => client.frame({ type: 'takeRandomChoice', view: TEST_VIEWPORT });
-    const first = await throwDice();
+    const takeRandomChoice = () => client.frame({ type: 'takeRandomChoice', view: TEST_VIEWPORT });
+    const first = await takeRandomChoice();
     expect(first.commands?.added).toHaveLength(1);
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
-    expect((await throwDice()).commands?.added).toEqual(first.commands?.added);
+    expect((await takeRandomChoice()).commands?.added).toEqual(first.commands?.added);
   });
 });
 
 describe('running until a condition holds', () => {
-  test('stops right after the event, and the next time looks at events to come', async () => {
+  test('stops right after the matching event, and a second search considers only later events', async () => {
     await open();
     const first = await runUntil('leaderElected');
     expect(first.value!.search).toEqual({ found: true, over: true });
@@ -112,7 +112,7 @@ describe('running until a condition holds', () => {
     expect(second).toMatchObject({ value: { search: { found: false, over: true } } });
   });
 
-  test('goes through what is known first', async () => {
+  test('searches the recorded part of the run first', async () => {
     await open();
     const first = await runUntil('leaderElected');
     await until(5 * SECOND);
@@ -122,14 +122,14 @@ describe('running until a condition holds', () => {
     expect(again.value!.end.now).toBe(5 * SECOND);
   });
 
-  test('an unknown condition, or one with wrong values, is refused with a sentence', async () => {
+  test('rejects an unknown condition or invalid arguments with a message', async () => {
     await open();
-    for (const answer of [await runUntil('theCowsComeHome'), await runUntil('leaderElected', { server: 77 })]) {
-      expect(answer).toMatchObject({ error: { kind: 'badRequest', message: expect.stringMatching(/\.$/) } });
+    for (const reply of [await runUntil('theCowsComeHome'), await runUntil('leaderElected', { server: 77 })]) {
+      expect(reply).toMatchObject({ error: { kind: 'badRequest', message: expect.stringMatching(/\.$/) } });
     }
   });
 
-  test('a rule that is broken for the test is found by its violation, and the chain leads to the step', async () => {
+  test('finds the violation that a broken rule causes, and its explanation includes the offending vote', async () => {
     const handle = createSimulationService(() => 0, { unsafe: ['forgetsVote'] });
     await handle({ type: 'openRun', run: twoVotes(), at: 0 });
     const search = {
@@ -140,10 +140,10 @@ describe('running until a condition holds', () => {
       budgetMs: 1e9,
       view: TEST_VIEWPORT,
     };
-    const answer = await handle({ type: 'runUntil', ...search });
-    expect(answer.value!.search).toEqual({ found: true, over: true });
-    expect(answer.value!.violations).toMatchObject([{ check: 'electionSafety', servers: [1, 3], term: 1 }]);
-    const question = { about: 'event', event: answer.value!.events - 1 } as const;
+    const reply = await handle({ type: 'runUntil', ...search });
+    expect(reply.value!.search).toEqual({ found: true, over: true });
+    expect(reply.value!.violations).toMatchObject([{ check: 'electionSafety', servers: [1, 3], term: 1 }]);
+    const question = { about: 'event', event: reply.value!.events - 1 } as const;
     const why = await handle({ type: 'explain', question });
     const votes = why.value!.causes.filter(({ row }) =>
       row.happenings.some((happening) => happening.what === 'votes' && happening.term === 1 && row.server === 2),
@@ -152,13 +152,13 @@ describe('running until a condition holds', () => {
   });
 });
 
-describe('a rule that is off', () => {
+describe('a rule that is turned off', () => {
   const unsafeRun = () => {
     const run = twoVotes();
     return { ...run, options: { ...run.options, unsafe: ['forgetsVote'] } };
   };
 
-  test('is told with the first frame, and again when it is switched', async () => {
+  test('is reported in the first frame, and again when it is turned on or off', async () => {
     const opened = await client.frame({ type: 'openRun', run: unsafeRun(), at: 0 });
     expect(opened.unsafe).toEqual(['forgetsVote']);
     expect((await until(SECOND)).unsafe).toBeNull();
@@ -169,7 +169,7 @@ describe('a rule that is off', () => {
     expect(back.unsafe ?? ['forgetsVote']).toEqual(['forgetsVote']);
   });
 
-  test('is switched on in a branch with the same acts, at the same time', async () => {
+  test('can be turned on in a new branch that replays the same commands up to the same time', async () => {
     await client.frame({ type: 'openRun', run: unsafeRun(), at: 0 });
     const before = await until(SECOND);
     const replayed = await client.frame({ type: 'replayWith', on: 'forgetsVote', view: TEST_VIEWPORT });
@@ -185,9 +185,9 @@ describe('a rule that is off', () => {
   });
 });
 
-/** S2 votes for S1, hears nothing from it any more, crashes, restarts, and is asked by S3 in the same term. */
+/** S2 votes for S1, loses contact with S1, crashes and restarts. S3 then requests its vote in the same term. */
 function twoVotes() {
-  const acts = [
+  const commands = [
     [1000, 'cut', { a: 1, b: 3 }],
     [2000, 'timeout', { server: 1 }],
     [22_000, 'cut', { a: 1, b: 2 }],
@@ -195,5 +195,5 @@ function twoVotes() {
     [70_000, 'restart', { server: 2 }],
     [80_000, 'timeout', { server: 3 }],
   ] as const;
-  return { ...defaultRun(1, 3), commands: acts.map(([at, name, args]) => ({ at, after: 0, name, args })) };
+  return { ...defaultRun(1, 3), commands: commands.map(([at, name, args]) => ({ at, after: 0, name, args })) };
 }

@@ -88,9 +88,9 @@ function runUntilCondition(
   const { name, args } = parsed.condition;
   const holds = predicateFor(name);
   const history = currentHistory(session);
-  const meets = (event: SimEvent) => holds(history.world, event, args);
+  const isGoal = (event: SimEvent) => holds(history.world, event, args);
   return runSearchSlice(session, params.begins, () =>
-    runUntilEvent(history, { until: params.until, exhausted }, meets),
+    runUntilEvent(history, { until: params.until, exhausted }, isGoal),
   );
 }
 

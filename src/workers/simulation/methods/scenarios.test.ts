@@ -3,7 +3,7 @@ import { SCENARIO_LIBRARY } from '../../../content/scenarios/index.ts';
 import { defaultRun } from '../../../sim/index.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
-// What is asked about scenarios, over a real channel: nothing of it touches the run that is shown.
+// Tests the scenario and export requests over a real message channel.
 
 const FIGURE_8 = SCENARIO_LIBRARY.find(({ name }) => name === 'figure-8')!.text;
 let client: TestClient;
@@ -13,10 +13,10 @@ beforeEach(() => {
 afterEach(() => client.close());
 
 describe('scenarios', () => {
-  test('are played before any run is open', async () => {
-    const answer = await client.value({ type: 'playScenario', text: FIGURE_8 });
-    assert('result' in answer);
-    const { result, title } = answer;
+  test('can be played before any run is open', async () => {
+    const reply = await client.value({ type: 'playScenario', text: FIGURE_8 });
+    assert('result' in reply);
+    const { result, title } = reply;
     expect(title).not.toBe('');
     expect(result.failures).toEqual([]);
     const { run, end } = result;
@@ -24,41 +24,41 @@ describe('scenarios', () => {
     expect(frame).toMatchObject({ now: end.now, events: end.events, end });
   });
 
-  test('that cannot be read are answered with where and why', async () => {
+  test('that are invalid are rejected with the position and cause of each problem', async () => {
     const problems = await client.value({ type: 'validateScenario', text: '{ "raftarium": 1 }' });
     expect(problems.length).toBeGreaterThan(0);
     for (const type of ['playScenario', 'previewScenario'] as const) {
-      const answer = await client.value({ type, text: '{ "raftarium": 1 }' });
-      expect(answer).toEqual({ problems });
+      const reply = await client.value({ type, text: '{ "raftarium": 1 }' });
+      expect(reply).toEqual({ problems });
     }
     expect(await client.value({ type: 'validateScenario', text: FIGURE_8 })).toEqual([]);
   });
 
-  test('that fail say where in the text', async () => {
+  test('that fail report the position of the failing step', async () => {
     const text = '{\n"raftarium": 1,\n"title": "T",\n"steps": [\n{ "do": "snapshot", "server": "S1", "upto": 8 }\n]\n}';
-    const answer = await client.value({ type: 'playScenario', text });
-    expect(answer).toMatchObject({
+    const reply = await client.value({ type: 'playScenario', text });
+    expect(reply).toMatchObject({
       unmet: [
         { line: 5, column: 1, path: 'steps[0]', problem: expect.stringMatching(/^Step 1: S1 can’t take a snapshot/) },
       ],
     });
   });
 
-  test('are given up when they take too long, with a sentence', async () => {
+  test('are stopped with a message if they take too long', async () => {
     let now = 0;
     const slow = openTestClient(() => (now += 1000));
     const text = JSON.stringify({ raftarium: 1, title: 'Long', steps: [{ after: 600_000 }, { after: 1 }] });
-    const answer = await slow.value({ type: 'playScenario', text });
+    const reply = await slow.value({ type: 'playScenario', text });
     slow.close();
-    assert('result' in answer);
-    const { end, failures } = answer.result;
+    assert('result' in reply);
+    const { end, failures } = reply.result;
     expect(failures.map(({ path, problem }) => [path, problem])).toEqual([
       [['steps', 0], expect.stringMatching(/after \d+ events because it was taking too long to run/)],
     ]);
     expect(end.now).toBeLessThan(600_000_000);
   });
 
-  test('do not touch the run that is shown', async () => {
+  test('do not affect the open run', async () => {
     await client.frame({ type: 'openRun', run: defaultRun(3), at: 400_000 });
     const before = await client.value({ type: 'getStateHash' });
     for (const { text } of SCENARIO_LIBRARY.slice(0, 3)) await client.value({ type: 'previewScenario', text });
@@ -66,29 +66,29 @@ describe('scenarios', () => {
     expect(await client.value({ type: 'getStateHash' })).toBe(before);
   });
 
-  test('whose cluster grows have previews with all servers', async () => {
+  test('that add servers have previews that include the new servers', async () => {
     const steps = [{ when: { condition: 'leaderElected' } }, { do: 'add S4' }, { after: 500 }];
     const text = JSON.stringify({ raftarium: 1, title: 'Grows', cluster: { servers: 3 }, steps });
-    const answer = await client.value({ type: 'previewScenario', text });
-    assert('timeline' in answer);
-    const { size, servers, timeline } = answer;
+    const reply = await client.value({ type: 'previewScenario', text });
+    assert('timeline' in reply);
+    const { size, servers, timeline } = reply;
     expect([size, servers.length, timeline.tracks.length]).toEqual([4, 4, 4]);
     expect(servers[3]!.lastIndex).toBeGreaterThan(0);
   });
 
-  test('have previews as light as a frame', async () => {
+  test('have previews that reach their end without omitting messages', async () => {
     for (const { name, text } of SCENARIO_LIBRARY) {
-      const answer = await client.value({ type: 'previewScenario', text });
-      assert('timeline' in answer, name);
-      const { timeline, end } = answer;
+      const reply = await client.value({ type: 'previewScenario', text });
+      assert('timeline' in reply, name);
+      const { timeline, end } = reply;
       expect([timeline.to, timeline.messagesOmitted]).toEqual([end, false]);
       expect(timeline.from).toBeLessThan(end);
     }
   });
 });
 
-describe('a moment by its time', () => {
-  test('stands after so many events of that very instant, and never after more than there were', async () => {
+describe('opening a run at a given time', () => {
+  test('stops after the given number of events at that time, or after all of them if there are fewer', async () => {
     const run = defaultRun(1);
     const at = 0;
     expect(await client.frame({ type: 'openRun', run, at, taken: 2 })).toMatchObject({
@@ -104,10 +104,10 @@ describe('a moment by its time', () => {
   });
 });
 
-describe('one event at a time', () => {
-  test('a frame takes one, whatever it is, and no more', async () => {
+describe('advancing by one event', () => {
+  test('takes exactly one event per request', async () => {
     await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
-    const ask = {
+    const request = {
       type: 'advance',
       to: 1_000_000,
       budgetMs: 1e9,
@@ -115,20 +115,20 @@ describe('one event at a time', () => {
       one: true,
       view: TEST_VIEWPORT,
     } as const;
-    for (const events of [6, 7, 8]) expect(await client.frame(ask)).toMatchObject({ events });
+    for (const events of [6, 7, 8]) expect(await client.frame(request)).toMatchObject({ events });
   });
 });
 
-describe('all events', () => {
-  test('come in parts, each once and in order, ahead of the present too', async () => {
+describe('exporting all events', () => {
+  test('returns each event once and in order, including events after the current moment', async () => {
     await client.frame({ type: 'openRun', run: defaultRun(1), at: 8_000_000 });
     await client.frame({ type: 'seek', to: { kind: 'start' }, view: TEST_VIEWPORT });
     const ids: number[] = [];
     const fetchPart = (from: number) => client.value({ type: 'exportEventRows', from });
     for (let from: number | null = 0; from !== null;) {
-      const answer = await fetchPart(from);
-      ids.push(...answer.rows.map(({ id }) => id));
-      from = answer.next;
+      const reply = await fetchPart(from);
+      ids.push(...reply.rows.map(({ id }) => id));
+      from = reply.next;
     }
     expect(ids.length).toBeGreaterThan(400);
     expect(ids).toEqual(ids.map((_, i) => i));

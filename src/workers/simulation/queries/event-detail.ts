@@ -1,4 +1,4 @@
-/** One event, and the server it happened at as it was before and after it. */
+/** Describes an event together with the state of its server before and after it. */
 import { lastIndex, type Log, type Term } from '../../../raft/index.ts';
 import {
   describeRecordedEvent,
@@ -22,27 +22,27 @@ import { persistentStateOf, serverState } from '../frame/server-state.ts';
 import { createKeyValueSampler } from '../frame/key-value-stores.ts';
 import type { EventDetail } from '../protocol.ts';
 
-/** Entries of the two logs that are told, the newest. */
-const MOST_ENTRIES = 24;
-const NOWHERE = { before: null, after: null, timerBefore: Infinity, timerAfter: Infinity };
+/** The number of entries to include from the end of each log. */
+const MAX_ENTRIES = 24;
+const NO_SERVER_STATE = { before: null, after: null, timerBefore: Infinity, timerAfter: Infinity };
 
-/** Null when there is no such event. */
+/** Returns null if there is no such event. */
 export function eventDetail(history: History, id: EventId): EventDetail | null {
   const event = eventById(history, id);
   if (event === undefined) return null;
   const row = describeRecordedEvent(history, event);
-  if (event.server === CLIENT) return { row, ...NOWHERE, logFirst: 1, logBefore: [], logAfter: [] };
+  if (event.server === CLIENT) return { row, ...NO_SERVER_STATE, logFirst: 1, logBefore: [], logAfter: [] };
   const before = worldAt(history, momentBefore(history, id));
   const after = worldAt(history, momentAfter(history, id));
-  const [was, is] = [nodeOf(before, event.server), nodeOf(after, event.server)];
-  const logs = [persistentStateOf(was).log, persistentStateOf(is).log] as const;
-  const logFirst = Math.max(1, Math.max(...logs.map(lastIndex)) - MOST_ENTRIES + 1);
+  const [nodeBefore, nodeAfter] = [nodeOf(before, event.server), nodeOf(after, event.server)];
+  const logs = [persistentStateOf(nodeBefore).log, persistentStateOf(nodeAfter).log] as const;
+  const logFirst = Math.max(1, Math.max(...logs.map(lastIndex)) - MAX_ENTRIES + 1);
   return {
     row,
-    before: stateOf(before, was),
-    after: stateOf(after, is),
-    timerBefore: timerLeft(before, was),
-    timerAfter: timerLeft(after, is),
+    before: stateOf(before, nodeBefore),
+    after: stateOf(after, nodeAfter),
+    timerBefore: timerLeft(before, nodeBefore),
+    timerAfter: timerLeft(after, nodeAfter),
     logFirst,
     logBefore: termsFrom(before, logs[0], logFirst),
     logAfter: termsFrom(after, logs[1], logFirst),
@@ -57,7 +57,7 @@ function timerLeft({ now }: World, { status, election: { remaining, deadline } }
   return Math.max(0, status === 'paused' ? remaining : deadline - now);
 }
 
-/** What a snapshot covers is still had. */
+/** Lists the terms from index `first` on, including those of entries that have been compacted. */
 function termsFrom(world: World, log: Log, first: number): readonly Term[] {
   const terms: Term[] = [];
   for (let index = first; index <= lastIndex(log); index++) terms.push(entryHeldAt(world, log, index)?.term ?? 0);

@@ -9,30 +9,39 @@ import {
 } from '../../../sim/index.ts';
 import { messageFields } from './message-fields.ts';
 
-const way = { id: 1, from: 1, to: 2, sentAt: 0, deliverAt: 9, sentBy: 0, fate: 'arrive', duplicateOf: 0 } as const;
+const envelopeFields = {
+  id: 1,
+  from: 1,
+  to: 2,
+  sentAt: 0,
+  deliverAt: 9,
+  sentBy: 0,
+  fate: 'arrive',
+  duplicateOf: 0,
+} as const;
 
-/** The first message in flight of each type, told field by field, over two seconds of writes. */
-function seen(): Map<string, Record<string, unknown>> {
+/** Runs two seconds of writes, and returns the fields of the first message of each type. */
+function sampleMessages(): Map<string, Record<string, unknown>> {
   const world = createWorld(defaultRun(1, 5));
-  const told = new Map<string, Record<string, unknown>>();
-  const look = (at: World) => {
+  const fields = new Map<string, Record<string, unknown>>();
+  const collect = (at: World) => {
     for (const envelope of messagesInFlight(at)) {
       const { body } = envelope;
       const type = body.type === 'AppendEntriesRequest' && body.entries.length > 0 ? 'Append' : body.type;
-      if (!told.has(type)) told.set(type, Object.fromEntries(messageFields(envelope)));
+      if (!fields.has(type)) fields.set(type, Object.fromEntries(messageFields(envelope)));
     }
   };
   for (let at = 0; at < 2_000_000; at += 2_000) {
     advanceTo(world, at);
     if (at % 500_000 === 0) executeCommand(world, 'write', { op: 'set', key: 'x', value: '4', target: 0 });
-    look(world);
+    collect(world);
   }
-  return told;
+  return fields;
 }
 
-test('every kind of message is told under the names of Figure 2', () => {
-  const told = seen();
-  const names = (type: string) => Object.keys(told.get(type) ?? {});
+test('messages have the field names of Figure 2', () => {
+  const fields = sampleMessages();
+  const names = (type: string) => Object.keys(fields.get(type) ?? {});
   expect(names('RequestVoteRequest')).toEqual(['term', 'candidateId', 'lastLogIndex', 'lastLogTerm']);
   expect(names('RequestVoteResponse')).toEqual(['term', 'voteGranted']);
   const append = ['term', 'leaderId', 'prevLogIndex', 'prevLogTerm', 'entries[]', 'leaderCommit'];
@@ -40,18 +49,19 @@ test('every kind of message is told under the names of Figure 2', () => {
   expect(names('Append')).toEqual(append);
   expect(names('AppendEntriesResponse')).toEqual(['term', 'success', 'matchIndex']);
   expect(names('ClientRequest')).toEqual(['command']);
-  expect(told.get('ClientRequest')).toEqual({ command: 'x=4' });
+  expect(fields.get('ClientRequest')).toEqual({ command: 'x=4' });
 });
 
-test('a refusal for an old term names no place in the log', () => {
-  const refusal = { type: 'AppendEntriesResponse', term: 4, success: false, matchIndex: 0, prevLogIndex: 3 } as const;
-  const body = { ...refusal, conflictTerm: 0, conflictIndex: 0, oldTerm: false };
-  const told = (oldTerm: boolean) => Object.fromEntries(messageFields({ ...way, body: { ...body, oldTerm } }));
-  expect(told(true)).toEqual({ term: 4, success: false });
-  expect(told(false)).toEqual({ term: 4, success: false, prevLogIndex: 3 });
+test('a rejection for a stale term has no log position', () => {
+  const rejection = { type: 'AppendEntriesResponse', term: 4, success: false, matchIndex: 0, prevLogIndex: 3 } as const;
+  const body = { ...rejection, conflictTerm: 0, conflictIndex: 0, oldTerm: false };
+  const fieldsFor = (oldTerm: boolean) =>
+    Object.fromEntries(messageFields({ ...envelopeFields, body: { ...body, oldTerm } }));
+  expect(fieldsFor(true)).toEqual({ term: 4, success: false });
+  expect(fieldsFor(false)).toEqual({ term: 4, success: false, prevLogIndex: 3 });
 });
 
-test('entries are told as index, term and command, many of them by their number', () => {
+test('entries are listed as index, term and command, and a long list ends with a count of the rest', () => {
   const entries = Array.from({ length: 15 }, (_, i) => ({
     index: i + 1,
     term: 2,
@@ -68,13 +78,13 @@ test('entries are told as index, term and command, many of them by their number'
     entries,
     leaderCommit: 0,
   } as const;
-  const told = Object.fromEntries(messageFields({ ...way, body }))['entries[]'] as string[];
-  expect(told.slice(0, 2)).toEqual(['1:2 no-op', '2:2 n+1']);
-  expect(told.at(-1)).toBe('and 3 more');
+  const fields = Object.fromEntries(messageFields({ ...envelopeFields, body }))['entries[]'] as string[];
+  expect(fields.slice(0, 2)).toEqual(['1:2 no-op', '2:2 n+1']);
+  expect(fields.at(-1)).toBe('and 3 more');
 });
 
-test('a part of a snapshot is told under the names of Figure 13, however long it is', () => {
-  const part = {
+test('a snapshot chunk has the field names of Figure 13, and its data is shortened', () => {
+  const chunk = {
     lastIncludedIndex: 8,
     lastIncludedTerm: 2,
     lastConfig: { voters: [1, 2, 3], outgoing: [], learners: [] },
@@ -82,8 +92,8 @@ test('a part of a snapshot is told under the names of Figure 13, however long it
     done: false,
   } as const;
   const data = '["x","1"],'.repeat(40);
-  const body = { type: 'InstallSnapshotRequest', term: 3, leaderId: 1, ...part, data } as const;
-  const told = Object.fromEntries(messageFields({ ...way, body }));
-  expect(told).toMatchObject({ ...part, lastConfig: 'S1–3', term: 3, leaderId: 1 });
-  expect(told['data']).toMatch(/^\["x","1"\],.*… \(400 characters\)$/);
+  const body = { type: 'InstallSnapshotRequest', term: 3, leaderId: 1, ...chunk, data } as const;
+  const fields = Object.fromEntries(messageFields({ ...envelopeFields, body }));
+  expect(fields).toMatchObject({ ...chunk, lastConfig: 'S1–3', term: 3, leaderId: 1 });
+  expect(fields['data']).toMatch(/^\["x","1"\],.*… \(400 characters\)$/);
 });

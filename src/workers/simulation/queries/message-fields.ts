@@ -1,19 +1,23 @@
-/** What a message in flight says, for the reader who opens it: too much to travel with every frame. */
+/**
+ * Lists the fields of a message in flight. They are requested when the user selects the message, to keep frames small.
+ */
 import type { Entry } from '../../../raft/index.ts';
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { readModeOf } from '../../../sim/settings/read-modes.ts';
 import { clientCommandText, configurationText, entryText, type Envelope } from '../../../sim/index.ts';
 import type { MessageField } from '../protocol.ts';
 
-/** Of a long AppendEntries so many entries are told; the page says how many more there are. */
-const MOST_ENTRIES = 12;
+/** The number of entries to list from an AppendEntries request. The rest are only counted. */
+const MAX_ENTRIES = 12;
 
-/** The fields in the order of Figures 2 and 13, then what reads add. The type and the numbers of requests are left out. */
+/**
+ * Lists the fields in the order of Figures 2 and 13, followed by the heartbeat round. Omits the type and request ids.
+ */
 export function messageFields({ body }: Envelope): readonly MessageField[] {
-  return [...ownFields(body), ...given({ round: 'round' in body ? body.round : undefined })];
+  return [...ownFields(body), ...definedFields({ round: 'round' in body ? body.round : undefined })];
 }
 
-const given = (fields: Readonly<Record<string, MessageField[1] | undefined>>): readonly MessageField[] =>
+const definedFields = (fields: Readonly<Record<string, MessageField[1] | undefined>>): readonly MessageField[] =>
   Object.entries(fields).flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]));
 
 const REMARKS = {
@@ -33,14 +37,21 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
       return Object.entries({ term: body.term, voteGranted: body.voteGranted });
     case 'AppendEntriesRequest': {
       const { term, leaderId, prevLogIndex, prevLogTerm, entries, leaderCommit } = body;
-      return Object.entries({ term, leaderId, prevLogIndex, prevLogTerm, 'entries[]': texts(entries), leaderCommit });
+      return Object.entries({
+        term,
+        leaderId,
+        prevLogIndex,
+        prevLogTerm,
+        'entries[]': formatEntries(entries),
+        leaderCommit,
+      });
     }
     case 'AppendEntriesResponse': {
       const { term, success, matchIndex, prevLogIndex, conflictTerm, conflictIndex, oldTerm } = body;
       if (success) return Object.entries({ term, success, matchIndex });
       if (oldTerm) return Object.entries({ term, success });
-      const refusal = { term, success, prevLogIndex };
-      return Object.entries(conflictIndex > 0 ? { ...refusal, conflictTerm, conflictIndex } : refusal);
+      const rejection = { term, success, prevLogIndex };
+      return Object.entries(conflictIndex > 0 ? { ...rejection, conflictTerm, conflictIndex } : rejection);
     }
     case 'InstallSnapshotRequest': {
       const { term, leaderId, lastIncludedIndex, lastIncludedTerm, lastConfig, offset, data, done } = body;
@@ -67,29 +78,33 @@ function ownFields(body: Envelope['body']): readonly MessageField[] {
     case 'PreVoteResponse':
       return Object.entries({ term: body.term, voteGranted: body.voteGranted });
     case 'ReadIndexResponse':
-      return given({ term: body.term, success: body.success, readIndex: body.success ? body.readIndex : undefined });
+      return definedFields({
+        term: body.term,
+        success: body.success,
+        readIndex: body.success ? body.readIndex : undefined,
+      });
     case 'ReadIndexRequest':
     case 'TimeoutNowRequest':
       return Object.entries({ term: body.term });
     case 'ClientRequest': {
-      const { command, way = 'log', seen } = body;
-      const label = command['op'] === 'get' ? readModeOf(way).label : undefined;
-      return given({ command: clientCommandText(command), readMode: label, seen, ...serialOf(command) });
+      const { command, way: readMode = 'log', seen } = body;
+      const label = command['op'] === 'get' ? readModeOf(readMode).label : undefined;
+      return definedFields({ command: clientCommandText(command), readMode: label, seen, ...serialOf(command) });
     }
     case 'ClientAnswer':
-      return given({ ...body.answer, result: body.result || undefined, remark: REMARKS[body.remark ?? ''] });
+      return definedFields({ ...body.answer, result: body.result || undefined, remark: REMARKS[body.remark ?? ''] });
   }
 }
 
-/** Of a long part of a snapshot so many characters are told. */
-const MOST_DATA = 60;
+/** The number of characters to show from a snapshot chunk. */
+const MAX_DATA_LENGTH = 60;
 const shortened = (data: string): string =>
-  data.length > MOST_DATA ? `${data.slice(0, MOST_DATA)}… (${data.length} characters)` : data;
+  data.length > MAX_DATA_LENGTH ? `${data.slice(0, MAX_DATA_LENGTH)}… (${data.length} characters)` : data;
 
-/** `6:3 x=4`: index, term, command. */
-function texts(entries: readonly Entry[]): readonly string[] {
-  const sent = entries.slice(0, MOST_ENTRIES).map((entry) => {
+/** Formats each entry as index, term and command: `6:3 x=4`. */
+function formatEntries(entries: readonly Entry[]): readonly string[] {
+  const sent = entries.slice(0, MAX_ENTRIES).map((entry) => {
     return `${entry.index}:${entry.term} ${entryText(entry) || 'no-op'}`;
   });
-  return entries.length > MOST_ENTRIES ? [...sent, `and ${entries.length - MOST_ENTRIES} more`] : sent;
+  return entries.length > MAX_ENTRIES ? [...sent, `and ${entries.length - MAX_ENTRIES} more`] : sent;
 }

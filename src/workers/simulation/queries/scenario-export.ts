@@ -1,4 +1,4 @@
-/** The branch that is shown as the text of a scenario file. Loaded when it is asked for. */
+/** Exports the shown branch as the text of a scenario file. This module is loaded on demand. */
 import { recordScenario, type RunPosition } from '../../../formats/scenario/file/recorder.ts';
 import { writeScenario } from '../../../formats/scenario/file/writer.ts';
 import { endMoment, type History, type Moment, worldAt } from '../../../history/index.ts';
@@ -7,14 +7,14 @@ import type { SimulationParams } from '../protocol.ts';
 export function exportScenario(history: History, params: SimulationParams<'exportScenario'>): string {
   const notes = params.notes.map(({ moment, ...text }) => ({ ...positionOf(history, moment), ...text }));
   const { run, nextCommand } = history.end;
-  // Of a line that is held, what is still to come is not told.
-  const done = history.closed ? { ...run, commands: run.commands.slice(0, nextCommand) } : run;
+  // If the branch is held, leave out the commands after the hold.
+  const visibleRun = history.closed ? { ...run, commands: run.commands.slice(0, nextCommand) } : run;
   return writeScenario(
-    recordScenario({ run: done, end: positionOf(history, endMoment(history)), title: params.title, notes }),
+    recordScenario({ run: visibleRun, end: positionOf(history, endMoment(history)), title: params.title, notes }),
   );
 }
 
-/** The moment by its time: events taken at that very instant. */
+/** Converts a moment to a time and the number of events that have happened at exactly that time. */
 function positionOf(history: History, moment: Moment): RunPosition {
   const { now, takenNow } = worldAt(history, moment);
   return { at: now, after: takenNow };

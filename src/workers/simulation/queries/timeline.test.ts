@@ -17,7 +17,7 @@ describe('a crowded timeline', () => {
     eventsOmitted: false,
   };
 
-  test('tells pieces that are too narrow to see by the last of them', () => {
+  test('merges segments that are too narrow to see, keeping the last one', () => {
     const pieces = Array.from({ length: 100_000 }, (_, i) => ({
       at: i / 100,
       role: 'follower' as const,
@@ -29,7 +29,7 @@ describe('a crowded timeline', () => {
     expect(track!.pieces.at(-1)).toEqual(pieces.at(-1));
   });
 
-  test('keeps the marks that tell most, in the order of time', () => {
+  test('keeps the most important marks, in chronological order', () => {
     const marks = Array.from({ length: 500 }, (_, event): TimelineMark => {
       const mark = { at: event, event, server: 1, args: {} };
       if (event % 2 === 0) return { ...mark, kind: 'client', name: 'write' };

@@ -1,6 +1,6 @@
 /**
- * A stretch of the timeline, kept small however long the stretch is: what is narrower than the eye can part is told by
- * its end, and of crowded marks the clients' and the timeouts' give way.
+ * Returns a range of the timeline in bounded size, however long the range is. Segments that are too narrow to see are
+ * merged, and if there are too many marks, the least important are dropped.
  */
 import {
   type History,
@@ -11,46 +11,49 @@ import {
   type TrackPiece,
 } from '../../../history/index.ts';
 
-/** Of the space-time diagram, which is drawn from what is asked for once. */
-const MOST_STROKES = 1200;
-const MOST_DOTS = 2000;
-const MOST_MARKS = 48;
-/** Shared by all servers. */
-const MOST_PIECES = 900;
-/** The most telling first. */
+/** Limits on the messages and events of the space-time diagram, which is drawn from a single reply. */
+const MAX_MESSAGES = 1200;
+const MAX_EVENTS = 2000;
+const MAX_MARKS = 48;
+/** The total number of track segments, shared by all servers. */
+const MAX_SEGMENTS = 900;
+/** The kinds of mark, most important first. */
 const RANKS: readonly TimelineMark['kind'][] = ['violation', 'leader', 'command', 'timeout', 'snapshot', 'client'];
 
 export function queryBoundedTimeline(history: History, query: TimelineQuery): TimelineData {
-  const whole = queryTimeline(history, {
+  const timeline = queryTimeline(history, {
     ...query,
-    maxMessages: Math.min(query.maxMessages, MOST_STROKES),
-    maxEvents: Math.min(query.maxEvents, MOST_DOTS),
+    maxMessages: Math.min(query.maxMessages, MAX_MESSAGES),
+    maxEvents: Math.min(query.maxEvents, MAX_EVENTS),
   });
-  return thinTimeline(whole);
+  return thinTimeline(timeline);
 }
 
-export function thinTimeline(whole: TimelineData): TimelineData {
-  const { from, to, tracks, marks } = whole;
-  const width = (to - from) / Math.floor(MOST_PIECES / Math.max(1, tracks.length));
+export function thinTimeline(timeline: TimelineData): TimelineData {
+  const { from, to, tracks, marks } = timeline;
+  const width = (to - from) / Math.floor(MAX_SEGMENTS / Math.max(1, tracks.length));
   return {
-    ...whole,
+    ...timeline,
     tracks: tracks.map(({ server, pieces }) => ({ server, pieces: lastOfEach(pieces, from, width) })),
-    marks: mostTelling(marks),
+    marks: mostImportant(marks),
   };
 }
 
-/** Of the pieces that begin within the same `width` the last, since it is the one that goes on. */
+/**
+ * Keeps only the last segment that starts in each interval of `width`, because that segment continues past the
+ * interval.
+ */
 function lastOfEach(pieces: readonly TrackPiece[], from: number, width: number): readonly TrackPiece[] {
   const bucket = ({ at }: TrackPiece) => Math.floor((at - from) / width);
   return pieces.filter((piece, i) => i + 1 === pieces.length || bucket(piece) !== bucket(pieces[i + 1]!));
 }
 
-/** In the order of time. */
-function mostTelling(marks: readonly TimelineMark[]): readonly TimelineMark[] {
-  if (marks.length <= MOST_MARKS) return marks;
+/** Keeps the most important marks, in chronological order. */
+function mostImportant(marks: readonly TimelineMark[]): readonly TimelineMark[] {
+  if (marks.length <= MAX_MARKS) return marks;
   const rank = ({ kind }: TimelineMark) => RANKS.indexOf(kind);
   return [...marks]
     .sort((a, b) => rank(a) - rank(b) || b.event - a.event)
-    .slice(0, MOST_MARKS)
+    .slice(0, MAX_MARKS)
     .sort((a, b) => a.event - b.event);
 }

@@ -21,16 +21,16 @@ export function buildScenarioPreview(history: History): ScenarioPreview {
   };
 }
 
-/** More messages are a grey patch on a card. */
-const MOST_STROKES = 120;
-const SHORTEST: Micros = 1000;
+/** With more messages than this, the picture on a card is just a gray patch. */
+const MAX_MESSAGES = 120;
+const MIN_LENGTH: Micros = 1000;
 
-/** All of it, or as much of its end as a card can show. */
+/** Returns the whole timeline, or as much of its end as a card can show. */
 function timelineTail(history: History): TimelineData {
   const to = history.end.now;
   for (let length: Micros = to; ; length = Math.floor(length / 2)) {
-    const query = { from: to - length, to, maxMessages: MOST_STROKES, maxEvents: 0 };
+    const query = { from: to - length, to, maxMessages: MAX_MESSAGES, maxEvents: 0 };
     const part = queryBoundedTimeline(history, query);
-    if (!part.messagesOmitted || length < SHORTEST) return part;
+    if (!part.messagesOmitted || length < MIN_LENGTH) return part;
   }
 }

@@ -1,4 +1,4 @@
-/** A run in which something goes wrong: drawn from a seed, and the very same for the same seed. */
+/** Generates a run with random faults. The same seed always gives the same run. */
 import type { ScenarioResult } from '../../../formats/scenario/index.ts';
 import {
   advanceTo,
@@ -14,75 +14,75 @@ import type { ServerId } from '../../../raft/core/types.ts';
 import { MS } from '../../../sim/util/time.ts';
 
 const SIZES = [3, 5, 5, 7] as const;
-/** Until then somebody leads. */
-const CALM = 800 * MS;
-const ACTS = 9;
-/** Between two acts: long enough for an election, at times. */
+/** The time before the first command, which is enough to elect a leader. */
+const WARM_UP = 800 * MS;
+const COMMAND_COUNT = 9;
+/** The range of the wait between two commands. The longer waits leave time for an election. */
 const SHORTEST_WAIT = 60 * MS;
 const LONGEST_WAIT = 520 * MS;
-/** All is mended, and the cluster comes to rest. */
-const AFTERMATH = 900 * MS;
-/** A stream of draws of its own. */
+/** The time that the cluster gets to recover after all faults have been repaired. */
+const RECOVERY_TIME = 900 * MS;
+/** Selects a random stream that is independent of the simulation's. */
 const STREAM = 0x5eed;
 
-/** Uniform integers from 0 to `most`. */
-type Dice = (most: number) => number;
+/** Returns a uniformly distributed integer from 0 to `max`, inclusive. */
+type RandomInt = (max: number) => number;
 
 export function createSurpriseRun(seed: number): ScenarioResult {
   let drawn = 0;
-  const dice: Dice = (most) => scaleRandom(drawRandom(seed, STREAM, drawn++), most);
-  const world = createWorld(defaultRun(seed, SIZES[dice(SIZES.length - 1)]));
-  advanceTo(world, CALM);
-  for (let i = 0; i < ACTS; i++) {
-    carryOut(world, choose(world, dice));
-    advanceTo(world, world.now + SHORTEST_WAIT + dice(LONGEST_WAIT - SHORTEST_WAIT));
+  const random: RandomInt = (max) => scaleRandom(drawRandom(seed, STREAM, drawn++), max);
+  const world = createWorld(defaultRun(seed, SIZES[random(SIZES.length - 1)]));
+  advanceTo(world, WARM_UP);
+  for (let i = 0; i < COMMAND_COUNT; i++) {
+    tryCommand(world, randomCommand(world, random));
+    advanceTo(world, world.now + SHORTEST_WAIT + random(LONGEST_WAIT - SHORTEST_WAIT));
   }
-  mend(world);
-  advanceTo(world, world.now + AFTERMATH);
+  repairAll(world);
+  advanceTo(world, world.now + RECOVERY_TIME);
   return { run: world.run, end: { events: world.events, now: world.now }, story: [], markers: {}, failures: [] };
 }
 
-/** What a reader would try: half of the time something is written. */
-function choose(world: World, dice: Dice): CommandCall {
+/** Picks a command that a user might try. Half of the commands are writes. */
+function randomCommand(world: World, random: RandomInt): CommandCall {
   const leader = leaderOf(world);
-  const any = 1 + dice(world.nodes.length - 1);
+  const randomServer = 1 + random(world.nodes.length - 1);
   const down = world.nodes.find(({ status }) => status === 'down')?.id;
-  switch (dice(9)) {
+  switch (random(9)) {
     case 0:
-      return ['crash', { server: leader || any }];
+      return ['crash', { server: leader || randomServer }];
     case 1:
-      return down === undefined ? ['crash', { server: any }] : ['restart', { server: down }];
+      return down === undefined ? ['crash', { server: randomServer }] : ['restart', { server: down }];
     case 2:
-      return ['partition', { sides: sides(world, dice) }];
+      return ['partition', { sides: sides(world, random) }];
     case 3:
       return ['healAll', {}];
     case 4:
-      return ['timeout', { server: any }];
+      return ['timeout', { server: randomServer }];
     default:
-      return ['write', { op: 'set', key: 'xyz'[dice(2)]!, value: String(1 + dice(8)), target: 0 }];
+      return ['write', { op: 'set', key: 'xyz'[random(2)]!, value: String(1 + random(8)), target: 0 }];
   }
 }
 
-/** A minority, often with the leader in it, and the others. */
-function sides({ nodes }: World, dice: Dice): readonly (readonly ServerId[])[] {
+/** Splits the servers into a random minority and the rest. */
+function sides({ nodes }: World, random: RandomInt): readonly (readonly ServerId[])[] {
   const ids = nodes.map(({ id }) => id);
-  const from = dice(ids.length - 1);
-  const turned = [...ids.slice(from), ...ids.slice(0, from)];
-  const few = 1 + dice(Math.floor(ids.length / 2) - 1);
-  return [turned.slice(0, few), turned.slice(few)];
+  const from = random(ids.length - 1);
+  const rotated = [...ids.slice(from), ...ids.slice(0, from)];
+  const minoritySize = 1 + random(Math.floor(ids.length / 2) - 1);
+  return [rotated.slice(0, minoritySize), rotated.slice(minoritySize)];
 }
 
-function mend(world: World): void {
-  carryOut(world, ['healAll', {}]);
-  for (const { id } of world.nodes) carryOut(world, ['restart', { server: id }]);
+function repairAll(world: World): void {
+  tryCommand(world, ['healAll', {}]);
+  for (const { id } of world.nodes) tryCommand(world, ['restart', { server: id }]);
 }
 
-/** What would be refused is left out. */
-function carryOut(world: World, [name, args]: CommandCall): void {
+/** Runs a command, unless it would be rejected. */
+function tryCommand(world: World, [name, args]: CommandCall): void {
   if (commandRejection(world, name, args) === null) executeCommand(world, name, args);
 }
 
-/** 0 for nobody. */
+/** Returns the id of a running leader, or 0 if there is none. */
 function leaderOf({ nodes }: World): ServerId {
   return nodes.find(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader')?.id ?? 0;
 }

@@ -5,7 +5,7 @@ import type { Frame } from '../frame/types.ts';
 import type { BranchChange } from '../protocol.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
-// Several futures of one run, and what the page is told of them.
+// Tests how branches are created and changed, and what frames report about them.
 
 let client: TestClient;
 beforeEach(() => (client = openTestClient()));
@@ -20,7 +20,7 @@ const command = (name: string, args = {}) => client.frame({ type: 'runCommand', 
 const change = (what: BranchChange) => client.frame({ type: 'changeBranch', change: what, view: TEST_VIEWPORT });
 const statusIn = (frame: Frame, server: number) => frame.servers[server - 1]!.status;
 
-/** Two seconds are known; at one second S2 crashes in another future. */
+/** Runs for two seconds, then goes back and crashes S2 at one second, which starts a second branch. */
 async function forked() {
   await open();
   const main = await until(2 * SECOND);
@@ -30,7 +30,7 @@ async function forked() {
 }
 
 describe('branches', () => {
-  test('an act in the past opens one, and the old future stays', async () => {
+  test('a command in the past starts a new branch and keeps the original one', async () => {
     const { main, fork } = await forked();
     expect(fork).toMatchObject({ keyframe: true, epoch: main.epoch + 1, branch: 2, now: SECOND });
     expect(fork.commands).toMatchObject({ keep: 0, added: [{ name: 'crash' }] });
@@ -46,13 +46,13 @@ describe('branches', () => {
     expect(await until(2 * SECOND)).toMatchObject({ events: main.events });
   });
 
-  test('an act at the end of what is known goes on in the same one', async () => {
+  test('a command at the end of the recorded run stays on the same branch', async () => {
     await open();
     const before = await until(SECOND);
     expect(await command('crash', { server: 2 })).toMatchObject({ keyframe: false, epoch: before.epoch, branch: 1 });
   });
 
-  test('they are told when they change, and not with every frame', async () => {
+  test('are sent only when they change', async () => {
     expect((await open()).branches).toHaveLength(1);
     expect((await until(10_000)).branches).toBeNull();
     await until(2 * SECOND);
@@ -64,7 +64,7 @@ describe('branches', () => {
     expect(named.branches?.map(({ name }) => name)).toEqual(['', 'Without S3']);
   });
 
-  test('what was done to a message is told by what the message is', async () => {
+  test('a command on a message is reported with the message’s type, sender and recipient', async () => {
     await open({ ...defaultRun(1, 3), clock: 'manual' });
     await command('timeout', { server: 1 });
     expect(await command('deliver', { message: 1 })).toMatchObject({
@@ -88,7 +88,7 @@ describe('branches', () => {
     });
   });
 
-  test('one that is removed comes back by undo', async () => {
+  test('undo restores a removed branch', async () => {
     const { fork } = await forked();
     const removed = await change({ op: 'remove', branch: 2 });
     expect(removed).toMatchObject({ branch: 1, canUndo: { kind: 'removal', branch: 2 } });
@@ -98,7 +98,7 @@ describe('branches', () => {
     expect(back.branches).toHaveLength(2);
   });
 
-  test('taking back what made a branch returns to the old future, and redo to the new one', async () => {
+  test('undoing the command that started a branch returns to the original branch, and redo returns to the new one', async () => {
     const { fork, main } = await forked();
     const undone = await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     expect(undone).toMatchObject({
@@ -112,7 +112,7 @@ describe('branches', () => {
     expect(statusIn(redone, 2)).toBe('down');
   });
 
-  test('under the manual clock a choice takes a millisecond, in the past as well', async () => {
+  test('under the manual clock, each choice takes one millisecond, even in the past', async () => {
     await open({ clock: 'manual' });
     expect(await command('timeout', { server: 1 })).toMatchObject({ now: 1000, manual: true });
     await command('timeout', { server: 2 });
@@ -122,11 +122,11 @@ describe('branches', () => {
     expect(other.commands).toMatchObject({ keep: 1, added: [{ name: 'timeout', args: { server: 3 } }] });
   });
 
-  test('a branch that is none is refused, and so is removing the only one', async () => {
+  test('rejects an unknown branch, and the removal of the only branch', async () => {
     await open();
     for (const op of ['show', 'remove'] as const) {
-      const answer = await client.request({ type: 'changeBranch', change: { op, branch: 7 }, view: TEST_VIEWPORT });
-      expect(answer).toMatchObject({
+      const reply = await client.request({ type: 'changeBranch', change: { op, branch: 7 }, view: TEST_VIEWPORT });
+      expect(reply).toMatchObject({
         error: { kind: 'badRequest', message: expect.stringMatching(/branch 7.*\.$/) },
       });
     }
@@ -138,7 +138,7 @@ describe('branches', () => {
     expect(last).toMatchObject({ error: { message: 'You can’t remove the only branch.' } });
   });
 
-  test('there are at most 32, then acting in the past says what to do', async () => {
+  test('are limited to 32, after which a command in the past is rejected with advice', async () => {
     await open();
     await until(SECOND);
     for (let i = 2; i <= 32; i++) {
@@ -147,20 +147,20 @@ describe('branches', () => {
       await change({ op: 'show', branch: 1 });
     }
     await seek(SECOND / 2);
-    const answer = await client.request({
+    const reply = await client.request({
       type: 'runCommand',
       name: 'pause',
       args: { server: 1 },
       view: TEST_VIEWPORT,
     });
-    expect(answer).toMatchObject({
+    expect(reply).toMatchObject({
       error: { kind: 'tooManyBranches', message: expect.stringMatching(/Remove a branch/) },
     });
     expect((await until(SECOND / 2)).branch).toBe(1);
   });
 });
 
-test('a run opens with the present before the end of what is known', async () => {
+test('a run can be opened at a time before the end of its recorded part', async () => {
   const frame = await client.frame({
     type: 'openRun',
     run: defaultRun(1),

@@ -1,4 +1,4 @@
-/** What the page does to the run: commands, undo and redo, and the choice between its futures. */
+/** The requests that change the run: commands, undo, redo, and showing, renaming or removing a branch. */
 import {
   issueOnBranch,
   branchInfos,
@@ -16,7 +16,7 @@ import { type MoveResult, currentHistory, problem, type SimulationSession, start
 
 export const TOO_MANY_BRANCHES = 'This run has the maximum number of branches. Remove a branch, then try again.';
 
-/** Acting where more is known already opens a branch. */
+/** Runs a command. A command before the end of the recorded run starts a new branch. */
 export function runCommand(
   session: SimulationSession,
   raw: { readonly name: string; readonly args: CommandArgs },
@@ -24,8 +24,8 @@ export function runCommand(
   const parsed = parseCommand(raw);
   if (!parsed.ok) return problem('badRequest', parsed.problem);
   const { name, args } = parsed.command;
-  const refusal = commandRejection(currentHistory(session).world, name, args);
-  if (refusal !== null) return { news: 'all', refusal };
+  const rejection = commandRejection(currentHistory(session).world, name, args);
+  if (rejection !== null) return { news: 'all', refusal: rejection };
   const before = currentHistory(session);
   if (!issueOnBranch(session.branches, name, args).ok) return problem('tooManyBranches', TOO_MANY_BRANCHES);
   if (currentHistory(session) !== before) startNewEpoch(session);

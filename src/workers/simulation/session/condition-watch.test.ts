@@ -3,7 +3,8 @@ import { defaultRun } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
-// A lesson waits for what the reader does: frames say when it has come true since, whatever led to the present.
+// A lesson can wait for the user to do something. Frames report whether its condition has become true since the watch
+// began.
 
 let client: TestClient;
 beforeEach(() => (client = openTestClient()));
@@ -21,7 +22,7 @@ beforeEach(async () => {
   await until(SECOND);
 });
 
-test('an act, in the frame that shows it, and from then on', async () => {
+test('a condition is reported in the frame of the command that meets it, and in all later frames', async () => {
   await command('crash', { server: 3 });
   expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ conditionMet: false });
   expect(await until(1.1 * SECOND)).toMatchObject({ conditionMet: false });
@@ -30,7 +31,7 @@ test('an act, in the frame that shows it, and from then on', async () => {
   expect(await watch('serverCrashes', { server: 0 })).toMatchObject({ conditionMet: false });
 });
 
-test('a condition that needs more than an act, while it plays', async () => {
+test('a condition can become true during playback', async () => {
   await watch('leaderElected');
   const leader = await client.value({
     type: 'getEvents',
@@ -41,7 +42,7 @@ test('a condition that needs more than an act, while it plays', async () => {
   expect(await until(3 * SECOND)).toMatchObject({ conditionMet: true });
 });
 
-test('an act in the past counts, what was done there before it does not', async () => {
+test('a new command in the past meets a condition, but replaying an earlier command does not', async () => {
   await command('crash', { server: 3 });
   await until(2 * SECOND);
   await watch('serverCrashes');
@@ -52,21 +53,21 @@ test('an act in the past counts, what was done there before it does not', async 
   expect(await command('crash', { server: 4 })).toMatchObject({ conditionMet: true, branch: 2 });
 });
 
-test('also under a hold, and in a branch that parts from it', async () => {
+test('a condition can be met by a command that forks from a held branch', async () => {
   const { events, now } = await seek(SECOND / 2);
   await client.frame({ type: 'setHold', at: { events, now }, view: TEST_VIEWPORT });
   await watch('clientWrites');
   expect(await command('write', { op: 'set', key: 'x', value: '1', target: 0 })).toMatchObject({ conditionMet: true });
 });
 
-test('what is no condition is told, and with none nothing comes', async () => {
+test('an unknown condition is rejected, and nothing is reported without a condition', async () => {
   await watch('serverCrashes');
-  const answer = await client.request({
+  const reply = await client.request({
     type: 'watchCondition',
     condition: { name: 'peace', args: {} },
     view: TEST_VIEWPORT,
   });
-  expect(answer).toMatchObject({ error: { message: expect.stringMatching(/Unknown condition “peace”/) } });
+  expect(reply).toMatchObject({ error: { message: expect.stringMatching(/Unknown condition “peace”/) } });
   expect(await command('crash', { server: 3 })).toMatchObject({ conditionMet: false });
   await client.frame({ type: 'watchCondition', condition: null, view: TEST_VIEWPORT });
   expect(await command('crash', { server: 4 })).toMatchObject({ conditionMet: false });

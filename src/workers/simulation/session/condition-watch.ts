@@ -1,6 +1,6 @@
 /**
- * Waits for a condition without a word in the simulator's loop: on the way to each frame the events that have come are
- * lived once more, and asked. Loaded when the first condition is watched.
+ * Watches for a condition without slowing down the simulator's loop. Before each frame, it replays the new events in a
+ * separate world and tests each one. This module is loaded on demand.
  */
 import { parseCondition } from '../../../sim/conditions/parse.ts';
 import { forkHistory } from '../../../history/record/fork.ts';
@@ -22,28 +22,28 @@ export function setConditionWatch(session: SimulationSession, raw: unknown): Mov
   return { news: 'key' };
 }
 
-type Meets = (world: History['world'], event: History['world']['draft']) => boolean;
+type EventPredicate = (world: History['world'], event: History['world']['draft']) => boolean;
 
-/** From the present on; in a line that has parted before it, from what was done there. */
-function createWatch(since: History, meets: Meets): ConditionWatch {
+/** Watches from the current moment on. For a branch that forks earlier, it watches from the fork. */
+function createWatch(since: History, isMet: EventPredicate): ConditionWatch {
   const start = forkHistory(since);
   let conditionMet = false;
-  /** The line that was looked at, and its world up to where it was looked at. */
-  let line: History | null = null;
+  /** The history that was last checked. `world` is its state after the last checked event. */
+  let checkedHistory: History | null = null;
   let world = start.world;
 
   return {
     conditionMet(history) {
       if (conditionMet) return true;
-      // A search in vain makes a line shorter again.
-      if (line !== history || history.end.events < world.events) {
+      // Start over if the branch has changed, or if a failed search has truncated it.
+      if (checkedHistory !== history || history.end.events < world.events) {
         const first = Math.min(start.world.events, firstDivergentEvent(history, start));
         world = worldAt(history, { events: first, now: 0 });
-        line = history;
+        checkedHistory = history;
       }
       world.run = history.end.run;
       while (!conditionMet && world.events < history.world.events && takeEventDueBy(world, Infinity))
-        conditionMet = meets(world, world.draft);
+        conditionMet = isMet(world, world.draft);
       return conditionMet;
     },
   };

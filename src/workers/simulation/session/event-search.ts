@@ -1,6 +1,6 @@
 /**
- * Searches through time, in slices of wall time: what is known is searched by its marks, beyond it the run goes on. A
- * search leaves the present where it has come to, or when it was in vain, where it began.
+ * Searches a run for an event, in slices of wall time. The recorded part is searched by its event marks, and beyond
+ * that the run is simulated. A successful search stops at the event, and a failed search returns to where it began.
  */
 import {
   advance,
@@ -21,57 +21,58 @@ import { type MoveResult, currentHistory, type SimulationSession, requestKeyfram
 import { currentVerdict } from './linearizability-verdict.ts';
 
 export interface EventSearchLimits {
-  /** Simulated time to which the run goes on beyond what is known. */
+  /** The simulated time at which a forward search gives up. */
   readonly until: Micros;
-  /** Asked now and then; true when the wall time for this is used up. */
+  /** Called periodically. Returns true when the slice's wall time is used up. */
   readonly exhausted: () => boolean;
 }
 
-/** Events between two looks at the clock on the wall. */
 const EVENTS_PER_CLOCK_CHECK = 64;
 
-/** One slice. What a search in vain has seen beyond the end is forgotten, so that an act there still just goes on. */
+/**
+ * Runs one slice. A failed search discards what it simulated, so that a command at the old end doesn't start a branch.
+ */
 export function runSearchSlice(session: SimulationSession, begins: boolean, slice: () => MoveResult): MoveResult {
   const history = currentHistory(session);
   if (begins) {
     const { violations } = history.end;
     session.search = { history, from: currentMoment(history), end: endMoment(history), violations: violations.length };
   }
-  const done = slice();
-  if ('search' in done && done.search.over && !done.search.found) returnToSearchStart(session);
-  return done;
+  const result = slice();
+  if ('search' in result && result.search.over && !result.search.found) returnToSearchStart(session);
+  return result;
 }
 
 function returnToSearchStart(session: SimulationSession): void {
   const { search } = session;
   const history = currentHistory(session);
-  // What is held ends the way on, and there one waits.
+  // If the search has reached a hold, stay there.
   if (history.closed && history.world === history.end) return;
-  // A property that broke on the way, or a wrong answer, is worth more than the way back.
+  // If the search ran into a safety or linearizability violation, keep it in view instead of going back.
   if (search?.history !== history || history.end.violations.length > search.violations) return;
   const verdict = currentVerdict(session);
   if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= search.end.events) return;
   const { events, now } = currentMoment(history);
   const { from, end } = search;
   const known = endMoment(history);
-  const isLonger = truncateHistory(history, end);
+  const wasTruncated = truncateHistory(history, end);
   seek(history, from);
-  if (isLonger && known.events > end.events) startNewEpoch(session);
+  if (wasTruncated && known.events > end.events) startNewEpoch(session);
   else if (from.events !== events || from.now !== now) requestKeyframe(session);
 }
 
-/** To the next event for which `meets` is true, taking every event on the way. */
+/** Takes events one at a time until `isGoal` returns true for one of them. */
 export function runUntilEvent(
   history: History,
   { until, exhausted }: EventSearchLimits,
-  meets: (event: SimEvent) => boolean,
+  isGoal: (event: SimEvent) => boolean,
 ): MoveResult {
   do {
     for (let taken = 0; taken < EVENTS_PER_CLOCK_CHECK; taken++) {
       if (nextEventTime(history.world) > until) return { news: 'key', search: { found: false, over: true } };
       const event = stepEvent(history);
       if (event === null) return { news: 'key', search: { found: false, over: true } };
-      if (meets(event)) return { news: 'all', search: { found: true, over: true } };
+      if (isGoal(event)) return { news: 'all', search: { found: true, over: true } };
     }
   } while (!exhausted());
   return { news: 'key', search: { found: false, over: false } };
@@ -89,7 +90,7 @@ export function findEvent(
 function findAfter(session: SimulationSession, goal: EventSearchGoal, search: EventSearchLimits): MoveResult {
   const history = currentHistory(session);
   if (goal.kind === 'message') return runUntilEvent(history, search, endsMessage);
-  if (goal.kind === 'time') return runOn(session, search);
+  if (goal.kind === 'time') return runToTime(session, search);
   const { marks } = goal;
   const known = findNextEvent(history, history.world.events, marks);
   if (known !== null) return stopAt(session, known.id);
@@ -105,8 +106,8 @@ function goToEnd(session: SimulationSession): void {
   requestKeyframe(session);
 }
 
-/** Past the end of what is known, to a time. */
-function runOn(session: SimulationSession, { until, exhausted }: EventSearchLimits): MoveResult {
+/** Simulates past the end of the recorded run, up to the time `until`. */
+function runToTime(session: SimulationSession, { until, exhausted }: EventSearchLimits): MoveResult {
   goToEnd(session);
   const history = currentHistory(session);
   do {
@@ -116,7 +117,7 @@ function runOn(session: SimulationSession, { until, exhausted }: EventSearchLimi
   return { news: 'key', search: { found: false, over: false } };
 }
 
-/** The event that made the present does not count: it was found last time. */
+/** Searches backward. It skips the latest event, so that repeating a search doesn't find the same event again. */
 function findBefore(session: SimulationSession, goal: EventSearchGoal, { exhausted }: EventSearchLimits): MoveResult {
   const history = currentHistory(session);
   const before = history.world.events - 1;
@@ -132,13 +133,15 @@ function stopAt(session: SimulationSession, event: EventId): MoveResult {
   return { news: 'all', search: { found: true, over: true } };
 }
 
-/** No count tells where messages arrive, so every event is looked at: while all servers are down, that may take long. */
+/**
+ * Deliveries have no event mark, so this scans every event. That can take long if all servers were down for a while.
+ */
 function findArrivalBefore(session: SimulationSession, before: EventId, exhausted: () => boolean): MoveResult {
   const history = currentHistory(session);
-  let looked = 0;
+  let scanned = 0;
   for (const event of eventsBackFrom(history, before - 1)) {
     if (endsMessage(event)) return stopAt(session, event.id);
-    if (++looked % EVENTS_PER_CLOCK_CHECK === 0 && exhausted()) {
+    if (++scanned % EVENTS_PER_CLOCK_CHECK === 0 && exhausted()) {
       seek(history, momentAfter(history, event.id));
       requestKeyframe(session);
       return { news: 'key', search: { found: false, over: false } };

@@ -9,7 +9,7 @@ import type { SeekTarget, SimulationRequest } from '../protocol.ts';
 import { type TestClient, openTestClient, type FrameRequest, TEST_VIEWPORT } from '../testing/test-client.ts';
 import { cases } from '../../../dev/testing/cases.ts';
 
-// While a question waits for its answer, nobody is told what comes of it, however it is asked for.
+// While a lesson question is unanswered, the run is held: no request may reveal what happens after the hold.
 
 let client: TestClient;
 beforeEach(() => (client = openTestClient()));
@@ -26,8 +26,8 @@ const marks = (direction: 1 | -1): FrameRequest => {
   return { type: 'findEvent', goal, direction, begins: true, until: 60 * SECOND, budgetMs: 1e9, view: TEST_VIEWPORT };
 };
 
-/** Three seconds are known, with a crash at one and a half; held after some events, about one second into it. */
-async function held() {
+/** Records three seconds with a crash at 1.5 s, sets a hold at about 1 s, and seeks to 0.5 s. */
+async function openHeldRun() {
   await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
   await until(1.5 * SECOND);
   await command('crash', { server: 2 });
@@ -39,37 +39,34 @@ async function held() {
   await seek({ kind: 'time', at: SECOND / 2 });
   return { known, at, frame: await hold(at) };
 }
-const stands = ({ events, now }: Frame): Moment => ({ events, now });
+const momentOf = ({ events, now }: Frame): Moment => ({ events, now });
 
 describe('a held run', () => {
-  test('ends there for everybody who looks on', async () => {
-    const { at, frame } = await held();
+  test('ends at the hold for seeks and queries', async () => {
+    const { at, frame } = await openHeldRun();
     expect(frame).toMatchObject({ hold: at, end: at, now: SECOND / 2, keyframe: true });
     expect(frame.branches).toMatchObject([{ id: 1, end: at }]);
     for (const to of [{ kind: 'end' }, { kind: 'time', at: 2 * SECOND }] as const) {
       await seek({ kind: 'start' });
-      expect(stands(await seek(to))).toEqual(at);
+      expect(momentOf(await seek(to))).toEqual(at);
     }
     expect(await client.request({ type: 'getEventRow', event: at.events })).toMatchObject({ value: null });
     expect(await client.request({ type: 'getEventDetail', event: at.events })).toMatchObject({ value: null });
   });
 
-  test.each([{}, { stopOnKey: true }, { one: true }])(
-    'is played to there and not an event further: %j',
-    async (how) => {
-      const { at } = await held();
-      let frame = await until(20 * SECOND, how);
-      for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await until(20 * SECOND, how);
-      expect(frame).toMatchObject({ ...at, nextAt: Infinity });
-      expect(stands(await until(20 * SECOND, how))).toEqual(at);
-    },
-  );
+  test.each([{}, { stopOnKey: true }, { one: true }])('plays up to the hold and no further: %j', async (options) => {
+    const { at } = await openHeldRun();
+    let frame = await until(20 * SECOND, options);
+    for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await until(20 * SECOND, options);
+    expect(frame).toMatchObject({ ...at, nextAt: Infinity });
+    expect(momentOf(await until(20 * SECOND, options))).toEqual(at);
+  });
 
-  test('has nothing to step to, and what is searched for beyond leads to where one waits', async () => {
-    const { at } = await held();
+  test('stops a forward search at the hold, and has no next step there', async () => {
+    const { at } = await openHeldRun();
     const found = await client.frame(marks(1));
     expect(found.search).toEqual({ found: false, over: true });
-    expect(stands(found)).toEqual(at);
+    expect(momentOf(found)).toEqual(at);
     expect(await step()).toMatchObject({ error: { kind: 'nothingHappensNext' } });
     const later = await client.frame({ ...marks(1), goal: { kind: 'time' } } as FrameRequest);
     expect(later.search).toMatchObject({ found: false });
@@ -77,34 +74,34 @@ describe('a held run', () => {
     expect(back.search).toMatchObject({ found: true });
   });
 
-  test('goes on when it is freed, from where one stands, and all that was known is known again', async () => {
-    const { at, known } = await held();
+  test('continues from the current moment when the hold is removed, with its recorded part restored', async () => {
+    const { at, known } = await openHeldRun();
     await until(20 * SECOND);
     const freed = await hold(null);
     expect(freed).toMatchObject({ ...at, hold: null, end: known.end });
     expect((await until(2 * SECOND)).events).toBeGreaterThan(at.events);
   });
 
-  test('moves the present to where it is held, and is held elsewhere later', async () => {
-    const { at, known } = await held();
+  test('seeks back to a hold that is in the past, and lets the hold move later', async () => {
+    const { at, known } = await openHeldRun();
     await hold(null);
     await seek({ kind: 'end' });
-    expect(stands(await hold(at))).toEqual(at);
+    expect(momentOf(await hold(at))).toEqual(at);
     const last = { events: known.end.events - 5, now: known.end.now };
     const next = await hold(last);
     expect(next).toMatchObject({ ...at, end: { events: last.events } });
     expect((await until(60 * SECOND)).events).toBe(last.events);
   });
 
-  test('is lived on to there where it is not known so far', async () => {
+  test('is simulated up to a hold that is beyond its recorded part', async () => {
     await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
     const frame = await hold({ events: 300, now: 60 * SECOND });
     expect(frame).toMatchObject({ now: 0, end: { events: 300 } });
     expect((await until(60 * SECOND)).events).toBe(300);
   });
 
-  test('another run that is opened is not held; a moment that is none holds nothing', async () => {
-    await held();
+  test('loses its hold when another run is opened, and rejects an invalid hold position', async () => {
+    await openHeldRun();
     expect(await client.frame({ type: 'openRun', run: defaultRun(2), at: 0 })).toMatchObject({ hold: null });
     for (const at of [
       { events: -1, now: 0 },
@@ -117,15 +114,15 @@ describe('a held run', () => {
     }
   });
 
-  test('all of it is kept', async () => {
-    const { known } = await held();
+  test('is exported in full', async () => {
+    const { known } = await openHeldRun();
     expect(await client.request({ type: 'exportBranches' })).toMatchObject({ value: { list: [{ end: known.end }] } });
   });
 });
 
-describe('what is done before a held moment, or at it', () => {
-  test('opens a branch that nothing holds; the other one still is', async () => {
-    const { at } = await held();
+describe('a command before or at the hold', () => {
+  test('starts a branch that is not held, while the original branch stays held', async () => {
+    const { at } = await openHeldRun();
     expect(await command('crash', { server: 3 })).toMatchObject({ branch: 2, hold: null });
     expect((await until(5 * SECOND)).now).toBe(5 * SECOND);
     const main = await client.frame({ type: 'changeBranch', change: { op: 'show', branch: 1 }, view: TEST_VIEWPORT });
@@ -134,11 +131,11 @@ describe('what is done before a held moment, or at it', () => {
     expect(branches).toMatchObject([{ id: 1 }, { id: 2, end: { now: 5 * SECOND } }]);
   });
 
-  test('also at the very moment, and the future that is held stays', async () => {
-    const { at, known } = await held();
+  test('starts a branch exactly at the hold too, and keeps the hidden part of the original', async () => {
+    const { at, known } = await openHeldRun();
     await until(20 * SECOND);
-    const act = await command('crash', { server: 3 });
-    expect(act).toMatchObject({ branch: 2, hold: null, events: at.events + 1 });
+    const afterCommand = await command('crash', { server: 3 });
+    expect(afterCommand).toMatchObject({ branch: 2, hold: null, events: at.events + 1 });
     await until(5 * SECOND);
     const other = await client.request({ type: 'compareBranches', with: 1 });
     expect(other).toMatchObject({ value: { bEndsAt: at.now } });
@@ -146,8 +143,8 @@ describe('what is done before a held moment, or at it', () => {
     expect(await hold(null)).toMatchObject({ branch: 1, ...at, end: known.end });
   });
 
-  test('branches that part later are not told of, nor led to', async () => {
-    const { at } = await held();
+  test('does not reveal branches that fork after the hold, which can be neither listed nor shown', async () => {
+    const { at } = await openHeldRun();
     await hold(null);
     await seek({ kind: 'time', at: 2 * SECOND });
     await command('crash', { server: 3 });
@@ -160,18 +157,18 @@ describe('what is done before a held moment, or at it', () => {
     expect((await hold(null)).branches).toHaveLength(2);
   });
 
-  test('an act that was undone is done again only as far as one may look', async () => {
-    const { at } = await held();
+  test('is the limit for redo, which does not move past the hold', async () => {
+    const { at } = await openHeldRun();
     await hold(null);
     await seek({ kind: 'time', at: 2 * SECOND });
     await command('crash', { server: 3 });
     await client.frame({ type: 'undo', view: TEST_VIEWPORT });
     await hold(at);
-    expect(stands(await client.frame({ type: 'redo', view: TEST_VIEWPORT }))).toEqual(at);
+    expect(momentOf(await client.frame({ type: 'redo', view: TEST_VIEWPORT }))).toEqual(at);
   });
 });
 
-test('a moment at which the next event is due, and not yet taken, is reached in small steps', async () => {
+test('playback in small steps reaches a hold at the time of the next event, without taking that event', async () => {
   await client.frame({ type: 'openRun', run: defaultRun(1), at: 0 });
   await until(SECOND);
   const next = await seek({ kind: 'after', event: 20 });
@@ -182,34 +179,34 @@ test('a moment at which the next event is due, and not yet taken, is reached in 
   for (const stopOnKey of [true, false]) {
     let frame = await seek({ kind: 'after', event: 10 });
     for (let i = 0; i < 100 && frame.now < at.now; i++) frame = await until(frame.now + 1000, { stop: at, stopOnKey });
-    expect(stands(await until(at.now + 1000, { stop: at, stopOnKey }))).toEqual(at);
+    expect(momentOf(await until(at.now + 1000, { stop: at, stopOnKey }))).toEqual(at);
   }
 });
 
-test('a frame may stop at a moment by itself', async () => {
-  const { at } = await held();
+test('advancing stops at the given `stop` moment without a hold', async () => {
+  const { at } = await openHeldRun();
   await hold(null);
-  for (const how of [{}, { stopOnKey: true }, { one: true }]) {
+  for (const options of [{}, { stopOnKey: true }, { one: true }]) {
     let frame = await seek({ kind: 'start' });
-    for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await until(20 * SECOND, { stop: at, ...how });
-    expect(stands(frame)).toEqual(at);
-    expect(stands(await until(20 * SECOND, { stop: at, ...how }))).toEqual(at);
+    for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await until(20 * SECOND, { stop: at, ...options });
+    expect(momentOf(frame)).toEqual(at);
+    expect(momentOf(await until(20 * SECOND, { stop: at, ...options }))).toEqual(at);
   }
 });
 
 const KINDS = ['all', 'key', 'faults', 'refused'] as const;
-/** A question about what is known, or the past of it. */
-function oddQuestion(dice: RandomSource, events: number, now: number): SimulationRequest {
-  const event = dice(events);
-  const server = dice(3);
-  switch (dice(9)) {
+/** Returns a random query, which may refer to events after the hold. */
+function randomQuery(random: RandomSource, events: number, now: number): SimulationRequest {
+  const event = random(events);
+  const server = random(3);
+  switch (random(9)) {
     case 0:
       return {
         type: 'getEvents',
-        query: { filter: KINDS[dice(3)]!, server, before: dice(1) === 0 ? Infinity : event, limit: 24 },
+        query: { filter: KINDS[random(3)]!, server, before: random(1) === 0 ? Infinity : event, limit: 24 },
       };
     case 1:
-      return { type: 'getTimeline', query: { from: 0, to: dice(now), maxMessages: 400, maxEvents: 400 } };
+      return { type: 'getTimeline', query: { from: 0, to: random(now), maxMessages: 400, maxEvents: 400 } };
     case 2:
       return { type: 'getEventRow', event };
     case 3:
@@ -221,7 +218,7 @@ function oddQuestion(dice: RandomSource, events: number, now: number): Simulatio
     case 6:
       return { type: 'exportEventRows', from: event };
     case 7:
-      return { type: 'exportTrace', from: dice(events), limit: 2000 };
+      return { type: 'exportTrace', from: random(events), limit: 2000 };
     case 8:
       return { type: 'getNextEventChoices' };
     default:
@@ -229,34 +226,34 @@ function oddQuestion(dice: RandomSource, events: number, now: number): Simulatio
   }
 }
 
-function oddMove(dice: RandomSource, events: number, now: number): FrameRequest {
+function randomMove(random: RandomSource, events: number, now: number): FrameRequest {
   const budgetMs = 1e9;
-  const direction = dice(1) === 0 ? 1 : -1;
-  switch (dice(6)) {
+  const direction = random(1) === 0 ? 1 : -1;
+  switch (random(6)) {
     case 0:
       return {
         type: 'advance',
-        to: dice(2 * now),
+        to: random(2 * now),
         budgetMs,
-        stopOnKey: dice(1) === 0,
-        one: dice(1) === 0,
+        stopOnKey: random(1) === 0,
+        one: random(1) === 0,
         view: TEST_VIEWPORT,
       };
     case 1:
-      return { type: dice(1) === 0 ? 'step' : 'stepBack', view: TEST_VIEWPORT };
+      return { type: random(1) === 0 ? 'step' : 'stepBack', view: TEST_VIEWPORT };
     case 2:
       return {
         type: 'seek',
-        to: { kind: dice(1) === 0 ? 'before' : 'after', event: dice(events) },
+        to: { kind: random(1) === 0 ? 'before' : 'after', event: random(events) },
         view: TEST_VIEWPORT,
       };
     case 3:
-      return { type: 'seek', to: { kind: 'time', at: dice(now) }, view: TEST_VIEWPORT };
+      return { type: 'seek', to: { kind: 'time', at: random(now) }, view: TEST_VIEWPORT };
     case 4: {
-      const goal = [{ kind: 'marks', marks: 1 << dice(12) }, { kind: 'message' }, { kind: 'time' }] as const;
+      const goal = [{ kind: 'marks', marks: 1 << random(12) }, { kind: 'message' }, { kind: 'time' }] as const;
       return {
         type: 'findEvent',
-        goal: goal[dice(2)]!,
+        goal: goal[random(2)]!,
         direction,
         begins: true,
         until: 2 * now,
@@ -279,31 +276,31 @@ function oddMove(dice: RandomSource, events: number, now: number): FrameRequest 
   }
 }
 
-// Nothing can be told that another worker could not tell, to which the rest has never happened.
+// Every reply must equal that of a second worker that never simulated the events after the hold.
 test.each(Array.from({ length: cases(6) }, (_, i) => i + 1))(
-  'whatever is asked, it is not told: life %i',
+  'random requests reveal nothing after the hold (seed %i)',
   async (seed) => {
-    const dice = createRandomSource(seed);
-    const lived = busyHistory(seed);
-    const { run } = lived.end;
-    const { end: known } = await client.frame({ type: 'openRun', run, at: lived.end.now, known: endMoment(lived) });
-    const event = 10 + dice(known.events - 20);
-    const at = stands(await seek({ kind: 'after', event }));
+    const random = createRandomSource(seed);
+    const history = busyHistory(seed);
+    const { run } = history.end;
+    const { end: known } = await client.frame({ type: 'openRun', run, at: history.end.now, known: endMoment(history) });
+    const event = 10 + random(known.events - 20);
+    const at = momentOf(await seek({ kind: 'after', event }));
     await hold(at);
     const other = openTestClient();
     await other.frame({ type: 'openRun', run, at: 0, known: at });
     for (let i = 0; i < 60; i++) {
-      const answer = await client.request(oddMove(dice, known.events, known.now));
-      if (answer.ok) {
-        const frame = answer.value;
+      const reply = await client.request(randomMove(random, known.events, known.now));
+      if (reply.ok) {
+        const frame = reply.value;
         expect(frame.events).toBeLessThanOrEqual(at.events);
         expect(frame.now).toBeLessThanOrEqual(at.now);
         expect([frame.hold, frame.end]).toEqual([at, at]);
         for (const row of frame.news) expect(row.id).toBeLessThan(at.events);
-      } else expect(answer.error.kind).not.toBe('crashed');
+      } else expect(reply.error.kind).not.toBe('crashed');
       const here = await until(0);
-      await other.frame({ type: 'seek', to: { kind: 'moment', moment: stands(here) }, view: TEST_VIEWPORT });
-      const question = oddQuestion(dice, known.events, known.now);
+      await other.frame({ type: 'seek', to: { kind: 'moment', moment: momentOf(here) }, view: TEST_VIEWPORT });
+      const question = randomQuery(random, known.events, known.now);
       expect({ question, ...(await client.request(question)) }).toEqual({
         question,
         ...(await other.request(question)),

@@ -1,7 +1,7 @@
 /**
- * Holds lines of the run at a moment: where a question is asked, nobody may know what comes of it. In the place of each
- * line that has that future there stands as much of it as may be known, so whatever is asked is answered from that
- * alone. Loaded when the first line is held.
+ * Holds a run at a moment, so that the user can't see the outcome of a lesson question before answering it. Each
+ * affected branch is replaced by a copy that ends at the hold, so no request can reveal later events. This module is
+ * loaded on demand.
  */
 import { owningBranch, shownBranch } from '../../../history/branches/branch.ts';
 import { catchUp } from '../../../history/record/catch-up.ts';
@@ -20,9 +20,11 @@ import {
 } from './session.ts';
 import { latestReachableTime } from './stop-conditions.ts';
 
-/** Where the line is not known as far as that, it is lived on to there. */
+/**
+ * Sets or removes the hold. If the hold is beyond the recorded part of the branch, the branch is simulated up to it.
+ */
 export function setHold(session: SimulationSession, at: Moment | null, exhausted: () => boolean): MoveResult {
-  if (at !== null && !isMoment(at)) return problem('badRequest', NO_MOMENT);
+  if (at !== null && !isMoment(at)) return problem('badRequest', INVALID_MOMENT);
   const before = endMoment(currentHistory(session));
   session.hold?.lift();
   session.hold = null;
@@ -32,14 +34,14 @@ export function setHold(session: SimulationSession, at: Moment | null, exhausted
     session.hold.apply();
   }
   const after = endMoment(currentHistory(session));
-  // Of the events that are known others may be told than before.
+  // The set of visible events has changed.
   if (after.events !== before.events || after.now !== before.now) startNewEpoch(session);
   return { news: 'key' };
 }
 
 const isMoment = ({ events, now }: Moment): boolean =>
   [events, now].every((number) => Number.isSafeInteger(number) && number >= 0);
-const NO_MOMENT = 'The hold position must have an event count and a time in microseconds, both 0 or more.';
+const INVALID_MOMENT = 'The hold position must have an event count and a time in microseconds, both 0 or more.';
 
 function simulateTo(history: History, { events, now }: Moment, exhausted: () => boolean): void {
   const at = { events, now: Math.min(now, latestReachableTime(history)) };
@@ -50,25 +52,28 @@ function simulateTo(history: History, { events, now }: Moment, exhausted: () => 
   seek(history, here);
 }
 
-/** What a line is up to a moment. Its commands stay, since the page keeps them as those of the run. */
-function closed(history: History, at: Moment): History {
-  const known = forkHistory(history, at);
-  known.end.run = history.end.run;
-  known.closed = true;
-  return known;
+/**
+ * Returns a copy of a history that ends at `at`. It keeps all commands, because the page stores them as part of the
+ * run.
+ */
+function truncatedCopy(history: History, at: Moment): History {
+  const visible = forkHistory(history, at);
+  visible.end.run = history.end.run;
+  visible.closed = true;
+  return visible;
 }
 
 function createHold(session: SimulationSession, at: Moment): BranchHold {
   const { branches: all } = session;
-  /** What may be known of every line that has the future that is held: up to there they are the same. */
-  const known = closed(currentHistory(session), at);
-  const moment = endMoment(known);
-  const isHeld = (history: History) => firstDivergentEvent(history, known) > moment.events;
+  /** The visible part of every held branch. Those branches are identical up to the hold. */
+  const visible = truncatedCopy(currentHistory(session), at);
+  const moment = endMoment(visible);
+  const isHeld = (history: History) => firstDivergentEvent(history, visible) > moment.events;
 
   return {
     all,
     lift() {
-      if (currentHistory(session) === known) seek(shownBranch(all).history, currentMoment(known));
+      if (currentHistory(session) === visible) seek(shownBranch(all).history, currentMoment(visible));
       session.branches = all;
     },
     apply() {
@@ -77,13 +82,13 @@ function createHold(session: SimulationSession, at: Moment): BranchHold {
       if (isHeld(history)) {
         const here = currentMoment(history);
         if (isBefore(moment, shown.fork)) all.shown = owningBranch(all, shown, moment).id;
-        seek(known, here);
+        seek(visible, here);
         if (isBefore(moment, here)) startNewEpoch(session);
       }
-      // What parts from a line that is held, and later, is not known to be there.
+      // Hide the branches that fork from a held branch after the hold.
       const list = all.list.flatMap((branch) => {
         if (!isHeld(branch.history)) return [branch];
-        return isBefore(moment, branch.fork) ? [] : [{ ...branch, history: known }];
+        return isBefore(moment, branch.fork) ? [] : [{ ...branch, history: visible }];
       });
       session.branches = { ...all, list };
     },

@@ -8,8 +8,8 @@ import { type TestClient, openTestClient, TEST_VIEWPORT as view } from '../testi
 
 const stale = scriptedHistory(readAtOldLeader('leader'));
 checkLinearizability(stale);
-const wrong = momentAfter(stale, stale.conflict!.event);
-const justBefore = momentAfter(stale, wrong.events - 2);
+const violation = momentAfter(stale, stale.conflict!.event);
+const justBefore = momentAfter(stale, violation.events - 2);
 const LATER = 2_000_000;
 
 async function opened(at: number): Promise<TestClient> {
@@ -25,21 +25,21 @@ async function opened(at: number): Promise<TestClient> {
 const play = (client: TestClient): Promise<Frame> =>
   client.frame({ type: 'advance', to: LATER, budgetMs: 1000, stopOnKey: false, view });
 
-test('playing stops at the first wrong answer, once each time that it is passed', async () => {
+test('playback stops at the first non-linearizable response each time it passes that response', async () => {
   const client = await opened(0);
   expect(await play(client)).toMatchObject({
-    ...wrong,
-    end: wrong,
+    ...violation,
+    end: violation,
     hasNewViolation: true,
     verdict: { kind: 'notLinearizable' },
   });
   expect(await play(client)).toMatchObject({ now: LATER, hasNewViolation: false, verdict: null });
   const back = await client.frame({ type: 'seek', to: { kind: 'moment', moment: justBefore }, view });
   expect(back.verdict?.kind).toBe('linearizable');
-  expect(await play(client)).toMatchObject({ ...wrong, end: { now: LATER }, hasNewViolation: true });
+  expect(await play(client)).toMatchObject({ ...violation, end: { now: LATER }, hasNewViolation: true });
 });
 
-test('a line that is held tells nothing of the wrong answer behind the hold', async () => {
+test('a held branch does not reveal a violation after the hold', async () => {
   const client = await opened(LATER);
   expect((await client.frame({ type: 'setHold', at: justBefore, view })).verdict?.kind).toBe('linearizable');
   const waiting = [{ op: 'get', outcome: 'pending', value: null }];
@@ -48,14 +48,16 @@ test('a line that is held tells nothing of the wrong answer behind the hold', as
     waiting,
     nextViolation: null,
   });
-  const stretch = { from: justBefore.now, to: LATER };
-  expect(await client.value({ type: 'getOperationBars', stretch, clients: [1] })).toMatchObject({ bars: waiting });
+  const range = { from: justBefore.now, to: LATER };
+  expect(await client.value({ type: 'getOperationBars', stretch: range, clients: [1] })).toMatchObject({
+    bars: waiting,
+  });
   await client.frame({ type: 'setHold', at: null, view });
-  expect(await client.value({ type: 'getLinearizationTail' })).toMatchObject({ nextViolation: wrong.events - 1 });
+  expect(await client.value({ type: 'getLinearizationTail' })).toMatchObject({ nextViolation: violation.events - 1 });
 });
 
-test('a replay with ReadIndex has a verdict of its own, and differs in the answer', async () => {
-  const client = await opened(wrong.now);
+test('a replay with ReadIndex has its own verdict and a different client result', async () => {
+  const client = await opened(violation.now);
   expect((await client.frame({ type: 'replayWith', on: 'readIndex', view })).verdict?.kind).toBe('linearizable');
   const compared = await client.value({ type: 'compareBranches', with: 1 });
   expect(compared?.differences.find(({ what }) => what === 'answers')).toMatchObject({
@@ -65,7 +67,7 @@ test('a replay with ReadIndex has a verdict of its own, and differs in the answe
   expect((await client.frame({ type: 'undo', view })).verdict?.kind).toBe('notLinearizable');
 });
 
-test('a search in vain keeps the wrong answer that it has passed', async () => {
+test('a failed search keeps a violation that it has passed', async () => {
   const client = await opened(0);
   const goal = { kind: 'marks', marks: EventMark.truncate } as const;
   const frame = await client.frame({
@@ -80,7 +82,7 @@ test('a search in vain keeps the wrong answer that it has passed', async () => {
   expect(frame).toMatchObject({ search: { found: false, over: true }, verdict: { kind: 'notLinearizable' } });
 });
 
-test('a lone writer stays unchecked after the checker has come', async () => {
+test('a run with a single writing client stays unchecked even after the checker has loaded', async () => {
   const client = await opened(0);
   const frame = await client.frame({ type: 'openRun', run: scriptedHistory([set('1', 1)]).end.run, at: LATER });
   expect(frame.verdict).toEqual({ kind: 'unchecked', clients: 0 });

@@ -1,4 +1,7 @@
-/** The verdict on the clients' answers in frames. The checker itself comes later, with `methods/client-history.ts`. */
+/**
+ * Computes the linearizability verdict for frames. The checker itself is loaded later, with
+ * `methods/client-history.ts`.
+ */
 import { countClientsToCheck } from '../../../history/linearizability-check/client-count.ts';
 import type { ClientVerdict } from '../../../history/client-verdict.ts';
 import { deepEqual } from '../../../sim/util/append-only-list.ts';
@@ -12,7 +15,7 @@ export function currentVerdict({ branches, check }: SimulationSession): ClientVe
   return clients === 0 ? { kind: 'unchecked', clients } : { ...(check?.(history) ?? { kind: 'checking' }), clients };
 }
 
-/** Null if the page knows it. Changes what it has been told. */
+/** Returns the verdict and records it as sent, or returns null if the page already has it. */
 export function takeChangedVerdict(session: SimulationSession): Frame['verdict'] {
   const verdict = currentVerdict(session);
   if (deepEqual(session.sent.verdict, verdict)) return null;

@@ -5,7 +5,7 @@ import type { Frame } from '../frame/types.ts';
 import type { EventSearchGoal, SeekTarget } from '../protocol.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
-// Moves of the present: whatever way leads to a moment, the page is told the same of it.
+// Tests seeking, stepping and searching. A moment must produce the same frame however it is reached.
 
 let client: TestClient;
 beforeEach(() => (client = openTestClient()));
@@ -25,15 +25,15 @@ const row = async (event: number) => {
   return found;
 };
 
-/** What a keyframe tells, without the numbers of the telling. */
-function told(frame: Frame) {
+/** Returns the state in a keyframe, without the revision numbers. */
+function stateIn(frame: Frame) {
   const { now, events, takenNow, nextAt, messages, timers, clients, violations, canUndo } = frame;
   const servers = frame.servers.map((server) => ({ ...server, revision: 0 }));
   return { now, events, takenNow, nextAt, messages, timers, clients, violations, canUndo, servers };
 }
 
 describe('seeking', () => {
-  test('tells the whole state, in the same epoch, and forgets nothing of what lies ahead', async () => {
+  test('sends a keyframe in the same epoch, and keeps the recorded future', async () => {
     const first = await open();
     const end = await until(3 * SECOND);
     const back = await seek({ kind: 'time', at: SECOND });
@@ -44,13 +44,13 @@ describe('seeking', () => {
     expect(again).toMatchObject({ now: 3 * SECOND, events: end.events, end: { events: end.events } });
   });
 
-  test('comes to the same moment by time, by event and by the moment itself', async () => {
+  test('reaches the same state by time, by event and by moment', async () => {
     await open();
     await until(2 * SECOND);
     const after = await seek({ kind: 'after', event: 100 });
     expect(after.events).toBe(101);
     await seek({ kind: 'start' });
-    expect(told(await seek({ kind: 'moment', moment: { events: 101, now: after.now } }))).toEqual(told(after));
+    expect(stateIn(await seek({ kind: 'moment', moment: { events: 101, now: after.now } }))).toEqual(stateIn(after));
     const before = await seek({ kind: 'before', event: 101 });
     expect(before.events).toBe(101);
     expect(before.now).toBe((await row(101)).at);
@@ -60,7 +60,7 @@ describe('seeking', () => {
     expect(atTime.events).toBeGreaterThanOrEqual(101);
   });
 
-  test('before everything nothing has happened, and beyond what is known there is its end', async () => {
+  test('has no events at the start, and clamps a target beyond the recorded run to its end', async () => {
     await open();
     const end = await until(SECOND);
     expect(await seek({ kind: 'start' })).toMatchObject({ now: 0, events: 0, takenNow: 0 });
@@ -69,7 +69,7 @@ describe('seeking', () => {
     expect(await seek(far)).toMatchObject({ now: SECOND, events: end.events });
   });
 
-  test('playing from the past goes over what is known, then on', async () => {
+  test('back and then playing replays the recorded events and continues past them', async () => {
     await open();
     const straight = await until(2 * SECOND);
     await seek({ kind: 'time', at: SECOND / 2 });
@@ -78,7 +78,7 @@ describe('seeking', () => {
     expect(beyond.end).toEqual({ events: beyond.events, now: 3 * SECOND });
   });
 
-  test('a time, a moment or an event that is none is refused with a sentence', async () => {
+  test('rejects an invalid time, moment or event with a message', async () => {
     await open();
     await until(SECOND);
     const targets: SeekTarget[] = [
@@ -89,26 +89,26 @@ describe('seeking', () => {
       { kind: 'before', event: -1 },
     ];
     for (const to of targets) {
-      const answer = await client.request({ type: 'seek', to, view: TEST_VIEWPORT });
-      expect(answer).toMatchObject({ error: { kind: 'badRequest' } });
-      expect(answer.error?.message).toMatch(/\.$/);
+      const reply = await client.request({ type: 'seek', to, view: TEST_VIEWPORT });
+      expect(reply).toMatchObject({ error: { kind: 'badRequest' } });
+      expect(reply.error?.message).toMatch(/\.$/);
     }
     expect((await until(SECOND)).now).toBe(SECOND);
   });
 });
 
-describe('single events', () => {
+describe('stepping', () => {
   test('a step back and a step forward cancel each other, all the way to the start', async () => {
     const { events: first } = await open();
     for (let i = 0; i < 40; i++) await step();
     const seen: Frame[] = [];
     for (;;) {
-      const answer = await client.request({ type: 'stepBack', view: TEST_VIEWPORT });
-      if (!answer.ok) {
-        expect(answer.error.kind).toBe('nothingBefore');
+      const reply = await client.request({ type: 'stepBack', view: TEST_VIEWPORT });
+      if (!reply.ok) {
+        expect(reply.error.kind).toBe('nothingBefore');
         break;
       }
-      seen.push(answer.value);
+      seen.push(reply.value);
     }
     expect(seen.map(({ events }) => events)).toEqual(Array.from({ length: first + 40 }, (_, i) => first + 39 - i));
     for (const before of seen.slice(0, -1).reverse()) {
@@ -116,11 +116,11 @@ describe('single events', () => {
       expect({ now, events }).toEqual({ now: before.now, events: before.events });
       await seek({ kind: 'end' });
       const again = await seek({ kind: 'moment', moment: { now, events } });
-      expect(told(again)).toEqual(told(before));
+      expect(stateIn(again)).toEqual(stateIn(before));
     }
   });
 
-  test('a step back tells the event that it returned to', async () => {
+  test('a step back reports the event that it returned to', async () => {
     await open();
     await until(SECOND);
     const { events } = await stepBack();
@@ -130,7 +130,7 @@ describe('single events', () => {
 });
 
 describe('searching', () => {
-  test('for a time goes on to it in slices, and is the same as playing to it', async () => {
+  test('for a time proceeds in slices, and gives the same result as playing to that time', async () => {
     await open();
     let frame = await find({ kind: 'time' }, 1, 2 * SECOND, 0);
     expect(frame.search).toEqual({ found: false, over: false });
@@ -142,7 +142,7 @@ describe('searching', () => {
     expect(await until(3 * SECOND)).toMatchObject({ now: frame.now, events: frame.events, end: frame.end });
   });
 
-  test('walks over the events of interest forwards and back, past the end of what is known', async () => {
+  test('finds marked events forward and backward, including beyond the recorded run', async () => {
     await open();
     const goal: EventSearchGoal = { kind: 'marks', marks: EventMark.vote };
     const forwards: number[] = [];
@@ -168,26 +168,26 @@ describe('searching', () => {
     expect((await find({ kind: 'message' })).events).toBe(back.events);
   });
 
-  test('stops at each message that is delivered by hand, forwards and backwards', async () => {
+  test('stops at each message that a command delivers or drops, forward and backward', async () => {
     await client.frame({ type: 'openRun', run: { ...defaultRun(1, 3), clock: 'manual' }, at: 0 });
-    const act = (name: string, args: CommandArgs) =>
+    const runCommand = (name: string, args: CommandArgs) =>
       client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
-    await act('timeout', { server: 1 });
+    await runCommand('timeout', { server: 1 });
     expect((await find({ kind: 'message' }, -1)).search!.found).toBe(false);
     const [first, second] = [1, 2];
-    const delivered = await act('deliver', { message: first });
-    // Neither a delivery that was refused nor a delay is one.
-    await act('deliver', { message: first });
-    await act('hold', { message: second });
-    const dropped = await act('drop', { message: second });
-    const last = await act('timeout', { server: 2 });
+    const delivered = await runCommand('deliver', { message: first });
+    // Neither a rejected delivery nor holding a message counts as a match.
+    await runCommand('deliver', { message: first });
+    await runCommand('hold', { message: second });
+    const dropped = await runCommand('drop', { message: second });
+    const last = await runCommand('timeout', { server: 2 });
     expect((await find({ kind: 'message' }, -1)).events).toBe(dropped.events);
     expect((await find({ kind: 'message' }, -1)).events).toBe(delivered.events);
     expect((await find({ kind: 'message' })).events).toBe(dropped.events);
     expect(await find({ kind: 'message' })).toMatchObject({ search: { found: false, over: true }, end: last.end });
   });
 
-  test('goes on in slices, and ends at the time it was given', async () => {
+  test('proceeds in slices, and gives up at the time limit', async () => {
     await open();
     const never: EventSearchGoal = { kind: 'marks', marks: EventMark.violation };
     const slice = await find(never, 1, 5 * SECOND, 2);
@@ -202,25 +202,30 @@ describe('searching', () => {
     expect(slice.now).toBeLessThanOrEqual(5 * SECOND);
   });
 
-  test('in vain, it leads back to where it began, and what it saw beyond the end is not known', async () => {
+  test('returns to its start if it finds nothing, and discards the events that it simulated', async () => {
     await open();
     const known = await until(SECOND);
-    const began = await seek({ kind: 'after', event: 30 });
+    const start = await seek({ kind: 'after', event: 30 });
     const never: EventSearchGoal = { kind: 'marks', marks: EventMark.violation };
     const slice = await find(never, 1, 5 * SECOND, 2);
     expect(slice.end.events).toBeGreaterThan(known.events);
     const back = await find(never, 1, 5 * SECOND, 1e9, false);
     expect(back).toMatchObject({ search: { found: false, over: true }, keyframe: true, end: known.end });
-    expect(told(back)).toEqual(told(began));
-    // Answers about what is not known any more are void.
+    expect(stateIn(back)).toEqual(stateIn(start));
+    // The new epoch invalidates replies about the discarded events.
     expect(back.epoch).toBe(known.epoch + 1);
-    // So an act at the end goes on.
+    // A command at the old end therefore doesn't start a branch.
     await seek({ kind: 'end' });
-    const acted = await client.frame({ type: 'runCommand', name: 'crash', args: { server: 2 }, view: TEST_VIEWPORT });
-    expect(acted).toMatchObject({ branch: 1, now: SECOND, branches: null });
+    const afterCommand = await client.frame({
+      type: 'runCommand',
+      name: 'crash',
+      args: { server: 2 },
+      view: TEST_VIEWPORT,
+    });
+    expect(afterCommand).toMatchObject({ branch: 1, now: SECOND, branches: null });
   });
 
-  test('in vain backwards, it leads back too', async () => {
+  test('backward also returns to its start if it finds nothing', async () => {
     await open();
     const here = await until(SECOND / 100);
     const back = await find({ kind: 'marks', marks: EventMark.violation }, -1);
@@ -229,7 +234,7 @@ describe('searching', () => {
     expect(arrival).toMatchObject({ search: { found: false, over: true }, events: here.events, now: here.now });
   });
 
-  test('a message of long ago is looked for in slices', async () => {
+  test('backward for a distant message proceeds in slices', async () => {
     await open();
     await until(SECOND);
     for (const server of [1, 2, 3, 4, 5]) {
@@ -253,7 +258,7 @@ describe('searching', () => {
     expect((await find({ kind: 'message' }, -1)).events).toBe(events);
   });
 
-  test('has nothing to find where nothing happens any more', async () => {
+  test('finds nothing if no more events can happen', async () => {
     await open(1);
     await until(SECOND);
     await client.frame({ type: 'runCommand', name: 'crash', args: { server: 1 }, view: TEST_VIEWPORT });

@@ -1,4 +1,6 @@
-/** Moves the present of the branch that is shown: on, back, to a moment. What lies ahead of it stays known. */
+/**
+ * Moves the current moment of the shown branch: advancing, stepping and seeking. Moving back keeps the recorded future.
+ */
 import {
   endMoment,
   eventById,
@@ -24,12 +26,13 @@ export function advanceSession(session: SimulationSession, conditions: StopCondi
   const { events } = history.world;
   const known = history.end.events;
   advanceUntilStop(history, conditions);
-  // Answers are checked together, afterwards. What came after the first wrong one is taken back before anybody sees it.
+  // Linearizability is checked once per batch of events, so rewind to the first violation before the page sees later
+  // events.
   const verdict = currentVerdict(session);
   if (verdict.kind === 'notLinearizable' && verdict.conflict.event >= events) {
-    const wrong = momentAfter(history, verdict.conflict.event);
-    if (wrong.events > known) truncateHistory(history, wrong);
-    else seek(history, wrong);
+    const violation = momentAfter(history, verdict.conflict.event);
+    if (violation.events > known) truncateHistory(history, violation);
+    else seek(history, violation);
   }
   const { stopOnMarks = 0 } = conditions;
   const last = stopOnMarks !== 0 && history.world.events > events && eventById(history, history.world.events - 1);
@@ -48,14 +51,14 @@ export function stepSessionBack(session: SimulationSession): MoveResult {
 
 export function seekSession(session: SimulationSession, to: SeekTarget): MoveResult {
   const history = currentHistory(session);
-  const wrong = problemOf(history, to);
-  if (wrong !== '') return problem('badRequest', wrong);
+  const message = problemOf(history, to);
+  if (message !== '') return problem('badRequest', message);
   const before = currentMoment(history);
   if (to.kind === 'time') seekTime(history, to.at);
   else seek(history, momentOfTarget(history, to));
   const now = currentMoment(history);
   if (now.events !== before.events || now.now < before.now) requestKeyframe(session);
-  // Who drags through time does not hear each event that passes by.
+  // While the user drags the timeline, announce only key events.
   return { news: to.kind === 'time' ? 'key' : 'all' };
 }
 
@@ -74,18 +77,18 @@ function momentOfTarget(history: History, to: Exclude<SeekTarget, { kind: 'time'
   }
 }
 
-/** A branch may have become shorter since the moment was marked. */
+/** A branch may have been truncated since the moment was saved. */
 const clamped = (moment: Moment, end: Moment): Moment => (moment.events > end.events ? end : moment);
 
 function problemOf(history: History, to: SeekTarget): string {
-  if (to.kind === 'time') return isTime(to.at) ? '' : NO_TIME;
-  if (to.kind === 'moment') return isTime(to.moment.now) && isTime(to.moment.events) ? '' : NO_TIME;
+  if (to.kind === 'time') return isTime(to.at) ? '' : INVALID_TIME;
+  if (to.kind === 'moment') return isTime(to.moment.now) && isTime(to.moment.events) ? '' : INVALID_TIME;
   if (to.kind === 'before' || to.kind === 'after') return isKnown(history, to.event) ? '' : noEvent(history);
   return '';
 }
 
 const isTime = (time: number) => Number.isSafeInteger(time) && time >= 0;
 const isKnown = (history: History, event: EventId) => isTime(event) && event < endMoment(history).events;
-const NO_TIME = 'A time must be a whole number of microseconds, 0 or more.';
+const INVALID_TIME = 'A time must be a whole number of microseconds, 0 or more.';
 const noEvent = (history: History) =>
   `There is no such event. The last recorded event is number ${endMoment(history).events - 1}.`;

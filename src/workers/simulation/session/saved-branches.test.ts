@@ -5,7 +5,7 @@ import { SECOND } from '../../../sim/util/time.ts';
 import type { Frame } from '../frame/types.ts';
 import { type TestClient, openTestClient, TEST_VIEWPORT } from '../testing/test-client.ts';
 
-// What one worker has told of its branches is all that the next one needs.
+// The branches that one worker exports must be enough for a new worker to restore the session.
 
 const run = defaultRun(1);
 let client: TestClient;
@@ -23,7 +23,10 @@ const until = (to: number) =>
   client.frame({ type: 'advance', to, budgetMs: 1e9, stopOnKey: false, view: TEST_VIEWPORT });
 const command = (name: string, args = {}) => client.frame({ type: 'runCommand', name, args, view: TEST_VIEWPORT });
 
-/** Two seconds are known; at one second S2 crashes in another future, which is looked at in the midst of an instant. */
+/**
+ * Runs for two seconds, starts a branch in which S2 crashes at one second, and seeks to a specific event in that
+ * branch.
+ */
 async function forked(): Promise<{ shown: Frame; branches: StoredBranches }> {
   await client.frame({ type: 'openRun', run, at: 0 });
   await until(2 * SECOND);
@@ -36,8 +39,8 @@ async function forked(): Promise<{ shown: Frame; branches: StoredBranches }> {
 const restore = ({ events, now: at }: Frame, branches: unknown) =>
   next.frame({ type: 'restoreRun', run: { ...run, commands: [] }, branches, at, events });
 
-describe('a worker that is given the branches of another', () => {
-  test('shows the same moment of the same branch, and knows the others as far', async () => {
+describe('a worker that restores exported branches', () => {
+  test('shows the same moment of the same branch, and restores the other branches to their full length', async () => {
     const { shown, branches } = await forked();
     const frame = await restore(shown, JSON.parse(JSON.stringify(branches)));
     const { now, events, takenNow, nextAt, end, branch, canUndo } = shown;
@@ -49,13 +52,13 @@ describe('a worker that is given the branches of another', () => {
     expect(frame.run).toMatchObject({ seed: run.seed });
   });
 
-  test('answers what is asked meanwhile about them', async () => {
+  test('handles requests that arrive during the restore after it has finished', async () => {
     const { shown, branches } = await forked();
     const [, frame] = await Promise.all([restore(shown, branches), next.frame({ type: 'step', view: TEST_VIEWPORT })]);
     expect(frame).toMatchObject({ branch: 2, events: shown.events + 1 });
   });
 
-  test('leaves out what is broken, and says so', async () => {
+  test('skips an invalid branch and reports it', async () => {
     const { shown, branches } = await forked();
     const [first, second] = branches.list;
     const third = { ...second!, id: 3, parent: 7 };
@@ -67,7 +70,7 @@ describe('a worker that is given the branches of another', () => {
   });
 
   test.each([null, { list: [] }, { list: Array(20).fill(7), shown: 1 }])(
-    'opens the run that was shown when the branches are of no use: %j',
+    'opens only the current run if the branches are unusable: %j',
     async (branches) => {
       const { shown } = await forked();
       const crashed = { ...run, commands: [{ at: SECOND, after: 0, name: 'crash', args: { server: 2 } }] };
@@ -80,11 +83,11 @@ describe('a worker that is given the branches of another', () => {
     },
   );
 
-  test('refuses a run that is none, and goes on with the one it had', async () => {
+  test('rejects an invalid run and keeps the current one', async () => {
     const { shown, branches } = await forked();
     await restore(shown, branches);
-    const answer = await next.request({ type: 'restoreRun', run: null, branches, at: 0 });
-    expect(answer).toMatchObject({ error: { kind: 'badRun' } });
+    const reply = await next.request({ type: 'restoreRun', run: null, branches, at: 0 });
+    expect(reply).toMatchObject({ error: { kind: 'badRun' } });
     expect(await next.frame({ type: 'step', view: TEST_VIEWPORT })).toMatchObject({ branch: 2 });
   });
 });

@@ -1,4 +1,4 @@
-/** Opens a run with all its branches, as the page has kept them. Loaded when there are any. */
+/** Opens a run with the branches that the page has saved. This module is loaded on demand. */
 import { parseBranches } from '../../../history/branches/parse.ts';
 import { type RestoredBranches, restoreBranches } from '../../../history/branches/restore.ts';
 import { type Branches, createBranches, type HistoryOptions, shownHistory } from '../../../history/index.ts';
@@ -6,16 +6,16 @@ import type { Run } from '../../../sim/index.ts';
 import type { StartDeadline } from './session.ts';
 import { openHistoryAt, seekToOpenPosition, type OpenPosition } from './stop-conditions.ts';
 
-/** What could not be had again, in sentences. */
+/** `lost` has sentences that describe what could not be restored. */
 interface OpenedBranches {
   readonly branches: Branches;
   readonly lost: readonly string[];
 }
 
-/** So many sentences are told. */
+/** The number of problems to list. The rest are only counted. */
 const MAX_MESSAGES = 3;
 
-/** Where the branches are of no use, the one that was shown is opened from its run. `budget`: wall milliseconds. */
+/** Restores the branches, or opens only `run` if they are unusable. `budget` is in milliseconds of wall time. */
 export function openSavedBranches(
   run: Run,
   wanted: OpenPosition & { readonly branches: unknown },
@@ -26,9 +26,9 @@ export function openSavedBranches(
   const { kept, problems } = parseBranches(wanted.branches, run);
   const all = kept === null ? null : restoreBranches(run, kept, startDeadline(budget), options);
   if (all === null) {
-    const alone = createBranches(openHistoryAt(run, wanted, startDeadline(budget), options));
+    const singleBranch = createBranches(openHistoryAt(run, wanted, startDeadline(budget), options));
     return {
-      branches: alone,
+      branches: singleBranch,
       lost: limitMessages([...problems, 'Only the current run was restored, without its other branches.']),
     };
   }
@@ -36,7 +36,10 @@ export function openSavedBranches(
   return { branches: all.branches, lost: limitMessages([...problems, ...losses(all)]) };
 }
 
-/** Of the branch that is shown everybody sees how far it is known. */
+/**
+ * Describes the branches that were not fully restored. The shown branch is left out, because the timeline shows where
+ * it ends.
+ */
 function losses({ branches, lost, shortened }: RestoredBranches): string[] {
   return [
     ...lost.map((id) => `Branch ${id} could not be restored, because the replay did not reach its fork point.`),

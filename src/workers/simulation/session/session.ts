@@ -18,34 +18,34 @@ import { createSentState, resetSentState, type SentState } from '../frame/sent-s
 import { takeChangedVerdict } from './linearizability-verdict.ts';
 
 export interface SimulationSession {
-  /** Under a hold, as much of them as may be known. */
+  /** The branches that requests can see. Under a hold, the held ones end at the hold. */
   branches: Branches;
   hold: BranchHold | null;
   watch: ConditionWatch | null;
-  /** Judges the clients' answers. Loaded when the first run has any to judge. */
+  /** The linearizability checker. It is null until a run has a client history to check. */
   check: ((history: History) => LinearizabilityResult) | null;
   sent: SentState;
   epoch: number;
-  /** The search under way, or the last one. */
+  /** The search in progress, or the most recent one. */
   search: EventSearchStart | null;
 }
 
-/** Lines that may not be known beyond a moment. Loaded when the first of them is held. */
+/** Hides the events after a moment. It is implemented in `hold.ts`, which is loaded on demand. */
 export interface BranchHold {
-  /** Every branch as it is. */
+  /** The complete branches, including their hidden parts. */
   readonly all: Branches;
-  /** All may be known while something is done to them, and then no longer. */
+  /** Makes the complete branches visible so that they can be changed. `apply` hides the held parts again. */
   lift(): void;
   apply(): void;
 }
 
-/** A condition that somebody waits for. Loaded when the first one is watched. */
+/** A condition that the page is waiting for. It is implemented in `condition-watch.ts`, which is loaded on demand. */
 export interface ConditionWatch {
-  /** Whether it has come true on the way to the present. */
+  /** Whether the condition has become true at any event up to the current moment. */
   conditionMet(history: History): boolean;
 }
 
-/** Where a search began, and what was known then. */
+/** Where a search began, and how far the branch was recorded at that time. */
 interface EventSearchStart {
   readonly history: History;
   readonly from: Moment;
@@ -53,20 +53,20 @@ interface EventSearchStart {
   readonly violations: number;
 }
 
-/** What a request that moved the present, or acted, leaves to be told; or why it could not be carried out. */
+/** The result of a request that moves through the run or changes it: either data for the next frame, or a failure. */
 export type MoveResult = FrameCause | MoveProblem;
 interface MoveProblem {
   readonly problem: { readonly kind: SimulationErrorKind; readonly message: string };
 }
 export interface FrameCause {
-  /** Which events are news. */
+  /** Selects the events that the frame reports in `news`. */
   readonly news: EventFilter;
   readonly stoppedOn?: number;
   readonly refusal?: CommandRejection;
   readonly search?: NonNullable<Frame['search']>;
 }
 
-/** Tells whether so many wall milliseconds have passed since it was asked for. */
+/** Starts a deadline. The returned function says whether `budget` milliseconds of wall time have passed since. */
 export type StartDeadline = (budget: number) => () => boolean;
 
 /** A session for a newly opened run. It continues the epochs and revisions of the `previous` one, and keeps its checker. */
@@ -84,20 +84,23 @@ export function createSession(branches: Branches, previous: SimulationSession | 
 
 export const currentHistory = ({ branches }: SimulationSession): History => shownHistory(branches);
 
-/** Does something to the branches, all that is known of them. */
-export function withoutHold<T>({ hold }: SimulationSession, act: () => T): T {
+/** Runs `action` on the complete branches, and then applies the hold again. */
+export function withoutHold<T>({ hold }: SimulationSession, action: () => T): T {
   hold?.lift();
-  const done = act();
+  const result = action();
   hold?.apply();
-  return done;
+  return result;
 }
 
-/** Another moment: the next frame tells the whole state. */
+/** Makes the next frame contain the whole state. Call this after jumping to another moment. */
 export function requestKeyframe(session: SimulationSession): void {
   session.sent = resetSentState(session.sent);
 }
 
-/** Another line of events: what the page knows of events is void, and so are answers about them. */
+/**
+ * Call this when a different sequence of events is shown, so that the page discards its cached events and pending
+ * replies.
+ */
 export function startNewEpoch(session: SimulationSession): void {
   session.epoch++;
   requestKeyframe(session);

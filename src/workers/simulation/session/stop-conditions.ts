@@ -1,4 +1,4 @@
-/** Moves a history through time, with the reasons to stop before the time that was asked for. */
+/** Advances a history to a given time, unless a stop condition is met first. */
 import {
   advance,
   catchUp,
@@ -17,31 +17,30 @@ import type { OpenRunOptions } from '../protocol.ts';
 
 export interface StopConditions {
   readonly to: Micros;
-  /** Stop after the first event that sends a message worth watching. */
+  /** Stop after the first event that sends a message other than a heartbeat or a successful AppendEntries reply. */
   readonly stopOnKey: boolean;
   /** Stop after the first event. */
   readonly one?: boolean;
   /** Stop after the first event with one of these marks. */
   readonly stopOnMarks?: number;
-  /** Not beyond this moment. */
+  /** Stop at this moment at the latest. */
   readonly stop?: Moment | undefined;
-  /** Asked now and then; true when the wall time for this is used up. */
+  /** Called periodically. Returns true when the request's wall time is used up. */
   readonly exhausted: () => boolean;
 }
 
-/** Where a run is opened, and how far it is known; see `OpenRunOptions`. */
+/** Where to open a run, and how far to replay it. See `OpenRunOptions`. */
 export type OpenPosition = Omit<OpenRunOptions, 'run'>;
 
-/** Events between two looks at the clock on the wall. */
 const EVENTS_PER_CLOCK_CHECK = 64;
 
-/** Stops at a broken safety property in any case. */
+/** Always stops at a safety violation, in addition to the given conditions. */
 export function advanceUntilStop(history: History, conditions: StopConditions): void {
-  const { to, one = false, stop = NOWHERE } = conditions;
+  const { to, one: singleEvent = false, stop = NO_STOP } = conditions;
   const until = { now: Math.min(to, latestReachableTime(history), stop.now), events: stop.events };
-  if (one) advance(history, until.now, { maxEvents: eventsTo(history, until, 1) });
+  if (singleEvent) advance(history, until.now, { maxEvents: eventsTo(history, until, 1) });
   else advanceInBatches(history, until, conditions);
-  // What is due at the very instant of the stop comes after it: there only time is left.
+  // The next event may be due exactly at the stop's time. Advance the clock to that time without taking the event.
   if (history.world.events === stop.events && history.world.now < until.now) seek(history, until);
 }
 
@@ -50,38 +49,38 @@ function advanceInBatches(
   until: Moment,
   { stopOnKey, stopOnMarks = 0, exhausted }: StopConditions,
 ): void {
-  const stops = (event: SimEvent) =>
+  const shouldStop = (event: SimEvent) =>
     (event.marks & stopOnMarks) !== 0 || (stopOnKey && sendsKeyMessage(history, event));
-  const watches = stopOnKey || stopOnMarks !== 0;
+  const checksEachEvent = stopOnKey || stopOnMarks !== 0;
   do {
-    if (watches ? !advanceBatchUntil(history, until, stops) : !advanceBatch(history, until)) return;
+    if (checksEachEvent ? !advanceBatchUntil(history, until, shouldStop) : !advanceBatch(history, until)) return;
   } while (!exhausted());
 }
-const NOWHERE: Moment = { events: Infinity, now: Infinity };
+const NO_STOP: Moment = { events: Infinity, now: Infinity };
 
-const eventsTo = ({ world }: History, { events }: Moment, most: number): number =>
-  Math.max(0, Math.min(most, events - world.events));
+const eventsTo = ({ world }: History, { events }: Moment, limit: number): number =>
+  Math.max(0, Math.min(limit, events - world.events));
 
-/** Under the manual clock time stands still where nothing more is known. */
+/** Under the manual clock, time can't pass beyond the last recorded event or command. */
 export function latestReachableTime({ end }: History): Micros {
   return end.manual ? Math.max(end.now, end.run.commands.at(-1)?.at ?? 0) : Infinity;
 }
 
-/** False when there is nothing left to do on the way to `to`; likewise below. */
+/** Takes one batch of events. Like `advanceBatchUntil`, it returns false if advancing should stop. */
 function advanceBatch(history: History, until: Moment): boolean {
   const maxEvents = eventsTo(history, until, EVENTS_PER_CLOCK_CHECK);
   const { stopped } = advance(history, until.now, { maxEvents, stopOnViolation: true });
   return stopped === 'events' && history.world.events < until.events;
 }
 
-function advanceBatchUntil(history: History, until: Moment, stops: (event: SimEvent) => boolean): boolean {
+function advanceBatchUntil(history: History, until: Moment, shouldStop: (event: SimEvent) => boolean): boolean {
   for (let taken = 0; taken < EVENTS_PER_CLOCK_CHECK; taken++) {
     if (nextEventTime(history.world) > until.now || history.world.events >= until.events)
       return advanceBatch(history, until);
     const { length } = history.world.violations;
     const event = stepEvent(history);
     if (event === null) return false;
-    if (history.world.violations.length > length || stops(event)) return false;
+    if (history.world.violations.length > length || shouldStop(event)) return false;
   }
   return true;
 }
@@ -92,7 +91,10 @@ function sendsKeyMessage({ world }: History, { sent, firstSent }: SimEvent): boo
   );
 }
 
-/** The history of `run`, known up to `known` or as far as the wall time allows, with the present where it is wanted. */
+/**
+ * Creates the history of `run`, replays it up to `known` as far as the wall time allows, and seeks to the wanted
+ * position.
+ */
 export function openHistoryAt(
   run: Run,
   wanted: OpenPosition,
@@ -105,14 +107,14 @@ export function openHistoryAt(
   return history;
 }
 
-/** The line has been lived up to where it is known; where the present lies further, it is lived on. */
+/** Seeks to the wanted position. If that is beyond the recorded part of the history, it simulates up to there. */
 export function seekToOpenPosition(
   history: History,
   wanted: OpenPosition,
   exhausted: StopConditions['exhausted'],
 ): void {
   const { known, events, taken } = wanted;
-  // Time that a manual clock has not seen pass does not pass on the way to it.
+  // Under the manual clock, don't move past the recorded time.
   const at = known === undefined ? wanted.at : Math.min(wanted.at, latestReachableTime(history));
   const end = endMoment(history);
   const isShort = events === undefined ? end.now <= at : end.events < events;
@@ -123,7 +125,7 @@ export function seekToOpenPosition(
   if (before < history.world.events) seek(history, { events: before, now: at });
 }
 
-/** How many events are known before this time. */
+/** Returns the number of events before the time `at`. As a side effect, it seeks to just before that time. */
 function eventsBefore(history: History, at: Micros): number {
   if (at === 0) return 0;
   seekTime(history, at - 1);

@@ -1,4 +1,4 @@
-/** What a page sees of a world, without a worker between them. */
+/** Builds the page's view of a world directly, without a worker. */
 import type { ClusterView } from '../../../narration/state/cluster-view.ts';
 import { currentConfiguration, type World } from '../../../sim/index.ts';
 import { selectMessagesInFlight } from '../frame/messages-in-flight.ts';
@@ -8,7 +8,7 @@ import { networkState } from '../frame/network-state.ts';
 import type { MembershipState, LogWindow, NetworkState, ServerState } from '../frame/types.ts';
 import { persistentStateOf, serverState } from '../frame/server-state.ts';
 
-const PORT = { logEnd: 0, logColumns: 500, selected: 0, inspected: 0, maxMessages: 500 };
+const VIEWPORT = { logEnd: 0, logColumns: 500, selected: 0, inspected: 0, maxMessages: 500 };
 
 export interface PageView extends ClusterView {
   readonly servers: readonly ServerState[];
@@ -18,11 +18,11 @@ export interface PageView extends ClusterView {
   readonly unsafe: World['unsafe'];
 }
 
-/** `logColumns`: how many of the newest entries are shown. */
-export function pageViewOf(world: World, logColumns = PORT.logColumns): PageView {
+/** `logColumns` is the number of log indices to include, counted from the end. */
+export function pageViewOf(world: World, logColumns = VIEWPORT.logColumns): PageView {
   const nodes = world.nodes.map((node) => serverState(node, world.options, currentConfiguration(world), 0, []));
   const logs = [undefined, ...world.nodes.map((node) => persistentStateOf(node).log)];
-  const { messages, leftOut } = selectMessagesInFlight(world, PORT);
+  const { messages, leftOut } = selectMessagesInFlight(world, VIEWPORT);
   return {
     size: nodes.length,
     servers: [nodes[0]!, ...nodes],
@@ -30,7 +30,7 @@ export function pageViewOf(world: World, logColumns = PORT.logColumns): PageView
     messagesLeftOut: leftOut,
     network: networkState(world, 0),
     members: membershipState(world),
-    logs: logWindow(logs, world, { ...PORT, logColumns }, 0),
+    logs: logWindow(logs, world, { ...VIEWPORT, logColumns }, 0),
     violations: [],
     unsafe: world.unsafe,
     manual: world.manual,

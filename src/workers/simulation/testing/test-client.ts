@@ -19,11 +19,11 @@ export type FrameRequest = SimulationRequest<keyof OpenRunApi | keyof MoveApi>;
 
 export interface TestClient {
   readonly request: SimulationCall;
-  /** The value of the reply. A failure fails the test. */
+  /** Sends a request and returns the value of the reply. It throws if the request fails. */
   value<Type extends keyof SimulationApi>(
     request: { readonly type: Type } & SimulationParams<Type>,
   ): Promise<RpcValue<SimulationApi, Type>>;
-  /** The same, for requests that reply with a frame. */
+  /** Like `value`, for requests that reply with a frame. */
   frame(request: FrameRequest): Promise<Frame>;
   close(): void;
 }
