@@ -82,10 +82,7 @@ function withPosition({ branch, behind = 0, clock }: ClusterView, support: strin
 }
 
 interface Overview {
-  /**
-   * Whether a server votes once per term and a vote counts only in that term (PS-1, PS-2, RV-2, TM-3). If so, a
-   * candidate that too many voters have rejected cannot win.
-   */
+  /** Whether each server votes once per term and votes count only in their own term, so that a rejection is final. */
   readonly votesAreFinal: boolean;
   readonly all: readonly ServerView[];
   readonly up: readonly ServerView[];
@@ -244,11 +241,9 @@ function tally(view: ClusterView, server: ServerView) {
 }
 
 /**
- * Whether no server has won this term and none can. It counts the votes that were cast, delivered or not, and the votes
- * that are still free. It returns false when it can't be sure:
- * - A server is in a higher term, so its vote in this term is unknown.
- * - A log has an entry from this term, so the term had a leader, although a server may since have lost its vote.
- * - Servers use different configurations, so a candidate may gain other voters.
+ * Whether no server has won this term and none can, counting undelivered votes and votes not yet cast. To be safe, it
+ * returns false if a server is in a higher term (its vote is unknown), if a log has an entry from this term (the term
+ * had a leader), or if servers use different configurations (a candidate may gain other voters).
  */
 function isSplit(view: ClusterView, { all, highest, candidates, votesAreFinal }: Overview, term: Term): boolean {
   if (new Set(view.members?.goesBy.slice(1)).size > 1) return false;
