@@ -1,5 +1,6 @@
 /** A picture for others: the headline as its caption, the views, and at the foot where it is from. */
 import { termColorSlot } from '../../kit/term-colors.ts';
+import { splitAtSubscripts, svgShiftOf } from '../text/SubscriptText.tsx';
 import { paintElement } from './dom-painter.ts';
 import { arrangeRegions, type ExportSubject, findRegion, regionsOf } from './regions.ts';
 import {
@@ -172,8 +173,14 @@ function fitted(text: string, attributes: Readonly<Record<string, string | numbe
   const family = String(attributes['font-family'] ?? '');
   let shown = text;
   while (shown.length > 1 && advance(shown, size, weight, family) > room) shown = `${shown.slice(0, -2)}…`;
-  element.textContent = shown;
-  fixTextWidth(element, advance(shown, size, weight, family));
+  const pieces = splitAtSubscripts(shown);
+  if (pieces.length === 1) {
+    element.textContent = shown;
+    fixTextWidth(element, advance(shown, size, weight, family));
+    return element;
+  }
+  for (const [i, piece] of pieces.entries())
+    element.appendChild(createSvgElement('tspan', { dy: svgShiftOf(i) })).textContent = piece;
   return element;
 }
 

@@ -12,15 +12,21 @@ export const CONFIGURATION_SUBSCRIPT = /\bC_(old,new|old|new)\b/;
 /** How far an SVG subscript is lowered. Not every browser supports `baseline-shift`. */
 const SVG_SHIFT = 3;
 
+/** Splits a text into pieces, with the subscripts at the odd positions. */
+export const splitAtSubscripts = (text: string): readonly string[] =>
+  text.split(CONFIGURATION_SUBSCRIPT).map((piece, i, all) => (i % 2 === 0 && i < all.length - 1 ? `${piece}C` : piece));
+
+/** The `dy` of a piece in SVG text: down for a subscript, and back up after it. */
+export const svgShiftOf = (position: number): number =>
+  position === 0 ? 0 : position % 2 === 1 ? SVG_SHIFT : -SVG_SHIFT;
+
 /** Draws text, with real subscripts in the paper's configuration names C_old, C_old,new and C_new. */
 export function SubscriptText({ text, inSvg = false }: SubscriptTextProps): ReactNode {
-  const pieces = text
-    .split(CONFIGURATION_SUBSCRIPT)
-    .map((piece, i, all) => (i % 2 === 0 && i < all.length - 1 ? `${piece}C` : piece));
+  const pieces = splitAtSubscripts(text);
   if (pieces.length === 1) return text;
   if (inSvg)
     return pieces.map((piece, i) => (
-      <tspan key={i} dy={i === 0 ? undefined : i % 2 === 1 ? SVG_SHIFT : -SVG_SHIFT}>
+      <tspan key={i} dy={svgShiftOf(i) || undefined}>
         {piece}
       </tspan>
     ));

@@ -1,4 +1,4 @@
-import { useRef } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { Menu as Base } from '@base-ui/react/menu';
 import { usePointAnchor, portalContainerOf, type ClientPoint } from './use-point-anchor.ts';
 import styles from './floating.module.css';
@@ -6,6 +6,8 @@ import styles from './floating.module.css';
 export interface MenuItem {
   readonly id: string;
   readonly label: string;
+  /** Drawn instead of the label when the label needs markup. */
+  readonly content?: ReactNode;
   /** The key that does the same, shown at the right. */
   readonly key?: string | undefined;
   /** Why it cannot be done now; '' or absent = it can. */
@@ -61,7 +63,7 @@ export function Menu(props: {
                 onClick={() => onChoose(item.id)}
               >
                 <span>
-                  {item.label}
+                  {item.content ?? item.label}
                   {item.unavailable && <span className={styles.reason}>{item.unavailable}</span>}
                 </span>
                 {item.key && (

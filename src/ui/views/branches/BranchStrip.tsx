@@ -1,4 +1,5 @@
 import { memo, useState, type KeyboardEvent, type MouseEvent } from 'react';
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { icons } from '../../kit/controls/index.ts';
 import { LazyMenu, LazyPopup } from '../../kit/controls/lazy-popups.ts';
 import { BRANCH_HEIGHT, branchesHeight, type RowLayout } from '../../geometry/row-layout.ts';
@@ -88,7 +89,9 @@ function BranchRow({ branch, shown, compared, stays, onRemove, cell }: Props) {
           {...cell(0)}
         >
           <i className={styles.number}>{id}</i>
-          <b>{name}</b>
+          <b>
+            <SubscriptText text={name} />
+          </b>
           <span>{shown ? branchStripText.shown : line}</span>
         </button>
       </span>

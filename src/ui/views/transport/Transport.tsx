@@ -1,3 +1,4 @@
+import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { Button, icons } from '../../kit/controls/index.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
 import { ClockDisplay, SpeedControl, StepButtons } from './time-controls.tsx';
@@ -63,7 +64,9 @@ function UndoButton() {
   return (
     <Button className={styles.act} unavailable={act === ''} aria-label={name} tip={name} onClick={actions.undo}>
       <icons.Undo />
-      <span className={styles.actName}>{act || transportText.undo}</span>
+      <span className={styles.actName}>
+        <SubscriptText text={act || transportText.undo} />
+      </span>
     </Button>
   );
 }
@@ -74,7 +77,9 @@ function RedoButton() {
   return (
     <Button className={styles.redo} unavailable={act === ''} aria-label={name} tip={name} onClick={actions.redo}>
       <icons.Redo />
-      <span className={styles.actName}>{act || transportText.offers.redo}</span>
+      <span className={styles.actName}>
+        <SubscriptText text={act || transportText.offers.redo} />
+      </span>
     </Button>
   );
 }

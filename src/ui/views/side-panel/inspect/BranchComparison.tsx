@@ -1,4 +1,5 @@
 import { NarrationText } from '../../../components/text/NarrationText.tsx';
+import { SubscriptText } from '../../../components/text/SubscriptText.tsx';
 import { useWorkerQuery } from '../../../hooks/use-worker-query.ts';
 import { Button } from '../../../kit/controls/index.ts';
 import {
@@ -75,7 +76,7 @@ export function BranchDifferences({ comparison, branches, shown }: Props) {
           const branch = branches.find((one) => one.id === id);
           return (
             <li key={id}>
-              <BranchNumber id={id} shown={id === shown} /> {branch && branchName(branch)}
+              <BranchNumber id={id} shown={id === shown} /> {branch && <SubscriptText text={branchName(branch)} />}
             </li>
           );
         })}

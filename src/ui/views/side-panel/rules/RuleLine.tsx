@@ -140,10 +140,10 @@ function RuleSwitch({ rule, ways, unsafe }: SwitchProps) {
       {at && (
         <LazyMenu
           label={ruleLabel(rule)}
-          items={ways.map(({ id, short }) => ({
-            id,
-            label: isOff(id) ? labels.turnOn(short) : labels.turnOff(short),
-          }))}
+          items={ways.map(({ id, short }) => {
+            const label = isOff(id) ? labels.turnOn(short) : labels.turnOff(short);
+            return { id, label, content: <SubscriptText text={label} /> };
+          })}
           at={at}
           onChoose={(id) => {
             setAt(null);
