@@ -47,7 +47,7 @@ describe('opens with a query that is already filled in', () => {
 
     await press('Shift+E');
     await click('Empty logs', dialog());
-    await fill(screen.getByRole('textbox', { name: /^Log of S2:/ }), '1');
+    await fill(screen.getByRole('textbox', { name: /^Log of S2 / }), '1');
     await click('Can Raft produce these logs?', dialog());
     await expectAnswerAndLeave(/^Yes.* 4 steps/);
 

@@ -245,7 +245,7 @@ export function markLabel(mark: TimelineMark, gap?: Micros): string {
     case 'timeout':
       return timelineText.timesOut(server);
     case 'leader':
-      return gap === undefined ? timelineText.leads(server) : timelineText.takesOver(server, gap);
+      return gap === undefined ? timelineText.elected(server) : timelineText.takesOver(server, gap);
     case 'violation':
       return timelineText.violation;
     case 'client':

@@ -74,7 +74,7 @@ function Signs({ lane, branch, shown }: { lane: BranchLane; branch: BranchInfo; 
         <g transform={at({ x: leaderX, y })}>
           <path data-term={termColorSlot(branch.leader.term)} className={styles.crown} d={outlinePath('crown', 6)} />
           <text className={styles.leads} x="11" y="-3">
-            {timelineText.leads(branch.leader.server)}
+            {timelineText.elected(branch.leader.server)}
           </text>
         </g>
       )}

@@ -259,7 +259,7 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
     >
       <div className={styles.leads} style={{ width: layout.gutter, height: layout.row }}>
         <TermBullet term={term} size={20} />
-        {leader === 0 ? timelineText.noLeader : timelineText.leads(leader)}
+        {leader === 0 ? timelineText.noLeader : timelineText.leader(leader)}
       </div>
       <TimelinePlot
         rows={rows}

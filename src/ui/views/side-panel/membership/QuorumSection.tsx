@@ -24,7 +24,11 @@ const labels = {
     `but that is not enough: ${pluralize(needed, 'server', 'servers')} in ${group} must ${what}.`,
   needsEach: (done: string, each: readonly string[], what: string) => `${done} once ${each.join(' and ')} ${what}.`,
   ofGroup: (needed: number, group: string) => `${pluralize(needed, 'server', 'servers')} in ${group}`,
-  hold: (index: number) => ({ they: `store entry ${index}`, must: 'store it', done: `Entry ${index} is committed` }),
+  hold: (index: number) => ({
+    they: `have acknowledged entry ${index}`,
+    must: 'acknowledge it',
+    done: `Entry ${index} is committed`,
+  }),
   vote: (server: number) => ({
     they: `have voted for ${sidePanelText.server(server)}`,
     must: 'vote for it',

@@ -36,7 +36,7 @@ describe('who must agree', () => {
     expect(read).toMatch(/^Quorum needed to commit entry 5 A quorum needs separate majorities of C old and C new \./);
     expect(read).toContain('New configuration (2 needed): S3 has agreed, but S4 and S5 have not.');
     expect(read).toContain(
-      '3 of the 5 servers store entry 5, but that is not enough: 2 servers in C new must store it.',
+      '3 of the 5 servers have acknowledged entry 5, but that is not enough: 2 servers in C new must acknowledge it.',
     );
   });
   test('where both have agreed there is nothing to warn of', () => {
