@@ -57,10 +57,10 @@ function whyBehind(server: ServerId, newLeader: ServerId, { by }: StaleReadDiagn
 }
 
 export const CLIENT_EXPLANATION_TEXT = {
-  nothingAsked: (client: number): RichText => say`C${client} has not sent any requests yet`,
-  noAnswer: ({ client, command }: PendingOperationDiagnosis): RichText =>
+  noRequests: (client: number): RichText => say`C${client} has not sent any requests yet`,
+  noResponse: ({ client, command }: PendingOperationDiagnosis): RichText =>
     say`C${client} has not received a response to ${commandName(command)} yet`,
-  whyNoAnswer: (
+  whyNoResponse: (
     { client, asked: contacted, registers, wait, noLease, until }: PendingOperationDiagnosis,
     now: Micros,
   ): readonly RichText[] => [

@@ -30,7 +30,7 @@ export function announcementOf(
 ): string {
   const [best] = [...rows].sort((a, b) => interestOf(a) - interestOf(b) || b.id - a.id);
   const others = rows.length - 1 + skipped;
-  if (best === undefined) return skipped === 0 ? '' : strings.others(skipped);
+  if (best === undefined) return skipped === 0 ? '' : strings.otherEvents(skipped);
   if (others === 0) return plainText(spokenSentence(sentenceOf(best)));
-  return `${plainText(sentenceOf(best).headline)}. ${strings.others(others)}`;
+  return `${plainText(sentenceOf(best).headline)}. ${strings.otherEvents(others)}`;
 }

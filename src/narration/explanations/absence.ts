@@ -29,7 +29,7 @@ export function absenceText(
   switch (absence.kind) {
     case 'noAnswer': {
       const lines = 'missing' in absence.wait ? missingText(absence.wait, now, strings) : [];
-      return { headline: strings.noAnswer(absence), sentences: strings.whyNoAnswer(absence, now), lines };
+      return { headline: strings.noResponse(absence), sentences: strings.whyNoResponse(absence, now), lines };
     }
     case 'stale':
       return { headline: strings.stale(absence), sentences: strings.whyStale(absence), lines: [] };
@@ -37,7 +37,7 @@ export function absenceText(
       return notCommitted(absence, now, strings);
     case 'superseded': {
       const { index, other, stays } = absence;
-      return { headline: strings.notCommitted(index), sentences: [strings.ousted(other, stays)], lines: [] };
+      return { headline: strings.notCommitted(index), sentences: [strings.superseded(other, stays)], lines: [] };
     }
     case 'commitUnknown':
       return commitUnknown(absence, now, strings);
@@ -73,11 +73,11 @@ function notCommitted(absence: DiagnosisOf<'notCommitted'>, now: Micros, strings
 function commitUnknown(absence: DiagnosisOf<'commitUnknown'>, now: Micros, strings: ExplanationMessages): AbsenceText {
   const { server, index, term, leader, leaderTerm, blocked, own } = absence;
   const waits = {
-    '': () => [strings.tells(leader, server)],
-    unreached: () => [strings.cannotTell(leader, server)],
-    answers: () => [strings.mustHear(leader)],
-    noLeader: () => [strings.nobodyTells],
-    leaderLacksIt: () => [strings.lacksIt(leader, leaderTerm)],
+    '': () => [strings.willInform(leader, server)],
+    unreached: () => [strings.cannotInform(leader, server)],
+    answers: () => [strings.awaitingAcknowledgments(leader)],
+    noLeader: () => [strings.noLeaderToAnnounce],
+    leaderLacksIt: () => [strings.leaderMissingEntry(leader, leaderTerm)],
     olderTerm: () => strings.blocked.olderTerm(term, leader, leaderTerm, own),
   } satisfies Record<typeof blocked, () => readonly RichText[]>;
   return {
@@ -107,9 +107,9 @@ function transferInProgress(
   return {
     headline: strings.takesNoCommands(leader),
     sentences: [
-      strings.handsOver(leader, to),
-      missing === null ? strings.mayLead(leader, to) : strings.mustBeLevel(leader, to),
-      ...(at === Infinity ? [] : [strings.leadsOnIn(leader, to, at - now)]),
+      strings.transferring(leader, to),
+      missing === null ? strings.sentTimeoutNow(leader, to) : strings.mustCatchUp(leader, to),
+      ...(at === Infinity ? [] : [strings.transferDeadline(leader, to, at - now)]),
     ],
     lines:
       missing === null ? [] : [{ servers: [to], text: strings.missing(missing.because, leader, missing.at - now) }],
@@ -127,7 +127,7 @@ const missingText = (
 
 function changePending({ wait }: DiagnosisOf<'changePending'>, now: Micros, strings: ExplanationMessages): AbsenceText {
   return {
-    headline: CHANGE_WAITS[wait.rule].hasStarted ? strings.notOver : strings.notChanged,
+    headline: CHANGE_WAITS[wait.rule].hasStarted ? strings.changeInProgress : strings.notChanged,
     sentences: waitText(wait),
     lines: missingText(wait, now, strings),
   };
@@ -141,9 +141,9 @@ function noVoter(
   return {
     headline: strings.noVoter[as](server),
     sentences: [
-      strings.countsNot[as],
+      strings.whyNotCounted[as],
       ...(wait === null ? [] : waitText(wait)),
-      ...(disturbs === '' ? [] : strings.disturbs[disturbs](server)),
+      ...(disturbs === '' ? [] : strings.disruption[disturbs](server)),
     ],
     lines: wait === null ? [] : missingText(wait, now, strings),
   };
@@ -156,11 +156,11 @@ function configurationDiffers(
 ): AbsenceText {
   const { server, own, since, leader, now: leaderConfiguration, leaderSince, because, missing } = absence;
   return {
-    headline: strings.otherMembers(server, leader),
+    headline: strings.differentConfiguration(server, leader),
     sentences: [
-      strings.goesBy(server, own, since),
-      strings.goesBy(leader, leaderConfiguration, leaderSince),
-      strings.whyOthers[because](server, leader),
+      strings.usesConfiguration(server, own, since),
+      strings.usesConfiguration(leader, leaderConfiguration, leaderSince),
+      strings.whyDifferent[because](server, leader),
     ],
     lines:
       missing === null ? [] : [{ servers: [server], text: strings.missing(missing.because, leader, missing.at - now) }],
@@ -221,18 +221,18 @@ function noLeader(absence: DiagnosisOf<'noLeader'>, now: Micros, strings: Explan
     up === 0
       ? strings.noneUp
       : up < needed
-        ? strings.fewUp(up, needed, group)
-        : strings.fewTogether(most, needed, group);
+        ? strings.tooFewUp(up, needed, group)
+        : strings.tooFewConnected(most, needed, group);
   const waits = manual ? [strings.chooseTimer] : next === 0 ? [] : [strings.nextTimer(next, at - now)];
   const mentionsStickiness = candidates.some(({ missing }) => missing.some(({ because }) => because === 'sticky'));
   return {
-    headline: leader === 0 ? strings.nobodyLeads : strings.leadsInVain(leader, leaderTerm),
+    headline: leader === 0 ? strings.noLeaderTitle : strings.cannotCommit(leader, leaderTerm),
     sentences: [
       ...(slow === null ? [] : [strings.slowVotes(slow.round, slow.shortest, slow.longest)]),
-      ...(isUnwinnable(absence) ? [strings.nobodyWins(leader !== 0, shortfall)] : []),
+      ...(isUnwinnable(absence) ? [strings.noServerCanWin(leader !== 0, shortfall)] : []),
       ...groupCandidates(candidates).map((same) => strings.candidates(same)),
-      ...(stickyVoters.length === 0 || mentionsStickiness ? [] : [strings.loyal(stickyVoters, leader)]),
-      ...(stickyVoters.length === 0 ? [] : [strings.unheardLeader[checksQuorum](leader)]),
+      ...(stickyVoters.length === 0 || mentionsStickiness ? [] : [strings.stickyFollowers(stickyVoters, leader)]),
+      ...(stickyVoters.length === 0 ? [] : [strings.leaderWithoutQuorum[checksQuorum](leader)]),
       ...(up === 0 ? [] : waits),
     ],
     lines: groupLines(

@@ -71,7 +71,7 @@ export function explanationTitle(explanation: Explanation, strings: ExplanationM
   const { event, diagnosis, query } = explanation;
   const asksForMissing = event === null || !['event', 'role', 'message'].includes(query.about);
   if (diagnosis !== null && asksForMissing) return absenceText(diagnosis, explanation.now, strings).headline;
-  if (event === null && query.about === 'client') return strings.nothingAsked(query.client);
+  if (event === null && query.about === 'client') return strings.noRequests(query.client);
   return event === null ? strings.question(query) : sentenceOf(event).headline;
 }
 
@@ -90,7 +90,7 @@ export function inFlightText(
   now: Micros,
   strings: ExplanationMessages = EXPLANATION_TEXT,
 ): RichText {
-  return strings.onItsWay(kind, to, deliverAt - now);
+  return strings.inFlight(kind, to, deliverAt - now);
 }
 
 type What = Happening['what'];
@@ -161,7 +161,7 @@ function explainTimeout(
   const listener = next.server;
   const stepsDown = next.happenings.some(({ what }) => what === 'resigns');
   const [first] = happenings;
-  if (first?.what === 'lost') return silence.inVain(listener);
+  if (first?.what === 'lost') return silence.notReceived(listener);
   if (happenings.some(({ what }) => what === 'changesMembers')) return silence.removed(listener);
   if (happenings.some((h) => h.what === 'adoptsTerm' && h.was === 'leader')) return silence.deposed(me);
   if (first?.what !== 'commanded') return null;
@@ -172,19 +172,19 @@ function explainTimeout(
     case 'stall':
       return silence.stops(server!);
     case 'cut':
-      if (a !== listener && b !== listener) return silence.noneReaches(listener);
+      if (a !== listener && b !== listener) return silence.noHeartbeats(listener);
       return silence.stopsAtCut(a === listener ? b! : a!);
     case 'cutOneWay':
       return silence.stopsAtCut(from!);
     case 'partition':
-      return stepsDown ? silence.noAnswer(listener) : silence.noneReaches(listener);
+      return stepsDown ? silence.noReplies(listener) : silence.noHeartbeats(listener);
     case 'drift':
     case 'slowLink':
       return silence.late(server ?? from!);
     case 'drop':
     case 'hold':
     case 'delay':
-      return silence.inVain(listener);
+      return silence.notReceived(listener);
     default:
       return null;
   }

@@ -10,7 +10,7 @@ import { type RichText, S, say, T } from '../core/parts.ts';
 import { configurationName } from '../core/phrases.ts';
 import { STATE_TEXT } from '../state/state-text.ts';
 
-const { servers, votesNeeded, whyNone } = STATE_TEXT;
+const { servers, votesNeeded, noVotesNote } = STATE_TEXT;
 
 const earlierTerm = (term: Term, leader: ServerId, leaderTerm: Term): RichText =>
   say`The entry is from term ${T(term)}, but ${S(leader)} is the leader of term ${T(leaderTerm)}.`;
@@ -106,15 +106,16 @@ export const EXPLANATION_TEXT = {
     /** The sender may have been a candidate, so this doesn't mention heartbeats. */
     stops: (sender: ServerId): RichText => say`${S(sender)} stops sending messages.`,
     stopsAtCut: (sender: ServerId): RichText => say`${S(sender)}’s messages can’t cross the cut link.`,
-    noneReaches: (listener: ServerId): RichText => say`Heartbeats can no longer reach ${S(listener)}.`,
-    noAnswer: (leader: ServerId): RichText => say`Replies from across the partition can no longer reach ${S(leader)}.`,
-    inVain: (listener: ServerId): RichText => say`${S(listener)} doesn’t receive that message before it times out.`,
+    noHeartbeats: (listener: ServerId): RichText => say`Heartbeats can no longer reach ${S(listener)}.`,
+    noReplies: (leader: ServerId): RichText => say`Replies from across the partition can no longer reach ${S(leader)}.`,
+    notReceived: (listener: ServerId): RichText =>
+      say`${S(listener)} doesn’t receive that message before it times out.`,
     late: (sender: ServerId): RichText => say`${S(sender)}’s messages now arrive later.`,
     /** A removed server receives no more heartbeats (MC-12). */
     removed: (listener: ServerId): RichText => say`The leader stops sending heartbeats to ${S(listener)}.`,
   },
 
-  onItsWay: (kind: MessageKind, to: ServerId, left: Micros): RichText => {
+  inFlight: (kind: MessageKind, to: ServerId, left: Micros): RichText => {
     const message = say`The “${STATE_TEXT.names.message[kind]}” message${to === 0 ? '' : say` to ${S(to)}`}`;
     return left === Infinity ? say`${message} is being held` : say`${message} arrives ${formatDue(left)}`;
   },
@@ -143,7 +144,7 @@ export const EXPLANATION_TEXT = {
    * `other` is the index of a conflicting committed entry. `maySurvive` is true if this entry may stay in the log
    * anyway.
    */
-  ousted: (other: Index, maySurvive: boolean): RichText =>
+  superseded: (other: Index, maySurvive: boolean): RichText =>
     maySurvive
       ? say`A server has already treated a different entry at index ${other} as committed.`
       : say`A different entry is committed at index ${other}, so this entry will be deleted.`,
@@ -171,7 +172,7 @@ export const EXPLANATION_TEXT = {
     unheard: (_: Term, leader: ServerId): readonly RichText[] => [
       say`${S(leader)} can’t receive replies from a majority.`,
     ],
-    overtaken: (_: Term, leader: ServerId): readonly RichText[] => [STATE_TEXT.leftBehind(leader)],
+    overtaken: (_: Term, leader: ServerId): readonly RichText[] => [STATE_TEXT.higherTerms(leader)],
     paused: (_: Term, leader: ServerId): readonly RichText[] => [say`The leader, ${S(leader)}, is paused.`],
   },
   missing,
@@ -179,14 +180,14 @@ export const EXPLANATION_TEXT = {
   notKnown: (server: ServerId, index: Index): RichText =>
     say`${S(server)} does not know that entry ${index} is committed`,
   isCommitted: (index: Index): RichText => say`Entry ${index} is committed, so every future leader will have it.`,
-  nobodyTells: say`Followers learn that an entry is committed from the leader, and there is no leader right now.`,
-  lacksIt: (leader: ServerId, leaderTerm: Term): RichText =>
+  noLeaderToAnnounce: say`Followers learn that an entry is committed from the leader, and there is no leader right now.`,
+  leaderMissingEntry: (leader: ServerId, leaderTerm: Term): RichText =>
     say`${S(leader)}, the leader of term ${T(leaderTerm)}, doesn’t have the entry and can’t announce that it is committed.`,
-  mustHear: (leader: ServerId): RichText =>
+  awaitingAcknowledgments: (leader: ServerId): RichText =>
     say`${S(leader)} hasn’t yet received acknowledgments of the entry from a majority.`,
-  tells: (leader: ServerId, server: ServerId): RichText =>
+  willInform: (leader: ServerId, server: ServerId): RichText =>
     say`${S(leader)} knows that the entry is committed and will inform ${S(server)} through leaderCommit.`,
-  cannotTell: (leader: ServerId, server: ServerId): RichText =>
+  cannotInform: (leader: ServerId, server: ServerId): RichText =>
     say`${S(leader)} knows that the entry is committed but can’t inform ${S(server)}.`,
 
   cannotSend: (server: ServerId, index: Index): RichText => say`${S(server)} can no longer send entry ${index}`,
@@ -197,27 +198,27 @@ export const EXPLANATION_TEXT = {
   sentInstead: (index: Index): RichText => say`A follower that needs entry ${index} receives the snapshot instead.`,
 
   takesNoCommands: (leader: ServerId): RichText => say`${S(leader)} is not accepting commands`,
-  handsOver: (leader: ServerId, to: ServerId): RichText =>
+  transferring: (leader: ServerId, to: ServerId): RichText =>
     say`${S(leader)} is transferring leadership to ${S(to)} and accepts no new commands during the transfer.`,
-  mustBeLevel: (leader: ServerId, to: ServerId): RichText => say`${S(to)} must first catch up with ${S(leader)}’s log.`,
-  mayLead: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} has sent TimeoutNow to ${S(to)}.`,
-  leadsOnIn: (leader: ServerId, to: ServerId, left: Micros): RichText =>
+  mustCatchUp: (leader: ServerId, to: ServerId): RichText => say`${S(to)} must first catch up with ${S(leader)}’s log.`,
+  sentTimeoutNow: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} has sent TimeoutNow to ${S(to)}.`,
+  transferDeadline: (leader: ServerId, to: ServerId, left: Micros): RichText =>
     say`If ${S(to)} does not take over within ${formatSpan(left)}, ${S(leader)} aborts the transfer and accepts commands again.`,
 
   notChanged: say`The configuration hasn’t changed yet`,
-  notOver: say`The membership change is still in progress`,
+  changeInProgress: say`The membership change is still in progress`,
   noVoter: {
     learner: (server: ServerId): RichText => say`${S(server)} is a learner`,
     newcomer: (server: ServerId): RichText => say`${S(server)} is not a member yet`,
     removed: (server: ServerId): RichText => say`${S(server)} is no longer a member`,
   },
-  countsNot: {
+  whyNotCounted: {
     learner: say`A learner receives every entry, but it doesn’t count toward a majority in elections or commitment.`,
     newcomer: say`A new server doesn’t count toward a majority until it is a voter in the configuration.`,
     removed: say`A removed server doesn’t count toward a majority in elections or commitment.`,
   },
   /** The effect of a removed server that keeps starting elections (MC-12). */
-  disturbs: {
+  disruption: {
     deposes: (server: ServerId): readonly RichText[] => [
       say`${S(server)} may not know that it was removed, and it keeps starting elections because it receives no heartbeats.`,
       say`Each of ${S(server)}’s elections raises the term, which forces the leader to step down when it sees that term.`,
@@ -227,13 +228,13 @@ export const EXPLANATION_TEXT = {
       say`${S(server)} may not know that it was removed and may try to get elected, but servers that hear from a leader won’t vote for it.`,
     ],
   },
-  otherMembers: (server: ServerId, leader: ServerId): RichText =>
+  differentConfiguration: (server: ServerId, leader: ServerId): RichText =>
     say`${S(server)} uses a different configuration from ${S(leader)}`,
-  goesBy: (server: ServerId, configuration: Configuration, since: Index): RichText =>
+  usesConfiguration: (server: ServerId, configuration: Configuration, since: Index): RichText =>
     configuration.voters.length === 0
       ? say`${S(server)} doesn’t have a configuration yet.`
       : say`${S(server)} uses ${configurationName(configuration)}, which ${since === 0 ? 'it started with' : `comes from entry ${since}`}.`,
-  whyOthers: {
+  whyDifferent: {
     behind: (server: ServerId): RichText => say`${S(server)} doesn’t have the leader’s configuration entry yet.`,
     diverged: (server: ServerId, leader: ServerId): RichText =>
       say`The configuration entry that ${S(server)} uses is not in ${S(leader)}’s log.`,
@@ -243,15 +244,15 @@ export const EXPLANATION_TEXT = {
       say`${S(server)} has the new configuration entry, but the entry takes effect only when ${S(server)} applies it.`,
   },
 
-  nobodyLeads: STATE_TEXT.nobodyLeads,
-  leadsInVain: STATE_TEXT.leadsInVain,
+  noLeaderTitle: STATE_TEXT.noLeader,
+  cannotCommit: STATE_TEXT.cannotCommit,
   /** Collecting votes takes up to `round`, and the election timeout ranges from `shortest` to `longest` (EL-7). */
   slowVotes: (round: Micros, shortest: Micros, longest: Micros): RichText =>
     round > longest
       ? say`Collecting votes takes up to ${formatSpan(round)}, but the election timeout is at most ${formatSpan(longest)}.`
       : say`Collecting votes takes up to ${formatSpan(round)}, but the election timeout can be as short as ${formatSpan(shortest)}.`,
   /** `hasLeader` is true if an earlier term still has a leader. */
-  nobodyWins: (hasLeader: boolean, why: RichText): RichText =>
+  noServerCanWin: (hasLeader: boolean, why: RichText): RichText =>
     say`No server can win ${hasLeader ? 'a new' : 'an'} election, because ${why}.`,
   deadlock: say`No server can be elected`,
   whyDeadlock: ({ candidate, configuration, blockers }: ElectionDeadlock): readonly RichText[] => {
@@ -266,22 +267,22 @@ export const EXPLANATION_TEXT = {
   },
   noneUp: say`none of the required voters is up`,
   /** `up`: the number of running voters. `most`: the largest number of them that one server reaches, including itself. */
-  fewUp: (up: number, needed: number, group?: 'old' | 'new'): RichText =>
+  tooFewUp: (up: number, needed: number, group?: 'old' | 'new'): RichText =>
     group === undefined
       ? say`only ${up} ${up === 1 ? 'voter is' : 'voters are'} up and ${needed} votes are needed`
       : say`only ${up} of the voters in C_${group} ${up === 1 ? 'is' : 'are'} up and ${needed} votes are needed`,
-  fewTogether: (most: number, needed: number, group?: 'old' | 'new'): RichText =>
+  tooFewConnected: (most: number, needed: number, group?: 'old' | 'new'): RichText =>
     group !== undefined
       ? say`no server can reach majorities of both C_old and C_new`
       : most === 1
         ? say`${needed} votes are needed and no two voters can reach each other`
         : say`${needed} votes are needed and at most ${most} voters can reach each other`,
   /** Describes the servers that still hear from a leader that can't commit new entries. */
-  loyal: (ids: readonly ServerId[], leader: ServerId): RichText =>
+  stickyFollowers: (ids: readonly ServerId[], leader: ServerId): RichText =>
     ids.length === 1
       ? say`${servers(ids)} still hears from ${S(leader)}, so it won’t vote for another server.`
       : say`${servers(ids)} still hear from ${S(leader)}, so they won’t vote for another server.`,
-  unheardLeader: {
+  leaderWithoutQuorum: {
     on: (leader: ServerId): RichText =>
       say`${S(leader)} will step down when its quorum check finds that it hasn’t heard from a majority.`,
     off: (leader: ServerId): RichText => say`${S(leader)} does not step down, because CheckQuorum is off.`,
@@ -303,7 +304,7 @@ export const EXPLANATION_TEXT = {
     const note = isNonVoter
       ? ' A candidate that is not a voter doesn’t count its own vote.'
       : group === undefined
-        ? whyNone(votes)
+        ? noVotesNote(votes)
         : '';
     return say`${tally} to win term ${T(term)}.${note}`;
   },

@@ -14,12 +14,12 @@ function messageLabel(args: CommandArgs, message?: MessageSummary): string {
 const listOf = (ids: readonly number[]) => ids.join(', ').replace(/, (\d+)$/, ' and $1');
 
 export const BRANCH_TEXT = {
-  asItWas: 'Original run',
-  act: (name: CommandName, args: CommandArgs, message?: MessageSummary): string =>
+  original: 'Original run',
+  action: (name: CommandName, args: CommandArgs, message?: MessageSummary): string =>
     commandDefinition(name).summary(args, messageLabel(args, message)),
-  leads: (server: ServerId, term: Term, at: Micros): string =>
+  elected: (server: ServerId, term: Term, at: Micros): string =>
     `S${server} is elected in term ${term} at ${formatClock(at)} s`,
-  stays: (count: number): string =>
+  cannotRemove: (count: number): string =>
     count === 1
       ? 'You can’t remove the only branch.'
       : 'You can’t remove this branch, because the other branches fork from it.',

@@ -10,7 +10,7 @@ import { type BranchMessages, BRANCH_TEXT } from './branch-text.ts';
  * run".
  */
 export function branchName({ name, firstCommand, message }: BranchInfo, strings: BranchMessages = BRANCH_TEXT): string {
-  return name || (firstCommand === null ? strings.asItWas : actionName({ ...firstCommand, message }, strings));
+  return name || (firstCommand === null ? strings.original : actionName({ ...firstCommand, message }, strings));
 }
 
 interface Action {
@@ -20,7 +20,7 @@ interface Action {
 }
 /** Describes an action in a few words: "S3’s vote dropped". */
 export function actionName({ name, args, message }: Action, strings: BranchMessages = BRANCH_TEXT): string {
-  return strings.act(name, args, message);
+  return strings.action(name, args, message);
 }
 
 /** Says why the branch cannot be removed. Returns '' if it can. */
@@ -29,7 +29,7 @@ export function branchRemovalBlocker(
   count: number,
   strings: BranchMessages = BRANCH_TEXT,
 ): string {
-  return parent === NO_BRANCH ? strings.stays(count) : '';
+  return parent === NO_BRANCH ? strings.cannotRemove(count) : '';
 }
 
 /** Returns the notification for removed branches. */
@@ -44,6 +44,6 @@ export function branchSummary(
   { parent, fork, leader, end }: BranchInfo,
   strings: BranchMessages = BRANCH_TEXT,
 ): string {
-  const outcome = leader === null ? strings.ends(end.now) : strings.leads(leader.server, leader.term, leader.at);
+  const outcome = leader === null ? strings.ends(end.now) : strings.elected(leader.server, leader.term, leader.at);
   return parent === NO_BRANCH ? outcome : `${strings.forks(fork.now)}, ${outcome}`;
 }

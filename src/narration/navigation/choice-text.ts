@@ -12,7 +12,7 @@ const endpointName = (id: ServerId, client?: number) =>
   id !== 0 ? S(id) : client === undefined ? 'a client' : `C${client}`;
 
 export const CHOICE_TEXT = {
-  someMessage: (message: MessageId): RichText => say`Message m${message}`,
+  unknownMessage: (message: MessageId): RichText => say`Message m${message}`,
   message: ({ kind, from, to, count, client, asks }: MessageView): RichText => {
     const name = asks ? STATE_TEXT.names.asks[asks] : STATE_TEXT.names.message[kind];
     return say`${kind === 'append' ? `${name} (${pluralize(count, 'entry', 'entries')})` : name} from ${endpointName(from, client)} to ${endpointName(to, client)}`;
@@ -24,7 +24,7 @@ export const CHOICE_TEXT = {
     silence: (server: ServerId): RichText => say`${S(server)}’s minimum election timeout`,
   },
   nothing: say`Then nothing changes.`,
-  speaks: (server: ServerId): RichText =>
+  canSend: (server: ServerId): RichText =>
     say`Then ${S(server)} can send any messages that were waiting for this write.`,
   ownCopyCounts: (server: ServerId): RichText => say`Then ${S(server)} counts its own replica toward a majority.`,
   writes: (server: ServerId, first: Index, last: Index): RichText =>

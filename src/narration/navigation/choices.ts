@@ -41,7 +41,7 @@ export function nameOfChoice({ what }: NextEventChoice, text: ChoiceText, verb: 
 function title(subject: ChoiceSubject, message: MessageView | undefined, strings: ChoiceMessages): RichText {
   switch (subject.kind) {
     case 'message':
-      if (message === undefined) return strings.someMessage(subject.message);
+      if (message === undefined) return strings.unknownMessage(subject.message);
       return strings.message(message);
     case 'write':
       return strings.diskWrite(subject.server);
@@ -59,5 +59,5 @@ function describeResult(row: EventRow, strings: ChoiceMessages): RichText {
   const first = happenings.findIndex(({ what }) => what !== 'commanded' && what !== 'writesDisk');
   if (first >= 0) return strings.then(sentencesOf(row)[first]!.headline);
   if (!happenings.some(({ what }) => what === 'writesDisk')) return strings.nothing;
-  return countsOwnCopy(row) ? strings.ownCopyCounts(server) : strings.speaks(server);
+  return countsOwnCopy(row) ? strings.ownCopyCounts(server) : strings.canSend(server);
 }

@@ -57,9 +57,9 @@ export const DIFFERENCE_TEXT = {
   } satisfies Readonly<Record<BranchDifference['what'], Kind>> as Readonly<Record<BranchDifference['what'], Kind>>,
   same: (kinds: readonly string[]): string => `Same in both branches: ${plainText(listOf(kinds, 'and'))}.`,
   none: (at: Micros): string => `The branches are identical at ${formatClock(at)} s.`,
-  part: (at: Micros): string => `The branches diverge at ${formatClock(at)} s.`,
+  divergence: (at: Micros): string => `The branches diverge at ${formatClock(at)} s.`,
   /** The label at a server in the cluster view: its value in the other branch. */
-  otherwise: (branch: number, what: BranchDifference['what'], value: RichText): string => {
+  inOtherBranch: (branch: number, what: BranchDifference['what'], value: RichText): string => {
     const valueText = plainText(value);
     const name = what === 'role' || what === 'status' ? '' : `${DIFFERENCE_TEXT.kinds[what].what} `;
     return `Branch ${branch}: ${name}${valueText}`;

@@ -33,7 +33,7 @@ export function otherBranchText(
   value: string | number,
   strings: DifferenceMessages = DIFFERENCE_TEXT,
 ): string {
-  return strings.otherwise(branch, what, strings.kinds[what].value(value));
+  return strings.inOtherBranch(branch, what, strings.kinds[what].value(value));
 }
 
 /** Returns a sentence such as "Same in both branches: terms, votes cast and logs.", or '' if nothing is the same. */
@@ -51,5 +51,5 @@ export function noDifferenceText(
   { at, divergesAt }: BranchComparisonResult,
   strings: DifferenceMessages = DIFFERENCE_TEXT,
 ): string {
-  return at < divergesAt ? `${strings.none(at)} ${strings.part(divergesAt)}` : strings.none(at);
+  return at < divergesAt ? `${strings.none(at)} ${strings.divergence(divergesAt)}` : strings.none(at);
 }

@@ -23,7 +23,7 @@ export function nameOfServer(
     role === 'candidate' && status !== 'down' ? names.votes(votersFor(server).length, quorum) : '',
     role === 'preCandidate' ? names.preVotes(votersFor(server).length, quorum) : '',
     server.heard ? names.heard(server.heard.length, quorum) : '',
-    server.transferee ? names.handsOver(server.transferee) : '',
+    server.transferee ? names.transferring(server.transferee) : '',
     ...(server.sending ?? []).map(({ to, part, of: chunkCount }) => names.sends(to, part, chunkCount)),
     role === 'follower' && votedFor !== 0 ? names.votedFor(votedFor) : '',
     timer === null ? '' : names.timer(Math.round(timer * 100)),

@@ -92,7 +92,7 @@ export interface MembershipView {
   /** The configuration of the leader with the highest term. */
   readonly now: Configuration;
   /** For each server id, the position in `known` of the configuration that the server uses. */
-  readonly goesBy: readonly number[];
+  readonly configurationByServer: readonly number[];
   /** `index` is the configuration's log entry, or 0 for the initial configuration. */
   readonly known: readonly { readonly index: Index; readonly configuration: Configuration }[];
   /** The membership change that the leader has been asked to make and has not finished. */
@@ -141,7 +141,7 @@ export function configurationKnownTo(
   { members, size }: Pick<ClusterView, 'members' | 'size'>,
   id: ServerId,
 ): KnownConfiguration {
-  const known = members?.known[members.goesBy[id] ?? -1];
+  const known = members?.known[members.configurationByServer[id] ?? -1];
   return known ?? { index: 0, configuration: members?.now ?? allVoters(size) };
 }
 type KnownConfiguration = MembershipView['known'][number];

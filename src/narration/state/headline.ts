@@ -64,21 +64,21 @@ function yourMove(view: ClusterView, overview: Overview, { term, text }: Headlin
   return headline(
     term,
     strings.yourMove(choices),
-    say`${strings.standsStill} ${choices === 0 ? strings.nothingCan : status}`,
+    say`${strings.clockStopped} ${choices === 0 ? strings.noChoices : status}`,
   );
 }
 
 function leaderNeeds(view: ClusterView, overview: Overview, leader: ServerView, strings: StateMessages): RichText {
   const progress = progressOfLeader(view, leader);
   return progress.needs === 'copies'
-    ? strings.wants(leader.id, leader.currentTerm, progress.next, view.size)
+    ? strings.needsReplicas(leader.id, leader.currentTerm, progress.next, view.size)
     : replication(view, overview, leader, strings);
 }
 
 /** Adds the branch that is shown and, when looking at the past, how far the run is recorded. */
 function withPosition({ branch, behind = 0, clock }: ClusterView, support: string, strings: StateMessages): string {
   const placed = branch === undefined ? support : `${strings.branch(branch.number, branch.of)} ${support}`;
-  return behind > 0 ? `${placed} ${strings.knownUpTo(clock + behind)}` : placed;
+  return behind > 0 ? `${placed} ${strings.recordedUpTo(clock + behind)}` : placed;
 }
 
 interface Overview {
@@ -122,10 +122,7 @@ function overviewOf(view: ClusterView): Overview {
   };
 }
 
-/**
- * Whether a candidate can still win with the votes that it has, those in flight, and those that may yet be granted. A
- * voter may yet grant its vote if it is up, can reply, and has received or can still receive the request.
- */
+/** Whether a candidate can win with the votes it has, those in flight, and those that reachable voters may yet grant. */
 function mayStillWin(view: ClusterView, { id, currentTerm, votes }: ServerView): boolean {
   // Assume that it can win if some messages are not listed, if votes from other terms count, or if a server has just
   // resumed and is about to process its queued messages.
@@ -162,7 +159,7 @@ function violationHeadline(
   const name = isEarlyCheck(first.check) ? checkOf(first.check).label : undefined;
   return {
     term: first.check === 'electionSafety' ? first.term : highest,
-    text: plainText(strings.broken(strings.violation(first), name)),
+    text: plainText(strings.violationTitle(strings.violation(first), name)),
     support: violationSentence(first),
     broken: true,
   };
@@ -179,9 +176,10 @@ function noMajority(view: ClusterView, overview: Overview, strings: StateMessage
   const { up, highest, leaders, candidates } = overview;
   if (candidates.some(overview.mayStillWin) || up.some(overview.isHeard)) return undefined;
   const running = quorumStatusForCluster(view, idsOf(up));
-  const text = hasQuorum(running) ? strings.fewLinks : strings.fewServers(running, view.size);
+  const text = hasQuorum(running) ? strings.tooFewConnected : strings.tooFewUp(running, view.size);
   const [leader] = leaders;
-  const support = leader === undefined ? strings.nobodyCanWin : strings.nobodyCanWinBut(leader.id, leader.currentTerm);
+  const support =
+    leader === undefined ? strings.noServerCanWin : strings.noServerCanWinWithLeader(leader.id, leader.currentTerm);
   // The headline is about no particular server, so show the highest term among the running servers.
   const newest = Math.max(0, ...up.map(({ currentTerm }) => currentTerm));
   return headline(up.length === 0 ? highest : newest, text, support);
@@ -211,7 +209,9 @@ function election(view: ClusterView, overview: Overview, strings: StateMessages)
       ),
       support ?? strings.votesEach(running.map((server) => tally(view, server))),
     );
-  const candidateText = hasRequestedVotes(first!) ? strings.asks(first!.id) : strings.wantsVotes(first!.id);
+  const candidateText = hasRequestedVotes(first!)
+    ? strings.requestingVotes(first!.id)
+    : strings.startingElection(first!.id);
   if (viable.length === 0) return headline(term, candidateText, explainNoMajority(view, overview, first!, strings));
   const votes = quorumStatusForServer(view, first!.id, votersFor(first!));
   const voters = allVotersIn(configurationKnownTo(view, first!.id).configuration);
@@ -225,10 +225,10 @@ function election(view: ClusterView, overview: Overview, strings: StateMessages)
     return headline(
       term,
       strings.cannotWin(first!.id, term),
-      strings.refusals(first!.id, rejecters.length, voters.length, view.size),
+      strings.rejections(first!.id, rejecters.length, voters.length, view.size),
     );
   const answered = first!.votes.filter((vote) => vote !== 0).length > 1 || overview.answersOnTheWay(first!.id);
-  const text = answered ? strings.needs(first!.id, votes) : candidateText;
+  const text = answered ? strings.needsMoreVotes(first!.id, votes) : candidateText;
   return headline(term, text, support ?? strings.votesSoFar(first!.id, votes, voters.includes(first!.id)));
 }
 
@@ -246,7 +246,7 @@ function tally(view: ClusterView, server: ServerView) {
  * had a leader), or if servers use different configurations (a candidate may gain other voters).
  */
 function isSplit(view: ClusterView, { all, highest, candidates, votesAreFinal }: Overview, term: Term): boolean {
-  if (new Set(view.members?.goesBy.slice(1)).size > 1) return false;
+  if (new Set(view.members?.configurationByServer.slice(1)).size > 1) return false;
   if (term !== highest || !votesAreFinal || all.some(({ lastTerm }) => lastTerm === term)) return false;
   const mayVote = (id: ServerId) =>
     all.filter((s) => s.currentTerm < term || s.votedFor === 0 || (s.currentTerm === term && s.votedFor === id));
@@ -267,7 +267,7 @@ function explainNoMajority(view: ClusterView, { all }: Overview, server: ServerV
   const voted = unheardServers.every((other) => {
     return other.votedFor === id && other.currentTerm === currentTerm && votes[other.id] !== 1;
   });
-  return strings.unheard(
+  return strings.repliesBlocked(
     id,
     unheardServers.map((other) => other.id),
     role === 'candidate' && voted,
@@ -276,14 +276,14 @@ function explainNoMajority(view: ClusterView, { all }: Overview, server: ServerV
 
 function otherLeader(view: ClusterView, first: ServerView, leader: ServerView | undefined, strings: StateMessages) {
   if (leader === undefined) return undefined;
-  if (leader.transferee === first.id) return strings.wantedBy(leader.id, first.id);
+  if (leader.transferee === first.id) return strings.transferNote(leader.id, first.id);
   const apart = sideOf(view, leader.id) !== sideOf(view, first.id);
   const { id, currentTerm, reads, lease } = leader;
-  if (reads !== undefined) return strings.holdsReads(id, currentTerm, reads);
-  if (lease !== undefined && lease.ends > view.clock) return strings.trustsLease(id, currentTerm);
+  if (reads !== undefined) return strings.oldLeaderWithReads(id, currentTerm, reads);
+  if (lease !== undefined && lease.ends > view.clock) return strings.oldLeaderWithLease(id, currentTerm);
   return apart
-    ? strings.leadsElsewhere(id, currentTerm, view.network.sides.length)
-    : strings.stillLeads(id, currentTerm, !isRuleOff(view, 'ignoresTermOfReplies'));
+    ? strings.oldLeaderAcrossPartition(id, currentTerm, view.network.sides.length)
+    : strings.oldLeader(id, currentTerm, !isRuleOff(view, 'ignoresTermOfReplies'));
 }
 
 function leading(view: ClusterView, overview: Overview, strings: StateMessages): Headline | undefined {
@@ -294,7 +294,7 @@ function leading(view: ClusterView, overview: Overview, strings: StateMessages):
   if (whyLeaderIsIsolated(view, leader) !== '')
     return headline(
       currentTerm,
-      strings.leadsInVain(id, currentTerm),
+      strings.cannotCommit(id, currentTerm),
       explainStuckLeader(view, overview, leader, strings),
     );
   const rival = leaders.find((server) => server !== leader);
@@ -308,10 +308,10 @@ function leading(view: ClusterView, overview: Overview, strings: StateMessages):
   );
   const support =
     (rival && otherLeader(view, leader, rival, strings)) ??
-    (isolated && strings.asksInVain(isolated.id, isolated.role === 'preCandidate')) ??
+    (isolated && strings.isolatedCandidate(isolated.id, isolated.role === 'preCandidate')) ??
     waitingReads(overview, strings) ??
     replication(view, overview, leader, strings);
-  return headline(currentTerm, strings.leads(id, currentTerm), support);
+  return headline(currentTerm, strings.isLeaderOf(id, currentTerm), support);
 }
 
 /** Describes pending reads. The leader's come first, because a follower's read depends on the leader. */
@@ -328,10 +328,10 @@ function explainStuckLeader(
   strings: StateMessages,
 ): RichText {
   const blocked = rivalsBlockedBy(view, leader);
-  if (blocked !== undefined) return strings.inTheWay(blocked.loyal, leader.id, blocked.rivals);
+  if (blocked !== undefined) return strings.rivalsBlocked(blocked.sticky, leader.id, blocked.rivals);
   const why =
     whyLeaderIsIsolated(view, leader) === 'overtaken'
-      ? strings.leftBehind(leader.id)
+      ? strings.higherTerms(leader.id)
       : explainNoMajority(view, overview, leader, strings);
   const checks = view.network.options?.checkQuorum === true && !isRuleOff(view, 'leadsUnheard');
   if (checks) return say`${why} ${strings.stepsDownSoon(leader.id)}`;
@@ -345,8 +345,8 @@ function preVoting(view: ClusterView, { preCandidates }: Overview, strings: Stat
   const ids = [...idsOf(preCandidates)].sort((a, b) => a - b);
   const votes = quorumStatusForServer(view, first.id, votersFor(first));
   const support =
-    ids.length === 1 ? strings.countsOn(first.id, votes, first.currentTerm + 1) : strings.eachNeeds(votes);
-  return headline(first.currentTerm, strings.asksFirst(ids), support);
+    ids.length === 1 ? strings.preVotesSoFar(first.id, votes, first.currentTerm + 1) : strings.preVotesNeeded(votes);
+  return headline(first.currentTerm, strings.requestingPreVotes(ids), support);
 }
 
 /** Says how far the leader's log is replicated, and what the leader needs to commit more. */
@@ -367,7 +367,7 @@ function replication(view: ClusterView, overview: Overview, leader: ServerView, 
       return inherited === null ? strings.copies(next, size) : strings.waitsFor(id, inherited, size, next);
     }
     case 'answers':
-      return strings.storedUnheard(progress.next, size, id);
+      return strings.awaitingAcknowledgments(progress.next, size, id);
   }
 }
 
@@ -384,7 +384,7 @@ function followers(view: ClusterView, leader: ServerView, strings: StateMessages
       : strings.differ(idsOf(different), id);
   const writing = all.filter(({ durable }) => durable.sameTo < lastIndex);
   if (writing.length > 0) return strings.writing(idsOf(writing));
-  return all.length === view.size ? strings.everyoneStored : strings.membersStored;
+  return all.length === view.size ? strings.allServersStored : strings.membersStored;
 }
 const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.map(({ id }) => id);
 
@@ -395,5 +395,5 @@ function waiting({ network }: ClusterView, { all, highest }: Overview, strings: 
     .sort((a, b) => b.currentTerm - a.currentTerm);
   if (paused !== undefined)
     return headline(paused.currentTerm, strings.leaderPaused(paused.id, paused.currentTerm, paused.stalled), next);
-  return headline(highest, highest === 0 ? strings.waiting : strings.nobodyLeads, next);
+  return headline(highest, highest === 0 ? strings.waiting : strings.noLeader, next);
 }

@@ -26,8 +26,8 @@ function transfer(view: ClusterView, { id, lastIndex, transferee = 0 }: ServerVi
   const target = view.servers[transferee];
   if (transferee === 0 || target === undefined) return undefined;
   return {
-    text: strings.handsOver(id, transferee),
-    support: strings.untilItLeads(id, transferee, target.lastIndex < lastIndex),
+    text: strings.transferring(id, transferee),
+    support: strings.waitsForTarget(id, transferee, target.lastIndex < lastIndex),
   };
 }
 
@@ -54,7 +54,7 @@ function rivalry(view: ClusterView, { id, currentTerm }: ServerView, strings: St
   const rival = rivalsOf(view).find((server) => {
     return server.role === 'preCandidate' && server.currentTerm <= currentTerm && isBlocked(view, server);
   });
-  return rival && { text: strings.keepsLeading(id, rival.id), support: strings.tooFewWould(rival.id) };
+  return rival && { text: strings.remainsLeader(id, rival.id), support: strings.tooFewPreVotes(rival.id) };
 }
 
 /** Returns the candidates and pre-candidates that can exchange messages with a majority. */
@@ -80,7 +80,7 @@ export function rivalsBlockedBy(view: ClusterView, { id, currentTerm }: ServerVi
     );
   });
   const rivals = rivalsOf(view).filter((rival) => isBlocked(view, rival));
-  return sticky.length === 0 || rivals.length === 0 ? undefined : { loyal: idsOf(sticky), rivals: idsOf(rivals) };
+  return sticky.length === 0 || rivals.length === 0 ? undefined : { sticky: idsOf(sticky), rivals: idsOf(rivals) };
 }
 const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.map(({ id }) => id);
 

@@ -20,7 +20,7 @@ const sharedConfiguration = (
   change: MembershipView['change'] = null,
 ): MembershipView => ({
   now: configuration,
-  goesBy: [-1, ...Array<number>(size).fill(0)],
+  configurationByServer: [-1, ...Array<number>(size).fill(0)],
   known: [{ index, configuration }],
   change,
 });

@@ -23,7 +23,7 @@ function removal(
   const { configuration, index } = configurationKnownTo(view, id);
   if (isVoterIn(configuration, id) || index <= commitIndex) return undefined;
   return {
-    text: strings.leadsRemoved(id, configuration.learners.includes(id)),
+    text: strings.removedLeader(id, configuration.learners.includes(id)),
     support: strings.untilCommitted(id, index),
   };
 }
@@ -38,7 +38,7 @@ function jointConsensus(view: ClusterView, leader: ServerView, strings: StateMes
     (row) => row.agreed.length < row.needed,
   );
   const group = short.length === 1 && short[0]!.group !== 'all' ? short[0]!.group : 'both';
-  return { text: strings.waitsForGroup(index, group), support: strings.bothAgree };
+  return { text: strings.waitsForGroup(index, group), support: strings.jointConsensusNote };
 }
 
 /** Says what a requested change is waiting for before it can start. */

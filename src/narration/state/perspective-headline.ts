@@ -8,8 +8,8 @@ import type { Headline } from './headline.ts';
 import type { ServerView } from './cluster-view.ts';
 
 export const PERSPECTIVE_TEXT = {
-  by: (id: number, belief: RichText): RichText => say`${S(id)}’s view: ${belief}`,
-  leads: (id: number, term: number): RichText => say`${S(id)} is the leader of term ${T(term)}`,
+  viewOf: (id: number, belief: RichText): RichText => say`${S(id)}’s view: ${belief}`,
+  isLeaderOf: (id: number, term: number): RichText => say`${S(id)} is the leader of term ${T(term)}`,
   itself: {
     leader: (term: number): RichText => say`it is the leader of term ${T(term)}`,
     preCandidate: (term: number): RichText => say`it is requesting pre-votes for term ${T(term + 1)}`,
@@ -17,7 +17,8 @@ export const PERSPECTIVE_TEXT = {
   },
   noLeader: (term: number): RichText => say`it doesn’t know of a leader in term ${T(term)}`,
   heardNothing: (id: number): RichText => say`${S(id)} hasn’t received any messages`,
-  asleep: (id: number, status: 'down' | 'paused'): RichText => say`${S(id)} is ${status} and isn’t processing messages`,
+  notRunning: (id: number, status: 'down' | 'paused'): RichText =>
+    say`${S(id)} is ${status} and isn’t processing messages`,
 };
 export type PerspectiveMessages = typeof PERSPECTIVE_TEXT;
 
@@ -34,10 +35,10 @@ export function perspectiveHeadline(
   const { id, role, status, currentTerm, leaderId } = self;
   const heard = others.filter(({ event }) => event !== NO_EVENT).sort((a, b) => b.event - a.event);
   const text = (): RichText => {
-    if (status !== 'up') return strings.asleep(id, status);
-    if (role !== 'follower') return strings.by(id, strings.itself[role](currentTerm));
-    if (leaderId !== 0) return strings.by(id, strings.leads(leaderId, currentTerm));
-    return heard.length === 0 ? strings.heardNothing(id) : strings.by(id, strings.noLeader(currentTerm));
+    if (status !== 'up') return strings.notRunning(id, status);
+    if (role !== 'follower') return strings.viewOf(id, strings.itself[role](currentTerm));
+    if (leaderId !== 0) return strings.viewOf(id, strings.isLeaderOf(leaderId, currentTerm));
+    return heard.length === 0 ? strings.heardNothing(id) : strings.viewOf(id, strings.noLeader(currentTerm));
   };
   const [last] = heard;
   return {

@@ -21,15 +21,15 @@ export const SPOKEN_TEXT = {
   time: (seconds: string, playing: boolean): string =>
     `The simulation is ${playing ? 'playing' : 'paused'} at ${seconds} seconds.`,
   branch: (number: number, name: string): string => `Branch ${number}: ${name}.`,
-  knownUpTo: (seconds: string): string => `The run is recorded up to ${seconds} seconds.`,
-  byHand: 'The clock is manual, so you choose each event.',
+  recordedUpTo: (seconds: string): string => `The run is recorded up to ${seconds} seconds.`,
+  manualClock: 'The clock is manual, so you choose each event.',
   highestTerm: (term: Term): string => `The highest term is ${term}.`,
   candidate: (id: ServerId, votes: QuorumStatus): string => `S${id} is a candidate and has ${votesOf(votes, 'vote')}.`,
-  asksFirst: (id: ServerId, votes: QuorumStatus): string =>
+  preCandidate: (id: ServerId, votes: QuorumStatus): string =>
     `S${id} is a pre-candidate and has ${votesOf(votes, 'pre-vote')}.`,
   heard: (id: ServerId, { agreed, of: total, needed, group }: QuorumStatus): string =>
     `S${id} has recently heard from ${agreed} of ${total} ${plural(total, 'voter', 'voters')}${ofGroup(group)} and needs ${needed} for a quorum.`,
-  handsOver: (id: ServerId, to: ServerId): string => `S${id} is transferring leadership to S${to}.`,
+  transferring: (id: ServerId, to: ServerId): string => `S${id} is transferring leadership to S${to}.`,
   sends: (id: ServerId, to: ServerId, part: number, total: number): string =>
     `S${id} is sending snapshot chunk ${part} of ${total} to S${to}.`,
   leader: (
@@ -69,11 +69,11 @@ export function speakState(view: ClusterView, strings: SpokenMessages = SPOKEN_T
   return [
     strings.time(formatClock(view.clock), view.playing),
     ...(branch === undefined ? [] : [strings.branch(branch.number, branch.name)]),
-    ...(behind > 0 ? [strings.knownUpTo(formatClock(view.clock + behind))] : []),
-    ...(view.manual === true ? [strings.byHand] : []),
+    ...(behind > 0 ? [strings.recordedUpTo(formatClock(view.clock + behind))] : []),
+    ...(view.manual === true ? [strings.manualClock] : []),
     strings.highestTerm(highest),
     ...candidates.map((server) => strings.candidate(server.id, votesFor(server))),
-    ...preCandidates.map((server) => strings.asksFirst(server.id, votesFor(server))),
+    ...preCandidates.map((server) => strings.preCandidate(server.id, votesFor(server))),
     ...leaders.flatMap((server) => {
       const { id, status, currentTerm, heard, transferee = 0, sending = [] } = server;
       const limitation =
@@ -81,7 +81,7 @@ export function speakState(view: ClusterView, strings: SpokenMessages = SPOKEN_T
       return [
         strings.leader(id, currentTerm, currentTerm < highest, limitation),
         ...(heard ? [strings.heard(id, quorumStatusForServer(view, id, heard))] : []),
-        ...(transferee === 0 ? [] : [strings.handsOver(id, transferee)]),
+        ...(transferee === 0 ? [] : [strings.transferring(id, transferee)]),
         ...sending.map(({ to, part, of: total }) => strings.sends(id, to, part, total)),
       ];
     }),

@@ -98,26 +98,26 @@ const messageKinds: Readonly<Record<MessageKind, string>> = {
 
 export const STATE_TEXT = {
   violation: violationText,
-  broken: (what: RichText, name = 'Safety'): RichText => say`${name} violation: ${lowercaseFirst(what)}`,
-  fewServers: (up: QuorumStatus, size: number): RichText =>
+  violationTitle: (what: RichText, name = 'Safety'): RichText => say`${name} violation: ${lowercaseFirst(what)}`,
+  tooFewUp: (up: QuorumStatus, size: number): RichText =>
     up.agreed === 0
       ? say`No majority: no ${quorumNoun(up, size, 1)} is up`
       : say`No majority: only ${formatShare(up, size)} ${plural(up.agreed, 'is', 'are')} up`,
-  fewLinks: say`No majority: too few servers can reach each other`,
-  nobodyCanWin: say`No server can win an election.`,
-  nobodyCanWinBut: (leader: ServerId, term: Term): RichText =>
+  tooFewConnected: say`No majority: too few servers can reach each other`,
+  noServerCanWin: say`No server can win an election.`,
+  noServerCanWinWithLeader: (leader: ServerId, term: Term): RichText =>
     say`${isLeaderOf(leader, term)} but can’t commit new entries, and no server can win a new election.`,
 
-  asks: (id: ServerId): RichText => say`${S(id)} is requesting votes`,
+  requestingVotes: (id: ServerId): RichText => say`${S(id)} is requesting votes`,
   /** For a candidate whose requests may still be waiting for its disk write (PS-1). */
-  wantsVotes: (id: ServerId): RichText => say`${S(id)} is starting an election`,
-  needs: (id: ServerId, { agreed, needed }: QuorumStatus): RichText =>
+  startingElection: (id: ServerId): RichText => say`${S(id)} is starting an election`,
+  needsMoreVotes: (id: ServerId, { agreed, needed }: QuorumStatus): RichText =>
     say`Election: ${S(id)} needs ${needed - agreed} more ${plural(needed - agreed, 'vote', 'votes')}`,
   /** `haveRequested` is true if all the candidates have sent RequestVote, and none is waiting for its disk. */
   rivals: (ids: readonly ServerId[], haveRequested: boolean): RichText =>
     say`Election: ${named(ids)} are ${haveRequested ? 'requesting votes' : 'candidates'}`,
   cannotWin: (id: ServerId, term: Term): RichText => say`${S(id)} can’t win the election in term ${T(term)}`,
-  refusals: (id: ServerId, rejections: number, total: number, size: number): RichText =>
+  rejections: (id: ServerId, rejections: number, total: number, size: number): RichText =>
     say`${S(id)}’s RequestVote was rejected by ${formatShare({ agreed: rejections, of: total }, size)}.`,
   split: (term: Term): RichText => say`Split vote in term ${T(term)}`,
   votesEach: (tallies: readonly Tally[]): RichText => {
@@ -147,32 +147,32 @@ export const STATE_TEXT = {
   /**
    * The server's messages reach `ids`, but the links back are cut. `voted` is true if all of them have voted for it.
    */
-  unheard: (id: ServerId, ids: readonly ServerId[], voted: boolean): RichText =>
+  repliesBlocked: (id: ServerId, ids: readonly ServerId[], voted: boolean): RichText =>
     say`${named(ids)} ${voted ? 'voted for' : 'can receive messages from'} ${S(id)}, but ${plural(ids.length, 'its', 'their')} ${voted && ids.length === 1 ? 'reply' : 'replies'} can’t reach ${S(id)}.`,
 
-  leads: isLeaderOf,
-  leadsInVain: (id: ServerId, term: Term): RichText => say`${isLeaderOf(id, term)} but can’t commit new entries`,
-  leftBehind: (id: ServerId): RichText =>
+  isLeaderOf,
+  cannotCommit: (id: ServerId, term: Term): RichText => say`${isLeaderOf(id, term)} but can’t commit new entries`,
+  higherTerms: (id: ServerId): RichText =>
     say`Too many servers have a higher term than ${S(id)} and reject its requests.`,
   /** For a leader with CheckQuorum that doesn't hear from a majority (CQ-1). */
   stepsDownSoon: (id: ServerId): RichText => say`${S(id)} will step down unless it hears from a majority soon.`,
   /** Servers that still hear from a leader without a majority keep `rivals` from replacing it. */
-  inTheWay: (sticky: readonly ServerId[], leader: ServerId, rivals: readonly ServerId[]): RichText =>
+  rivalsBlocked: (sticky: readonly ServerId[], leader: ServerId, rivals: readonly ServerId[]): RichText =>
     say`${named(sticky)} still ${plural(sticky.length, 'hears', 'hear')} from ${S(leader)} and won’t vote for another server, so ${named(rivals)} can’t be elected.`,
 
-  asksFirst: (ids: readonly ServerId[]): RichText => say`${named(ids)} ${isOrAre(ids)} requesting pre-votes`,
-  countsOn: (id: ServerId, votes: QuorumStatus, term: Term): RichText =>
+  requestingPreVotes: (ids: readonly ServerId[]): RichText => say`${named(ids)} ${isOrAre(ids)} requesting pre-votes`,
+  preVotesSoFar: (id: ServerId, votes: QuorumStatus, term: Term): RichText =>
     say`${S(id)} has ${votesNeeded(votes, 'pre-vote')} to start an election for term ${T(term)}.`,
-  eachNeeds: ({ needed, group }: QuorumStatus): RichText =>
+  preVotesNeeded: ({ needed, group }: QuorumStatus): RichText =>
     group === undefined
       ? say`A server starts an election once it has ${pluralize(needed, 'pre-vote', 'pre-votes')}, which is a majority.`
       : jointConsensusNote,
 
-  handsOver: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} is transferring leadership to ${S(to)}`,
+  transferring: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} is transferring leadership to ${S(to)}`,
   /** `behind` is true if the target doesn't have the whole log yet. */
-  untilItLeads: (leader: ServerId, to: ServerId, behind: boolean): RichText =>
+  waitsForTarget: (leader: ServerId, to: ServerId, behind: boolean): RichText =>
     say`${S(leader)} accepts no new commands while it waits for ${S(to)} to ${behind ? 'catch up and ' : ''}start an election.`,
-  wantedBy: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} is transferring leadership to ${S(to)}.`,
+  transferNote: (leader: ServerId, to: ServerId): RichText => say`${S(leader)} is transferring leadership to ${S(to)}.`,
   sendsSnapshot: (leader: ServerId, behind: readonly ServerId[]): RichText =>
     say`${S(leader)} is sending a snapshot to ${named(behind)}, which ${isOrAre(behind)} too far behind`,
   /**
@@ -190,25 +190,25 @@ export const STATE_TEXT = {
             : ` Entries ${covered + 1} ${last === covered + 2 ? 'and' : 'to'} ${last} will follow in AppendEntries.`;
     return say`The snapshot covers ${covered === 1 ? 'entry 1' : `entries 1 ${covered === 2 ? 'and' : 'to'} ${covered}`}.${follows}`;
   },
-  keepsLeading: (leader: ServerId, rival: ServerId): RichText =>
+  remainsLeader: (leader: ServerId, rival: ServerId): RichText =>
     say`${S(rival)} is requesting pre-votes, but ${S(leader)} remains the leader`,
-  tooFewWould: (rival: ServerId): RichText =>
+  tooFewPreVotes: (rival: ServerId): RichText =>
     say`${S(rival)} can’t start an election, because too few servers would vote for it.`,
 
-  leadsElsewhere: (id: ServerId, term: Term, sides: number): RichText =>
+  oldLeaderAcrossPartition: (id: ServerId, term: Term, sides: number): RichText =>
     say`${stillLeads(id, term)} on ${sides > 2 ? 'another' : 'the other'} side of the partition.`,
   /** `obeysHigherTerm` is true if the rule that makes a leader step down for a higher term is on. */
-  stillLeads: (id: ServerId, term: Term, obeysHigherTerm: boolean): RichText =>
+  oldLeader: (id: ServerId, term: Term, obeysHigherTerm: boolean): RichText =>
     say`${stillLeads(id, term)}${obeysHigherTerm ? ', because it hasn’t seen a higher term yet' : ''}.`,
-  asksInVain: (id: ServerId, isPreVote: boolean): RichText =>
+  isolatedCandidate: (id: ServerId, isPreVote: boolean): RichText =>
     say`${S(id)} is ${isPreVote ? 'requesting pre-votes' : 'a candidate'}, but it can’t exchange messages with a majority.`,
   leaderPaused: (id: ServerId, term: Term, stalled = false): RichText =>
     say`${S(id)}, the leader of term ${T(term)}, is ${stalled ? 'stalled' : 'paused'}`,
   readsWait: readsWaitAt,
   /** For a leader that has been replaced. */
-  holdsReads: (id: ServerId, term: Term, reads: Reads): RichText =>
+  oldLeaderWithReads: (id: ServerId, term: Term, reads: Reads): RichText =>
     say`${stillLeads(id, term)}. ${readsWaitAt(id, reads)}`,
-  trustsLease: (id: ServerId, term: Term): RichText =>
+  oldLeaderWithLease: (id: ServerId, term: Term): RichText =>
     say`${stillLeads(id, term)}, and according to its own clock its lease is still valid.`,
   noEntries: say`All logs are empty.`,
   copies: (entry: EntryReplication, size: number): RichText => say`Entry ${entry.index} ${storedOn(entry, size)}.`,
@@ -216,12 +216,12 @@ export const STATE_TEXT = {
     say`${inheritedOn(inherited, size)}. ${S(leader)} can’t advance commitIndex until it replicates an entry from its own term.`,
   waitsFor: (leader: ServerId, inherited: EntryReplication, size: number, next: EntryReplication): RichText =>
     say`${inheritedOn(inherited, size)}. ${S(leader)} can’t advance commitIndex until a majority stores entry ${next.index} from term ${T(next.term)}.`,
-  storedUnheard: (entry: EntryReplication, size: number, leader: ServerId): RichText =>
+  awaitingAcknowledgments: (entry: EntryReplication, size: number, leader: ServerId): RichText =>
     say`Entry ${entry.index} is stored on ${entry.group === undefined ? formatShare(entry, size) : 'majorities of both C_old and C_new'}, but ${S(leader)} hasn’t ${entry.of === 1 && entry.group === undefined ? 'advanced commitIndex' : 'received enough acknowledgments'} yet.`,
   uncommitted: (count: number): RichText =>
     say`${count} ${plural(count, 'entry is', 'entries are')} not yet known to be committed.`,
   writing: (ids: readonly ServerId[]): RichText => say`${servers(ids)} ${isOrAre(ids)} still writing to disk.`,
-  everyoneStored: say`Every server has stored every entry.`,
+  allServersStored: say`Every server has stored every entry.`,
   membersStored: say`Every member of the cluster has stored every entry.`,
   behind: (behind: readonly { readonly id: ServerId; readonly missing: number }[]): RichText => {
     const [first, ...rest] = behind;
@@ -234,16 +234,16 @@ export const STATE_TEXT = {
       ? say`${servers(ids)}’s log differs from ${S(leader)}’s.`
       : say`The logs of ${servers(ids)} differ from ${S(leader)}’s log.`,
   waiting: say`Waiting for the first election`,
-  nobodyLeads: say`The cluster has no leader`,
+  noLeader: say`The cluster has no leader`,
   firstTimer: (hasPreVote: boolean): RichText =>
     say`The first server to time out will ${hasPreVote ? 'request pre-votes' : 'start an election'}.`,
 
   /** In joint consensus, the next entry lacks the majority of one configuration or of both (JC-1). */
   waitsForGroup: (index: Index, group: 'old' | 'new' | 'both'): RichText =>
     say`Entry ${index} still needs ${group === 'both' ? 'majorities of both C_old and C_new' : `a majority of C_${group}`}`,
-  bothAgree: jointConsensusNote,
+  jointConsensusNote,
   /** For a leader that is removing or demoting itself (MC-9). */
-  leadsRemoved: (id: ServerId, isLearner: boolean): RichText =>
+  removedLeader: (id: ServerId, isLearner: boolean): RichText =>
     say`${S(id)} is still the leader but is ${isLearner ? 'only a learner' : 'not'} in the new configuration`,
   untilCommitted: (id: ServerId, index: Index): RichText =>
     say`${S(id)} will step down when its commitIndex reaches configuration entry ${index}.`,
@@ -263,17 +263,17 @@ export const STATE_TEXT = {
       : choices === 0
         ? say`No event can happen next`
         : say`Your move: ${pluralize(choices, 'event', 'events')} can happen next`,
-  standsStill: say`The clock is stopped.`,
-  nothingCan: say`Resume or restart a server to continue.`,
-  wants: (leader: ServerId, term: Term, entry: EntryReplication, size: number): RichText =>
+  clockStopped: say`The clock is stopped.`,
+  noChoices: say`Resume or restart a server to continue.`,
+  needsReplicas: (leader: ServerId, term: Term, entry: EntryReplication, size: number): RichText =>
     say`${S(leader)}, the leader of term ${T(term)}, needs entry ${entry.index} to be stored on ${formatShare({ ...entry, agreed: entry.needed }, size)}.`,
   branch: (number: number, total: number): string =>
     number <= total ? `Branch ${number} of ${total}.` : `Branch ${number}.`,
-  knownUpTo: (at: Micros): string => `The run is recorded up to ${formatClock(at)} s.`,
+  recordedUpTo: (at: Micros): string => `The run is recorded up to ${formatClock(at)} s.`,
 
   servers,
   votesNeeded,
-  whyNone: noVotesNote,
+  noVotesNote,
 
   /** The parts of accessible names. */
   names: {
@@ -288,7 +288,7 @@ export const STATE_TEXT = {
       `${have} of ${needed} required ${plural(needed, 'pre-vote', 'pre-votes')}`,
     heard: (have: number, needed: number): string =>
       `recently heard from ${pluralize(have, 'server', 'servers')} (needs ${needed})`,
-    handsOver: (to: ServerId): string => `transferring leadership to S${to}`,
+    transferring: (to: ServerId): string => `transferring leadership to S${to}`,
     sends: (to: ServerId, part: number, total: number): string =>
       `sending snapshot chunk ${part} of ${total} to S${to}`,
     votedFor: (id: ServerId): string => `voted for S${id}`,
@@ -304,8 +304,8 @@ export const STATE_TEXT = {
     held: 'held',
     willBeLost: 'will be lost',
   },
-  isBroken: (property: string): string => `This violates ${property}.`,
-  others: (count: number): string => `${count} other ${plural(count, 'event', 'events')}.`,
+  violates: (property: string): string => `This violates ${property}.`,
+  otherEvents: (count: number): string => `${count} other ${plural(count, 'event', 'events')}.`,
 };
 
 export type StateMessages = typeof STATE_TEXT;

@@ -9,5 +9,5 @@ export const violationHeadline = (violation: Violation): RichText => STATE_TEXT.
 
 /** Returns the text with which a screen reader interrupts the user. */
 export function violationAlert(violation: Violation): string {
-  return `${plainText(violationHeadline(violation))}. ${violationSentence(violation)} ${STATE_TEXT.isBroken(checkName(violation.check))}`;
+  return `${plainText(violationHeadline(violation))}. ${violationSentence(violation)} ${STATE_TEXT.violates(checkName(violation.check))}`;
 }

@@ -237,7 +237,7 @@ export const scene: State = {
   messagesLeftOut: 0,
   network: {
     revision: 1,
-    poor: [],
+    degradedLinks: [],
     reads: 'readIndex',
     clients: [{}],
     cuts: [1, 2].flatMap((a) =>
@@ -258,7 +258,7 @@ export const scene: State = {
   },
   members: {
     now: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] },
-    goesBy: [-1, 0, 0, 0, 0, 0],
+    configurationByServer: [-1, 0, 0, 0, 0, 0],
     known: [{ index: 0, configuration: { voters: [1, 2, 3, 4, 5], outgoing: [], learners: [] } }],
     change: null,
     step: null,

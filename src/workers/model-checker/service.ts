@@ -19,7 +19,7 @@ import { createStartState, type StartState } from './start-states.ts';
 const STATES_PER_CLOCK_CHECK = 500;
 
 export function createModelCheckerService(wall: () => number): RpcCall<ModelCheckerApi> {
-  let cached: { readonly key: string; readonly begun: StartState } | null = null;
+  let cached: { readonly key: string; readonly state: StartState } | null = null;
   let activeCheck: {
     readonly search: ModelCheck;
     readonly start: ModelCheckStart;
@@ -33,16 +33,16 @@ export function createModelCheckerService(wall: () => number): RpcCall<ModelChec
    */
   function startStateFor(start: ModelCheckStart): StartState {
     const key = JSON.stringify(start);
-    if (cached?.key !== key) cached = { key, begun: createStartState(start) };
-    return cached.begun;
+    if (cached?.key !== key) cached = { key, state: createStartState(start) };
+    return cached.state;
   }
 
   return createRpcHandler<ModelCheckerApi>({
     proposeCheck({ start, question: requested }) {
-      const { searched, inquiry } = startStateFor(start);
-      const question = requested ?? inquiry?.query ?? { kind: 'committedLost' };
-      const isDefaultQuery = inquiry !== null && JSON.stringify(question) === JSON.stringify(inquiry.query);
-      const bounds = isDefaultQuery ? inquiry.bounds : defaultBoundsFor(searched, question);
+      const { searched, problem } = startStateFor(start);
+      const question = requested ?? problem?.query ?? { kind: 'committedLost' };
+      const isDefaultQuery = problem !== null && JSON.stringify(question) === JSON.stringify(problem.query);
+      const bounds = isDefaultQuery ? problem.bounds : defaultBoundsFor(searched, question);
       return { cluster: buildDiagramCluster(searched), unsafe: searched.unsafe, question, bounds };
     },
     getRuleNecessity: ({ rule }) => getRuleNecessity(rule),

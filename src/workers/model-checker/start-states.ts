@@ -17,28 +17,28 @@ export interface StartState {
   /** A copy of `world` without its future commands, and with the start's `off` rule turned off. */
   readonly searched: World;
   /** The start's default query and bounds, or null if the start is a moment in a run. */
-  readonly inquiry: ModelCheckProblem | null;
+  readonly problem: ModelCheckProblem | null;
 }
 
 export function createStartState(start: ModelCheckStart): StartState {
-  const { world, inquiry } = worldOf(start);
+  const { world, problem } = worldOf(start);
   const searched = forkWorld(world);
   searched.run = { ...world.run, commands: world.run.commands.slice(0, world.nextCommand) };
   if (start.off && !world.unsafe.includes(start.off))
     executeCommand(searched, 'setRule', { rule: start.off, state: 'off' });
-  return { world, searched, inquiry };
+  return { world, searched, problem };
 }
 
 function worldOf(start: ModelCheckStart): Omit<StartState, 'searched'> {
   if (start.kind !== 'moment') {
-    const inquiry = problemFor(start);
-    return { world: worldAfter(inquiry.run), inquiry };
+    const problem = problemFor(start);
+    return { world: worldAfter(problem.run), problem };
   }
   const { run, moment } = start;
   const history = createHistory(run);
   // The model checker has no steps to choose from until every server has booted.
   catchUp(history, { ...moment, events: Math.max(moment.events, run.options.servers) }, () => false);
-  return { world: history.world, inquiry: null };
+  return { world: history.world, problem: null };
 }
 
 function problemFor(start: Exclude<ModelCheckStart, { kind: 'moment' }>): ModelCheckProblem {

@@ -14,9 +14,11 @@ const precache = createPrecache(BUILD, {
 // A new version doesn't activate until the user asks for it, because an open page must still be able to load its own
 // chunks.
 worker.addEventListener('install', (event) => event.waitUntil(precache.install()));
-worker.addEventListener('activate', (event) => event.waitUntil(precache.tidy().then(() => worker.clients.claim())));
+worker.addEventListener('activate', (event) =>
+  event.waitUntil(precache.deleteOldCaches().then(() => worker.clients.claim())),
+);
 worker.addEventListener('fetch', (event) => {
-  const response = precache.answer(event.request);
+  const response = precache.respond(event.request);
   if (response !== null) event.respondWith(response);
 });
 worker.addEventListener('message', ({ data }) => {

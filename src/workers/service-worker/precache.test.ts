@@ -55,7 +55,7 @@ function publish(version: string, scope = SCOPE): void {
 }
 const precacheOf = (version: string, scope = SCOPE) => createPrecache(build(version), { scope, caches, fetch });
 const get = async (precache: ReturnType<typeof precacheOf>, url: string, init?: RequestInit) => {
-  const response = precache.answer(new Request(url, init));
+  const response = precache.respond(new Request(url, init));
   return response === null ? null : (await response).text();
 };
 
@@ -80,7 +80,7 @@ test.each([
   publish('1');
   const precache = precacheOf('1');
   await precache.install();
-  expect(precache.answer(new Request(url, init))).toBe(null);
+  expect(precache.respond(new Request(url, init))).toBe(null);
 });
 
 test('an install fails and leaves no cache behind if a required file is missing or is from another build', async () => {
@@ -112,7 +112,7 @@ test('caches a redirected response without its redirect flag, which browsers rej
     Object.defineProperty(await fetch(request), 'redirected', { value: true });
   const precache = createPrecache(build('1'), { scope: SCOPE, caches, fetch: redirecting });
   await precache.install();
-  const response = await precache.answer(new Request(SCOPE));
+  const response = await precache.respond(new Request(SCOPE));
   expect(response?.redirected).toBe(false);
   expect(response?.headers.get('Content-Type')).toMatch('text/plain');
   expect(await response?.text()).toBe('the page of 1');
@@ -125,7 +125,7 @@ test('keeps the previous version for tabs that still use it, and deletes older v
     await precacheOf(version).install();
   }
   const precache = precacheOf('3');
-  await precache.tidy();
+  await precache.deleteOldCaches();
   expect([...stored.keys()]).toEqual([`raftarium ${SCOPE} 2`, `raftarium ${SCOPE} 3`]);
   expect(await get(precache, `${SCOPE}assets/a-2.js`)).toBe('a of 2');
   expect(await get(precache, SCOPE)).toBe('the page of 3');
@@ -137,8 +137,8 @@ test('copies on the same host delete only their own caches', async () => {
   publish('1', inner);
   await precacheOf('1').install();
   await precacheOf('1', inner).install();
-  await precacheOf('9').tidy();
-  await precacheOf('9', inner).tidy();
+  await precacheOf('9').deleteOldCaches();
+  await precacheOf('9', inner).deleteOldCaches();
   expect([...stored.keys()]).toEqual([`raftarium ${SCOPE} 1`, `raftarium ${inner} 1`]);
 });
 

@@ -21,9 +21,9 @@ export interface PrecacheEnvironment {
 export interface Precache {
   /** Rejects if a required file is missing or is from another build. The previous version then stays active. */
   install(): Promise<void>;
-  tidy(): Promise<void>;
+  deleteOldCaches(): Promise<void>;
   /** Returns null if the request is not for one of this page's files. */
-  answer(request: Request): Promise<Response> | null;
+  respond(request: Request): Promise<Response> | null;
 }
 
 /** Files in this folder have a content hash in their name, so they can be served from any version's cache. */
@@ -86,10 +86,10 @@ export function createPrecache(
     /**
      * Deletes old caches, except that of the previous version: another tab may still be running it and load its chunks.
      */
-    async tidy() {
+    async deleteOldCaches() {
       for (const cacheName of (await olderNames()).slice(0, -1)) await caches.delete(cacheName);
     },
-    answer(request) {
+    respond(request) {
       if (request.method !== 'GET') return null;
       const url = request.url.replace(/[?#].*$/s, '').replace(`${scope}index.html`, scope);
       if (!urls.has(url) && !url.startsWith(scope + ASSETS)) return null;

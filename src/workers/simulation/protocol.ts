@@ -74,7 +74,7 @@ export interface MoveApi {
       /** Stop after the first event that sends a message other than a heartbeat or its reply. */
       readonly stopOnKey: boolean;
       /** Stop after one event. */
-      readonly one?: boolean;
+      readonly singleEvent?: boolean;
       /** Stop after the first event with one of these marks. */
       readonly stopOnMarks?: number;
       /** Stop at this moment at the latest. */
@@ -158,11 +158,11 @@ export interface ClientHistoryApi {
   /** Loads the linearizability checker and returns its verdict. From then on, frames carry the verdict. */
   startLinearizabilityCheck(): Frame['verdict'];
   /** `bars` is null if there are too many operations to draw. */
-  getOperationBars(params: { readonly stretch: CheckedTimeRange; readonly clients: readonly number[] }): {
+  getOperationBars(params: { readonly range: CheckedTimeRange; readonly clients: readonly number[] }): {
     readonly bars: readonly OperationBar[] | null;
   };
   getLinearizationTail(): LinearizationTail;
-  getLinearizabilityResult(params: { readonly stretch: CheckedTimeRange }): LinearizabilityResult;
+  getLinearizabilityResult(params: { readonly range: CheckedTimeRange }): LinearizabilityResult;
   /** Replays the run with each read mode. `compared` is null if that would take too long. */
   compareReadModes(): { readonly compared: ReadModeComparison | null };
   /** The text that `raftarium history` reads. The reply grows with the history. */

@@ -223,7 +223,7 @@ describe('bad input', () => {
   test('an inapplicable command is rejected in the frame, a malformed one is an error, and neither is added to the run', async () => {
     await open();
     const rejected = await command('restart', { server: 1 });
-    expect(rejected.refusal).toMatchObject({ reason: 'serverIsNotDown' });
+    expect(rejected.rejection).toMatchObject({ reason: 'serverIsNotDown' });
     expect(rejected.commands).toBeNull();
     const wrong = await client.request({
       type: 'runCommand',

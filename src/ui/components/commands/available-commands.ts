@@ -84,8 +84,11 @@ export const isDirectionCut = (cuts: NetworkState['cuts'], from: number, to: num
   cuts.some(([a, b]) => a === from && b === to);
 
 /** Undefined unless this direction is flaky or slow. */
-export const findDegradedDirection = ({ poor }: NetworkState, from: number, to: number): DegradedLink | undefined =>
-  poor.find((link) => link.from === from && link.to === to);
+export const findDegradedDirection = (
+  { degradedLinks: poor }: NetworkState,
+  from: number,
+  to: number,
+): DegradedLink | undefined => poor.find((link) => link.from === from && link.to === to);
 
 /** `50% loss, +100 ms`. */
 export const describeDegradation = ({ loss, delay }: DegradedLink): string =>

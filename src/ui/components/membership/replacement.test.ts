@@ -59,8 +59,8 @@ test('who was removed and goes by members of before does not know it (MC-12)', (
     { index: 0, configuration: of([1, 2, 3]) },
     { index: 5, configuration: of([1, 3]) },
   ];
-  const members = { ...scene.members, known, goesBy: [-1, 1, 0, 1, 1] };
+  const members = { ...scene.members, known, configurationByServer: [-1, 1, 0, 1, 1] };
   expect(unawareRemovedServers(moment({ 2: 'none', 4: 'none' }, { members }))).toEqual([2]);
-  const told = { ...members, goesBy: [-1, 1, 1, 1, 1] };
+  const told = { ...members, configurationByServer: [-1, 1, 1, 1, 1] };
   expect(unawareRemovedServers(moment({ 2: 'none', 4: 'none' }, { members: told }))).toEqual([]);
 });

@@ -51,6 +51,6 @@ function lastAsked({ run, clock, takenNow }: Moment): Pick<ServerReplacement, 'o
 export const unawareRemovedServers = ({ servers, members }: Pick<State, 'servers' | 'members'>): readonly number[] =>
   servers.flatMap((server) => {
     if (server?.standing !== 'none' || server.status === 'down' || server.role === 'leader') return [];
-    const own = members.known[members.goesBy[server.id]!]?.configuration;
+    const own = members.known[members.configurationByServer[server.id]!]?.configuration;
     return own?.voters.includes(server.id) || own?.outgoing.includes(server.id) ? [server.id] : [];
   });

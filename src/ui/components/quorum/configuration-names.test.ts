@@ -14,13 +14,18 @@ test('while old and new members must both agree, short words tell who knows of i
     ...scene.members,
     now: both.configuration,
     known: [old, both, nobody],
-    goesBy: [-1, 1, 0, 1, 2, 1],
+    configurationByServer: [-1, 1, 0, 1, 2, 1],
   };
   expect(namesOf(members)).toEqual(['C_old,new', 'C_old', 'C_old,new', 'none yet', 'C_old,new']);
 });
 
 test('afterwards the members are named again, whatever a removed server still believes', () => {
-  const members = { ...scene.members, now: later.configuration, known: [both, later], goesBy: [-1, 0, 1, 1, 1, 0] };
+  const members = {
+    ...scene.members,
+    now: later.configuration,
+    known: [both, later],
+    configurationByServer: [-1, 0, 1, 1, 1, 0],
+  };
   expect(namesOf(members), 'S5 is a member and has not heard of it').toEqual([
     'C_old,new',
     'C_new',
@@ -28,7 +33,13 @@ test('afterwards the members are named again, whatever a removed server still be
     'C_new',
     'C_old,new',
   ]);
-  expect(namesOf({ ...members, goesBy: [-1, 0, 1, 1, 1, 1] })).toEqual(['C_old,new', 'S3–5', 'S3–5', 'S3–5', 'S3–5']);
+  expect(namesOf({ ...members, configurationByServer: [-1, 0, 1, 1, 1, 1] })).toEqual([
+    'C_old,new',
+    'S3–5',
+    'S3–5',
+    'S3–5',
+    'S3–5',
+  ]);
 });
 
 test('nothing is said of members before they have ever changed', () => {

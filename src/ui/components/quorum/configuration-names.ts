@@ -10,7 +10,7 @@ type Members = State['members'];
 
 /** C_old, C_old,new or C_new while some member uses a joint configuration; otherwise the list of voters. */
 export function configurationName(members: Members, id: number): string {
-  const own = members.known[members.goesBy[id] ?? -1]?.configuration;
+  const own = members.known[members.configurationByServer[id] ?? -1]?.configuration;
   if (own === undefined) return '';
   const { voters, outgoing } = own;
   if (outgoing.length > 0) return configurationLabels.joint;
@@ -22,10 +22,11 @@ export function configurationName(members: Members, id: number): string {
 }
 
 /** A server that has been removed may go by it for ever, and changes nothing any more. */
-function jointIn({ now, goesBy, known }: Members): Configuration | undefined {
+function jointIn({ now, configurationByServer, known }: Members): Configuration | undefined {
   return known.find(
     ({ configuration }, place) =>
-      configuration.outgoing.length > 0 && [...now.voters, ...now.outgoing].some((id) => goesBy[id] === place),
+      configuration.outgoing.length > 0 &&
+      [...now.voters, ...now.outgoing].some((id) => configurationByServer[id] === place),
   )?.configuration;
 }
 

@@ -55,7 +55,7 @@ export function createCommands({
     const movesAlong = selection.kind === 'event' && selection.event === events - 1;
     const reply = await session.request({ type: 'runCommand', name, args, view: view.getViewport(size) });
     if (!reply?.ok) return reply?.error.message ?? storeText.workerGone;
-    if (reply.value.refusal !== null) return commandRejectionText(reply.value.refusal);
+    if (reply.value.rejection !== null) return commandRejectionText(reply.value.rejection);
     if (name === 'write' || name === 'read') reportRedirect(store, notices, reply.value.clients ?? []);
     search.cancelSearch();
     hint.dismissHint();

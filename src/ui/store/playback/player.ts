@@ -93,8 +93,8 @@ export function createPlayer({ store, environment, live, view, session, frames, 
     requestFrame: (to) => {
       const { speedMode, reducedMotion } = store.getState();
       const stopOnKey = reducedMotion || speedMode.kind === 'auto';
-      const one = live.playing && byHand > 0;
-      const request = { type: 'advance', to, budgetMs: BUDGET, stopOnKey, one, view: getViewport() } as const;
+      const singleEvent = live.playing && byHand > 0;
+      const request = { type: 'advance', to, budgetMs: BUDGET, stopOnKey, singleEvent, view: getViewport() } as const;
       const led = guided && { stop: guided.stop, stopOnMarks: DWELL_MARKS };
       void session.request({ ...request, ...led }).then((reply) => {
         if (!reply?.ok) clock.dropRequest();

@@ -34,7 +34,7 @@ export function frame(changes: Partial<Frame> = {}): Frame {
     news: [],
     skipped: 0,
     stoppedOn: 0,
-    refusal: null,
+    rejection: null,
     canUndo: null,
     canRedo: null,
     ...changes,

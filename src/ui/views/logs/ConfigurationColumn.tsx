@@ -20,7 +20,7 @@ export const ConfigurationColumn = memo(function ConfigurationColumn({ ids, head
   const members = useStore((state) => state.members);
   const newest = Math.max(...members.known.map(({ index }) => index));
   const isNewest = (id: number) => {
-    const known = members.known[members.goesBy[id] ?? -1];
+    const known = members.known[members.configurationByServer[id] ?? -1];
     return known?.index === newest && known.configuration.voters.length > 0;
   };
   return (

@@ -40,7 +40,7 @@ interface FrameContext {
   /** Selects the events that the frame reports in `news`. */
   readonly news: EventFilter;
   readonly stoppedOn: number;
-  readonly refusal: CommandRejection | null;
+  readonly rejection: CommandRejection | null;
   readonly search: Frame['search'];
   readonly conditionMet: boolean;
   readonly verdict: Frame['verdict'];

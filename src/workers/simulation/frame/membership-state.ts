@@ -21,7 +21,7 @@ import type { KnownConfiguration, MembershipChangeState, MembershipChangeStep, M
 export function membershipState(world: World): MembershipState {
   const { nodes, options } = world;
   const known: KnownConfiguration[] = [];
-  const goesBy = nodes.map(({ server }) => {
+  const positions = nodes.map(({ server }) => {
     const configuration = configurationOf(server, options);
     const index = activeConfigurationIndex(server, options);
     const position = known.findIndex((entry) => sameConfiguration(entry.configuration, configuration));
@@ -30,7 +30,7 @@ export function membershipState(world: World): MembershipState {
     return position;
   });
   const now = currentConfiguration(world);
-  return { now, goesBy: [-1, ...goesBy], known, change: changeState(world), step: changeStep(world) };
+  return { now, configurationByServer: [-1, ...positions], known, change: changeState(world), step: changeStep(world) };
 }
 
 /** Returns the leader with the highest term and its requested changes, or null if there is no leader. */

@@ -21,7 +21,7 @@ export function networkState(world: World, revision: number): NetworkState {
     sides: partitionSides(world),
     dials: world.dials,
     options: optionValuesOf(world),
-    poor: world.poorLinks,
+    degradedLinks: world.poorLinks,
     reads: world.clients.reads,
     clients,
   };

@@ -117,7 +117,7 @@ export interface Frame {
   /** The marks of the event at which `stopOnMarks` stopped playback, or 0. */
   readonly stoppedOn: number;
   /** Why the request's command was rejected, or null if it wasn't. */
-  readonly refusal: CommandRejection | null;
+  readonly rejection: CommandRejection | null;
   /** The actions that Undo and Redo would apply to, or null if there are none. */
   readonly canUndo: Undoable | null;
   readonly canRedo: Undoable | null;
@@ -222,7 +222,7 @@ export interface MembershipState {
   /** The configuration of the leader with the highest term. */
   readonly now: Configuration;
   /** For each server id (element 0 is unused), the position in `known` of the configuration that the server uses. */
-  readonly goesBy: readonly number[];
+  readonly configurationByServer: readonly number[];
   readonly known: readonly KnownConfiguration[];
   /** The change that the leader has been asked to make and has not finished, or null if there is none. */
   readonly change: MembershipChangeState | null;
@@ -266,7 +266,7 @@ export interface NetworkState {
   /** The protocol options beyond Figure 2. */
   readonly options: OptionValues;
   /** The one-way links that are lossy or slow. */
-  readonly poor: readonly DegradedLink[];
+  readonly degradedLinks: readonly DegradedLink[];
   /** The default read mode of clients. */
   readonly reads: ReadModeId;
   /**

@@ -18,9 +18,9 @@ export function createClientHistoryMethods(context: MethodContext): RpcMethods<C
       session.check = checkLinearizability;
       return takeChangedVerdict(session);
     },
-    getOperationBars: ({ stretch, clients }) => ({ bars: operationBarsIn(history(), stretch, clients) }),
+    getOperationBars: ({ range, clients }) => ({ bars: operationBarsIn(history(), range, clients) }),
     getLinearizationTail: () => linearizationTail(history()),
-    getLinearizabilityResult: ({ stretch }) => checkLinearizabilityIn(history(), stretch),
+    getLinearizabilityResult: ({ range }) => checkLinearizabilityIn(history(), range),
     compareReadModes: () => ({ compared: compareReadModes(history(), context.startDeadline(MAX_REPLAY_MS)) }),
     exportClientHistory: () => serializeHistory(clientHistory(history().world).recorded),
   };

@@ -112,7 +112,7 @@ describe('advancing by one event', () => {
       to: 1_000_000,
       budgetMs: 1e9,
       stopOnKey: false,
-      one: true,
+      singleEvent: true,
       view: TEST_VIEWPORT,
     } as const;
     for (const events of [6, 7, 8]) expect(await client.frame(request)).toMatchObject({ events });

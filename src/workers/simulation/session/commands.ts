@@ -25,7 +25,7 @@ export function runCommand(
   if (!parsed.ok) return problem('badRequest', parsed.problem);
   const { name, args } = parsed.command;
   const rejection = commandRejection(currentHistory(session).world, name, args);
-  if (rejection !== null) return { news: 'all', refusal: rejection };
+  if (rejection !== null) return { news: 'all', rejection };
   const before = currentHistory(session);
   if (!issueOnBranch(session.branches, name, args).ok) return problem('tooManyBranches', TOO_MANY_BRANCHES);
   if (currentHistory(session) !== before) startNewEpoch(session);

@@ -54,13 +54,16 @@ describe('a held run', () => {
     expect(await client.request({ type: 'getEventDetail', event: at.events })).toMatchObject({ value: null });
   });
 
-  test.each([{}, { stopOnKey: true }, { one: true }])('plays up to the hold and no further: %j', async (options) => {
-    const { at } = await openHeldRun();
-    let frame = await until(20 * SECOND, options);
-    for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await until(20 * SECOND, options);
-    expect(frame).toMatchObject({ ...at, nextAt: Infinity });
-    expect(momentOf(await until(20 * SECOND, options))).toEqual(at);
-  });
+  test.each([{}, { stopOnKey: true }, { singleEvent: true }])(
+    'plays up to the hold and no further: %j',
+    async (options) => {
+      const { at } = await openHeldRun();
+      let frame = await until(20 * SECOND, options);
+      for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await until(20 * SECOND, options);
+      expect(frame).toMatchObject({ ...at, nextAt: Infinity });
+      expect(momentOf(await until(20 * SECOND, options))).toEqual(at);
+    },
+  );
 
   test('stops a forward search at the hold, and has no next step there', async () => {
     const { at } = await openHeldRun();
@@ -186,7 +189,7 @@ test('playback in small steps reaches a hold at the time of the next event, with
 test('advancing stops at the given `stop` moment without a hold', async () => {
   const { at } = await openHeldRun();
   await hold(null);
-  for (const options of [{}, { stopOnKey: true }, { one: true }]) {
+  for (const options of [{}, { stopOnKey: true }, { singleEvent: true }]) {
     let frame = await seek({ kind: 'start' });
     for (let i = 0; i < 400 && frame.now < at.now; i++) frame = await until(20 * SECOND, { stop: at, ...options });
     expect(momentOf(frame)).toEqual(at);
@@ -236,7 +239,7 @@ function randomMove(random: RandomSource, events: number, now: number): FrameReq
         to: random(2 * now),
         budgetMs,
         stopOnKey: random(1) === 0,
-        one: random(1) === 0,
+        singleEvent: random(1) === 0,
         view: TEST_VIEWPORT,
       };
     case 1:

@@ -49,7 +49,7 @@ test('a held branch does not reveal a violation after the hold', async () => {
     nextViolation: null,
   });
   const range = { from: justBefore.now, to: LATER };
-  expect(await client.value({ type: 'getOperationBars', stretch: range, clients: [1] })).toMatchObject({
+  expect(await client.value({ type: 'getOperationBars', range, clients: [1] })).toMatchObject({
     bars: waiting,
   });
   await client.frame({ type: 'setHold', at: null, view });

@@ -62,7 +62,7 @@ export interface FrameCause {
   /** Selects the events that the frame reports in `news`. */
   readonly news: EventFilter;
   readonly stoppedOn?: number;
-  readonly refusal?: CommandRejection;
+  readonly rejection?: CommandRejection;
   readonly search?: NonNullable<Frame['search']>;
 }
 
@@ -109,7 +109,7 @@ export function startNewEpoch(session: SimulationSession): void {
 export function buildSessionFrame(
   session: SimulationSession,
   view: FrameViewport,
-  { news, stoppedOn, refusal, search }: FrameCause,
+  { news, stoppedOn, rejection, search }: FrameCause,
 ): Frame {
   const { branches, sent, epoch, watch } = session;
   const history = shownHistory(branches);
@@ -119,7 +119,7 @@ export function buildSessionFrame(
     view,
     news,
     stoppedOn: stoppedOn ?? 0,
-    refusal: refusal ?? null,
+    rejection: rejection ?? null,
     search: search ?? null,
     conditionMet: watch?.conditionMet(history) ?? false,
     verdict: takeChangedVerdict(session),

@@ -20,7 +20,7 @@ export interface StopConditions {
   /** Stop after the first event that sends a message other than a heartbeat or a successful AppendEntries reply. */
   readonly stopOnKey: boolean;
   /** Stop after the first event. */
-  readonly one?: boolean;
+  readonly singleEvent?: boolean;
   /** Stop after the first event with one of these marks. */
   readonly stopOnMarks?: number;
   /** Stop at this moment at the latest. */
@@ -36,7 +36,7 @@ const EVENTS_PER_CLOCK_CHECK = 64;
 
 /** Always stops at a safety violation, in addition to the given conditions. */
 export function advanceUntilStop(history: History, conditions: StopConditions): void {
-  const { to, one: singleEvent = false, stop = NO_STOP } = conditions;
+  const { to, singleEvent = false, stop = NO_STOP } = conditions;
   const until = { now: Math.min(to, latestReachableTime(history), stop.now), events: stop.events };
   if (singleEvent) advance(history, until.now, { maxEvents: eventsTo(history, until, 1) });
   else advanceInBatches(history, until, conditions);

@@ -30,7 +30,7 @@ const labels = {
 export function ServerConfiguration({ server }: { readonly server: ServerState }) {
   const members = useStore((state) => state.members);
   const changes = useStore(selectHasMembershipChanged);
-  const own = members.goesBy[server.id] ?? -1;
+  const own = members.configurationByServer[server.id] ?? -1;
   const known = members.known[own];
   if (!changes || known === undefined) return null;
   const { index, configuration } = known;
@@ -72,10 +72,10 @@ function placeOf({ role, standing }: ServerState, isNew: boolean): keyof typeof 
 }
 
 /** What other servers go by, where that is something else: "S4 and S5: S1–3". */
-function othersIn({ goesBy, known }: State['members'], own: number): readonly string[] {
+function othersIn({ configurationByServer, known }: State['members'], own: number): readonly string[] {
   const ownText = configurationText(known[own]!.configuration);
   return known.flatMap(({ configuration }, place) => {
-    const ids = goesBy.flatMap((one, id) => (id > 0 && one === place ? [id] : []));
+    const ids = configurationByServer.flatMap((one, id) => (id > 0 && one === place ? [id] : []));
     const text = configurationText(configuration);
     return ids.length === 0 || configuration.voters.length === 0 || text === ownText ? [] : [labels.other(ids, text)];
   });

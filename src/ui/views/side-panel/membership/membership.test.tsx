@@ -20,7 +20,7 @@ const old = { voters: [1, 2, 3], outgoing: [], learners: [] };
 const both = { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] };
 const change: State['members'] = {
   now: both,
-  goesBy: [-1, 1, 1, 1, 0, 0],
+  configurationByServer: [-1, 1, 1, 1, 0, 0],
   known: [
     { index: 0, configuration: old },
     { index: 5, configuration: both },
@@ -133,7 +133,13 @@ test('who was removed and not told disturbs the others, unless they are loyal (M
     { index: 0, configuration: old },
     { index: 5, configuration: { ...old, voters: [1, 2] } },
   ];
-  const members = { now: known[1]!.configuration, known, goesBy: [-1, 1, 1, 0], change: null, step: null };
+  const members = {
+    now: known[1]!.configuration,
+    known,
+    configurationByServer: [-1, 1, 1, 0],
+    change: null,
+    step: null,
+  };
   const servers = [undefined!, leader, makeServer(2), makeServer(3, { standing: 'none' })];
   expect(readText(<RemovedServerNotice />, { members, servers, size: 3 })).toMatch(
     /^S3 doesn’t know that it was removed .* depose the leader .* Shut down S3 Make other servers ignore it$/,

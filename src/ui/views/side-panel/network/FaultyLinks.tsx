@@ -37,7 +37,7 @@ interface Fault {
   readonly heal: CommandCall;
 }
 
-const faultsOf = ({ cuts, poor, clients }: NetworkState): readonly Fault[] => [
+const faultsOf = ({ cuts, degradedLinks: poor, clients }: NetworkState): readonly Fault[] => [
   ...cutLinks(cuts).map(([a, b]): Fault => ({
     name: labels.link(a, b),
     state: stateOf(cuts, a, b),

@@ -25,11 +25,13 @@ const selectVoteless = ({ selection, servers }: State) =>
   selection.kind === 'server' && /learner|none/.test(servers[selection.server]?.standing ?? '') ? selection.server : 0;
 
 /** The selected server, if it goes by other members than the leader of the newest term; 0 for none. */
-function selectStray({ selection, servers, members: { goesBy } }: State): number {
+function selectStray({ selection, servers, members: { configurationByServer } }: State): number {
   if (selection.kind !== 'server') return 0;
   const leaders = servers.slice(1).filter(({ status, role }) => status !== 'down' && role === 'leader');
   const [leader] = leaders.sort((a, b) => b.currentTerm - a.currentTerm);
-  return leader !== undefined && goesBy[leader.id] !== goesBy[selection.server] ? selection.server : 0;
+  return leader !== undefined && configurationByServer[leader.id] !== configurationByServer[selection.server]
+    ? selection.server
+    : 0;
 }
 
 /** The client that has waited longest, while a read waits at some server; 0 for none. Reads pass too quickly while it plays. */

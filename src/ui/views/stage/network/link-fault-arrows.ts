@@ -26,7 +26,7 @@ const HALF = 10;
 const SHARES = [0.35, 0.5, 0.2, 0.65, 0.8];
 
 export function linkFaultArrows(
-  { poor, clients, cuts }: NetworkState,
+  { degradedLinks: poor, clients, cuts }: NetworkState,
   arrangement: Arrangement,
 ): readonly LinkFaultArrow[] {
   const { texts, positions, ring } = arrangement;

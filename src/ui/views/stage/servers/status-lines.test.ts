@@ -142,7 +142,7 @@ describe('a side of a partition counts by the configurations of its own servers'
   const members = {
     ...scene.members,
     now: all,
-    goesBy: [-1, 1, 1, 0, 0, 0],
+    configurationByServer: [-1, 1, 1, 0, 0, 0],
     known: [
       { index: 0, configuration: all },
       { index: 5, configuration: of(1, 2) },
