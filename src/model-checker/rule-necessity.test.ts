@@ -14,9 +14,9 @@ const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf
 
 test.each(MUTANT_IDS)('%s: the run that is named shows what the rule is needed for', (rule) => {
   const need = getRuleNecessity(rule);
-  const row = read('RULES.md')
+  const row = read('../../docs/model-checker.md')
     .split('\n')
-    .find((line) => line.includes(`\`${standardName(rule)}\``));
+    .find((line) => line.includes(`): \`${standardName(rule)}\``));
   expect(row?.replace(/ +/g, ' ')).toContain(
     need.kind === 'search' ? `| ${need.property} | ${need.steps} |` : need.why,
   );

@@ -1,4 +1,4 @@
-/** `search --rule all`: what each rule is needed for, as the tables of `model-checker/RULES.md`. */
+/** `search --rule all`: what each rule is needed for, as the tables of `docs/model-checker.md`. */
 import { standardName } from '../../../formats/former-names.ts';
 import { boundsText } from '../../../model-checker/bounds.ts';
 import { type RuleNecessity, getRuleNecessity, worldAfter } from '../../../model-checker/index.ts';
