@@ -13,7 +13,7 @@ async function runTo(cluster: Cluster, seconds: number): Promise<void> {
   await press(page, 'g');
   await page.getByRole('dialog').getByRole('textbox').fill(String(seconds));
   await press(page, 'Enter');
-  await cluster.button(/^Run on to/).press('Enter');
+  await cluster.button(/^Run until/).press('Enter');
   await expect(cluster.clock).toHaveText(`${seconds.toFixed(3)} s`);
 }
 
@@ -24,12 +24,12 @@ test('the read dialog is accessible while it shows an error', async ({ page }) =
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Key').fill('ä');
   await cluster.button('Send').click();
-  await expect(dialog.getByLabel('Key')).toHaveAccessibleDescription(/^Read: Key may contain/);
-  await dialog.getByRole('radio', { name: /^Leader’s store/ }).check();
+  await expect(dialog.getByLabel('Key')).toHaveAccessibleDescription(/^Read: Key can contain only/);
+  await dialog.getByRole('radio', { name: /^Local read \(leader\)/ }).check();
   await expectAccessible(page);
 });
 
-test('clients are added, set and cut off in their card; faults ask for their amount and can be healed', async ({
+test('clients can be added, configured and disconnected; faults prompt for an amount and can be healed', async ({
   page,
 }) => {
   const cluster = new Cluster(page);
@@ -39,28 +39,28 @@ test('clients are added, set and cut off in their card; faults ask for their amo
   await cluster.button('Add a client').click();
   await expect(cluster.button('C2.')).toHaveAttribute('aria-pressed', 'true');
   await page.getByRole('radio', { name: /^Lease/ }).check();
-  await cluster.button('Let all read by lease').click();
-  await page.getByRole('group', { name: 'Cut C2 off from' }).getByRole('button', { name: 'S1' }).click();
+  await cluster.button('Use this read mode for all clients').click();
+  await page.getByRole('group', { name: 'Cut C2’s links to' }).getByRole('button', { name: 'S1' }).click();
   await expectAccessible(page);
   await runTo(cluster, 0.5);
-  await expect(stage.getByText(/^lease .*\d+ ms$/)).toBeVisible();
+  await expect(stage.getByText(/^lease:? .*\d+ ms( left)?$/)).toBeVisible();
 
-  await cluster.choose(5, 'Let its clock drift…');
-  await page.getByRole('textbox', { name: 'Speed' }).fill('5');
+  await cluster.choose(5, 'Set clock speed…');
+  await page.getByRole('textbox', { name: 'Clock speed' }).fill('5');
   await press(page, 'Enter');
-  await expect(page.getByRole('textbox', { name: 'Speed' })).toHaveAccessibleDescription(/10.*400/);
-  await page.getByRole('textbox', { name: 'Speed' }).fill('50');
+  await expect(page.getByRole('textbox', { name: 'Clock speed' })).toHaveAccessibleDescription(/10.*400/);
+  await page.getByRole('textbox', { name: 'Clock speed' }).fill('50');
   await press(page, 'Enter');
-  await expect(stage.getByText(/^clock .*50 %$/)).toBeVisible();
+  await expect(stage.getByText(/^clock .*50%$/)).toBeVisible();
 
   await cluster.openPanel('Network');
-  await page.getByRole('combobox', { name: 'Other end' }).selectOption('S4');
-  await cluster.button('Cut, flaky or slow…').click();
+  await page.getByRole('combobox', { name: 'Second server' }).selectOption('S4');
+  await cluster.button('Edit link…').click();
   await cluster.button('Make S1 to S4 flaky…').click();
   await press(page, '3', '0', 'Enter');
-  await cluster.button('Heal the links of C2').click();
-  await expect(cluster.button('Heal the links of C2')).toBeHidden();
-  await expect(stage.getByText('loses 30 %')).toBeVisible();
-  await cluster.button('Heal S1 to S4').click();
-  await expect(stage.getByText('loses 30 %')).toBeHidden();
+  await cluster.button('Heal C2’s links').click();
+  await expect(cluster.button('Heal C2’s links')).toBeHidden();
+  await expect(stage.getByText('30% loss')).toBeVisible();
+  await cluster.button('Heal the link from S1 to S4').click();
+  await expect(stage.getByText('30% loss')).toBeHidden();
 });

@@ -2,11 +2,11 @@ import { Cluster } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('menus have the focus while they are open, and give it back', async ({ page }) => {
+test('menus take the focus while they are open and restore it when they close', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
 
-  await test.step('the menu of a server opens by mouse and by key, is walked with arrows and letters, gives the focus back', async () => {
+  await test.step('a server’s menu opens by mouse or keyboard, supports arrow and letter keys, and restores the focus', async () => {
     const menu = page.getByRole('menu', { name: 'S3' });
     const item = (name: string) => menu.getByRole('menuitem', { name });
 
@@ -15,11 +15,11 @@ test('menus have the focus while they are open, and give it back', async ({ page
     await page.keyboard.press('ArrowDown');
     await expect(item('Pause')).toBeFocused();
     await page.keyboard.press('End');
-    await expect(item('Can it win?')).toBeFocused();
+    await expect(item('Can it be elected?')).toBeFocused();
     await page.keyboard.press('ArrowDown');
     await expect(item('Crash')).toBeFocused();
     await page.keyboard.press('t');
-    await expect(item('Time out now')).toBeFocused();
+    await expect(item('Time out')).toBeFocused();
     await page.keyboard.press('Escape');
     await expect(menu).toHaveCount(0);
     await expect(cluster.server(3)).toBeFocused();
@@ -46,7 +46,7 @@ test('menus have the focus while they are open, and give it back', async ({ page
     await expect(cluster.server(3)).toBeFocused();
   });
 
-  await test.step('with a menu open a right click elsewhere opens the menu of what is there', async () => {
+  await test.step('right-clicking another server while a menu is open opens that server’s menu', async () => {
     await cluster.server(3).click({ button: 'right' });
     await expect(page.getByRole('menu', { name: 'S3' })).toBeVisible();
     const { x, y } = await cluster.middle(5);
@@ -57,9 +57,9 @@ test('menus have the focus while they are open, and give it back', async ({ page
     await expect(page.getByRole('menu')).toHaveCount(0);
   });
 
-  await test.step('a figure that the menu asks for has the focus, and gives it back', async () => {
+  await test.step('a number prompt opened from a menu takes the focus and restores it', async () => {
     await cluster.step(2);
-    const message = page.getByRole('button', { name: /^Vote request from/ }).first();
+    const message = page.getByRole('button', { name: /^RequestVote from/ }).first();
     await message.focus();
     await page.keyboard.press('.');
     await page.getByRole('menuitem', { name: /^Delay/ }).click();
@@ -72,11 +72,11 @@ test('menus have the focus while they are open, and give it back', async ({ page
   });
 });
 
-test('radio buttons, tabs and hints do with the keyboard what is expected of them', async ({ page }) => {
+test('radio buttons, tabs and tooltips follow the standard keyboard conventions', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
 
-  await test.step('tabs are one stop, and arrows turn them', async () => {
+  await test.step('the tabs are a single tab stop, and arrow keys switch between them', async () => {
     await cluster.tab('Events').focus();
     for (const [key, name] of [
       ['ArrowRight', 'Rules'],
@@ -94,9 +94,9 @@ test('radio buttons, tabs and hints do with the keyboard what is expected of the
     await expect(page.getByRole('tab').and(page.locator(':focus'))).toHaveCount(0);
   });
 
-  await test.step('one of a few is chosen with arrows, and letters stay keys of the page', async () => {
+  await test.step('arrow keys choose a radio button, and other keys remain page shortcuts', async () => {
     await cluster.tab('Network').click();
-    const sides = page.getByRole('radiogroup', { name: 'Side of S2' });
+    const sides = page.getByRole('radiogroup', { name: 'Side for S2' });
     await sides.getByRole('radio', { name: 'A' }).click();
     const events = await cluster.events();
     await page.keyboard.press('ArrowRight');
@@ -107,10 +107,10 @@ test('radio buttons, tabs and hints do with the keyboard what is expected of the
     await expect(cluster.server(2)).toHaveAttribute('aria-pressed', 'true');
   });
 
-  await test.step('a button without words shows its name under a resting pointer and after Tab', async () => {
+  await test.step('an icon button shows a tooltip on hover and on keyboard focus', async () => {
     const tip = page.getByRole('tooltip');
-    await cluster.button('Step one event').hover();
-    await expect(tip).toHaveText('Step one event');
+    await cluster.button('Step forward one event').hover();
+    await expect(tip).toHaveText('Step forward one event');
     await expectAccessible(page);
     await tip.hover();
     await expect(tip).toBeVisible();
@@ -122,10 +122,10 @@ test('radio buttons, tabs and hints do with the keyboard what is expected of the
     await page.keyboard.press('Tab');
     await expect(tip).toHaveText('Step back one event');
     await page.keyboard.press('Tab');
-    await expect(tip).toHaveText('Step one event');
+    await expect(tip).toHaveText('Step forward one event');
 
-    // Esc is the dialog's, with a hint or without.
-    await cluster.button('Keys').press('Enter');
+    // Esc closes the dialog even while a tooltip is showing.
+    await cluster.button('Keyboard shortcuts').press('Enter');
     const close = page.getByRole('dialog').getByRole('button', { name: 'Close' });
     await close.focus();
     await page.keyboard.press('Tab');

@@ -3,8 +3,13 @@ import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 for (const [scenario, condition, heading, reason] of [
-  ['stale-read', 'an answer is not linearizable', 'Why is this answer stale?', 'S1 had not heard that S3 won'],
-  ['read-index', 'a read has to wait…', 'Why no answer yet?', 'cut off from S1'],
+  [
+    'stale-read',
+    'a response is not linearizable',
+    'Why is this response stale?',
+    'S1 had not learned that S3 was elected',
+  ],
+  ['read-index', 'a read has to wait…', 'Why is there no response yet?', 'unreachable from S1'],
 ] as const) {
   test(`run until ${condition}, and ask why`, async ({ page }) => {
     const cluster = new Cluster(page);
@@ -18,7 +23,7 @@ for (const [scenario, condition, heading, reason] of [
     const panel = page.getByRole('tabpanel', { name: 'Why?' });
     await expect(panel).toContainText(heading);
     await expect(panel).toContainText(reason);
-    await expect(panel).toContainText('C1 reads x at S1');
+    await expect(panel).toContainText('C1 reads x from S1');
     await expectAccessible(page);
   });
 }

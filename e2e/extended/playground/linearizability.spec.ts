@@ -6,23 +6,23 @@ import { Cluster } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-const STALE = 'Stale read: C1 gets x=1, but x is 2';
-const barsOf = (page: Page): Locator => page.getByRole('grid', { name: 'What the clients asked and were told' });
+const STALE = 'Stale read: C1 got x=1, but x was already 2';
+const barsOf = (page: Page): Locator => page.getByRole('grid', { name: 'Client requests and responses' });
 
 async function openStaleRead(page: Page): Promise<Cluster> {
   const cluster = new Cluster(page);
   await page.goto('./#stale-read');
   await expect(page.getByRole('img', { name: 'Linearizability holds' })).toBeVisible();
   await cluster.tab('Safety').click();
-  await cluster.button('Go to the wrong answer ahead').click();
+  await cluster.button('Skip ahead to the violation').click();
   await expect(cluster.headline).toHaveText(STALE);
   return cluster;
 }
 
-test('a stale read: the two operations that prove it, its cure, and the way back', async ({ page }) => {
+test('a stale read: the two conflicting operations, a replay with ReadIndex, and undo', async ({ page }) => {
   const cluster = await openStaleRead(page);
-  const conflict = page.getByRole('list', { name: 'The operations that no order explains' }).getByRole('listitem');
-  await expect(conflict).toHaveText([/C2 sets x to 2 and has its answer/, /C1 asks for x and gets 1/]);
+  const conflict = page.getByRole('list', { name: 'Operations that cannot be linearized' }).getByRole('listitem');
+  await expect(conflict).toHaveText([/C2 sets x to 2 and gets a confirmation/, /C1 reads x and gets 1/]);
   await expect(
     page.getByRole('region', { name: 'Safety properties' }).getByRole('img', { name: /holds$/ }),
   ).toHaveCount(5);
@@ -34,7 +34,9 @@ test('a stale read: the two operations that prove it, its cure, and the way back
   await expectAccessible(page);
 
   await cluster.button('Replay with ReadIndex').press('Enter');
-  await expect(page.getByRole('list', { name: 'Operations that wait' })).toContainText('C1 asks for x and waits');
+  await expect(page.getByRole('list', { name: 'Pending operations' })).toContainText(
+    'C1 tries to read x and is waiting for a response',
+  );
   await expect(cluster.tab('Safety')).toBeFocused();
   await expect(page.getByRole('img', { name: 'Linearizability holds' })).toBeVisible();
   await expectAccessible(page);
@@ -42,27 +44,27 @@ test('a stale read: the two operations that prove it, its cure, and the way back
   await page.keyboard.press('Control+z');
   await expect(cluster.headline).toHaveText(STALE);
   await cluster.button(/^Space-time/).click();
-  await expect(cluster.button('Fit causes')).toBeVisible();
+  await expect(cluster.button('Zoom to causes')).toBeVisible();
   await expect(wrong).toBeAttached();
 });
 
-test('the six ways stand side by side, and each leads to its run', async ({ page }) => {
+test('the six read modes are compared side by side, and each can be replayed', async ({ page }) => {
   const cluster = await openStaleRead(page);
-  await cluster.button('Compare all six ways').click();
+  await cluster.button('Compare read modes').click();
   const rows = page.getByRole('dialog').getByRole('row');
-  const [stale, right] = [/gets 1: stale.*not linearizable/, /gets 2 after \d+ ms linearizable/];
+  const [stale, right] = [/returns 1 \(stale\).*not linearizable/, /returns 2 after \d+ ms linearizable/];
   await expect(rows).toHaveText([/C1 reads x at/, stale, stale, right, right, right, right]);
   await expect(rows.nth(2)).toContainText('This run');
   await expectAccessible(page);
-  await cluster.button('Replay with reads by lease').press('Enter');
-  await expect(page.getByRole('heading', { name: 'One order explains all answers' })).toBeInViewport();
-  await cluster.button('Compare all six ways').click();
+  await cluster.button('Replay with reads using a leader lease').press('Enter');
+  await expect(page.getByRole('heading', { name: 'The client history is linearizable' })).toBeInViewport();
+  await cluster.button('Compare read modes').click();
   await expect(rows.nth(5)).toHaveText(/^Lease.*This run$/);
 });
 
-test('a stretch is judged by itself, and the saved history has the verdict of the page', async ({ page }) => {
+test('a time range can be checked separately, and the downloaded history gets the same verdict', async ({ page }) => {
   const cluster = await openStaleRead(page);
-  await cluster.button('Check a stretch…').click();
+  await cluster.button('Check a time range…').click();
   const dialog = page.getByRole('dialog');
   const [from, to] = ['From', 'To'].map((name) => dialog.getByRole('textbox', { name })) as [Locator, Locator];
   const check = async (field: Locator, text: string) => {
@@ -70,12 +72,12 @@ test('a stretch is judged by itself, and the saved history has the verdict of th
     await field.press('Enter');
   };
   await check(from, 'soon');
-  await expect(from).toHaveAccessibleDescription(/^That is no time/);
+  await expect(from).toHaveAccessibleDescription(/^Enter a valid time/);
   await check(from, '600 ms');
   await expect(dialog.getByRole('status')).toHaveText('From 0.600 to 0.622 s: not linearizable.');
   await expectAccessible(page);
   await check(to, '0,5');
-  await expect(to).toHaveAccessibleDescription('It must not end before it begins.');
+  await expect(to).toHaveAccessibleDescription('The end time must not be earlier than the start time.');
   await check(from, '0');
   await expect(dialog.getByRole('status')).toHaveText('From 0.000 to 0.500 s: linearizable.');
   await page.keyboard.press('Escape');

@@ -7,7 +7,7 @@ interface Place {
   readonly y: number;
 }
 
-/** Presses at one place and lets go at others, one after the other; `then` is called at each. */
+/** Drags the mouse from the first place through the others, and calls `then` at each stop. */
 async function drag(page: Page, [first, ...places]: readonly Place[], then: () => Promise<void>): Promise<void> {
   await page.mouse.move(first!.x, first!.y);
   await page.mouse.down();
@@ -18,10 +18,10 @@ async function drag(page: Page, [first, ...places]: readonly Place[], then: () =
   await page.mouse.up();
 }
 
-test('the whole run dragged by mouse: the clock follows, and the pictures are those first seen', async ({ page }) => {
+test('dragging the playback position moves the clock, and revisiting a time shows the same state', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   const slider = page.getByRole('region', { name: 'Whole run' }).getByRole('slider');
   const { x, y, width, height } = (await slider.boundingBox())!;
   const at = (share: number): Place => ({ x: x + share * width, y: y + height / 2 });
@@ -47,10 +47,10 @@ test('the whole run dragged by mouse: the clock follows, and the pictures are th
   expect(pictures.slice(3)).toEqual([pictures[1], pictures[0]]);
 });
 
-test('the timeline dragged by mouse: the clock follows to the very picture that was seen there', async ({ page }) => {
+test('dragging the timeline moves the clock, and End restores the latest state', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   const shown = async () => [await cluster.clock.innerText(), await cluster.events(), await cluster.states()];
   const there = await shown();
   const time = async () => Number.parseFloat(await cluster.clock.innerText());
@@ -58,7 +58,7 @@ test('the timeline dragged by mouse: the clock follows to the very picture that 
   const timeline = page.getByRole('region', { name: 'Timeline: the history of each server' });
   const row = (await timeline.getByRole('row').last().boundingBox())!;
   const now = (await timeline.getByText('Now', { exact: true }).first().boundingBox())!;
-  /** So many pixels before the present. */
+  /** The point `back` pixels before the current time. */
   const place = (back: number): Place => ({ x: now.x + now.width / 2 - back, y: row.y + row.height / 2 });
   const seen: number[] = [];
   await drag(page, [place(40), place(80), place(140)], async () => {

@@ -1,12 +1,12 @@
 import { Cluster } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('what can be done to a server stands beside it, and a partition is healed where it is seen', async ({ page }) => {
+test('a selected server shows its actions, and a partition can be healed in the cluster view', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
   const acts = page.getByRole('toolbar', { name: 'S3' });
 
-  await test.step('Tab leads from a server to its buttons, Escape back', async () => {
+  await test.step('Tab moves from a server to its buttons, and Escape moves back', async () => {
     await cluster.server(3).click();
     await expect(acts).toBeVisible();
     await page.keyboard.press('Tab');
@@ -19,7 +19,7 @@ test('what can be done to a server stands beside it, and a partition is healed w
     await expect(acts).toBeVisible();
   });
 
-  await test.step('Heal goes with the barrier that it takes away', async () => {
+  await test.step('the Heal button disappears with the partition', async () => {
     for (const key of ['l', '1', '2', 'Enter']) await page.keyboard.press(key);
     const heal = cluster.button('Heal the partition');
     await expect(page.getByText('Minority side: 2 of 5').first()).toBeVisible();
@@ -29,11 +29,11 @@ test('what can be done to a server stands beside it, and a partition is healed w
   });
 });
 
-test('Space and arrows mean the run after a click, and the control after Tab', async ({ page }) => {
+test('Space and arrow keys control playback after a click, and the focused control after Tab', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
 
-  await test.step('whoever has started a scenario goes on with Space', async () => {
+  await test.step('Space plays a scenario that was started paused', async () => {
     await cluster.button('Scenarios').click();
     await page.getByRole('dialog').getByRole('button', { name: 'Start paused' }).click();
     await expect(cluster.button('Play')).toBeFocused();
@@ -44,7 +44,7 @@ test('Space and arrows mean the run after a click, and the control after Tab', a
     await expect(page.getByRole('dialog')).toHaveCount(0);
   });
 
-  await test.step('a server or a tab that was clicked leaves them to the page', async () => {
+  await test.step('the keys still control playback after a click on a server or a tab', async () => {
     for (const clicked of [cluster.server(2), cluster.tab('Rules')]) {
       await clicked.click();
       const before = await cluster.events();
@@ -57,7 +57,7 @@ test('Space and arrows mean the run after a click, and the control after Tab', a
     await page.keyboard.press('Space');
   });
 
-  await test.step('what Tab has led to is pressed by Space', async () => {
+  await test.step('Space presses a button that was focused with Tab', async () => {
     await cluster.button('Scenarios').click();
     await page.keyboard.press('Escape');
     await expect(cluster.button('Scenarios')).toBeFocused();
@@ -68,7 +68,7 @@ test('Space and arrows mean the run after a click, and the control after Tab', a
   });
 });
 
-test('a question of one’s own is written where the run stands, asked in class, and sent without its answer', async ({
+test('a teacher can write a question, share it without its answer, and present it in class', async ({
   page,
   context,
 }) => {
@@ -78,20 +78,20 @@ test('a question of one’s own is written where the run stands, asked in class,
   await cluster.tab('Teach').click();
   const notes = page.getByRole('tabpanel', { name: 'Teach' });
 
-  await test.step('what is missing is said until it can be asked', async () => {
-    await notes.getByRole('button', { name: 'Question here' }).click();
+  await test.step('the form reports what is missing until the question is complete', async () => {
+    await notes.getByRole('button', { name: 'Add a question' }).click();
     await expect(notes.getByLabel('Your question')).toBeFocused();
-    await expect(notes.getByText('Write the question.')).toBeVisible();
+    await expect(notes.getByText('Enter the text of the question.')).toBeVisible();
     await page.keyboard.type('Who <b>leads</b>?');
     await notes.getByLabel('Answer 1', { exact: true }).fill('S1');
     await notes.getByLabel('Answer 2', { exact: true }).fill('Nobody');
-    await expect(notes.getByText('Mark the right answer.')).toBeVisible();
+    await expect(notes.getByText('Mark one option as correct.')).toBeVisible();
     await expect(notes.getByRole('button', { name: 'Copy link' })).toHaveCount(0);
-    await notes.getByRole('checkbox', { name: 'Right: answer 2' }).check();
-    await notes.getByLabel('Because').fill('No timer has run out.');
+    await notes.getByRole('checkbox', { name: 'Correct: answer 2' }).check();
+    await notes.getByLabel('Explanation').fill('No timer has run out.');
   });
 
-  await test.step('students get the question and no verdict, and the run is theirs', async () => {
+  await test.step('students get the question without grading, and can continue the run', async () => {
     await notes.getByRole('button', { name: 'Copy link' }).click();
     const link = await page.evaluate(() => navigator.clipboard.readText());
     const student = await context.newPage();
@@ -100,14 +100,14 @@ test('a question of one’s own is written where the run stands, asked in class,
     await expect(panel.getByRole('heading', { name: 'Who <b>leads</b>?' })).toBeVisible();
     await student.keyboard.press('1');
     await student.keyboard.press('Enter');
-    await expect(panel.getByText('You said: S1')).toBeVisible();
+    await expect(panel.getByText('Your answer: S1')).toBeVisible();
     await expect(panel.getByText('No timer has run out.')).toHaveCount(0);
-    await panel.getByRole('button', { name: 'Play on from here' }).click();
-    await expect(new Cluster(student).headline).toHaveText(/S\d leads term 1/);
+    await panel.getByRole('button', { name: 'Continue the simulation' }).click();
+    await expect(new Cluster(student).headline).toHaveText(/S\d is the leader of term 1/);
     await student.close();
   });
 
-  await test.step('the presentation asks it, and knows the answer', async () => {
+  await test.step('the presentation asks the question and reveals the answer', async () => {
     await notes.getByRole('button', { name: 'Present' }).click();
     await expect(page.getByRole('heading', { name: 'Who <b>leads</b>?' })).toBeVisible();
     await page.getByRole('complementary').getByRole('button', { name: 'Reveal' }).click();
@@ -115,27 +115,29 @@ test('a question of one’s own is written where the run stands, asked in class,
   });
 });
 
-test('who wants many writes is led to the dial, and gives it up with a click beside it', async ({ page }) => {
+test('the write dialog links to the write rate setting, and clicking elsewhere releases the focus', async ({
+  page,
+}) => {
   const cluster = new Cluster(page);
   await cluster.open();
   await page.keyboard.press('w');
   await page
     .getByRole('dialog', { name: 'Client write' })
-    .getByRole('button', { name: /^Many writes/ })
+    .getByRole('button', { name: /^Send writes automatically/ })
     .click();
-  const dial = page.getByRole('textbox', { name: 'Client writes, figure' });
+  const dial = page.getByRole('textbox', { name: 'Client write rate, exact value' });
   await expect(dial).toBeInViewport({ ratio: 1 });
   await expect(dial).toBeFocused();
   await page.keyboard.type('10');
   await page.keyboard.press('Enter');
-  // This field stays in sight whatever is selected.
+  // This field stays visible regardless of the selection.
   await cluster.openPanel('Network');
-  const latency = page.getByRole('textbox', { name: 'Latency, figure', exact: true });
+  const latency = page.getByRole('textbox', { name: 'Latency, exact value', exact: true });
   await latency.fill('6');
   await page.keyboard.press('Enter');
   await cluster.server(1).click();
   await page.keyboard.press('Escape');
-  // The next dialog gives the focus to the page, not to the field: keys mean the run.
+  // The next dialog returns the focus to the page, not to the field, so shortcuts keep working.
   await page.getByRole('region', { name: 'Cluster' }).click({ position: { x: 6, y: 200 } });
   await page.keyboard.press('g');
   await expect(page.getByRole('dialog', { name: 'Go to time' })).toBeVisible();

@@ -1,46 +1,48 @@
 import { Cluster } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('keys lead to the transport, say how things stand, what they need and what they wait for, and are listed', async ({
+test('keyboard shortcuts reach the playback controls, announce the state, prompt for input, and are listed', async ({
   page,
 }) => {
   const cluster = new Cluster(page);
   await cluster.open();
 
-  await test.step('the skip link leads to the transport', async () => {
+  await test.step('the skip link leads to the playback controls', async () => {
     await page.keyboard.press('Tab');
-    await expect(page.getByRole('link', { name: 'Skip to transport' })).toBeFocused();
+    await expect(page.getByRole('link', { name: 'Skip to playback controls' })).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(cluster.button('Play')).toBeFocused();
   });
 
-  await test.step('J says how things stand', async () => {
+  await test.step('J announces the current state', async () => {
     await page.keyboard.press('j');
-    await expect(page.getByRole('status').filter({ hasText: /^Time 0\.\d+ seconds, paused\./ })).toHaveCount(1);
+    await expect(
+      page.getByRole('status').filter({ hasText: /^The simulation is paused at 0\.\d+ seconds\./ }),
+    ).toHaveCount(1);
   });
 
-  await test.step('the list of keys opens with ?, is searchable, and gives the focus back', async () => {
-    await cluster.button('Keys').focus();
+  await test.step('the shortcut list opens with ?, is searchable, and restores the focus', async () => {
+    await cluster.button('Keyboard shortcuts').focus();
     await page.keyboard.press('?');
-    const dialog = page.getByRole('dialog', { name: 'Keys' });
-    const search = dialog.getByRole('searchbox', { name: 'Search the keys' });
+    const dialog = page.getByRole('dialog', { name: 'Keyboard shortcuts' });
+    const search = dialog.getByRole('searchbox', { name: 'Search shortcuts' });
     await expect(search).toBeFocused();
     await search.fill('partition');
     await expect(dialog.getByRole('definition')).toHaveCount(1);
     await search.fill('teleport');
-    await expect(dialog.getByText('No key does “teleport”')).toBeVisible();
+    await expect(dialog.getByText('No shortcuts match “teleport”')).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(dialog).toBeHidden();
-    await expect(cluster.button('Keys')).toBeFocused();
+    await expect(cluster.button('Keyboard shortcuts')).toBeFocused();
   });
 
-  await test.step('keys that need a selection say so; keys that need numbers say what they wait for', async () => {
+  await test.step('shortcuts that need a selection or server numbers prompt for them', async () => {
     await page.keyboard.press('c');
-    await expect(page.getByText('Select a server first: press its number.')).toBeVisible();
+    await expect(page.getByText('First select a server by pressing its number.')).toBeVisible();
     await page.keyboard.press('8');
     await expect(page.getByText('There is no S8. This cluster has S1 to S5.')).toBeVisible();
     await page.keyboard.press('k');
-    await expect(page.getByText('Cut a link: press two server numbers. Esc leaves.')).toBeVisible();
+    await expect(page.getByText('Cut a link: press two server numbers, or Esc to cancel.')).toBeVisible();
     await page.keyboard.press('Escape');
     await expect(page.getByText('Cut a link: press two')).toBeHidden();
     await page.keyboard.press('Shift+K');
@@ -59,7 +61,7 @@ test('keys lead to the transport, say how things stand, what they need and what 
     await expect(page.getByRole('group', { name: 'View' })).toBeHidden();
   });
 
-  await test.step('a key that follows Escape at once is not lost, even while the page is busy', async () => {
+  await test.step('a key pressed immediately after Escape is not lost, even while the page is busy', async () => {
     for (const time of [1, 2, 3]) {
       await page.keyboard.press('s');
       await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
@@ -71,15 +73,15 @@ test('keys lead to the transport, say how things stand, what they need and what 
         page.keyboard.press('Escape'),
         page.keyboard.press('?'),
       ]);
-      await expect(page.getByRole('dialog', { name: 'Keys' }), `the ${time}. time`).toBeVisible();
+      await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' }), `attempt ${time}`).toBeVisible();
       await page.keyboard.press('Escape');
       await expect(page.getByRole('dialog')).toHaveCount(0);
     }
   });
 
-  await test.step('single keys can be switched off', async () => {
+  await test.step('single-key shortcuts can be turned off', async () => {
     await cluster.button('View').click();
-    await page.getByRole('switch', { name: /^Single keys/ }).uncheck();
+    await page.getByRole('switch', { name: /^Enable single-key shortcuts/ }).uncheck();
     await page.keyboard.press('Escape');
     await expect(page.getByRole('group', { name: 'View' })).toBeHidden();
     await page.keyboard.press('?');

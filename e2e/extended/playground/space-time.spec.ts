@@ -2,11 +2,11 @@ import { Cluster } from '../../support/cluster.ts';
 import { Keyboard } from '../../support/keyboard.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('an event of the space-time diagram is chosen by keys, and is selected everywhere', async ({ page }) => {
+test('selecting an event in the space-time diagram by keyboard selects it in every view', async ({ page }) => {
   const cluster = new Cluster(page);
   const keyboard = new Keyboard(page);
   await keyboard.open();
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   const leader = await cluster.leader();
   const elected = await cluster.clock.innerText();
   await keyboard.press('e');
@@ -15,10 +15,10 @@ test('an event of the space-time diagram is chosen by keys, and is selected ever
   await keyboard.goTo(grid.locator('[tabindex="0"]'));
   const row = grid.getByRole('row').nth(leader - 1);
   await keyboard.goTo(row.locator('*'), 'ArrowDown');
-  // They come a moment after the grid.
+  // The cells render shortly after the grid.
   await expect(row.getByRole('gridcell').nth(2)).toBeAttached();
   await keyboard.press('End');
-  // From the newest event of the leader two back, still in view; what happened there is said.
+  // Move two events back from the leader's latest event. That event is still in view and has a description.
   await keyboard.press('ArrowLeft', 'ArrowLeft');
   const here = grid.locator(':focus');
   await expect(here).toHaveText(new RegExp(`^(?!Event).*S${leader}.* At [\\d.]+ s\\.$`));
@@ -29,7 +29,7 @@ test('an event of the space-time diagram is chosen by keys, and is selected ever
   await expect(cluster.clock).toHaveText(`${time} s`);
   expect(`${time} s`).not.toBe(elected);
   await expect(grid.getByRole('gridcell', { selected: true })).toContainText(`${time} s`);
-  // What has nothing to do with it steps back.
+  // Unrelated events are dimmed.
   await expect(diagram.locator('[data-story]')).toHaveCount(1);
   await expect(cluster.headline).toHaveText(/^Space-time: /);
 
@@ -39,7 +39,7 @@ test('an event of the space-time diagram is chosen by keys, and is selected ever
   await keyboard.press('Shift+Y');
   await expect(cluster.eventList.getByRole('row', { selected: true })).toContainText(time!);
 
-  await keyboard.goTo(cluster.button('Back to stage'), 'Shift+Tab');
+  await keyboard.goTo(cluster.button('Back to cluster'), 'Shift+Tab');
   await keyboard.press('Enter');
   await expect(diagram).toBeHidden();
   await expect(cluster.headline).not.toHaveText(/^Space-time/);

@@ -6,7 +6,7 @@ test('a split vote by choosing events by hand, without a clock', async ({ page }
   const cluster = new Cluster(page);
   const keyboard = new Keyboard(page);
   await keyboard.open({ servers: 4 });
-  await keyboard.goTo(cluster.transport.getByRole('button', { name: 'More' }));
+  await keyboard.goTo(cluster.transport.getByRole('button', { name: 'More', exact: true }));
   await keyboard.press('Enter');
   const manual = page.getByRole('menuitem', { name: /^Manual clock/ });
   await expect(manual).toBeVisible();
@@ -19,40 +19,40 @@ test('a split vote by choosing events by hand, without a clock', async ({ page }
   const things = next.getByRole('listitem').getByRole('button');
   await expect(things.first()).toBeVisible();
   await keyboard.goTo(things);
-  /** Finds it among all there are and takes it. */
+  /** Finds the event in the list and runs it. */
   const choose = async (name: RegExp) => {
     const choice = next.getByRole('button', { name }).first();
     await expect(choice).toBeVisible();
     await keyboard.goTo(choice, 'ArrowDown');
     await keyboard.press('Enter');
     await expect(choice).toBeHidden();
-    // The next one there is has the focus.
+    // The focus moves to the next event in the list.
     await expect(next.locator(':focus')).toHaveCount(1);
   };
-  await choose(/S1, election timer\. Then S1 starts term 1/);
-  await choose(/S2, election timer\. Then S2 starts term 1/);
-  await choose(/Vote request, S1 to S3\. Then S3 votes for S1/);
-  await choose(/Vote request, S2 to S4\. Then S4 votes for S2/);
-  await choose(/Vote request, S1 to S4\. Then S4 refuses S1/);
-  await choose(/Vote request, S2 to S3\. Then S3 refuses S2/);
-  await choose(/Vote request, S1 to S2\. Then S2 refuses S1/);
-  await choose(/Vote request, S2 to S1\. Then S1 refuses S2/);
-  await choose(/Vote granted, S3 to S1/);
-  await choose(/Vote granted, S4 to S2/);
-  await expect(cluster.server(1)).toHaveAccessibleName(/candidate, term 1, 2 of 3 votes/);
-  await expect(cluster.server(2)).toHaveAccessibleName(/candidate, term 1, 2 of 3 votes/);
-  await choose(/Vote refused, S4 to S1/);
-  await choose(/Vote refused, S2 to S1/);
-  await choose(/Vote refused, S3 to S2/);
-  await choose(/Vote refused, S1 to S2/);
+  await choose(/S1’s election timer\. Then S1 becomes a candidate in term 1/);
+  await choose(/S2’s election timer\. Then S2 becomes a candidate in term 1/);
+  await choose(/RequestVote from S1 to S3\. Then S3 votes for S1/);
+  await choose(/RequestVote from S2 to S4\. Then S4 votes for S2/);
+  await choose(/RequestVote from S1 to S4\. Then S4 rejects S1/);
+  await choose(/RequestVote from S2 to S3\. Then S3 rejects S2/);
+  await choose(/RequestVote from S1 to S2\. Then S2 rejects S1/);
+  await choose(/RequestVote from S2 to S1\. Then S1 rejects S2/);
+  await choose(/Vote granted from S3 to S1/);
+  await choose(/Vote granted from S4 to S2/);
+  await expect(cluster.server(1)).toHaveAccessibleName(/candidate, term 1, 2 of 3 required votes/);
+  await expect(cluster.server(2)).toHaveAccessibleName(/candidate, term 1, 2 of 3 required votes/);
+  await choose(/Vote denied from S4 to S1/);
+  await choose(/Vote denied from S2 to S1/);
+  await choose(/Vote denied from S3 to S2/);
+  await choose(/Vote denied from S1 to S2/);
 
-  // Nobody can win term 1 any more; only a timer goes on.
+  // No server can win term 1 anymore, so progress needs an election timeout.
   await keyboard.press('y');
   await keyboard.goTo(page.getByRole('button', { name: 'Why is there no leader?' }));
   await keyboard.press('Enter');
-  await expect(page.getByRole('tabpanel', { name: 'Why?' })).toContainText(/S1 and S2 each have 2 of 3 votes/);
+  await expect(page.getByRole('tabpanel', { name: 'Why?' })).toContainText(/S1 and S2 each have 2 of the 3 votes/);
   await keyboard.press('Shift+Y');
   await keyboard.goTo(things);
-  await choose(/S1, election timer\. Then S1 starts term 2/);
+  await choose(/S1’s election timer\. Then S1 starts a new election in term 2/);
   await expect(cluster.server(1)).toHaveAccessibleName(/candidate, term 2/);
 });

@@ -2,13 +2,10 @@ import { readFile } from 'node:fs/promises';
 import { Cluster } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('a picture is the same in programs that know neither its fonts nor what browsers alone can draw', async ({
-  page,
-  context,
-}) => {
+test('an exported SVG does not depend on installed fonts or on browser-only features', async ({ page, context }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await cluster.goUntil(/^S\d leads term 1/);
+  await cluster.goUntil(/^S\d is the leader of term 1/);
   await page.keyboard.press('s');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
