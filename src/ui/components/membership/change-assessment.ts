@@ -12,7 +12,7 @@ const assessmentText = {
   joint: (old: string, others: string) =>
     `This change uses joint consensus. C_old,new needs majorities of both {${old}} and {${others}}. Then C_new needs only a majority of {${others}}.`,
   unsafe:
-    'The single-server change rule (MC-1) is turned off, so this change takes one step. The old and new majorities may be disjoint.',
+    'The majority overlap requirement (MC-1) is turned off, so this change takes one step. The old and new majorities may be disjoint.',
   catchUp: (ids: string) => ` Before the change, ${ids} must catch up with the leader’s log.`,
 } as const;
 

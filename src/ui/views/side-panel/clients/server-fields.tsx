@@ -17,7 +17,7 @@ const labels = {
   lease: 'lease',
   left: (left: number) => {
     if (left === Infinity) return 'frozen while the server’s clock is stopped';
-    return left > 0 ? `expires in ${formatSpan(left)} of real time` : 'expired';
+    return left > 0 ? `expires in ${formatSpan(left)} of actual time` : 'expired';
   },
   clock: 'clock',
   rate: (rate: number) => `runs at ${rate}% of normal speed`,
