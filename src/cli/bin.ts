@@ -8,7 +8,8 @@ import { serveFolder } from './server/static-server.ts';
 const args = process.argv.slice(2);
 if (args.every((arg, i) => isListenOption(arg) || isListenOption(args[i - 1]))) await servePage();
 else {
-  // A script of another package runs in that package's folder, and names files from there.
+  // Resolve paths from the current directory. When another package's npm script calls this command, npm sets `INIT_CWD`
+  // to the directory where npm was started, but the script's paths are relative to its own package.
   process.env['INIT_CWD'] = process.cwd();
   await import('./main.ts');
 }
@@ -27,12 +28,12 @@ function readArguments(): ReturnType<typeof readListenOptions> {
 }
 
 async function servePage(): Promise<void> {
-  const place = readArguments();
+  const listenOptions = readArguments();
   try {
-    const { addresses } = await serveFolder(fileURLToPath(new URL('./page', import.meta.url)), place);
+    const { addresses } = await serveFolder(fileURLToPath(new URL('./page', import.meta.url)), listenOptions);
     for (const address of addresses) console.log(address);
     console.log('\nOpen the URL in a browser. Press Ctrl+C to stop the server.');
-    if (place.host === undefined)
+    if (listenOptions.host === undefined)
       console.log('To allow access from other devices on your network, run `npx raftarium --host`.');
   } catch (error) {
     console.error(`Cannot start the web server: ${errorLine(error)}`);

@@ -16,7 +16,7 @@ afterAll(() => {
   files.remove();
 });
 
-/** A run of some seconds with a write and a crash. */
+/** Returns a three-second run with a write and a crash. */
 function sampleRun() {
   const history = createHistory(defaultRun(7));
   advance(history, 1_000_000);
@@ -37,7 +37,7 @@ function sampleRun() {
 }
 
 describe('run', () => {
-  test('a scenario of the library, by name and by link', async () => {
+  test('runs a built-in scenario by name or by link', async () => {
     const named = await callCli('run', 'figure-8');
     expect(named.code).toBe(0);
     expect(named.out).toMatch(/Leaders: .*S1 in term 2.*S5 in term 3/);
@@ -47,7 +47,7 @@ describe('run', () => {
     expect(await callCli('run', 'https://example.org/raftarium/#figure-8')).toEqual(named);
   });
 
-  test('a link, a trace and a run alone come to the same state', async () => {
+  test('reaches the same state from a link, a trace and a run in JSON', async () => {
     const { history, hash, shared } = sampleRun();
     const link = await callCli('run', await writeRunLink(shared));
     expect(link).toMatchObject({ code: 0, err: '' });
@@ -55,22 +55,22 @@ describe('run', () => {
     expect(link.out).toContain('A sample run');
     const trace = files.file('run.ndjson', [...traceLines(history)].join('\n'));
     expect((await callCli('run', trace)).out).toContain(`State hash: ${hash}`);
-    const alone = files.file('run.json', JSON.stringify(history.end.run));
-    expect((await callCli('run', alone, '--until', '3s')).out).toContain(`State hash: ${hash}`);
+    const runFile = files.file('run.json', JSON.stringify(history.end.run));
+    expect((await callCli('run', runFile, '--until', '3s')).out).toContain(`State hash: ${hash}`);
   });
 
-  test('another seed, and a later end', async () => {
-    const [own, other] = [
+  test('overrides the seed with --seed and extends the run with --until', async () => {
+    const [original, other] = [
       await callCli('run', '#cluster?seed=1'),
       await callCli('run', '#cluster?seed=1', '--seed', '2'),
     ];
     expect(other.out).toContain('seed 2');
-    expect(other.out).not.toBe(own.out);
+    expect(other.out).not.toBe(original.out);
     expect(await callCli('run', '#cluster?seed=2')).toEqual(other);
     expect((await callCli('run', '#cluster?seed=2', '--until', '0.5min')).out).toContain('in 30.000 s');
   });
 
-  test('other options than its own, by the name of a preset or one by one', async () => {
+  test('overrides the protocol options with a preset or a list of options', async () => {
     const fresh = '#cluster?seed=1';
     const named = await callCli('run', fresh, '--options', 'etcd');
     expect(named.out).toContain('Options enabled at the start: etcd\n');
@@ -87,7 +87,7 @@ describe('run', () => {
     expect(wrong.err).toContain('Did you mean “preVote”?');
   });
 
-  test('says which logs begin with a snapshot', async () => {
+  test('lists the servers that have a snapshot', async () => {
     const steps = [
       { do: 'elect', server: 'S1', via: ['S2'] },
       { do: 'client', key: 'x', value: '1' },
@@ -98,14 +98,14 @@ describe('run', () => {
     expect(out).toMatch(/\nSnapshots: S1 through index \d\n/);
   });
 
-  test('says who the members are where somebody has come or gone', async () => {
+  test('prints the configuration only if the membership has changed', async () => {
     const steps = [{ do: 'deliverAll' }, { do: 'add S4 learner' }, { do: 'deliverAll' }];
     const { out } = await callCli('run', files.file('members.json', scenario({}, steps)));
     expect(out).toContain('\nConfiguration: S1–3, learner S4\n');
     expect((await callCli('run', '#cluster?seed=1')).out).not.toContain('Configuration:');
   });
 
-  test('writes a trace that plays to the same state', async () => {
+  test('writes a trace that replays to the same state', async () => {
     const path = files.path('out.ndjson');
     const { out } = await callCli('run', 'minority-partition', '--trace', path);
     const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
@@ -114,7 +114,7 @@ describe('run', () => {
     expect(out).toContain(`${lines.length} lines`);
   });
 
-  test('says honestly that another version made it', async () => {
+  test('prints a notice if the input was created with another simulator version', async () => {
     const { shared } = sampleRun();
     const { code, out } = await callCli(
       'run',
@@ -122,7 +122,7 @@ describe('run', () => {
     );
     expect(code).toBe(0);
     expect(out).toContain('created with simulator version 99');
-    // No file of another version can be read yet: version 1 is the first.
+    // Version 1 is the only version so far, so the test changes the version after reading the scenario.
     const source = await readSource('figure-8');
     if (source.kind !== 'scenario') throw new Error('This is a scenario.');
     const start = { ...source.scenario.start, simulatorVersion: 99 };
@@ -132,13 +132,13 @@ describe('run', () => {
 });
 
 describe('check', () => {
-  test('the whole library', async () => {
+  test('passes every built-in scenario', async () => {
     const { code, out, err } = await callCli('check', ...SCENARIO_LIBRARY.map(({ name }) => name));
     expect([code, err]).toEqual([0, '']);
     expect(out.split('\n')).toHaveLength(SCENARIO_LIBRARY.length);
   });
 
-  test('a step or an expectation that fails is told with its place in the file', async () => {
+  test('reports a failed step or expectation with its line and column', async () => {
     const good = files.file('good.json', scenario({ leader: 'S1' }));
     const bad = files.file(
       'bad.json',
@@ -161,22 +161,22 @@ describe('check', () => {
     expect(err).toContain(`bad.json:${place('"leader": "S2"')}: expect.leader: At the end: `);
   });
 
-  test('a safety property that breaks unexpectedly fails it', async () => {
+  test('fails a scenario with an unexpected safety violation', async () => {
     const text = SCENARIO_LIBRARY.find(({ name }) => name === 'figure-8')!.text;
-    const silent = files.file('silent.json', text.replaceAll(/"breaks": \[[^\]]*\]/g, '"breaks": []'));
-    const { code, err } = await callCli('check', silent);
+    const noViolationExpected = files.file('silent.json', text.replaceAll(/"breaks": \[[^\]]*\]/g, '"breaks": []'));
+    const { code, err } = await callCli('check', noViolationExpected);
     expect(code).toBe(1);
     expect(err).toContain('Unexpected violation of the commit rule');
     expect(err).toContain('Unexpected violation of Leader Completeness');
   });
 
-  test('a file that expects stateMachineSafety to break also expects the commit rule to', async () => {
+  test('accepts a commit rule violation if the file expects stateMachineSafety to be violated', async () => {
     const text = SCENARIO_LIBRARY.find(({ name }) => name === 'figure-8')!.text;
     const released = text.replaceAll('"commitRule", ', '').replaceAll('"commitRule"', '"stateMachineSafety"');
     expect(await callCli('check', files.file('released.json', released))).toMatchObject({ code: 0, err: '' });
   });
 
-  test('what cannot be read is told with file, line, path and what is allowed; the others are still checked', async () => {
+  test('reports unreadable input with its location and the valid values, and still checks the other inputs', async () => {
     const wrong = files.file(
       'wrong.json',
       scenario({}, [
@@ -193,7 +193,7 @@ describe('check', () => {
 });
 
 describe('swarm', () => {
-  test('nothing fails', async () => {
+  test('finds no failures with all rules on', async () => {
     expect(await callCli('swarm', '--seeds', '1-20')).toMatchObject({ code: 0, err: '' });
     expect((await callCli('swarm', '--seeds', '3', '--servers', '9')).out).toMatch(
       /^1 random run with \d+ events: no failures/,
@@ -211,22 +211,22 @@ describe('swarm', () => {
     expect(await counts()).toEqual([2, basic[1]! + combined[1]!]);
   });
 
-  test.each(['etcd', 'preVote,noop', 'paper'])('with the options that were asked for: %s', async (options) => {
+  test.each(['etcd', 'preVote,noop', 'paper'])('finds no failures with --options %s', async (options) => {
     expect(await callCli('swarm', '--seeds', '1-20', '--options', options)).toMatchObject({ code: 0, err: '' });
   });
 
-  test('with a rule off it is noticed, with the seed and a link to a run that breaks', async () => {
+  test('catches a disabled rule, and prints the seed and a link that reproduces the violation', async () => {
     const { code, err } = await callCli('swarm', '--seeds', '1-200', '--unsafe', 'votesTwice', '--page', 'http://x/');
     expect(code).toBe(1);
     const [, seed, link] = /^FAILED seed (\d+): event .* leader in term.*\n {2}http:\/\/x\/(#1\S+)$/m.exec(err)!;
-    const again = await callCli('run', link!);
-    expect(again.code).toBe(1);
-    expect(again.out).toContain(`Swarm, seed ${seed}`);
-    expect(again.err).toContain('Unexpected violation of Election Safety');
+    const replay = await callCli('run', link!);
+    expect(replay.code).toBe(1);
+    expect(replay.out).toContain(`Swarm, seed ${seed}`);
+    expect(replay.err).toContain('Unexpected violation of Election Safety');
   });
 });
 
-describe('what is wrong with what was typed', () => {
+describe('invalid input', () => {
   test.each([
     [['run'], 'exactly one file, link or scenario name'],
     [['run', 'a', 'b'], 'exactly one file, link or scenario name'],
@@ -260,7 +260,7 @@ describe('what is wrong with what was typed', () => {
     [['swarm', '--unsafe', 'losesTail,forgetsVote'], 'the same decision'],
     [['rum'], 'run, check, swarm'],
     [['constructor'], 'run, check, swarm'],
-  ])('%j', async (args, part) => {
+  ])('exits with code 2 for %j', async (args, part) => {
     const { code, err } = await callCli(...args);
     expect(code).toBe(2);
     expect(err).toContain(part);
@@ -273,21 +273,21 @@ describe('what is wrong with what was typed', () => {
     '{"simulatorVersion":',
     '[]',
     '',
-  ])('a file with %s', async (text) => {
+  ])('exits with code 2 for a file that contains %s', async (text) => {
     const { code, err } = await callCli('run', files.file('x.json', text));
     expect(code).toBe(2);
     expect(err).toMatch(/x\.json.*\.$/m);
   });
 });
 
-test('a file that is not UTF-8 is refused, with the place', async () => {
+test('rejects a file that is not UTF-8, and reports the line and column', async () => {
   const ansi = files.file('ansi.json', Buffer.from(scenario({}).replace('A test', 'Wer führt?'), 'latin1'));
   const { code, out, err } = await callCli('check', ansi);
   expect([code, out]).toEqual([2, '']);
   expect(err).toMatch(/ansi\.json:3:18: .*UTF-8/);
 });
 
-test('help, for all and for each', async () => {
+test('prints help for the program and for each command', async () => {
   for (const name of ['run', 'check', 'swarm', 'history', 'search']) {
     expect((await callCli('--help')).out).toContain(name);
     for (const args of [[name, '--help'], ['--help', name], ['help', name], ['help']]) {

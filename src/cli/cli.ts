@@ -9,11 +9,11 @@ import { swarmCommand, swarmHelp } from './commands/swarm.ts';
 import { escapingTerminal, type Terminal } from './terminal.ts';
 
 const COMMANDS = {
-  run: { work: runCommand, help: runHelp },
-  check: { work: checkCommand, help: checkHelp },
-  swarm: { work: swarmCommand, help: swarmHelp },
-  history: { work: historyCommand, help: historyHelp },
-  search: { work: searchCommand, help: searchHelp },
+  run: { run: runCommand, help: runHelp },
+  check: { run: checkCommand, help: checkHelp },
+  swarm: { run: swarmCommand, help: swarmHelp },
+  history: { run: historyCommand, help: historyHelp },
+  search: { run: searchCommand, help: searchHelp },
 } as const;
 
 const HELP = `Simulate and check Raft clusters from the command line.
@@ -50,15 +50,15 @@ Run "raftarium <command> --help" for more information on a command.`;
 
 const HELP_FLAGS: readonly string[] = ['--help', '-h'];
 
-/** The exit code. */
+/** Runs a command and returns its exit code. */
 export async function runCli(args: readonly string[], output: Terminal): Promise<number> {
   const terminal = escapingTerminal(output);
-  const asks = args.find((arg) => HELP_FLAGS.includes(arg)) !== undefined || args[0] === 'help';
+  const wantsHelp = args.find((arg) => HELP_FLAGS.includes(arg)) !== undefined || args[0] === 'help';
   const [name, ...rest] = args[0] === 'help' ? args.slice(1) : args;
   const command = isCommand(name) ? COMMANDS[name] : undefined;
-  if (asks || name === undefined) {
+  if (wantsHelp || name === undefined) {
     for (const line of (command?.help ?? HELP).split('\n')) terminal.out(line);
-    return asks ? 0 : 2;
+    return wantsHelp ? 0 : 2;
   }
   if (command === undefined) {
     terminal.err(
@@ -67,7 +67,7 @@ export async function runCli(args: readonly string[], output: Terminal): Promise
     return 2;
   }
   try {
-    return await command.work(rest, terminal);
+    return await command.run(rest, terminal);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     terminal.progress('');

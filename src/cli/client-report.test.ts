@@ -1,4 +1,4 @@
-/** What `run` and `check` say of clients. */
+/** Tests how `run` and `check` report on client histories. */
 import { readFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
 import { callCli, createTempFolder, scenario } from './testing/session.ts';
@@ -15,7 +15,7 @@ const STALE = [
   { do: 'deliverAll' },
 ];
 
-test('run names the operations that no order explains', async () => {
+test('run lists the operations that are not linearizable', async () => {
   const { code, out } = await callCli('run', 'stale-read');
   expect(code).toBe(0);
   expect(out).toContain('Violations: none');
@@ -24,7 +24,7 @@ test('run names the operations that no order explains', async () => {
   expect(out).toContain('0.609 s to 0.623 s: C1 reads x from a leader’s local state; S1 returns “1”');
 });
 
-test('run gives a verdict on retries, and none where clients just write', async () => {
+test('run reports on linearizability if clients retry, but not if they only write', async () => {
   expect((await callCli('run', 'retry-twice')).out).toContain('C1 sends x+1 and retries once; S2 returns “2”');
   expect((await callCli('run', 'retry-with-session')).out).toMatch(
     /at the start: Client sessions\n.*Clients: linearizable/s,
@@ -32,34 +32,37 @@ test('run gives a verdict on retries, and none where clients just write', async 
   expect((await callCli('run', 'log-replication')).out).not.toMatch(/clients/i);
 });
 
-test('a stale read is told, and fails where linearizability was expected', async () => {
-  const silent = files.file('silent.json', scenario({ leader: 'S1' }, STALE));
-  expect(await callCli('check', silent)).toMatchObject({
+test('check reports a stale read, but fails only if the scenario expects linearizability', async () => {
+  const lenient = files.file('silent.json', scenario({ leader: 'S1' }, STALE));
+  expect(await callCli('check', lenient)).toMatchObject({
     code: 0,
     out: expect.stringContaining(', not linearizable)'),
   });
-  expect((await callCli('run', silent)).code).toBe(0);
+  expect((await callCli('run', lenient)).code).toBe(0);
   const strict = files.file('strict.json', scenario({ linearizable: true }, STALE));
   expect(await callCli('check', strict)).toMatchObject({
     code: 1,
     err: expect.stringContaining('expect.linearizable'),
   });
-  expect((await callCli('check', silent, '--expect', strict)).code).toBe(1);
+  expect((await callCli('check', lenient, '--expect', strict)).code).toBe(1);
 });
 
 test.each([
   ['stale-read', 6, 1],
   ['read-index', 4, 0],
-])('--history writes what the clients of %s saw, for the command history', async (name, lines, code) => {
-  const path = files.path(`${name}.jsonl`);
-  expect((await callCli('run', name, '--history', path)).out).toContain(`History: ${path}, ${lines} operations`);
-  expect(readFileSync(path, 'utf8').trim().split('\n')).toHaveLength(lines);
-  expect((await callCli('history', path)).code).toBe(code);
-});
+])(
+  '--history exports the client history of %s in a format that the history command reads',
+  async (name, lines, code) => {
+    const path = files.path(`${name}.jsonl`);
+    expect((await callCli('run', name, '--history', path)).out).toContain(`History: ${path}, ${lines} operations`);
+    expect(readFileSync(path, 'utf8').trim().split('\n')).toHaveLength(lines);
+    expect((await callCli('history', path)).code).toBe(code);
+  },
+);
 
-test('a history that cannot be written is bad input', async () => {
-  const answer = await callCli('run', 'stale-read', '--history', files.path('nowhere/out.jsonl'));
-  expect(answer).toMatchObject({
+test('exits with code 2 if the history file cannot be written', async () => {
+  const result = await callCli('run', 'stale-read', '--history', files.path('nowhere/out.jsonl'));
+  expect(result).toMatchObject({
     code: 2,
     err: expect.stringContaining(`Cannot write ${files.path('nowhere/out.jsonl')}`),
   });

@@ -21,7 +21,7 @@ interface Checked {
   readonly verdict: LinearizabilityVerdict;
 }
 
-/** Null if no client read or retried, because the five safety properties are then sufficient. */
+/** Returns null if no client read or retried, because the five safety properties are then sufficient. */
 export function checkClients(world: World): Checked | null {
   const { operations, recorded } = clientHistory(world);
   if (!operations.some(({ way, retries }) => way !== null || retries > 0)) return null;
@@ -38,22 +38,22 @@ export function clientLines(world: World): string[] {
   const head = `Clients: ${VERDICT_LABELS[verdict.kind]} (${size})`;
   if (verdict.kind !== 'notLinearizable') return [head];
   const conflict = verdict.conflict.operations.flatMap((i) => operations[i] ?? []);
-  const which =
+  const subject =
     conflict.length > MAX_SHOWN
       ? `these ${conflict.length} operations (only the last ${MAX_SHOWN} are shown)`
       : plural(conflict.length, 'this operation', 'these operations');
   return [
     head,
-    `  No sequential order explains ${which}:`,
-    ...conflict.slice(-MAX_SHOWN).map((one) => `  ${operationText(one)}`),
+    `  No sequential order explains ${subject}:`,
+    ...conflict.slice(-MAX_SHOWN).map((operation) => `  ${operationText(operation)}`),
   ];
 }
 
 function operationText(operation: SimOperation): string {
   const { client, command, way, invokedAt, returnedAt, asked, retries, result, remark } = operation;
   const call = way === null ? `sends ${clientCommandText(command)}` : `reads ${command['key']} ${readModeOf(way).how}`;
-  const again = retries === 0 ? '' : ` and retries ${retries === 1 ? 'once' : `${retries} times`}`;
+  const retryText = retries === 0 ? '' : ` and retries ${retries === 1 ? 'once' : `${retries} times`}`;
   const value = remark === 'noValue' ? 'no value' : `“${result}”`;
-  const answer = command['op'] === 'set' ? 'confirms the write' : `returns ${value}`;
-  return `${timeText(invokedAt)} to ${timeText(returnedAt)}: C${client} ${call}${again}; S${asked} ${answer}`;
+  const response = command['op'] === 'set' ? 'confirms the write' : `returns ${value}`;
+  return `${timeText(invokedAt)} to ${timeText(returnedAt)}: C${client} ${call}${retryText}; S${asked} ${response}`;
 }

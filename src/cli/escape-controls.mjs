@@ -17,7 +17,7 @@ export function escapeControls(text) {
 }
 
 /**
- * The message of a caught error as one escaped line.
+ * Returns the message of a caught error as one escaped line.
  * @param {unknown} error
  * @returns {string}
  */

@@ -1,4 +1,4 @@
-/** What a command is to work on: a file, a link, or a scenario of the library by its name. */
+/** Reads the input of a command: a file, a link, or the name of a built-in scenario. */
 import { readFileSync, type Stats, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -14,13 +14,13 @@ import { UsageError } from './options.ts';
 
 export type CliInput =
   | { readonly kind: 'scenario'; readonly name: string; readonly text: string; readonly scenario: Scenario }
-  /** `end` is null where nothing says how far the run goes. `title` is '' for none. */
+  /** `end` is null if the input does not say where the run ends. `title` is '' if there is no title. */
   | { readonly kind: 'run'; readonly title: string; readonly run: Run; readonly end: Moment | null };
 
-/** A run that a test has printed, or a trace, may be long. */
+/** The limit is high because traces and runs printed by tests can be very long. */
 const MAX_BYTES = 500_000_000;
 
-/** `name`: a file that is there goes before a scenario of that name. Throws `UsageError`. */
+/** An existing file takes precedence over a built-in scenario of the same name. Throws `UsageError`. */
 export async function readSource(name: string): Promise<CliInput> {
   const path = resolveUserPath(name);
   const found = name === '' ? undefined : statUserPath(path);
@@ -32,10 +32,13 @@ export async function readSource(name: string): Promise<CliInput> {
   return readLinkInput(name);
 }
 
-/** Where the user stands: npm runs scripts in the folder of the package, whoever calls it from where. */
+/**
+ * Resolves a path from the user's directory. npm runs scripts in the package root and saves the original directory in
+ * `INIT_CWD`.
+ */
 export const resolveUserPath = (name: string): string => resolve(process.env['INIT_CWD'] ?? process.cwd(), name);
 
-/** A link is no name that a file could have, and may be longer than any. */
+/** Returns undefined on any error, because the "path" may be a link, which can be too long for a file name. */
 export function statUserPath(path: string): Stats | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false });
@@ -44,7 +47,7 @@ export function statUserPath(path: string): Stats | undefined {
   }
 }
 
-/** The text of a file, or of standard input for `-`. Throws `UsageError`. */
+/** Returns the text of a file, or of standard input for `-`. Throws `UsageError`. */
 export async function readTextFile(name: string): Promise<string> {
   if (name === '-') {
     const bytes = await buffer(process.stdin);
@@ -65,11 +68,11 @@ function textOf(name: string, size: number, read: () => Uint8Array): string {
   } catch (error) {
     throw new UsageError(`Cannot read ${name}: ${error instanceof Error ? error.message : String(error)}`);
   }
-  if (!decoded.ok) throw new UsageError(located(name, decoded.problem));
+  if (!decoded.ok) throw new UsageError(formatProblem(name, decoded.problem));
   return decoded.text;
 }
 
-/** Pipes are read like files. */
+/** Reads a trace, a run or a scenario from a file or a named pipe. */
 function readFile(name: string, path: string, { size }: Stats): CliInput {
   const text = textOf(name, size, () => readFileSync(path));
   if (looksLikeTrace(text)) return readTraceText(name, text);
@@ -83,7 +86,7 @@ function readTraceText(name: string, text: string): CliInput {
   return { kind: 'run', title: '', run: read.head.run, end: read.head.end };
 }
 
-/** A run alone, as the tests print it; null for what does not look like one. */
+/** Parses a bare run in JSON, as failing tests print it. Returns null if the text does not look like a run. */
 function readRunText(name: string, text: string): CliInput | null {
   if (!/^\s*\{\s*"simulatorVersion"/.test(text)) return null;
   let raw: unknown;
@@ -99,29 +102,34 @@ function readRunText(name: string, text: string): CliInput | null {
 
 function readScenarioText(name: string, text: string): CliInput {
   const read = readScenario(text);
-  if (!read.ok) throw new UsageError(read.problems.map((problem) => located(name, problem)));
+  if (!read.ok) throw new UsageError(read.problems.map((problem) => formatProblem(name, problem)));
   return { kind: 'scenario', name, text, scenario: read.scenario };
 }
 
-/** As compilers write it, so that editors make links of it. */
-function located(name: string, { line, column, path, problem }: TextProblem): string {
+/** Formats a problem as `file:line:column: ...`, which editors turn into a link. */
+function formatProblem(name: string, { line, column, path, problem }: TextProblem): string {
   return `${name}${line > 0 ? `:${line}:${column}` : ''}: ${path === '' ? '' : `${path}: `}${problem}`;
 }
 
 async function readLinkInput(link: string): Promise<CliInput> {
-  const address = await readLink(link);
-  switch (address.kind) {
+  const parsedLink = await readLink(link);
+  switch (parsedLink.kind) {
     case 'run':
-      return inputFromSharedRun(address.shared);
+      return inputFromSharedRun(parsedLink.shared);
     case 'scenario': {
-      const entry = findLibraryScenario(address.name);
+      const entry = findLibraryScenario(parsedLink.name);
       const names = SCENARIO_LIBRARY.map(({ name }) => name);
       if (entry === undefined)
-        throw new UsageError(unknownNameMessage('There is no file or scenario named', address.name, names));
-      return readScenarioText(address.name, entry.text);
+        throw new UsageError(unknownNameMessage('There is no file or scenario named', parsedLink.name, names));
+      return readScenarioText(parsedLink.name, entry.text);
     }
     case 'cluster':
-      return { kind: 'run', title: '', run: defaultRun(address.seed ?? 1, address.servers, address.preset), end: null };
+      return {
+        kind: 'run',
+        title: '',
+        run: defaultRun(parsedLink.seed ?? 1, parsedLink.servers, parsedLink.preset),
+        end: null,
+      };
     case 'lesson':
     case 'lessons':
     case 'experiment':
@@ -132,7 +140,7 @@ async function readLinkInput(link: string): Promise<CliInput> {
     case 'none':
       throw new UsageError('The link is empty. A link to a run has text after the #, such as #figure-8.');
     case 'unreadable':
-      throw new UsageError(address.problem);
+      throw new UsageError(parsedLink.problem);
   }
 }
 

@@ -1,4 +1,6 @@
-/** The command line without the server. `bin.ts` imports it, and `npm run raftarium` bundles and runs it. */
+/**
+ * The command line without the web server. `bin.ts` imports this file, and `npm run raftarium` bundles and runs it.
+ */
 import { runCli } from './cli.ts';
 import { processTerminal } from './terminal.ts';
 

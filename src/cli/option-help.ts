@@ -5,7 +5,7 @@ import { formatList } from '../sim/util/english.ts';
 
 const FLAG = '  --options <list>     ';
 
-/** The flag's lines, at most `width` characters each: `description`, then the options and presets. */
+/** Returns `description` followed by the valid options and presets, wrapped to `width` characters. */
 export function optionsFlagHelp(width: number, description: string): string {
   const presetList = formatList(
     PRESETS.map(({ id }) => id),

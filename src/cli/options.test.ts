@@ -13,7 +13,7 @@ test.each([
   ['logs', ['1 1', '1 1', '', '1'], '1 1\n1 1\n-\n1'],
   ['unsafe', ['votesTwice', 'forgetsVote,addsBehind'], 'votesTwice,forgetsVote,addsBehind'],
   ['options', ['preVote', 'noop', 'preVote'], 'preVote,noop'],
-])('the values of a repeated --%s add up', (name, values, value) => {
+])('combines the values of a repeated --%s', (name, values, value) => {
   expect(readRepeated(name, ...values)).toEqual({ value, warnings: [] });
 });
 

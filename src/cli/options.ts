@@ -21,14 +21,14 @@ export class UsageError extends Error {
   }
 }
 
-/** What links begin with unless `--page` says otherwise. */
+/** The base URL of printed links, unless `--page` overrides it. */
 export const DEFAULT_PAGE_URL = 'http://localhost:5173/';
 
 export interface ParsedArguments {
   readonly names: readonly string[];
-  /** By option; undefined where it was not given. */
+  /** The value of each option by name. Undefined if the option was not given. */
   readonly values: Readonly<Partial<Record<string, string>>>;
-  /** The options without a value that were given. */
+  /** The names of the given options that take no value. */
   readonly flags: ReadonlySet<string>;
 }
 
@@ -63,7 +63,7 @@ export function readOptions(
 /** Options that say what to check. If one of two values were dropped, the exit code would answer only half of the request. */
 const CHECK_OPTIONS: readonly string[] = ['can', 'cannot', 'rule', 'expect'];
 
-/** The values of a repeated list option add up. For a setting, the last value overrides the others, with a warning. */
+/** Combines the values of a repeated list option. For any other option, the last value wins, with a warning. */
 function mergeValues(name: string, values: readonly string[], terminal: Terminal): string {
   if (name === 'logs' && values.length > 1) return values.map((log) => (log.trim() === '' ? '-' : log)).join('\n');
   const distinct = [...new Set(values)];
@@ -79,7 +79,7 @@ function mergeValues(name: string, values: readonly string[], terminal: Terminal
 
 interface Option {
   readonly name: string;
-  /** As it was typed, without its value. */
+  /** The option as the user typed it, without its value. */
   readonly rawName: string;
   readonly value?: string | undefined;
 }
@@ -92,7 +92,7 @@ function requireKnown({ name, rawName, value }: Option, known: readonly string[]
   } else if (value === undefined) throw new UsageError(`${rawName} requires a value.`);
 }
 
-/** A whole number from `min` to `max`. */
+/** Parses a whole number from `min` to `max`. */
 export function readNumber(option: string, text: string, min: number, max: number): number {
   const number = /^\d{1,15}$/.test(text) ? Number(text) : NaN;
   if (number >= min && number <= max) return number;
@@ -101,7 +101,7 @@ export function readNumber(option: string, text: string, min: number, max: numbe
 
 const UNITS: Readonly<Record<string, Micros>> = { ms: MS, s: SECOND, min: MINUTE, h: HOUR };
 
-/** `60s`, `1500ms`, `2.5min`, `1h`: simulated time. */
+/** Parses a simulated duration, such as `60s`, `1500ms`, `2.5min` or `1h`. */
 export function readDuration(option: string, text: string): Micros {
   const [, number, unit] = /^(\d{1,9}(?:\.\d{1,6})?)(ms|s|min|h)$/.exec(text) ?? [];
   const duration = Math.round(Number(number) * (UNITS[unit ?? ''] ?? NaN));
@@ -111,7 +111,7 @@ export function readDuration(option: string, text: string): Micros {
   );
 }
 
-/** `1-1000`, or one number. */
+/** Parses a range such as `1-1000`, or a single number. */
 export function readRange(option: string, text: string, max: number): readonly [from: number, to: number] {
   const [first = '', last = first, ...more] = text.split('-');
   const from = readNumber(option, first, 0, max);
@@ -120,7 +120,10 @@ export function readRange(option: string, text: string, max: number): readonly [
   throw new UsageError(`${option} must be an ascending range, such as 1-1000, not “${text}”.`);
 }
 
-/** A comma-separated list of protocol options, by standard or former name. A preset stands for the options that it turns on. */
+/**
+ * Parses a comma-separated list of protocol options, by standard or former name. A preset expands to the options that
+ * it turns on.
+ */
 export function readSwitches(option: string, text: string): readonly OptionId[] {
   const ids = OPTIONS.map(({ id }) => id);
   return text.split(',').flatMap((name): readonly OptionId[] => {
@@ -137,7 +140,7 @@ export function readSwitches(option: string, text: string): readonly OptionId[] 
   });
 }
 
-/** A comma-separated list of rules to disable, by standard or former name. */
+/** Parses a comma-separated list of rules to disable, by standard or former name. */
 export function readRules(option: string, text: string): readonly MutantId[] {
   const ids = text.split(',').map((name) => {
     const id = formerName(name) ?? name;

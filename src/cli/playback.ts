@@ -1,4 +1,4 @@
-/** Plays what was read, to its end or on to a time. */
+/** Simulates the input of a command to its end, or to a given time. */
 import { impossibleStartWarning } from '../narration/safety/impossible-logs.ts';
 import { isCoveredBy } from '../formats/scenario/check-names.ts';
 import { versionNotice } from '../formats/scenario/file/version.ts';
@@ -19,30 +19,29 @@ import { asWarning } from './starting-logs.ts';
 
 export interface PlayedInput {
   readonly history: History;
-  /** Steps and expectations that failed, and properties that broke though nobody expected it. */
+  /** Failed steps, failed expectations and unexpected safety violations. */
   readonly failures: readonly ScenarioFailure[];
-  /** What the reader should know of it; '' for nothing. */
+  /** A warning about the input, such as a different simulator version. '' if there is none. */
   readonly notice: string;
 }
 
 export interface PlayOverrides {
   readonly seed?: number | undefined;
-  /** In place of the options that it begins with: these on, the others off. */
+  /** Replaces the initial protocol options: these are turned on, and all others are turned off. */
   readonly on?: readonly OptionId[] | undefined;
-  /** Goes on to this time, if it is later than the end. */
+  /** Extends the run to this time, if it would otherwise end earlier. */
   readonly until?: Micros | undefined;
-  /** Says which properties will break, in place of what was read. */
+  /** A homework task, whose expected violations replace those of the input. */
   readonly task?: Scenario | undefined;
-  /** Hears now and then how far a long run has come. */
+  /** Called periodically during a long run. */
   readonly onProgress?: (moment: Moment) => void;
 }
 
-/** Simulated time that a run goes on after its last command, where nothing says how far it goes. */
-const AFTERMATH: Micros = 5_000_000;
+/** How long a run continues after its last command if the input specifies no end. */
+const DEFAULT_EXTRA_TIME: Micros = 5_000_000;
 
 export function playInput(source: CliInput, { seed, on, until, task, onProgress }: PlayOverrides = {}): PlayedInput {
   const start = source.kind === 'scenario' ? source.scenario.start : source.run;
-  // It is this simulator that plays it.
   const switches = on && Object.fromEntries(OPTIONS.map(({ id }) => [id, on.includes(id)]));
   const options = { ...start.options, ...switches };
   const run = { ...start, simulatorVersion: SIMULATOR_VERSION, seed: seed ?? start.seed, options };
@@ -52,11 +51,11 @@ export function playInput(source: CliInput, { seed, on, until, task, onProgress 
       : playRun(source, run, until, onProgress);
   if (until !== undefined) playUntil(played.history, { events: Infinity, now: until }, onProgress);
   const { failures, history } = played;
-  const asked = task ?? (source.kind === 'scenario' ? source.scenario : undefined);
-  const expected = asked === undefined ? [] : expectedBreaks(asked);
+  const expectations = task ?? (source.kind === 'scenario' ? source.scenario : undefined);
+  const expected = expectations === undefined ? [] : expectedBreaks(expectations);
   return {
     history,
-    failures: [...failures, ...unexpected(history, expected)],
+    failures: [...failures, ...unexpectedViolations(history, expected)],
     notice: [versionNotice(start.simulatorVersion), asWarning(impossibleStartWarning(run))].filter(Boolean).join(' '),
   };
 }
@@ -70,32 +69,32 @@ function playRun(
   source: CliInput & { kind: 'run' },
   run: Run,
   until: Micros | undefined,
-  tell: PlayOverrides['onProgress'],
+  onProgress: PlayOverrides['onProgress'],
 ): Omit<PlayedInput, 'notice'> {
   const history = createHistory(run);
-  const now = until ?? (run.commands.at(-1)?.at ?? 0) + AFTERMATH;
-  playUntil(history, source.end ?? { events: Infinity, now }, tell);
+  const now = until ?? (run.commands.at(-1)?.at ?? 0) + DEFAULT_EXTRA_TIME;
+  playUntil(history, source.end ?? { events: Infinity, now }, onProgress);
   return { history, failures: [] };
 }
 
-/** Nothing where it has come further already. */
-function playUntil(history: History, end: Moment, tell: PlayOverrides['onProgress']): void {
+/** Does nothing if the history is already past `end`. */
+function playUntil(history: History, end: Moment, onProgress: PlayOverrides['onProgress']): void {
   if (end.now < history.end.now) return;
   catchUp(history, end, () => {
-    tell?.(history.end);
+    onProgress?.(history.end);
     return false;
   });
 }
 
-/** Properties that the scenario says will break, somewhere. */
+/** Returns the properties that the scenario expects to be violated, at any step or at the end. */
 function expectedBreaks({ expect, steps }: Scenario): readonly unknown[] {
   return [...expect, ...steps.flatMap((step) => step.expect)]
     .filter(({ name }) => name === 'breaks')
     .flatMap(({ value }) => value);
 }
 
-/** Of each property the first time. */
-function unexpected({ end }: History, expected: readonly unknown[]): ScenarioFailure[] {
+/** Returns the first violation of each property that is not in `expected`. */
+function unexpectedViolations({ end }: History, expected: readonly unknown[]): ScenarioFailure[] {
   const violations = toArray(end.violations);
   return violations
     .filter(

@@ -20,7 +20,7 @@ describe('search --logs', () => {
     ],
     [['1 1, 1,'], ['1 1', '1', '(empty)']],
     [['S1: 2 3 4\r\nS2: 2 6\r\nS3: 2 6\r\n'], ['2 3 4', '2 6', '2 6']],
-  ])('%j starts from the logs that it prints first', async (values, logs) => {
+  ])('parses %j and prints the logs first', async (values, logs) => {
     const { out, err } = await canWin('S1', ...values);
     const expected = `${TITLE}\n${listing(...logs)}`;
     expect([out.slice(0, expected.length), err]).toEqual([expected, '']);
@@ -31,13 +31,13 @@ describe('search --logs', () => {
     expect((await canWin('S1', '1,1,2; 1,1,2; 1')).code).toBe(0);
   });
 
-  test('reads digits without separators as the page does, and says so', async () => {
+  test('reads digits without separators as single entries, and prints a note about it', async () => {
     const { out } = await canWin('S3', '12, 12, 13');
     expect(out).toContain('Note: “13” is read as 2 entries, “1 3”. For one entry with term 13, write “[13]”.');
     expect(out).toContain(listing('1 2', '1 2', '1 3'));
   });
 
-  test('points out a possible index row, and uses one that is labeled', async () => {
+  test('points out a possible index row, and uses an index row that is labeled', async () => {
     const table = '7 8 9\n2\n2 2 3\n2 2 4';
     expect((await canWin('S2', table)).out).toContain('If that row lists the indexes, start it with “index:”.');
     const { code, out } = await canWin('S2', `index: ${table}`);

@@ -24,7 +24,7 @@ const AMBIGUITY_NOTES = {
 export const logsError = (problems: readonly string[]): UsageError =>
   new UsageError(problems.map((problem) => `--logs: ${problem}`));
 
-/** Prints a note for everything that could have been read in another way. Throws `UsageError`. */
+/** Parses `--logs`, and prints a note for each ambiguity in the input. Throws `UsageError`. */
 export function readLogs(text: string, terminal: Terminal): readonly (readonly Term[])[] {
   const parsed = parseLogTable(text);
   if (!parsed.ok) throw logsError([parsed.problem]);
@@ -48,7 +48,7 @@ export function readLogs(text: string, terminal: Terminal): readonly (readonly T
   return logs.map(({ log }) => log);
 }
 
-/** '' stays ''. */
+/** Adds the "Warning:" prefix, unless the text is empty. */
 export const asWarning = (text: string): string => (text === '' ? '' : `Warning: ${text}`);
 
 export function printStartingLogs({ nodes }: World, terminal: Terminal): void {
@@ -56,7 +56,7 @@ export function printStartingLogs({ nodes }: World, terminal: Terminal): void {
   printLogs('Starting logs', logs, terminal);
 }
 
-/** The logs that a search tries to reach. */
+/** Prints the logs that a search tries to reach. */
 export function printTargetLogs(logs: readonly (readonly Term[])[], terminal: Terminal): void {
   printLogs('Target logs', logs.map(termsText), terminal);
 }

@@ -19,7 +19,7 @@ import {
 } from '../sim/index.ts';
 import { SECOND } from '../sim/util/time.ts';
 
-/** More leaders are counted, not named. */
+/** The summary lists this many leaders and only counts the rest. */
 const MAX_LEADERS = 12;
 const MAX_VIOLATIONS = 5;
 
@@ -38,11 +38,11 @@ export function summaryLines(history: History): string[] {
   ];
 }
 
-/** Nothing of those that the paper has. */
+/** Returns no lines if the run uses the paper's defaults. */
 function optionsOf(run: Run): string[] {
   const switches = optionValuesOf(run);
   const preset = presetOf(switches);
-  // A preset says nothing of the options for clients.
+  // Presets don't cover the client options, so list those separately.
   const others = OPTIONS.filter(
     (option) => switches[option.id] && (preset === undefined || option.group === 'clients'),
   );
@@ -53,24 +53,24 @@ function optionsOf(run: Run): string[] {
   return names.length === 0 ? [] : [`Options enabled at the start: ${names.join(', ')}`];
 }
 
-/** Nothing where nobody has come or gone. */
+/** Returns no lines if the membership never changed. */
 function configurationLines({ end }: History): string[] {
   const { voters, learners, outgoing } = currentConfiguration(end);
-  const isAsBegun = voters.length === end.nodes.length && learners.length + outgoing.length === 0;
+  const allAreVoters = voters.length === end.nodes.length && learners.length + outgoing.length === 0;
   const hasGrown = end.nodes.length > end.run.options.servers;
-  return isAsBegun && !hasGrown ? [] : [`Configuration: ${configurationText(currentConfiguration(end))}`];
+  return allAreVoters && !hasGrown ? [] : [`Configuration: ${configurationText(currentConfiguration(end))}`];
 }
 
 function snapshotsOf({ end }: History): string[] {
-  const taken = end.nodes.filter(({ server }) => server.persistent.log.base.index > 0);
-  const each = taken.map(({ id, server }) => `S${id} through index ${server.persistent.log.base.index}`);
-  return taken.length === 0 ? [] : [`Snapshots: ${each.join(', ')}`];
+  const compactedNodes = end.nodes.filter(({ server }) => server.persistent.log.base.index > 0);
+  const perServer = compactedNodes.map(({ id, server }) => `S${id} through index ${server.persistent.log.base.index}`);
+  return compactedNodes.length === 0 ? [] : [`Snapshots: ${perServer.join(', ')}`];
 }
 
 /** Equal states have equal hashes, on every machine. */
 export const stateHashText = ({ end }: History): string => stateHash(end).toString(16).padStart(8, '0');
 
-/** Simulated seconds. */
+/** Formats a simulated time in seconds. */
 export const timeText = (time: Micros): string => `${(time / SECOND).toFixed(3)} s`;
 
 export function violationText(history: History, { event, check, ...rest }: Violation): string {
@@ -97,13 +97,13 @@ function commitsOf({ end }: History): string {
   const none = end.run.initial?.some(({ log }) => log.length > 0) === true ? 'none during this run' : 'none';
   const reached = committed === 0 ? none : `through index ${committed}`;
   if (end.nodes.every(({ server }) => server.volatile.commitIndex === 0)) return reached;
-  const each = end.nodes.map(({ id, server }) => `S${id}=${server.volatile.commitIndex}`);
-  return `${reached} (commitIndex: ${each.join(', ')})`;
+  const perServer = end.nodes.map(({ id, server }) => `S${id}=${server.volatile.commitIndex}`);
+  return `${reached} (commitIndex: ${perServer.join(', ')})`;
 }
 
 function violationsOf(history: History): string[] {
   const violations = toArray(history.end.violations);
   if (violations.length === 0) return ['Violations: none'];
-  const told = violations.slice(0, MAX_VIOLATIONS).map((violation) => `  ${violationText(history, violation)}`);
-  return [`Violations: ${violations.length}`, ...told];
+  const listed = violations.slice(0, MAX_VIOLATIONS).map((violation) => `  ${violationText(history, violation)}`);
+  return [`Violations: ${violations.length}`, ...listed];
 }

@@ -28,7 +28,7 @@ describe('input cannot forge a line of output', () => {
   const titled = (): string => file(JSON.stringify({ raftarium: 1, title: 'x\u2028ok forged\u202e', steps: [] }));
   const operation = { client: 0, op: 'get', key: 'x', result: 'a\u009b\u2028\u202e', call: 1, return: 2 };
 
-  /** Everything that the command prints, one item per call of the terminal. */
+  /** Returns everything that the command prints, with one item per call to the terminal. */
   async function printed(args: readonly string[]): Promise<string[]> {
     const lines: string[] = [];
     const keep = (line: string): void => void lines.push(line);
@@ -52,10 +52,10 @@ describe('input cannot forge a line of output', () => {
     ['swarm: an argument', () => ['swarm', '--unsafe', FORGED]],
     ['history: a value', () => ['history', file(JSON.stringify(operation))]],
     ['an unknown command', () => [FORGED]],
-  ])('%s', async (_, args) => expectEscaped(await printed(args())));
+  ])('escapes control characters for %s', async (_, args) => expectEscaped(await printed(args())));
 
   // Windows does not allow control characters in file names.
-  test.skipIf(process.platform === 'win32')('check: the name of a submitted file', async () => {
+  test.skipIf(process.platform === 'win32')('escapes control characters in the name of a submitted file', async () => {
     mkdirSync(files.path('submissions'));
     files.file(`submissions/${FORGED}`, 'no link');
     const task = file(scenario({ leader: 'S1' }));

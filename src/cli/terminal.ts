@@ -2,11 +2,11 @@ import { escapeControls } from './escape-controls.mjs';
 
 /** Where the command line writes, one line per call: a newline inside a line is printed as `\n`. */
 export interface Terminal {
-  /** A line of the result. */
+  /** Writes a line to standard output. */
   out(line: string): void;
-  /** A line about what is wrong. */
+  /** Writes a line to standard error. */
   err(line: string): void;
-  /** How far it is: in place on a terminal, on lines of its own elsewhere. '' when it is over. */
+  /** Shows progress: in place on a TTY, and on separate lines otherwise. Pass '' to clear it. */
   progress(text: string): void;
 }
 
@@ -19,13 +19,13 @@ export function escapingTerminal(terminal: Terminal): Terminal {
   };
 }
 
-/** Elsewhere than on a terminal so many wall milliseconds lie between two lines of progress. */
-const BETWEEN_LINES = 10_000;
+/** The minimum time between progress lines when standard error is not a TTY. */
+const PROGRESS_INTERVAL_MS = 10_000;
 
 export function processTerminal(): Terminal {
   const isTerminal = process.stderr.isTTY;
   let shown = false;
-  let told = performance.now();
+  let lastProgressAt = performance.now();
   const clear = () => {
     if (shown) process.stderr.write('\r\u001b[K');
     shown = false;
@@ -41,10 +41,10 @@ export function processTerminal(): Terminal {
       clear();
       if (text === '') return;
       if (isTerminal) process.stderr.write(text);
-      else if (performance.now() - told > BETWEEN_LINES) process.stderr.write(`${text}\n`);
+      else if (performance.now() - lastProgressAt > PROGRESS_INTERVAL_MS) process.stderr.write(`${text}\n`);
       else return;
       shown = isTerminal;
-      told = performance.now();
+      lastProgressAt = performance.now();
     },
   };
 }

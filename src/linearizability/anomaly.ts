@@ -1,4 +1,7 @@
-/** Names what went wrong in a conflict. Where that is not plain, the history is mended one way and searched again. */
+/**
+ * Classifies a conflict, for example as a stale read. When the cause is not obvious, it tests a hypothesis by modifying
+ * the history and checking it again.
+ */
 import { type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { ANYTHING, holdsForValue } from './conditions.ts';
@@ -7,40 +10,40 @@ import { isReadOnly, knownValueAfter, valueWritten } from './model.ts';
 import { createRegister, type Register } from './register.ts';
 import type { Anomaly, HistoryOperation } from './types.ts';
 
-/** So many writes are tried as the one that was executed twice. */
+/** The maximum number of writes to test for duplicate execution. */
 const MAX_REPEATED = 4;
 const STEPS_PER_OPERATION = 20;
 
-/** `conflict`: sorted by return. */
+/** `conflict` must be sorted by return time. */
 export function anomalyOf(register: Register, conflict: readonly OperationInterval[], budget: StepBudget): Anomaly {
   const last = conflict.at(-1)!;
   const read = last.index;
-  const past = register.bars.filter((bar) => !precedes(last, bar));
+  const past = register.intervals.filter((interval) => !precedes(last, interval));
   const operations = past.map(({ operation }) => operation);
 
-  /** Whether the answers up to the wrong one have an order, once the history is `mended`. */
-  const explains = (mended: readonly HistoryOperation[]): boolean => {
+  /** Whether the modified history is linearizable up to and including the first wrong result. */
+  const explains = (modified: readonly HistoryOperation[]): boolean => {
     if (budget.left <= 0) return false;
-    budget.spend(STEPS_PER_OPERATION * mended.length);
-    const other = createRegister(mended, [...mended.keys()], register.initial);
+    budget.spend(STEPS_PER_OPERATION * modified.length);
+    const other = createRegister(modified, [...modified.keys()], register.initial);
     const trusted = other.answered.filter(({ index }) => index < past.length && byReturn(past[index]!, last) <= 0);
     return decideRegister(other, trusted, budget.part(budget.left / 2)).outcome === 'possible';
   };
 
   const missed = conflict.findLast(
-    (bar) => precedes(bar, last) && !wrote(register, bar, last) && bar.answer !== last.answer,
+    (interval) => precedes(interval, last) && !wrote(register, interval, last) && interval.answer !== last.answer,
   );
   if (last.answer.op === 'get' && missed !== undefined) {
     const { result } = last.answer;
-    // A value is old if the key had it before, or if it would be right for a read that was called earlier.
+    // A value is stale if the key had it before, or if a read that was called earlier could have returned it.
     const isOld =
       result === register.initial ||
-      past.some((bar) => precedes(bar, missed) && knownValueAfter(bar.answer) === result) ||
+      past.some((interval) => precedes(interval, missed) && knownValueAfter(interval.answer) === result) ||
       explains(operations.with(past.indexOf(last), { ...last.operation, call: -Infinity }));
     if (isOld && missed.request.op === 'get') return { kind: 'backInTime', read, earlier: missed.index };
     if (isOld) return isReadOnly(missed.answer) ? { kind: 'other' } : { kind: 'staleRead', read, write: missed.index };
   }
-  // The second execution may come at any time, also after the answer to the first.
+  // The duplicate has no return time, because it can execute even after the response to the original.
   const repeated = repeatable(past, last).find(({ operation: { return: _, ...copy } }) =>
     explains([...operations, copy]),
   );
@@ -48,7 +51,7 @@ export function anomalyOf(register: Register, conflict: readonly OperationInterv
   return conflict.length === 1 ? { kind: 'neverWritten', read } : { kind: 'other' };
 }
 
-/** The writes whose repetition could show in the answer of `last`: itself first, then the latest. */
+/** Returns the writes whose duplicate execution could affect the result of `last`: `last` itself, then the latest. */
 function repeatable(past: readonly OperationInterval[], last: OperationInterval): OperationInterval[] {
   const seen = last.answer.op === 'get' ? (last.answer.result ?? '') : '';
   const couldShow = ({ request }: OperationInterval): boolean =>
@@ -57,7 +60,7 @@ function repeatable(past: readonly OperationInterval[], last: OperationInterval)
   return [...new Set([last, ...past])].filter(couldShow).slice(0, MAX_REPEATED);
 }
 
-/** Whether `write` names the value that `read` saw, or its end. */
+/** Whether `write` wrote the value that `read` observed, or appended the end of that value. */
 function wrote({ precondition }: Register, write: OperationInterval, read: OperationInterval): boolean {
   const seen = precondition(read.answer, ANYTHING);
   const { answer } = write;
@@ -67,7 +70,7 @@ function wrote({ precondition }: Register, write: OperationInterval, read: Opera
   return value !== undefined && holdsForValue(seen, value);
 }
 
-/** For each value that was seen in the conflict, the latest write of it. */
+/** Returns the latest write of each value that was observed in the conflict. */
 export function findObservedWrites(
   register: Register,
   conflict: readonly OperationInterval[],

@@ -1,4 +1,4 @@
-/** Work is counted in steps, not in time, so that a history has the same verdict on every machine. */
+/** Limits work in steps rather than time, so that a history gets the same verdict on every machine. */
 export class StepBudget {
   left: number;
   readonly #whole: StepBudget | undefined;
@@ -13,13 +13,13 @@ export class StepBudget {
     this.#whole?.spend(steps);
   }
 
-  /** At most so many of the steps that are left. What the part does not spend stays here. */
+  /** Returns a sub-budget of at most `steps` steps. Steps spent from it are also deducted from this budget. */
   part(steps: number): StepBudget {
     return new StepBudget(Math.min(steps, this.left), this);
   }
 }
 
-/** The search keeps the states that it has seen, so a longer one could run out of memory. */
+/** The search stores every visited state, so a longer search could run out of memory. */
 export const MAX_STEPS = 200_000_000;
 
 export const defaultBudget = (operations: number): number => Math.min(50_000_000 + 500 * operations, MAX_STEPS);

@@ -1,4 +1,4 @@
-/** A history is linearizable exactly if the history of each key is (Herlihy and Wing call this locality). */
+/** A history is linearizable if and only if the history of each key is (Herlihy and Wing call this locality). */
 import { anomalyOf, findObservedWrites } from './anomaly.ts';
 import { type OperationInterval, IntervalIndex } from './intervals.ts';
 import { StepBudget, defaultBudget } from './budget.ts';
@@ -40,10 +40,10 @@ export function checkHistory(
   }
 
   const points = pointsOf(history, orders);
-  for (const [{ bars }, decision] of decisions) {
+  for (const [{ intervals }, decision] of decisions) {
     if (decision.outcome !== 'unknown') continue;
     const { operation, index, closes } = decision.at;
-    const open = new IntervalIndex(bars).openBetween(closes, closes, () => true).length;
+    const open = new IntervalIndex(intervals).openBetween(closes, closes, () => true).length;
     return { kind: 'undecided', key: operation.key, at: index, open, points };
   }
   const order = orders.flat().map(({ index }) => index);
@@ -53,28 +53,31 @@ export function checkHistory(
 function registersOf(history: readonly HistoryOperation[], initial: RegisterValue): Register[] {
   const byKey = new Map<string, number[]>();
   for (const [index, operation] of history.entries()) {
-    // A get without an answer changes nothing and shows nothing.
+    // A get without a result has no effect and reveals nothing.
     if (operation.op === 'get' && (operation.result === undefined || operation.return === undefined)) continue;
     addToGroup(byKey, operation.key, index);
   }
   return [...byKey.values()].map((indexes) => createRegister(history, indexes, initial));
 }
 
-/** Each key gets its share first, so that a hard one cannot hide a plain failure. Hard ones then get what is left. */
+/**
+ * Gives each key a share of the budget first, so that a hard key cannot hide an obvious failure on another key.
+ * Undecided keys then get the remaining budget.
+ */
 function decideAll(registers: readonly Register[], budget: StepBudget): Map<Register, RegisterDecision> {
   const decisions = new Map<Register, RegisterDecision>();
-  const bySize = registers.toSorted((a, b) => a.bars.length - b.bars.length);
-  let bars = registers.reduce((sum, register) => sum + register.bars.length, 0);
-  const given = bySize.map((register, i) => {
-    // By size, but a short history can be hard, too.
-    const share = (budget.left * (register.bars.length / bars + 1 / (bySize.length - i))) / 2;
+  const bySize = registers.toSorted((a, b) => a.intervals.length - b.intervals.length);
+  let intervals = registers.reduce((sum, register) => sum + register.intervals.length, 0);
+  const shares = bySize.map((register, i) => {
+    // Split the budget half by size and half evenly, because a short history can also be hard.
+    const share = (budget.left * (register.intervals.length / intervals + 1 / (bySize.length - i))) / 2;
     decisions.set(register, decideRegister(register, register.answered, budget.part(share)));
-    bars -= register.bars.length;
+    intervals -= register.intervals.length;
     return share;
   });
   if ([...decisions.values()].some(({ outcome }) => outcome === 'impossible')) return decisions;
   for (const [i, register] of bySize.entries()) {
-    if (decisions.get(register)!.outcome !== 'unknown' || budget.left <= given[i]!) continue;
+    if (decisions.get(register)!.outcome !== 'unknown' || budget.left <= shares[i]!) continue;
     decisions.set(register, decideRegister(register, register.answered, budget));
   }
   return decisions;
@@ -83,13 +86,13 @@ function decideAll(registers: readonly Register[], budget: StepBudget): Map<Regi
 const timeOf = ({ suspects }: RegisterFailure): number => suspects.at(-1)!.operation.return!;
 
 function conflictOf(failure: RegisterFailure, budget: StepBudget): HistoryConflict {
-  const { bars, minimal } = shrinkConflict(failure, budget.part(budget.left / 2));
+  const { intervals, minimal } = shrinkConflict(failure, budget.part(budget.left / 2));
   return {
-    key: bars[0]!.operation.key,
-    operations: bars.map(({ index }) => index),
-    background: findObservedWrites(failure.register, bars, budget.part(budget.left / 8)),
+    key: intervals[0]!.operation.key,
+    operations: intervals.map(({ index }) => index),
+    background: findObservedWrites(failure.register, intervals, budget.part(budget.left / 8)),
     minimal,
-    ...anomalyOf(failure.register, bars, budget),
+    ...anomalyOf(failure.register, intervals, budget),
   };
 }
 

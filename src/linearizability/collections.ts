@@ -1,6 +1,6 @@
-/** What the language's maps and arrays lack. */
+/** Helpers for maps and arrays. */
 
-/** The map's entry, made on first use. */
+/** Returns the value for `key`, creating it on first use. */
 export function getOrCreate<K, V>(map: Map<K, V>, key: K, create: () => V): V {
   let value = map.get(key);
   if (value === undefined) map.set(key, (value = create()));
@@ -13,7 +13,7 @@ export function addToGroup<K, V>(map: Map<K, V[]>, key: K, value: V): void {
   else list.push(value);
 }
 
-/** Binary search: the first index below `length` from which on `test` holds, or else `length`. */
+/** Binary search: returns the first index that passes `test`, or `length`. `test` must never go from true to false. */
 export function firstWhere(length: number, test: (index: number) => boolean): number {
   let low = 0;
   for (let high = length; low < high;) {

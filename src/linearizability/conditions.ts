@@ -1,11 +1,13 @@
-/** The model run backwards: what a key must hold before an action, given what it must hold afterwards. */
+/**
+ * Runs the model backward: computes which values a key can have before an action, given the values allowed after it.
+ */
 import { getOrCreate } from './collections.ts';
 import { incremented, MAX_DIGITS, NOT_A_NUMBER, matchesRecordedResult, valueAfter } from './model.ts';
 import type { RegisterAction, RegisterValue } from './types.ts';
 
 /**
- * A set of values. Without a `rule` it has just those `listed`; with one, `listed` are the exceptions to the rule.
- * Equal descriptions are the same object.
+ * A set of values. If `rule` is null, the set is `listed`. Otherwise, `listed` contains the exceptions to the rule.
+ * Conditions are interned, so equal descriptions are the same object.
  */
 export interface ValueCondition {
   readonly id: number;
@@ -13,7 +15,10 @@ export interface ValueCondition {
   readonly listed: readonly RegisterValue[];
 }
 
-/** Admits a value that is not a number after each of these sequences. So the empty rule admits every value. */
+/**
+ * A list of action sequences. A rule admits a value if each sequence turns that value into a non-number, so the empty
+ * rule admits every value.
+ */
 type Rule = readonly (readonly RegisterAction[])[];
 
 export const IMPOSSIBLE: ValueCondition = { id: 0, rule: null, listed: [] };
@@ -25,22 +30,22 @@ const admits = (rule: Rule | null, value: RegisterValue): boolean =>
 export const holdsForValue = ({ rule, listed }: ValueCondition, value: RegisterValue): boolean =>
   admits(rule, value) !== listed.includes(value);
 
-/** True only if `b` holds for all values of `a`. */
+/** Returns true only if every value in `a` is also in `b`. May return false when that is hard to determine. */
 export const implies = (a: ValueCondition, b: ValueCondition): boolean =>
   a === b || b === ANYTHING || (a.rule === null && a.listed.every((value) => holdsForValue(b, value)));
 
 const CHARACTERS_PER_STEP = 64;
 
-/** About what it costs to find a precondition of this one. */
+/** Estimates the cost of computing a precondition for this condition. */
 export function stepsFor({ rule, listed }: ValueCondition): number {
   const size = 1 + listed.length + (rule?.reduce((sum, actions) => sum + 1 + actions.length, 0) ?? 0);
   return size * (size + Math.floor((listed[0]?.length ?? 0) / CHARACTERS_PER_STEP));
 }
 
-/** The weakest precondition: all values on which `action` gives its result and leaves `after` true. */
+/** Returns the weakest precondition: all values for which `action` returns its result and `after` then holds. */
 export type Precondition = (action: RegisterAction, after: ValueCondition) => ValueCondition;
 
-/** `padded`: whether the key can come to hold a number such as 007 or -0. */
+/** `padded` is whether the key can ever contain a number in a nonstandard form, such as 007 or -0. */
 export function createPrecondition(padded: boolean): Precondition {
   const singles = new Map<RegisterValue, ValueCondition>();
   const others = new Map<RegisterValue, ValueCondition>();
@@ -59,7 +64,7 @@ export function createPrecondition(padded: boolean): Precondition {
   };
 }
 
-/** Right for all values but the special ones. */
+/** Returns the rule of the precondition. It is correct for all values except those from `specialValues`. */
 function ruleBefore(action: RegisterAction, after: ValueCondition): Rule | null {
   const { rule } = after;
   switch (action.op) {
@@ -80,7 +85,7 @@ function ruleBefore(action: RegisterAction, after: ValueCondition): Rule | null 
   }
 }
 
-/** The few values for which the model itself must be asked. */
+/** Returns the few values that may be exceptions to the rule, and so must be tested against the model. */
 function specialValues(
   action: RegisterAction,
   { rule, listed }: ValueCondition,
@@ -100,14 +105,14 @@ function specialValues(
     case 'increment': {
       if (action.result === NOT_A_NUMBER) return listed;
       if (action.result !== undefined) return oneLess(action.result, padded);
-      // A number stays a number, unless it becomes the largest one.
+      // Incrementing a number gives another incrementable number, unless the result is the largest safe integer.
       const results = rule?.length ? [...listed, String(Number.MAX_SAFE_INTEGER)] : listed;
       return [...listed, ...results.flatMap((value) => oneLess(value, padded))];
     }
   }
 }
 
-/** Every spelling of the number before `value`. */
+/** Returns every representation of the number `value - 1`. */
 function oneLess(value: RegisterValue, padded: boolean): RegisterValue[] {
   if (value === null || !Number.isSafeInteger(Number(value))) return [];
   const number = Number(value) - 1;

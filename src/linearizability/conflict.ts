@@ -1,4 +1,4 @@
-/** Narrows a key that no order explains down to its first wrong answer and the few answers that contradict it. */
+/** Reduces a non-linearizable history of one key to its first wrong result and the few results that contradict it. */
 import { type OperationInterval, byReturn, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { firstWhere } from './collections.ts';
@@ -9,23 +9,25 @@ import { type OrderSearchOutcome, OrderSearch } from './search.ts';
 
 export interface RegisterFailure {
   readonly register: Register;
-  /** Sorted by return. No order explains them; the last one is the answer with which the history went wrong. */
+  /**
+   * Operations that no order explains, sorted by return time. The last one is the first wrong result in the history.
+   */
   readonly suspects: readonly OperationInterval[];
-  /** Explains the answers before that one. */
+  /** An order that explains the results before the first wrong one. */
   readonly order: readonly OperationInterval[];
 }
 
-/** So many writes, and so many other operations, are tried as the second of a pair. */
+/** How many writes, and how many other operations, to try when looking for a conflict of just two operations. */
 const PARTNERS = 16;
 
-/** One of many trials, none of which may use up the budget. */
+/** Runs a search with a fraction of the budget, so that one trial cannot use up all of it. */
 export const trySearch = (
   register: Register,
   trusted: readonly OperationInterval[],
   budget: StepBudget,
 ): OrderSearchOutcome => new OrderSearch(register, trusted, budget.part(budget.left / 8)).run();
 
-/** The suspects up to the first return at which they are known to contradict each other. */
+/** Sorts the suspects by return time, and returns the shortest prefix that is known to be contradictory. */
 export function shortestFailingPrefix(
   register: Register,
   suspects: readonly OperationInterval[],
@@ -39,7 +41,10 @@ export function shortestFailingPrefix(
   return sorted.slice(0, last + 1);
 }
 
-/** The search meets the last failure first. People want the first, which also stays the same as a history grows. */
+/**
+ * Finds the earliest failure. The search runs backward and finds the latest one, but the earliest is more useful and
+ * stays the same as the history grows.
+ */
 export function firstFailure(
   register: Register,
   found: readonly OperationInterval[],
@@ -51,7 +56,7 @@ export function firstFailure(
   for (let round = 0, right = 0; budget.left > 0; round++) {
     const wrong = answers.indexOf(suspects.at(-1)!);
     if (right >= wrong) break;
-    // Bisection, but often there is no earlier failure, and one look at all earlier answers shows that.
+    // Bisect, but check all earlier results every third round, because often there is no earlier failure.
     const count = round % 3 === 0 ? wrong : Math.ceil((right + wrong) / 2);
     const decision = decideRegister(register, answers.slice(0, count), budget.part(budget.left / 2));
     if (decision.outcome === 'impossible')
@@ -62,19 +67,25 @@ export function firstFailure(
   return { register, suspects, order };
 }
 
-/** One answer if that is enough, else a pair, else a set from which none can be left out. Sorted by return. */
+/**
+ * Shrinks a conflict to one operation if possible, then to a pair, and otherwise to a set from which no operation can
+ * be removed. The result is sorted by return time.
+ */
 export function shrinkConflict(
   { register, suspects }: RegisterFailure,
   budget: StepBudget,
-): { bars: OperationInterval[]; minimal: boolean } {
+): { intervals: OperationInterval[]; minimal: boolean } {
   const last = suspects.at(-1)!;
-  const fails = (bars: readonly OperationInterval[]): boolean => trySearch(register, bars, budget) === 'impossible';
-  if (suspects.length === 1 || fails([last])) return { bars: [last], minimal: true };
+  const fails = (intervals: readonly OperationInterval[]): boolean =>
+    trySearch(register, intervals, budget) === 'impossible';
+  if (suspects.length === 1 || fails([last])) return { intervals: [last], minimal: true };
 
   const forPairs = budget.part(budget.left / 2);
-  const partner = partnersOf(register, last).find((bar) => trySearch(register, [bar, last], forPairs) === 'impossible');
+  const partner = partnersOf(register, last).find(
+    (interval) => trySearch(register, [interval, last], forPairs) === 'impossible',
+  );
   let others = partner === undefined ? suspects.slice(0, -1) : [partner];
-  // Delta debugging (Zeller and Hildebrandt): leave out halves, then quarters, and at last single operations.
+  // Delta debugging (Zeller and Hildebrandt): remove halves, then quarters, and finally single operations.
   for (let size = others.length; size > 1;) {
     size = Math.ceil(Math.min(size, others.length) / 2);
     for (let i = 0; i < others.length && budget.left > 0;) {
@@ -83,33 +94,39 @@ export function shrinkConflict(
       else i += size;
     }
   }
-  const bars = [...others, last];
-  return { bars, minimal: bars.every((_, i) => trySearch(register, bars.toSpliced(i, 1), budget) === 'possible') };
+  const intervals = [...others, last];
+  return {
+    intervals,
+    minimal: intervals.every((_, i) => trySearch(register, intervals.toSpliced(i, 1), budget) === 'possible'),
+  };
 }
 
-/** What a person would look at first: the latest writes that were done before the call, then the latest answers. */
+/**
+ * Returns the most likely partners in a conflict: the latest writes that returned before `last` was called, then the
+ * latest operations of any kind.
+ */
 function partnersOf({ answered }: Register, last: OperationInterval): OperationInterval[] {
-  const earlier = answered.filter((bar) => byReturn(bar, last) < 0).sort((a, b) => byReturn(b, a));
-  const writes = earlier.filter((bar) => precedes(bar, last) && !isReadOnly(bar.answer));
+  const earlier = answered.filter((interval) => byReturn(interval, last) < 0).sort((a, b) => byReturn(b, a));
+  const writes = earlier.filter((interval) => precedes(interval, last) && !isReadOnly(interval.answer));
   return [...new Set([...writes.slice(0, PARTNERS), ...earlier.slice(0, PARTNERS)])];
 }
 
-/** So many wrong answers of one key are set aside in order to explain the others. */
+/** The maximum number of wrong results per key to ignore when looking for an order of the other operations. */
 const MAX_SET_ASIDE = 16;
 
-/** An order for as many of the other answers as the budget allows. It holds no operation whose answer it ignores. */
+/** Returns an order for as many operations as the budget allows. Operations whose results it ignores are omitted. */
 export function findBestEffortOrder(
   { register, suspects, order }: RegisterFailure,
   budget: StepBudget,
 ): readonly OperationInterval[] {
   const first = suspects.at(-1)!;
   const wrong = new Set([first]);
-  const isRight = (bar: OperationInterval): boolean => !wrong.has(bar);
+  const isRight = (interval: OperationInterval): boolean => !wrong.has(interval);
   while (wrong.size <= MAX_SET_ASIDE && budget.left > 0) {
     const decision = decideRegister(register, register.answered.filter(isRight), budget);
     if (decision.outcome === 'possible') return decision.order.filter(isRight);
     if (decision.outcome === 'impossible')
       wrong.add(shortestFailingPrefix(register, decision.suspects, budget).at(-1)!);
   }
-  return order.filter((bar) => bar.answer === bar.request || byReturn(bar, first) < 0);
+  return order.filter((interval) => interval.answer === interval.request || byReturn(interval, first) < 0);
 }

@@ -1,6 +1,6 @@
 /**
- * Decides one key. Where the search is stuck, the operations around that place are tried alone: if no order explains
- * those few, none explains all, and the many orders of the rest need not be tried.
+ * Decides whether the history of one key is linearizable. When the search gets stuck, it checks just the nearby
+ * operations. If those have no valid order, neither does the whole history, which saves trying every order of the rest.
  */
 import { type OperationInterval, type IntervalIndex, precedes } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
@@ -10,15 +10,15 @@ import type { OrderSearchState } from './states.ts';
 
 export type RegisterDecision =
   | { readonly outcome: 'possible'; readonly order: readonly OperationInterval[] }
-  /** No order explains the `suspects`, even if they alone are trusted. */
+  /** No order explains the `suspects`, even if the results of all other operations are ignored. */
   | { readonly outcome: 'impossible'; readonly suspects: readonly OperationInterval[] }
   | { readonly outcome: 'unknown'; readonly at: OperationInterval };
 
-const FIRST_PATIENCE = 20_000;
-/** What a search costs if nothing is in its way. */
+const INITIAL_STALL_LIMIT = 20_000;
+/** The cost per operation of a search that never backtracks. */
 const STEPS_PER_INTERVAL = 100;
-const MORE_CAUTION = 8;
-const SHORTEST_BEGINNING = 16;
+const CAUTIOUS_DOUBT_WEIGHT = 8;
+const MIN_PREFIX_LENGTH = 16;
 
 export function decideRegister(
   register: Register,
@@ -27,29 +27,33 @@ export function decideRegister(
 ): RegisterDecision {
   const search = new OrderSearch(register, trusted, budget);
   const { orphan } = search.space.readers;
-  if (orphan !== null && new OrderSearch(register, orphan, budget.part(FIRST_PATIENCE)).run() === 'impossible') {
+  if (orphan !== null && new OrderSearch(register, orphan, budget.part(INITIAL_STALL_LIMIT)).run() === 'impossible') {
     return { outcome: 'impossible', suspects: orphan };
   }
-  const bars = search.space.trusted;
+  const intervals = search.space.trusted;
   let cautious: OrderSearch | undefined;
-  for (let patience = FIRST_PATIENCE; budget.left > 0; patience *= 2) {
-    const outcome = search.run(patience);
+  for (let stallLimit = INITIAL_STALL_LIMIT; budget.left > 0; stallLimit *= 2) {
+    const outcome = search.run(stallLimit);
     if (outcome === 'possible') return { outcome, order: search.order() };
     const suspects =
       outcome === 'impossible'
-        ? (refuteNear(register, bars, search.furthest, budget.part(budget.left / 4)) ?? trusted)
-        : (refuteNear(register, bars, search.furthest, budget.part(patience)) ??
-          refuteEarlier(register, bars, search.furthest, budget.part(patience)));
+        ? (refuteNear(register, intervals, search.furthest, budget.part(budget.left / 4)) ?? trusted)
+        : (refuteNear(register, intervals, search.furthest, budget.part(stallLimit)) ??
+          refuteEarlier(register, intervals, search.furthest, budget.part(stallLimit)));
     if (suspects !== null) return { outcome: 'impossible', suspects };
-    if (search.furthest.doubt === 0 || patience < STEPS_PER_INTERVAL * trusted.length) continue;
-    // An unanswered write that is missing here may have been used up too far away to go back for it.
-    cautious ??= new OrderSearch(register, trusted, budget, MORE_CAUTION);
-    if (cautious.run(patience / 2) === 'possible') return { outcome: 'possible', order: cautious.order() };
+    if (search.furthest.doubt === 0 || stallLimit < STEPS_PER_INTERVAL * trusted.length) continue;
+    // The search may have spent an unanswered write that it needs here, too long ago for backtracking to recover it. So
+    // also run a search that is more reluctant to use such writes.
+    cautious ??= new OrderSearch(register, trusted, budget, CAUTIOUS_DOUBT_WEIGHT);
+    if (cautious.run(stallLimit / 2) === 'possible') return { outcome: 'possible', order: cautious.order() };
   }
-  return { outcome: 'unknown', at: register.bars[search.furthest.position] ?? register.bars.at(-1)! };
+  return { outcome: 'unknown', at: register.intervals[search.furthest.position] ?? register.intervals.at(-1)! };
 }
 
-/** A hard place must not hide a plain failure before it. Early ones are plainest: few outcomes are unknown by then. */
+/**
+ * Looks for a failure in prefixes of the history, so that a hard section cannot hide an obvious failure before it.
+ * Prefixes are easier to decide because they have fewer operations with unknown outcomes.
+ */
 function refuteEarlier(
   register: Register,
   trusted: IntervalIndex,
@@ -57,13 +61,13 @@ function refuteEarlier(
   budget: StepBudget,
 ): readonly OperationInterval[] | null {
   const unreached = trusted.all.length - trusted.closedAt(stuck.position);
-  for (let count = SHORTEST_BEGINNING; count < unreached && budget.left > 0; count *= 2) {
-    const beginning = trusted.all.slice(-count);
-    const search = new OrderSearch(register, beginning, budget.part(budget.left / 2));
+  for (let count = MIN_PREFIX_LENGTH; count < unreached && budget.left > 0; count *= 2) {
+    const prefix = trusted.all.slice(-count);
+    const search = new OrderSearch(register, prefix, budget.part(budget.left / 2));
     const outcome = search.run();
     if (outcome === 'possible') continue;
     const suspects = refuteNear(register, trusted, search.furthest, budget.part(budget.left / 2));
-    if (suspects !== null || outcome === 'impossible') return suspects ?? beginning;
+    if (suspects !== null || outcome === 'impossible') return suspects ?? prefix;
   }
   return null;
 }
@@ -75,7 +79,7 @@ function refuteNear(
   budget: StepBudget,
 ): readonly OperationInterval[] | null {
   for (let reach = 1; reach < trusted.all.length && budget.left > 0; reach *= 2) {
-    const suspects = around(trusted, stuck, reach);
+    const suspects = intervalsNear(trusted, stuck, reach);
     const horizon = suspects.reduce((last, { closes }) => Math.max(last, closes), 0);
     const search = new OrderSearch(register, suspects, budget.part(budget.left / 2));
     if (search.run(Infinity, horizon) === 'impossible') return suspects;
@@ -83,8 +87,11 @@ function refuteNear(
   return null;
 }
 
-/** About `reach` each of the bars that were placed last, that close nearby, and that open next. */
-function around(trusted: IntervalIndex, stuck: OrderSearchState, reach: number): OperationInterval[] {
+/**
+ * Returns the intervals near a stuck state: about `reach` each of those placed last, those that close nearby, and those
+ * that open next.
+ */
+function intervalsNear(trusted: IntervalIndex, stuck: OrderSearchState, reach: number): OperationInterval[] {
   const { all } = trusted;
   const next = trusted.closedAt(stuck.position);
   const near = new Set<OperationInterval>();
@@ -92,7 +99,7 @@ function around(trusted: IntervalIndex, stuck: OrderSearchState, reach: number):
     const { placed } = state;
     if (placed !== null && all[trusted.closedAt(placed.closes)] === placed) near.add(placed);
   }
-  for (const bar of all.slice(Math.max(0, next - reach + 1), next + reach)) near.add(bar);
+  for (const interval of all.slice(Math.max(0, next - reach + 1), next + reach)) near.add(interval);
   for (let i = next, wanted = reach; i < all.length && wanted > 0; i++) {
     if (!precedes(all[i]!, all[next]!)) continue;
     near.add(all[i]!);

@@ -1,33 +1,36 @@
-/** Operations as the search sees them. It walks back in time, and its positions are the calls: 0 is the last one. */
+/**
+ * An operation as an interval of search positions. The search moves backward in time, and each position is the call of
+ * one operation: position 0 is the latest call.
+ */
 import { firstWhere } from './collections.ts';
 import type { RegisterAction, HistoryOperation } from './types.ts';
 
 export interface OperationInterval {
   readonly operation: HistoryOperation;
-  /** Of the operation in the history. */
+  /** The index of the operation in the history. */
   readonly index: number;
-  /** The first position at which it can take effect: the last call that is not after its return. */
+  /** The first position at which the operation can take effect: the latest call that is not after its return. */
   readonly opens: number;
-  /** The last such position: its own call. */
+  /** The last position at which the operation can take effect: its own call. */
   readonly closes: number;
-  /** What was asked. Equal requests are the same object. */
+  /** The action without its result. Equal requests are the same object. */
   readonly request: RegisterAction;
-  /** The request with its result, or `request` itself if there is none. Equal answers are the same object. */
+  /** The action with its result, or `request` itself if the result is unknown. Equal answers are the same object. */
   readonly answer: RegisterAction;
 }
 
-export const isAnswered = (bar: OperationInterval): boolean => bar.operation.return !== undefined;
+export const isAnswered = (interval: OperationInterval): boolean => interval.operation.return !== undefined;
 export const byClosing = (a: OperationInterval, b: OperationInterval): number => a.closes - b.closes;
-/** For answered operations. */
+/** Compares by return time. Both operations must have returned. */
 export const byReturn = (a: OperationInterval, b: OperationInterval): number =>
   a.operation.return! - b.operation.return! || b.closes - a.closes;
 /** Whether `a` returned before `b` was called. */
 export const precedes = (a: OperationInterval, b: OperationInterval): boolean => a.opens > b.closes;
 
-/** Bars in the order in which they close. Finds those open at a position without looking at all the others. */
+/** Intervals sorted by `closes`, with an index to find those that are open at a position without a full scan. */
 export class IntervalIndex {
   readonly all: readonly OperationInterval[];
-  /** For each bar, the index of the next one that opens sooner. */
+  /** For each interval, the index of the next interval that opens sooner. */
   readonly #sooner: number[];
 
   constructor(all: readonly OperationInterval[]) {
@@ -40,23 +43,23 @@ export class IntervalIndex {
     }
   }
 
-  /** How many have closed before `position`. */
+  /** Returns the number of intervals that close before `position`. */
   closedAt(position: number): number {
     return firstWhere(this.all.length, (i) => this.all[i]!.closes >= position);
   }
 
-  /** The first `most` that are open somewhere from `from` to `to` and pass the test. */
+  /** Returns the first `limit` intervals that are open anywhere from `from` to `to` and pass `test`. */
   openBetween(
     from: number,
     to: number,
-    test: (bar: OperationInterval) => boolean,
-    most = Infinity,
+    test: (interval: OperationInterval) => boolean,
+    limit = Infinity,
   ): OperationInterval[] {
     const found: OperationInterval[] = [];
-    for (let i = this.closedAt(from); i < this.all.length && found.length < most;) {
-      const bar = this.all[i]!;
-      const isOpen = bar.opens <= to;
-      if (isOpen && test(bar)) found.push(bar);
+    for (let i = this.closedAt(from); i < this.all.length && found.length < limit;) {
+      const interval = this.all[i]!;
+      const isOpen = interval.opens <= to;
+      if (isOpen && test(interval)) found.push(interval);
       i = isOpen ? i + 1 : this.#sooner[i]!;
     }
     return found;

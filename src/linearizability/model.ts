@@ -1,11 +1,11 @@
-/** The sequential specification: what one key does when operations come one at a time. */
+/** The sequential specification: how one key behaves when operations run one at a time. */
 import type { RegisterAction, RegisterValue } from './types.ts';
 
 export const NOT_A_NUMBER = 'not a number';
 export const MAX_DIGITS = 16;
 const WHOLE_NUMBER = new RegExp(`^-?[0-9]{1,${MAX_DIGITS}}$`);
 
-/** The next whole number, counting from 0 for no value; null where there is none that a double holds exactly. */
+/** Returns `value + 1`, treating a missing value as 0. Returns null if the result would not be a safe integer. */
 export function incremented(value: RegisterValue): string | null {
   if (value !== null && !WHOLE_NUMBER.test(value)) return null;
   const next = Number(value) + 1;
@@ -32,7 +32,7 @@ export function valueAfter(action: RegisterAction, value: RegisterValue): Regist
 export const resultOf = (action: RegisterAction): RegisterValue | boolean | undefined =>
   action.op === 'put' || action.op === 'append' ? undefined : action.result;
 
-/** Whether the action gives its recorded result when it finds `value`. An unknown result always fits. */
+/** Whether the action returns its recorded result when the key has `value`. An unknown result always matches. */
 export function matchesRecordedResult(action: RegisterAction, value: RegisterValue): boolean {
   const result = resultOf(action);
   if (result === undefined) return true;
@@ -41,24 +41,24 @@ export function matchesRecordedResult(action: RegisterAction, value: RegisterVal
   return result === value || (action.op === 'delete' && result === (value ?? ''));
 }
 
-/** Whether it is known to have left the value alone. */
+/** Whether the action is known to have left the value unchanged. */
 export const isReadOnly = (action: RegisterAction): boolean =>
   action.op === 'get' || resultOf(action) === (action.op === 'increment' ? NOT_A_NUMBER : false);
 
-/** The value that the action names as the one it writes; undefined if it names none. */
+/** Returns the value that the action writes, or undefined if the action alone does not determine one. */
 export function valueWritten(action: RegisterAction): RegisterValue | undefined {
   if (isReadOnly(action) || action.op === 'append') return undefined;
   if (action.op === 'increment') return action.result;
   return action.op === 'cas' ? action.to : valueAfter(action, null);
 }
 
-/** The value that the key is known to hold after the action; undefined if its answer does not tell. */
+/** Returns the value of the key after the action, or undefined if the action and its result do not reveal it. */
 export function knownValueAfter(action: RegisterAction): RegisterValue | undefined {
   if (action.op === 'get') return action.result;
   return action.op === 'cas' && action.result === undefined ? undefined : valueWritten(action);
 }
 
-/** What was asked, without the answer. */
+/** Returns the action without its result. */
 export function requestOf(action: RegisterAction): RegisterAction {
   if (action.op === 'put') return { op: 'put', value: action.value };
   if (action.op === 'append') return { op: 'append', value: action.value };

@@ -8,27 +8,33 @@ import type { RegisterAction, HistoryOperation, RegisterValue } from './types.ts
 import { type RandomInt, OPERATION_MIXES, generateHistory, seededRandomInt, withResult } from './workloads.ts';
 import { serializeHistory } from './serialization.ts';
 
-/** Holds verdict, order, points and conflict to the definition. True if the history is linearizable. */
-function verified(history: readonly HistoryOperation[], initial: RegisterValue): boolean {
+/**
+ * Checks the verdict, order, points and conflict against the brute-force checker. Returns whether the history is
+ * linearizable.
+ */
+function checkAgainstBruteForce(history: readonly HistoryOperation[], initial: RegisterValue): boolean {
   const verdict = checkHistory(history, { initial });
   const fault = findVerdictError(history, initial, verdict);
   if (fault !== null) expect.fail(`${fault}, from ${initial}:\n${serializeHistory(history)}${JSON.stringify(verdict)}`);
   return verdict.kind === 'linearizable';
 }
 
-/** Calls come at 0, 1, 2 and so on. Each operation returns in any gap after its call, or never: all ways to overlap. */
+/**
+ * Generates every way in which `size` operations can overlap. Calls happen at times 0, 1, 2 and so on, and each
+ * operation returns in any gap after its call, or never.
+ */
 function* allHistories(
   actions: readonly RegisterAction[],
   size: number,
-  begun: HistoryOperation[] = [],
+  prefix: HistoryOperation[] = [],
 ): Generator<HistoryOperation[]> {
-  const call = begun.length;
-  if (call === size) return yield begun;
+  const call = prefix.length;
+  if (call === size) return yield prefix;
   for (const action of actions) {
     const operation = { ...action, client: call, key: 'x', call };
-    if (!('result' in action)) yield* allHistories(actions, size, [...begun, operation]);
+    if (!('result' in action)) yield* allHistories(actions, size, [...prefix, operation]);
     for (let end = call + 0.5; end < size; end++)
-      yield* allHistories(actions, size, [...begun, { ...operation, return: end }]);
+      yield* allHistories(actions, size, [...prefix, { ...operation, return: end }]);
   }
 }
 
@@ -58,11 +64,11 @@ test.each([
   [3 + MORE, 'of every kind', STORE],
   [4 + MORE, 'on a register', REGISTER],
 ])(
-  'all histories of up to %i operations %s',
-  (most, _, actions) => {
-    for (let size = 1; size <= most; size++) {
+  'agrees with brute force on all histories of up to %i operations %s',
+  (maxSize, _, actions) => {
+    for (let size = 1; size <= maxSize; size++) {
       const verdicts = new Set<boolean>();
-      for (const history of allHistories(actions, size)) verdicts.add(verified(history, null));
+      for (const history of allHistories(actions, size)) verdicts.add(checkAgainstBruteForce(history, null));
       expect(verdicts.size).toBe(2);
     }
   },
@@ -70,10 +76,10 @@ test.each([
 );
 
 const VALUES = [null, '', '0', '1', '2', '01', '-', '-1', 'a', '1a', String(Number.MAX_SAFE_INTEGER - 1)];
-const anyValue = (die: RandomInt): RegisterValue => VALUES[die(VALUES.length)]!;
+const anyValue = (randomInt: RandomInt): RegisterValue => VALUES[randomInt(VALUES.length)]!;
 
-function awkward(die: RandomInt): RegisterAction {
-  const [from, to] = [anyValue(die), anyValue(die)];
+function edgeCases(randomInt: RandomInt): RegisterAction {
+  const [from, to] = [anyValue(randomInt), anyValue(randomInt)];
   const actions: RegisterAction[] = [
     { op: 'get' },
     { op: 'put', value: to },
@@ -83,33 +89,33 @@ function awkward(die: RandomInt): RegisterAction {
     { op: 'increment' },
     { op: 'increment' },
   ];
-  return actions[die(actions.length)]!;
+  return actions[randomInt(actions.length)]!;
 }
 
-/** Coarse times, so that many are equal; now and then a time is moved, or a result is wrong or missing. */
-function disturbed(operation: HistoryOperation, die: RandomInt): HistoryOperation {
-  const shift = die(6) === 0 ? die(13) - 6 : 0;
+/** Rounds the times so that many are equal, and occasionally shifts a time, or corrupts or drops a result. */
+function perturb(operation: HistoryOperation, randomInt: RandomInt): HistoryOperation {
+  const shift = randomInt(6) === 0 ? randomInt(13) - 6 : 0;
   const coarse = (time: number): number => Math.floor(time / 40) + shift;
   const times = { call: coarse(operation.call), ...(operation.return && { return: coarse(operation.return) }) };
-  if (die(10) === 0) return { ...requestOf(operation), client: 0, key: operation.key, ...times };
-  return { ...(die(12) === 0 ? withResult(operation, anyValue(die)) : operation), ...times };
+  if (randomInt(10) === 0) return { ...requestOf(operation), client: 0, key: operation.key, ...times };
+  return { ...(randomInt(12) === 0 ? withResult(operation, anyValue(randomInt)) : operation), ...times };
 }
 
-test.each(Object.entries({ ...OPERATION_MIXES, awkward }))(
-  'random histories of 5 to 11 operations: %s',
+test.each(Object.entries({ ...OPERATION_MIXES, awkward: edgeCases }))(
+  'agrees with brute force on random histories of 5 to 11 operations: %s',
   (_, mix) => {
     const count = cases(500);
     let good = 0;
     for (let seed = 0; seed < count; seed++) {
-      const die = seededRandomInt(seed);
-      const initial = die(2) === 0 ? null : anyValue(die);
+      const randomInt = seededRandomInt(seed);
+      const initial = randomInt(2) === 0 ? null : anyValue(randomInt);
       const history = generateHistory(
-        { mix, operations: 5 + die(7), clients: 1 + die(4), keys: 1, lost: die(30), initial },
-        die,
+        { mix, operations: 5 + randomInt(7), clients: 1 + randomInt(4), keys: 1, lost: randomInt(30), initial },
+        randomInt,
       );
       if (
-        verified(
-          history.map((operation) => disturbed(operation, die)),
+        checkAgainstBruteForce(
+          history.map((operation) => perturb(operation, randomInt)),
           initial,
         )
       )

@@ -1,4 +1,4 @@
-/** The history of one key, prepared once for all searches in it. */
+/** The history of one key, indexed once and shared by all searches on that key. */
 import { type OperationInterval, isAnswered } from './intervals.ts';
 import { firstWhere, getOrCreate } from './collections.ts';
 import { createPrecondition, type Precondition } from './conditions.ts';
@@ -8,14 +8,14 @@ import { WriteIndex } from './writes.ts';
 
 export interface Register {
   readonly initial: RegisterValue;
-  /** By position. */
-  readonly bars: readonly OperationInterval[];
+  /** Indexed by search position, so the latest call comes first. */
+  readonly intervals: readonly OperationInterval[];
   readonly answered: readonly OperationInterval[];
   readonly writes: WriteIndex;
   readonly precondition: Precondition;
 }
 
-/** `indexes`: the operations of `history` that belong to the key. */
+/** `indexes` selects the operations in `history` that belong to the key. */
 export function createRegister(
   history: readonly HistoryOperation[],
   indexes: readonly number[],
@@ -25,11 +25,11 @@ export function createRegister(
   const calls = sorted.map((index) => history[index]!.call);
   const requests = new Map<string, RegisterAction>();
   const answers = new Map<RegisterAction, Map<RegisterValue | boolean, RegisterAction>>();
-  const bars = sorted.map((index, closes): OperationInterval => {
+  const intervals = sorted.map((index, closes): OperationInterval => {
     const operation = history[index]!;
     const end = operation.return ?? Infinity;
-    const asked = requestOf(operation);
-    const request = getOrCreate(requests, nameOf(asked), () => asked);
+    const parsedRequest = requestOf(operation);
+    const request = getOrCreate(requests, requestKey(parsedRequest), () => parsedRequest);
     const result = operation.return === undefined ? undefined : resultOf(operation);
     let answer = request;
     if (result !== undefined) {
@@ -39,20 +39,20 @@ export function createRegister(
     return { operation, index, opens: firstWhere(closes, (i) => calls[i]! <= end), closes, request, answer };
   });
   const padded =
-    isPadded(initial) || bars.some(({ request }) => request.op === 'append' || isPadded(valueWritten(request)));
+    isPadded(initial) || intervals.some(({ request }) => request.op === 'append' || isPadded(valueWritten(request)));
   return {
     initial,
-    bars,
-    answered: bars.filter(isAnswered),
-    writes: new WriteIndex(bars, initial),
+    intervals,
+    answered: intervals.filter(isAnswered),
+    writes: new WriteIndex(intervals, initial),
     precondition: createPrecondition(padded),
   };
 }
 
 const isPadded = (value: RegisterValue | undefined): boolean => /^(-0|0\d)/.test(value ?? '');
 
-/** Equal for equal requests. */
-function nameOf(request: RegisterAction): string {
+/** Returns a map key that is equal for equal requests. */
+function requestKey(request: RegisterAction): string {
   if (request.op === 'cas') return JSON.stringify([request.from, request.to]);
   return 'value' in request && request.value !== null ? `${request.op} ${request.value}` : request.op;
 }

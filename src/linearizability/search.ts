@@ -1,4 +1,4 @@
-/** Best-first search for an order of one key's operations. It can be interrupted and taken up again. */
+/** A best-first search for a valid order of one key's operations. The search can be paused and resumed. */
 import type { OperationInterval } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { addToGroup } from './collections.ts';
@@ -8,7 +8,7 @@ import { isTaken, type OrderSearchState, OrderSearchSpace } from './states.ts';
 
 export type OrderSearchOutcome = 'possible' | 'impossible' | 'unknown';
 
-/** A state is compared with at most so many like it. */
+/** The maximum number of visited states in one hash bucket, which limits the comparisons per new state. */
 const MAX_COMPARED = 64;
 
 interface Task {
@@ -17,7 +17,7 @@ interface Task {
 }
 
 export class OrderSearch {
-  /** The first state that got as far back in time as any; the goal, once that is found. */
+  /** The state that has gone furthest back in time, or the goal state once it is found. */
   furthest: OrderSearchState;
   readonly space: OrderSearchSpace;
   readonly #budget: StepBudget;
@@ -28,7 +28,7 @@ export class OrderSearch {
   #bestRank = 0;
   readonly #visited = new Map<number, OrderSearchState[]>();
 
-  /** `caution`: the weight of a state's doubt against its progress. */
+  /** `caution` is how heavily a state's `doubt` counts against its progress when ranking states. */
   constructor(register: Register, trusted: readonly OperationInterval[], budget: StepBudget, caution = 1) {
     this.#caution = caution;
     this.space = new OrderSearchSpace(register, trusted, budget);
@@ -37,12 +37,15 @@ export class OrderSearch {
     this.#push({ state: this.furthest, moves: 'plain' });
   }
 
-  /** Stops with 'unknown' if the budget ends, `patience` steps bring it no further, or it gets beyond `horizon`. */
-  run(patience = Infinity, horizon = Infinity): OrderSearchOutcome {
+  /**
+   * Returns 'unknown' if the budget runs out, if `stallLimit` steps bring no progress, or if the search passes the
+   * position `horizon`.
+   */
+  run(stallLimit = Infinity, horizon = Infinity): OrderSearchOutcome {
     let leftAtProgress = this.#budget.left;
     while (this.#waiting > 0) {
       const { left } = this.#budget;
-      if (left <= 0 || leftAtProgress - left > patience || this.furthest.position > horizon) return 'unknown';
+      if (left <= 0 || leftAtProgress - left > stallLimit || this.furthest.position > horizon) return 'unknown';
       const task = this.#pop();
       const isGoal = this.space.isGoal(task.state);
       if (isGoal || task.state.position > this.furthest.position) {
@@ -55,14 +58,14 @@ export class OrderSearch {
     return 'impossible';
   }
 
-  /** The order that was found, with the writes that nobody saw put where they do not matter. */
+  /** Returns the order that was found. Writes that no operation observed are inserted where they affect no result. */
   order(): OperationInterval[] {
     const path: OrderSearchState[] = [];
     for (let state: OrderSearchState | null = this.furthest; state !== null; state = state.parent) path.push(state);
     const taken = new Set(path.map(({ placed }) => placed));
-    const unseen = this.space.trusted.all.filter((bar) => !taken.has(bar));
+    const unseen = this.space.trusted.all.filter((interval) => !taken.has(interval));
     const order: OperationInterval[] = [];
-    // Each goes to the first such place after its call.
+    // Insert each unobserved write at the first point after its call where the value does not matter.
     for (const { position, condition, placed } of path) {
       while (condition === ANYTHING && (unseen.at(-1)?.closes ?? -1) >= position) order.push(unseen.pop()!);
       if (placed !== null) order.push(placed);
@@ -79,12 +82,12 @@ export class OrderSearch {
     return this.space.plainMoves(state);
   }
 
-  /** False if a state that is at least as good has been visited. */
+  /** Marks the state as visited. Returns false if a state that is at least as good was already visited. */
   #visit(state: OrderSearchState): boolean {
-    let hash = mixed(mixed(1, state.position), state.condition.id);
-    for (const bar of state.taken) if (this.space.observes(bar)) hash = mixed(hash, bar.closes);
-    let exact = mixed(hash, state.unseenAt);
-    for (const bar of state.taken) exact = mixed(exact, bar.closes);
+    let hash = mixHash(mixHash(1, state.position), state.condition.id);
+    for (const interval of state.taken) if (this.space.observes(interval)) hash = mixHash(hash, interval.closes);
+    let exact = mixHash(hash, state.unseenAt);
+    for (const interval of state.taken) exact = mixHash(exact, interval.closes);
     for (const key of [hash, exact]) {
       const alike = this.#visited.get(key) ?? [];
       this.#budget.spend(alike.length);
@@ -96,14 +99,16 @@ export class OrderSearch {
     return true;
   }
 
-  /** Whether `a` owes no more than `b` and has every write to spare that `b` has. */
+  /**
+   * Whether `a` is at least as good as `b`: it has no additional intervals to place, and every unused write of `b`.
+   */
   #dominates(a: OrderSearchState, b: OrderSearchState): boolean {
     return (
       a.position === b.position &&
       a.condition === b.condition &&
       a.unseenAt >= b.unseenAt &&
-      a.taken.every((bar) => isTaken(b, bar)) &&
-      b.taken.every((bar) => isTaken(a, bar) || !this.space.isOwed(a, bar))
+      a.taken.every((interval) => isTaken(b, interval)) &&
+      b.taken.every((interval) => isTaken(a, interval) || !this.space.isOwed(a, interval))
     );
   }
 
@@ -124,5 +129,5 @@ export class OrderSearch {
   }
 }
 
-/** Of 30 bits, which the engine keeps without a box. */
-const mixed = (hash: number, number: number): number => Math.imul(hash ^ (hash >>> 15) ^ number, 0x9e3779b1) >>> 2;
+/** Returns a 30-bit hash, which JavaScript engines can store without allocating. */
+const mixHash = (hash: number, number: number): number => Math.imul(hash ^ (hash >>> 15) ^ number, 0x9e3779b1) >>> 2;

@@ -1,7 +1,7 @@
-/** A history as a file: one operation a line, as JSON. */
+/** Writes a history as JSON Lines, with one operation per line. */
 import type { HistoryOperation } from './types.ts';
 
-/** In the order in which they are written. */
+/** The fields of an operation, in output order. */
 export const HISTORY_FIELDS: string[] = ['client', 'op', 'key', 'value', 'from', 'to', 'result', 'call', 'return'];
 
 export const serializeHistory = (history: readonly HistoryOperation[]): string =>

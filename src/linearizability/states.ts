@@ -1,4 +1,7 @@
-/** The states of the search and the moves between them. An order is built from its last operation to its first. */
+/**
+ * The states of the search and the moves between them. The search builds an order backward, from the last operation to
+ * the first.
+ */
 import { type OperationInterval, IntervalIndex, byClosing } from './intervals.ts';
 import type { StepBudget } from './budget.ts';
 import { firstWhere } from './collections.ts';
@@ -9,37 +12,43 @@ import type { Register } from './register.ts';
 import type { RegisterAction } from './types.ts';
 
 export interface OrderSearchState {
-  /** Every bar that closes before this position is dealt with. */
+  /** Every interval that closes before this position has been placed or skipped. */
   readonly position: number;
-  /** The open bars that have their place in the order, sorted by closing. */
+  /** The intervals that are still open but already placed in the order, sorted by `closes`. */
   readonly taken: readonly OperationInterval[];
-  /** What the key must hold for the order so far to give its results. */
+  /** The values that the key can have at this point for the order so far to produce its results. */
   readonly condition: ValueCondition;
-  /** The latest position at which the value did not matter. A write that was open then can go there unseen. */
+  /**
+   * The most recent position at which any value was allowed. A write that was open there can be placed there without
+   * affecting a result.
+   */
   readonly unseenAt: number;
-  /** How much the order so far relies on what is unlikely, such as operations that were never answered. */
+  /** A penalty for the unlikely assumptions in the order so far, such as that an unanswered write took effect. */
   readonly doubt: number;
   readonly parent: OrderSearchState | null;
-  /** What the move from `parent` put in front of the order. */
+  /** The interval that the move from `parent` added to the front of the order, if any. */
   readonly placed: OperationInterval | null;
 }
 
-/** A step is a look at one bar. Making a state costs about as much as this many. */
+/** One step is the cost of examining one interval. Creating a state costs about this many steps. */
 const STEPS_PER_STATE = 20;
-/** Doubt is measured in positions: the search goes back so far for a plainer order before it accepts the move. */
+/** Penalties, in positions: the search backtracks this far to find a likelier order before it accepts the move. */
 const DOUBT = {
   unanswered: 16,
-  // A cas fits in fewer places than a put, so it is used up first.
+  // A compare-and-set fits in fewer places than a put, so prefer to use it first.
   unansweredCas: 10,
   readerLeftBehind: 48,
 };
 
-export const isTaken = ({ taken }: OrderSearchState, bar: OperationInterval): boolean =>
-  taken[placeAmong(taken, bar)] === bar;
-const placeAmong = (bars: readonly OperationInterval[], { closes }: OperationInterval): number =>
-  firstWhere(bars.length, (i) => bars[i]!.closes >= closes);
+export const isTaken = ({ taken }: OrderSearchState, interval: OperationInterval): boolean =>
+  taken[placeAmong(taken, interval)] === interval;
+const placeAmong = (intervals: readonly OperationInterval[], { closes }: OperationInterval): number =>
+  firstWhere(intervals.length, (i) => intervals[i]!.closes >= closes);
 
-/** The trusted operations must take effect and give their results. The others may take effect, with any result. */
+/**
+ * The search space for one key. Trusted operations must take effect and return their recorded results. All other
+ * operations may take effect with any result, or not at all. A "spare" write is one that the order can do without.
+ */
 export class OrderSearchSpace {
   readonly start: OrderSearchState;
   readonly trusted: IntervalIndex;
@@ -57,7 +66,7 @@ export class OrderSearchSpace {
     this.#register = register;
     this.#budget = budget;
     budget.spend(STEPS_PER_STATE * (1 + trusted.length));
-    const position = trusted.reduce((first, { opens }) => Math.min(first, opens), register.bars.length);
+    const position = trusted.reduce((first, { opens }) => Math.min(first, opens), register.intervals.length);
     this.start = {
       position,
       taken: [],
@@ -73,17 +82,19 @@ export class OrderSearchSpace {
     return position > (this.trusted.all.at(-1)?.closes ?? -1) && holdsForValue(condition, this.#register.initial);
   }
 
-  /** Whether the bar has a result that counts. */
-  observes(bar: OperationInterval): boolean {
-    return bar.answer !== bar.request && this.#isTrusted.has(bar);
+  /** Whether the interval is trusted and has a result. */
+  observes(interval: OperationInterval): boolean {
+    return interval.answer !== interval.request && this.#isTrusted.has(interval);
   }
 
-  /** Whether the bar must be taken before it closes. */
-  isOwed(state: OrderSearchState, bar: OperationInterval): boolean {
-    return (bar.answer !== bar.request || bar.opens > state.unseenAt) && this.#isTrusted.has(bar);
+  /** Whether the interval must be placed before it closes. */
+  isOwed(state: OrderSearchState, interval: OperationInterval): boolean {
+    return (interval.answer !== interval.request || interval.opens > state.unseenAt) && this.#isTrusted.has(interval);
   }
 
-  /** A read that asks no more than the condition does can be placed at once: no other move is better. */
+  /**
+   * Places a read whose result the current condition already implies, if there is one. No other move can be better.
+   */
   freeMove(state: OrderSearchState): OrderSearchState | null {
     const { condition } = state;
     if (condition === ANYTHING) return null;
@@ -95,40 +106,40 @@ export class OrderSearchSpace {
     return read === undefined ? null : this.#next(state, read, condition, 0);
   }
 
-  /** Deals with the bar that closes next. This is usually all it takes. The more promising move comes first. */
+  /** Returns the moves that place or skip the next interval to close, best first. These moves are usually enough. */
   plainMoves(state: OrderSearchState): (OrderSearchState | null)[] {
-    const bar = this.#register.bars[state.position];
-    if (bar === undefined) return [];
-    const taking = this.#take(state, bar);
-    if (this.isOwed(state, bar)) return [taking];
-    return [taking, this.#next(state, null, state.condition, this.#doubtWithout(state, bar))];
+    const interval = this.#register.intervals[state.position];
+    if (interval === undefined) return [];
+    const taking = this.#take(state, interval);
+    if (this.isOwed(state, interval)) return [taking];
+    return [taking, this.#next(state, null, state.condition, this.#doubtWithout(state, interval))];
   }
 
-  /** Takes a bar before it has to be taken. Of bars that do the same, only the one that closes first is tried. */
+  /** Returns the moves that place an interval early. Among equivalent intervals, only the first to close is tried. */
   otherMoves(state: OrderSearchState): (OrderSearchState | null)[] {
-    const closing = this.#register.bars[state.position];
-    // Everything can wait until a get that does not count has closed.
+    const closing = this.#register.intervals[state.position];
+    // If the next interval to close is a get whose result is ignored, every other move can wait.
     if (closing === undefined || (closing.request.op === 'get' && !this.observes(closing))) return [];
-    const owed = this.#available(state, this.trusted, (bar) => this.isOwed(state, bar));
+    const owed = this.#available(state, this.trusted, (interval) => this.isOwed(state, interval));
     const tried = new Set<RegisterAction>();
     const settled = new Set<RegisterAction>();
     const moves: (OrderSearchState | null)[] = [];
-    for (const bar of [...owed, ...this.#spareWrites(state)].sort(byClosing)) {
-      const action = this.#actionOf(bar);
-      const isOwed = this.isOwed(state, bar);
+    for (const interval of [...owed, ...this.#spareWrites(state)].sort(byClosing)) {
+      const action = this.#actionOf(interval);
+      const isOwed = this.isOwed(state, interval);
       if ((isOwed ? settled : tried).has(action)) continue;
       tried.add(action);
-      // A spare write does not stand in for one that is owed, unless it hides that one.
+      // A spare write cannot replace an equivalent required one, unless it is a put, which overwrites the required one.
       if (isOwed || action.op === 'put') settled.add(action);
-      if (bar.closes > state.position) moves.push(this.#take(state, bar));
+      if (interval.closes > state.position) moves.push(this.#take(state, interval));
     }
     return moves;
   }
 
-  /** Writes that need not be taken, but might make the condition true. */
+  /** Returns the optional writes that could satisfy the condition. */
   #spareWrites(state: OrderSearchState): OperationInterval[] {
     const { writes } = this.#register;
-    const isSpare = (bar: OperationInterval): boolean => !this.isOwed(state, bar);
+    const isSpare = (interval: OperationInterval): boolean => !this.isOwed(state, interval);
     if (state.condition === ANYTHING) return [];
     if (state.condition.rule !== null) return this.#available(state, writes.all, isSpare);
     return writes.sourcesOf(state.condition).flatMap((alike) => this.#available(state, alike, isSpare, 1));
@@ -136,62 +147,67 @@ export class OrderSearchSpace {
 
   #available(
     state: OrderSearchState,
-    bars: IntervalIndex,
-    test: (bar: OperationInterval) => boolean,
-    most?: number,
+    intervals: IntervalIndex,
+    test: (interval: OperationInterval) => boolean,
+    limit?: number,
   ): OperationInterval[] {
     let steps = 1;
-    const passes = (bar: OperationInterval): boolean => {
+    const passes = (interval: OperationInterval): boolean => {
       steps++;
-      return !isTaken(state, bar) && test(bar);
+      return !isTaken(state, interval) && test(interval);
     };
-    const found = bars.openBetween(state.position, state.position, passes, most);
+    const found = intervals.openBetween(state.position, state.position, passes, limit);
     this.#budget.spend(steps);
     return found;
   }
 
-  #actionOf(bar: OperationInterval): RegisterAction {
-    return this.observes(bar) ? bar.answer : bar.request;
+  #actionOf(interval: OperationInterval): RegisterAction {
+    return this.observes(interval) ? interval.answer : interval.request;
   }
 
-  #take(state: OrderSearchState, bar: OperationInterval): OrderSearchState | null {
-    const isSpare = !this.isOwed(state, bar);
-    const action = this.#actionOf(bar);
-    // A spare write is taken only for its effect.
+  #take(state: OrderSearchState, interval: OperationInterval): OrderSearchState | null {
+    const isSpare = !this.isOwed(state, interval);
+    const action = this.#actionOf(interval);
+    // A spare compare-and-set is useful only if it succeeds.
     const effective = isSpare && action.op === 'cas' ? { ...action, result: true } : action;
     const condition = this.#register.precondition(effective, state.condition);
     this.#budget.spend(stepsFor(state.condition));
     if (condition === IMPOSSIBLE || (isSpare && implies(condition, state.condition))) return null;
     if (isSpare && action.op === 'increment' && this.#isTooLow(state, condition)) return null;
     const doubt =
-      isSpare && this.#isGuess(state, bar) ? DOUBT[action.op === 'cas' ? 'unansweredCas' : 'unanswered'] : 0;
-    return this.#next(state, bar, condition, doubt + this.#doubtWithout(state, bar));
+      isSpare && this.#isGuess(state, interval) ? DOUBT[action.op === 'cas' ? 'unansweredCas' : 'unanswered'] : 0;
+    return this.#next(state, interval, condition, doubt + this.#doubtWithout(state, interval));
   }
 
-  /** Whether this uses up a write that is open to the end, although no result shows that it took effect. */
+  /**
+   * Whether the move uses a write that is still open when the history ends, with no result to show that it took effect.
+   */
   #isGuess({ position, condition }: OrderSearchState, write: OperationInterval): boolean {
     if (write.opens > 0 || write.closes === position) return false;
     if (write.request.op === 'increment') return !this.readers.gaps.has(condition);
     return !this.readers.byWrite.get(write)?.some(({ sources }) => sources.length === 1);
   }
 
-  /** A write that is taken or closes is lost to those of its readers that have no place yet. */
+  /**
+   * Returns the penalty for making `write` unavailable to its readers that are not placed yet. The penalty is infinite
+   * if one of them has no other possible source.
+   */
   #doubtWithout(state: OrderSearchState, write: OperationInterval): number {
-    const isLeft = (bar: OperationInterval): boolean =>
-      bar !== write && bar.closes >= state.position && !isTaken(state, bar);
+    const isLeft = (interval: OperationInterval): boolean =>
+      interval !== write && interval.closes >= state.position && !isTaken(state, interval);
     let doubt = 0;
-    for (const { bar, sources, certain } of this.readers.byWrite.get(write) ?? []) {
+    for (const { interval, sources, certain } of this.readers.byWrite.get(write) ?? []) {
       this.#budget.spend(1);
-      if (!isLeft(bar) || sources.some(isLeft)) continue;
+      if (!isLeft(interval) || sources.some(isLeft)) continue;
       if (certain) return Infinity;
       doubt = DOUBT.readerLeftBehind;
     }
     return doubt;
   }
 
-  /** While there are only increments, a number cannot be lower than one that was seen before it. */
+  /** Whether the condition requires a lower number than was observed earlier, with only increments in between. */
   #isTooLow(state: OrderSearchState, { rule, listed }: ValueCondition): boolean {
-    const [next] = this.trusted.openBetween(state.position, Infinity, (bar) => !isTaken(state, bar), 1);
+    const [next] = this.trusted.openBetween(state.position, Infinity, (interval) => !isTaken(state, interval), 1);
     if (rule !== null || next === undefined) return false;
     if (next.answer.op !== 'get' && next.answer.op !== 'increment') return false;
     const seen = Number(next.answer.result);
@@ -200,7 +216,10 @@ export class OrderSearchSpace {
     );
   }
 
-  /** Places a bar, or with null lets the next one close. Null if that leads nowhere. */
+  /**
+   * Returns the state after placing an interval, or after skipping the next one to close if `placed` is null. Returns
+   * null for a dead end.
+   */
   #next(
     parent: OrderSearchState,
     placed: OperationInterval | null,

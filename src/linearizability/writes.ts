@@ -1,4 +1,4 @@
-/** The writes to one key, found by the values that they can lead to. */
+/** The writes to one key, indexed by the values that they can produce. */
 import { type OperationInterval, IntervalIndex, isAnswered } from './intervals.ts';
 import { addToGroup, firstWhere, getOrCreate } from './collections.ts';
 import { type ValueCondition, holdsForValue } from './conditions.ts';
@@ -14,16 +14,16 @@ export class WriteIndex {
   readonly #byValue = new Map<RegisterValue, IntervalIndex[]>();
   readonly #bySuffix = new Map<string, IntervalIndex>();
   readonly #suffixLengths = new Set<number>();
-  /** The numbers from which increments can start, ascending. */
+  /** The numbers from which a series of increments can start, in ascending order. */
   readonly #bases: readonly number[];
   readonly #sources = new Map<ValueCondition, readonly IntervalIndex[]>();
 
-  constructor(bars: readonly OperationInterval[], initial: RegisterValue) {
-    this.all = new IntervalIndex(bars.filter(({ request }) => request.op !== 'get'));
+  constructor(intervals: readonly OperationInterval[], initial: RegisterValue) {
+    this.all = new IntervalIndex(intervals.filter(({ request }) => request.op !== 'get'));
     this.#others = new IntervalIndex(this.all.all.filter(({ request }) => request.op !== 'increment'));
     this.#initial = initial;
     const byRequest = new Map<RegisterAction, OperationInterval[]>();
-    for (const bar of this.all.all) addToGroup(byRequest, bar.request, bar);
+    for (const interval of this.all.all) addToGroup(byRequest, interval.request, interval);
     for (const [request, alike] of byRequest) {
       const group = new IntervalIndex(alike);
       if (request.op === 'increment') this.increments = group;
@@ -32,14 +32,14 @@ export class WriteIndex {
         this.#suffixLengths.add(request.value.length);
       } else addToGroup(this.#byValue, valueWritten(request), group);
     }
-    this.unansweredIncrements = this.increments.all.filter((bar) => !isAnswered(bar)).length;
+    this.unansweredIncrements = this.increments.all.filter((interval) => !isAnswered(interval)).length;
     this.#bases = [initial, ...this.#byValue.keys()]
       .map(Number)
       .filter(Number.isInteger)
       .sort((a, b) => a - b);
   }
 
-  /** The writes that can make a condition without a rule come true, in groups of equal requests. */
+  /** Returns the writes that can satisfy a condition whose `rule` is null, grouped by equal requests. */
   sourcesOf(condition: ValueCondition): readonly IntervalIndex[] {
     return getOrCreate(this.#sources, condition, () => {
       const groups = new Set<IntervalIndex>();
@@ -56,7 +56,7 @@ export class WriteIndex {
     });
   }
 
-  /** False only if the writes from `position` on, without those `taken`, cannot make the condition true. */
+  /** Returns false only if the writes from `position` onward, excluding `taken`, cannot satisfy the condition. */
   canReach(condition: ValueCondition, position: number, taken: readonly OperationInterval[]): boolean {
     if (condition.rule !== null || holdsForValue(condition, this.#initial)) return true;
     return this.sourcesOf(condition).some((group) => {
@@ -67,7 +67,7 @@ export class WriteIndex {
     });
   }
 
-  /** Whether no other kind of write is open anywhere between two positions. */
+  /** Whether increments are the only writes that are open between two positions. */
   onlyIncrement(from: number, to: number): boolean {
     return this.#others.openBetween(from, to, () => true, 1).length === 0;
   }

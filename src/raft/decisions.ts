@@ -1,6 +1,6 @@
 /**
- * What the members decide, asked without a server: how far copies commit, and how votes end. Servers count in the same way,
- * with the rules that are in force for them.
+ * Standalone functions that compute the commit index and the result of an election from a configuration. They count in
+ * the same way as a server does, but always use the correct rules.
  */
 import { allVotersIn } from './core/configuration.ts';
 import { configurationFromSpec, type ConfigurationSpec } from './server-spec.ts';
@@ -8,20 +8,27 @@ import { agreedIndexOfAllGroups, countQuorum, hasQuorum, type ServerSlots } from
 import { rules } from './core/rules.ts';
 import { type Index, NOBODY, type ServerId } from './core/types.ts';
 
-/** CM-1, JC-1: how far the entries of a leader's term are committed. Who is not in `matchIndex` holds nothing. */
+/**
+ * CM-1, JC-1: returns the highest index that a majority stores. An entry at that index is committed if it is from the
+ * leader's term. A server that is missing from `matchIndex` counts as having no entries.
+ */
 export const committedIndex = (members: ConfigurationSpec, matchIndex: Readonly<Record<ServerId, Index>>): Index =>
   agreedIndexOfAllGroups(matchIndex, rules.groups(configurationFromSpec(members)), 0, NOBODY, rules);
 
-/** `pending`: those who have not answered may still make it a victory. A candidate waits for its timer even when it has lost. */
+/**
+ * `pending` means that the missing votes can still decide the election. A real candidate waits for its timer even after
+ * it has lost.
+ */
 export type VoteResult = 'won' | 'lost' | 'pending';
 
-/** EL-3, JC-1: how an election stands. Who is not in `votes` has not answered. */
+/** EL-3, JC-1: returns the result of an election so far. A server that is missing from `votes` has not replied. */
 export function voteResult(members: ConfigurationSpec, votes: Readonly<Record<ServerId, boolean>>): VoteResult {
   const configuration = configurationFromSpec(members);
   const [no, open, yes] = [0, 1, 2];
   const slots: ServerSlots = Object.fromEntries(
     allVotersIn(configuration).map((server) => [server, votes[server] === undefined ? open : votes[server] ? yes : no]),
   );
-  const wins = (least: number) => hasQuorum(countQuorum(slots, least, rules.groups(configuration), NOBODY, rules));
+  const wins = (threshold: number) =>
+    hasQuorum(countQuorum(slots, threshold, rules.groups(configuration), NOBODY, rules));
   return wins(yes) ? 'won' : wins(open) ? 'pending' : 'lost';
 }

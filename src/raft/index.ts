@@ -1,4 +1,7 @@
-/** Raft as a pure function: `step(server, input, options)`. A server starts as `bootServer(...)` plus a `restart`. */
+/**
+ * Raft as a pure function: `step(server, input, options)`. To start a server, create it with `bootServer` and step it
+ * with a `start` or `restart` input.
+ */
 export { configurationOf, majorityOf, nextConfiguration, votersOf } from './core/configuration.ts';
 export { committedIndex, type VoteResult, voteResult } from './decisions.ts';
 export type { Facts, Fired } from './core/reports.ts';

@@ -2,8 +2,8 @@ import { rules } from './core/rules.ts';
 import type { Options } from './core/types.ts';
 
 /**
- * Raft as published for servers 1 to `n`, with a no-op on election and fast back-off. What else there is, is off. Whoever
- * switches PreVote or loyal voters on wants CheckQuorum as well (CQ-4).
+ * Returns the options for basic Raft on servers 1 to `n`, with no-op entries and fast log backtracking. All other
+ * extensions are off. If you turn on PreVote or leader stickiness, also turn on CheckQuorum (CQ-4).
  */
 export function defaultOptions(n: number): Options {
   return {

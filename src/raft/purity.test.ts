@@ -1,4 +1,4 @@
-/** A step changes nothing that it was given, and makes nothing that it does not need. */
+/** Tests that `step` never mutates its arguments, and that it reuses objects that did not change. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Log } from './core/log.ts';
@@ -22,31 +22,31 @@ import { cases } from '../dev/testing/cases.ts';
 
 const options = { ...defaultOptions(3), noop: false };
 
-test('the same input at the same server gives the same step, and old states stay what they were', () => {
+test('a step is deterministic and never mutates earlier states', () => {
   fc.assert(
-    fc.property(randomSteps, anyOptions, (steps, drawn) => {
-      const cluster = randomRun(steps, 3, drawn);
-      const then = cluster.history.map(({ before, after }) => picture({ before, after }));
+    fc.property(randomSteps, anyOptions, (steps, randomOptions) => {
+      const cluster = randomRun(steps, 3, randomOptions);
+      const originals = cluster.history.map(({ before, after }) => serialize({ before, after }));
       cluster.history.forEach(({ before, input, after, fired }, i) => {
         const again = step(before, input, cluster.options);
-        expect(picture(again.server)).toBe(picture(after));
+        expect(serialize(again.server)).toBe(serialize(after));
         expect(again.fired).toEqual(fired);
-        expect(picture({ before, after })).toBe(then[i]);
+        expect(serialize({ before, after })).toBe(originals[i]);
       });
     }),
     { numRuns: cases(30) },
   );
 });
 
-/** A log shares its array with longer ones: only its own entries are part of the picture. */
-const picture = (value: unknown): string =>
+/** Serializes a value. A log shares its array with longer logs, so only its own entries are included. */
+const serialize = (value: unknown): string =>
   JSON.stringify(value, (_, part: unknown) =>
     isLog(part) ? { ...part, entries: part.entries.slice(0, part.length) } : part,
   );
 
 const isLog = (part: unknown): part is Log => typeof part === 'object' && part !== null && 'base' in part;
 
-describe('an input that changes nothing returns the very same server', () => {
+describe('an input that changes nothing returns the same server object', () => {
   const caughtUp = { log: '1 1', commitIndex: 2, leaderId: 2 };
   test.each([
     [
@@ -56,30 +56,30 @@ describe('an input that changes nothing returns the very same server', () => {
     ],
     ['the same entries again', follower(caughtUp), appendEntriesInput(2, 1, '1 1', { first: 1, commit: 2 })],
     [
-      'the answer to a heartbeat',
+      'the reply to a heartbeat',
       leader(options, { ...caughtUp, matchIndex: { 2: 2, 3: 2 } }),
       from(2, appendEntriesResponse(1, true, 2, 2, 0, 0)),
     ],
     ['a heartbeat timeout', leader(options, { ...caughtUp, matchIndex: { 2: 2, 3: 2 } }), HEARTBEAT_TIMEOUT],
     ['a heartbeat timeout at a follower', follower(caughtUp), HEARTBEAT_TIMEOUT],
     ['an election timeout at a leader', leader(options), ELECTION_TIMEOUT],
-    ['an answer that nobody waits for', candidate(options), from(2, appendEntriesResponse(1, true, 2, 2, 0, 0))],
-    ['a client at a follower', follower(caughtUp), { type: 'clientRequest', request: 1, command: {} } as const],
-    ['a snapshot of what is applied', follower(caughtUp), installSnapshotInput(2, 1, [2, 1])],
+    ['an AppendEntries reply at a candidate', candidate(options), from(2, appendEntriesResponse(1, true, 2, 2, 0, 0))],
+    ['a client request at a follower', follower(caughtUp), { type: 'clientRequest', request: 1, command: {} } as const],
+    ['a snapshot of entries that are already applied', follower(caughtUp), installSnapshotInput(2, 1, [2, 1])],
     ['a pre-vote', follower(caughtUp), preVoteInput(3, 2, '1 1')],
-    ['the end of a silence that nobody listens to', follower(caughtUp), SILENCE_TIMEOUT],
+    ['a silence timeout at a follower without recent leader contact', follower(caughtUp), SILENCE_TIMEOUT],
   ])('%s', (_, server, input) => {
     expect(step(server, input, options).server).toBe(server);
   });
 });
 
-test('steps that report the same share the report', () => {
+test('steps with the same report share one report object', () => {
   const server = follower({ log: '1 1', commitIndex: 2, leaderId: 2 });
   const heartbeat = appendEntriesInput(2, 1, '1 1', { first: 3, commit: 2 });
   expect(step(server, heartbeat, options).fired).toBe(step(server, heartbeat, options).fired);
 });
 
-test('what a step leaves alone is shared with the state before', () => {
+test('unchanged parts of the state are shared with the previous state', () => {
   const server = follower({ log: '1 1', leaderId: 2 });
   const { server: after } = step(server, appendEntriesInput(2, 1, '1 1', { first: 3, commit: 2 }), options);
   expect(after.persistent).toBe(server.persistent);

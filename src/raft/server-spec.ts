@@ -1,4 +1,4 @@
-/** A server in the middle of its life, as it is wanted: for programs of one's own, exercises, tests. */
+/** Builds a server in any state from a short description, for use in programs, exercises and tests. */
 import { membersOf, union } from './core/configuration.ts';
 import { append, emptyLog, lastIndex, type Log } from './core/log.ts';
 import { bootServer } from './persistence/recovery.ts';
@@ -24,67 +24,71 @@ import {
   type Term,
 } from './core/types.ts';
 
-/** Who belongs to the cluster; a list that is not said is empty. */
+/** A configuration in which `outgoing` and `learners` default to empty lists. */
 export type ConfigurationSpec = Pick<Configuration, 'voters'> & Partial<Configuration>;
 
-/** Figure 2's state; what is not said is as on a fresh server. All of it is on disk. */
+/**
+ * The state of Figure 2. Omitted fields have their first-boot values. The persistent state counts as already on disk.
+ */
 export interface ServerSpec {
   readonly id: ServerId;
-  /** Who the members are before the first entry; those of the options unless said. A log that is given whole says it itself. */
+  /** The initial configuration. Defaults to `Options.voters`. Ignored if `log` is a `Log`, which has its own. */
   readonly members?: ConfigurationSpec;
   readonly currentTerm?: Term;
   readonly votedFor?: ServerId;
-  /** Its entries from index 1 on, each by its term, or by term and members; or a log, such as that of another server. */
+  /** The entries from index 1, each as a term or a configuration entry. Can also be an existing `Log`. */
   readonly log?: readonly (Term | ConfigurationEntrySpec)[] | Log;
   readonly commitIndex?: Index;
-  /** As far as commitIndex unless said. */
+  /** Defaults to `commitIndex`. */
   readonly lastApplied?: Index;
   readonly leaderId?: ServerId;
   readonly role?: RoleName;
-  /** A follower's: it has heard from its leader within a minimum election timeout (PV-2, CQ-3). */
+  /** For a follower: whether it has heard from the leader within the minimum election timeout (PV-2, CQ-3). */
   readonly hearsLeader?: boolean;
-  /** A candidate's or pre-candidate's: who has granted its vote; only itself unless said. */
+  /** For a candidate or pre-candidate: the servers that have granted their votes. Defaults to only itself. */
   readonly votes?: readonly ServerId[];
-  /** A leader's, by server: behind what matchIndex says, or behind its log where that says nothing. */
+  /** For a leader, by server id. Defaults to matchIndex + 1, or to the last log index + 1 if matchIndex is 0. */
   readonly nextIndex?: Readonly<Record<ServerId, Index>>;
-  /** A leader's, by server: 0, and its whole log at itself, unless said. */
+  /** For a leader, by server id. Defaults to 0 for followers and to the last log index for the leader itself. */
   readonly matchIndex?: Readonly<Record<ServerId, Index>>;
 }
 
-/** An entry that changes the members. */
+/** A configuration entry in a log. */
 export interface ConfigurationEntrySpec extends ConfigurationSpec {
   readonly term: Term;
 }
 
-/** `options` say who the other servers are. Nothing is checked: states that Raft never comes to can be given as well. */
-export function serverFromSpec(given: ServerSpec, options: Options): Server {
-  const { id, currentTerm = 0, votedFor = NOBODY, log = [], leaderId = NOBODY } = given;
-  const held = 'base' in log ? log : logFromSpec(log, given.members);
-  const { commitIndex = held.base.index } = given;
-  const boot = bootServer(id, persistentOf(currentTerm, votedFor, held));
+/**
+ * `options` supplies the other servers. The spec is not validated, so it can describe states that Raft never reaches.
+ */
+export function serverFromSpec(spec: ServerSpec, options: Options): Server {
+  const { id, currentTerm = 0, votedFor = NOBODY, log = [], leaderId = NOBODY } = spec;
+  const serverLog = 'base' in log ? log : logFromSpec(log, spec.members);
+  const { commitIndex = serverLog.base.index } = spec;
+  const boot = bootServer(id, persistentOf(currentTerm, votedFor, serverLog));
   const members = union(membersOf(boot, options), [id]);
   const volatile = volatileOf(
     commitIndex,
-    given.lastApplied ?? commitIndex,
+    spec.lastApplied ?? commitIndex,
     leaderId,
-    roleFromSpec(given, lastIndex(held), members),
+    roleFromSpec(spec, lastIndex(serverLog), members),
     boot.volatile.writes,
   );
   return serverOf(id, boot.persistent, volatile);
 }
 
-function roleFromSpec(given: ServerSpec, last: Index, members: readonly ServerId[]): Role {
-  const { id, role, hearsLeader = false, votes = [id], nextIndex = {}, matchIndex = {} } = given;
-  const ballots = slotsFor(members, 0).map((none, voter) => (votes.includes(voter) ? 1 : none));
+function roleFromSpec(spec: ServerSpec, last: Index, members: readonly ServerId[]): Role {
+  const { id, role, hearsLeader = false, votes = [id], nextIndex = {}, matchIndex = {} } = spec;
+  const ballots = slotsFor(members, 0).map((zero, voter) => (votes.includes(voter) ? 1 : zero));
   if (role === 'candidate') return candidateOf(ballots);
   if (role === 'preCandidate') return preCandidateOf(ballots);
   if (role !== 'leader') return followerOf(hearsLeader, null);
-  const match = slotsFor(members, 0).map((none, server) => matchIndex[server] ?? (server === id ? last : none));
-  const next = match.map((held, server) => nextIndex[server] ?? (held === 0 ? last : held) + 1);
+  const match = slotsFor(members, 0).map((zero, server) => matchIndex[server] ?? (server === id ? last : zero));
+  const next = match.map((matched, server) => nextIndex[server] ?? (matched === 0 ? last : matched) + 1);
   return leaderRoleOf(next, match, slotsFor(members, last), []);
 }
 
-/** Entries of the same index and term are the same entry, in whichever log they stand. */
+/** Builds a log whose commands depend only on index and term, so that separately built logs satisfy Log Matching. */
 export function logFromSpec(entries: readonly (Term | ConfigurationEntrySpec)[], members?: ConfigurationSpec): Log {
   return entries.reduce<Log>(
     (log, entry, i) => {

@@ -7,22 +7,26 @@ import { ELECTION_TIMEOUT, from, HEARTBEAT_TIMEOUT, leader } from './testing/ser
 
 const options = defaultOptions(3);
 
-const { ack, beat, command } = {
+const {
+  ack,
+  beat: heartbeat,
+  command,
+} = {
   ack: from(2, appendEntriesResponse(1, true, 1, 0, 0, 0)),
   beat: HEARTBEAT_TIMEOUT,
   command: { type: 'clientRequest', request: 1, command: { name: 'x' } },
 } as const;
 
-test.each([command, ack, beat, ELECTION_TIMEOUT, { type: 'transfer', to: 2 } as const])(
-  'a leader that was written down without extras goes on as any other',
+test.each([command, ack, heartbeat, ELECTION_TIMEOUT, { type: 'transfer', to: 2 } as const])(
+  'a leader state without `extras`, from an older version, behaves like a current one',
   (input) => {
-    const now = leader(options, { log: '1', commitIndex: 1, matchIndex: { 2: 1, 3: 1 } });
-    const { extras, ...role } = now.volatile.role as Extract<Server['volatile']['role'], { name: 'leader' }>;
-    const before = { ...now, volatile: { ...now.volatile, role } } as Server;
+    const current = leader(options, { log: '1', commitIndex: 1, matchIndex: { 2: 1, 3: 1 } });
+    const { extras, ...role } = current.volatile.role as Extract<Server['volatile']['role'], { name: 'leader' }>;
+    const legacy = { ...current, volatile: { ...current.volatile, role } } as Server;
     expect(extras).toBeDefined();
     for (const checkQuorum of [false, true]) {
-      const given = { ...options, checkQuorum };
-      expect(step(before, input, given).effects).toEqual(step(now, input, given).effects);
+      const testOptions = { ...options, checkQuorum };
+      expect(step(legacy, input, testOptions).effects).toEqual(step(current, input, testOptions).effects);
     }
   },
 );

@@ -23,7 +23,7 @@ import type { Clock, Input, Options, Server, ServerId, Step } from './core/types
 import { handleRequestVoteRequest } from './elections/voter.ts';
 import { handleWriteCompleted } from './persistence/write-completion.ts';
 
-/** One input at one server. Pure: the same arguments give the same result, and nothing given is changed. */
+/** Applies one input to one server. The function is pure: it is deterministic and never mutates its arguments. */
 export function step(server: Server, input: Input, options: Options, clock?: Clock): Step {
   const turn = turnOf(server, clock);
   switch (input.type) {
@@ -63,7 +63,7 @@ export function step(server: Server, input: Input, options: Options, clock?: Clo
   return finishTurn(turn);
 }
 
-/** Every message first goes through its term (TM-1), then to its handler; a loyal server hears out no candidate. */
+/** Checks leader stickiness first, then the message's term (TM-1), and then calls the message's handler. */
 function receive(turn: Turn, from: ServerId, message: Message, options: Options): void {
   if (options.stickiness === true && ignoresVoteRequest(turn, message, options)) return;
   updateTerm(turn, message, options);

@@ -1,4 +1,4 @@
-/** What it means to each role that a timer ran out. */
+/** Handles an expired timer according to the server's role. */
 import { handleCatchUpTimeout } from './membership/catch-up.ts';
 import { checkQuorum } from './roles/check-quorum.ts';
 import { canCampaign } from './roles/election-timer.ts';
@@ -12,7 +12,7 @@ import { abortTransfer } from './elections/leadership-transfer.ts';
 import { report, type Turn } from './core/turn.ts';
 import { type Leader, NOBODY, type Options, type TimerKind } from './core/types.ts';
 
-const NO_CANDIDATE = rejectedReport('LN-1', {});
+const CANNOT_CAMPAIGN = rejectedReport('LN-1', {});
 
 export function handleTimeout(turn: Turn, timer: TimerKind, options: Options): void {
   const { role } = turn.server.volatile;
@@ -27,14 +27,14 @@ export function handleTimeout(turn: Turn, timer: TimerKind, options: Options): v
     case 'election':
       if (role.name === 'leader') leaderTimeout(turn, role, options);
       if (!options.rules.campaigns(role.name)) return;
-      if (!canCampaign(turn.server, options)) report(turn, NO_CANDIDATE);
+      if (!canCampaign(turn.server, options)) report(turn, CANNOT_CAMPAIGN);
       else if (options.preVote === true) preCampaign(turn, options);
       else campaign(turn, options, false);
   }
 }
 
-/** A leader has an election timer only for what lies beyond Figure 2. */
+/** A leader uses its election timer only to abort a leadership transfer and for CheckQuorum. */
 function leaderTimeout(turn: Turn, leader: Leader, options: Options): void {
-  const leads = extrasIn(leader).transferee === NOBODY ? leader : abortTransfer(turn, leader);
-  if (options.checkQuorum === true) checkQuorum(turn, leads, options);
+  const updated = extrasIn(leader).transferee === NOBODY ? leader : abortTransfer(turn, leader);
+  if (options.checkQuorum === true) checkQuorum(turn, updated, options);
 }

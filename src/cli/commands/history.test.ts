@@ -11,9 +11,12 @@ afterAll(() => files.remove());
 const EXAMPLE = historyHelp.match(/\{.*\}/g)!;
 
 test.each([
-  ['as it stands', EXAMPLE.join('\n')],
-  ['backwards, in UTF-16, with empty lines', Buffer.from(`\uFEFF${EXAMPLE.toReversed().join('\r\n\r\n')}`, 'utf16le')],
-])('the example of the help is linearizable %s', async (_, content) =>
+  ['as written', EXAMPLE.join('\n')],
+  [
+    'in reverse order, in UTF-16, with empty lines',
+    Buffer.from(`\uFEFF${EXAMPLE.toReversed().join('\r\n\r\n')}`, 'utf16le'),
+  ],
+])('the example in the help text is linearizable %s', async (_, content) =>
   expect(await callCli('history', files.file('good', content))).toEqual({
     code: 0,
     out: 'Linearizable: 4 operations on 1 key.',
@@ -21,13 +24,13 @@ test.each([
   }),
 );
 
-test('an empty history is linearizable, and is said to be empty', async () =>
+test('reports an empty history as linearizable with 0 operations', async () =>
   expect(await callCli('history', files.file('empty', ''))).toMatchObject({
     code: 0,
     out: 'Linearizable: 0 operations on 0 keys.',
   }));
 
-test('a stale read on standard input is told with its lines', async () => {
+test('reports a stale read from standard input with its line numbers', async () => {
   const stale = '{"client":2,"op":"get","key":"x","result":"12","call":23,"return":24}';
   const input = Readable.from([[...EXAMPLE, '', stale].join('\n')]);
   vi.spyOn(process, 'stdin', 'get').mockReturnValue(input as typeof process.stdin);
@@ -37,7 +40,7 @@ test('a stale read on standard input is told with its lines', async () => {
   expect(out).toContain('Stale read: the write on line 4 completed before the read on line 6 started');
 });
 
-test('--initial may be empty, and is suggested where it is missing', async () => {
+test('suggests --initial when it would help, and accepts an empty value for it', async () => {
   const file = files.file('initial', '{"client":0,"op":"get","key":"x","result":"","call":1,"return":2}');
   expect(await callCli('history', file)).toMatchObject({ code: 1, out: expect.stringContaining('--initial ""') });
   expect(await callCli('history', file, '--initial', '')).toMatchObject({ code: 0 });
@@ -56,7 +59,7 @@ test('a put that timed out does not fail a correct store', async () => {
   });
 });
 
-test('a read in the wrong field is bad input, and the error quotes its line', async () => {
+test('rejects a read whose result is in the wrong field, and quotes the line', async () => {
   const get = GET_1.replace('result', 'value');
   const { code, out, err } = await callCli('history', files.file('misnamed', [PUT_1, PUT_2, get].join('\n')));
   expect({ code, out }).toEqual({ code: 2, out: '' });
@@ -109,20 +112,20 @@ test('--order prints the linearization order', async () => {
   expect([...out.matchAll(/order:(\d): /g)].map(([, line]) => Number(line))).toEqual([2, 3, 1, 4]);
 });
 
-test('explains the two places where a Jepsen test may assume something else', async () => {
+test('points out when a Jepsen history may assume another initial value or another meaning of nil', async () => {
   const read = (value: string): string => `1 :invoke :read nil\n1 :ok :read ${value}`;
   expect((await callCli('history', files.file('zero', read('0')))).out).toContain('add --initial "0"');
   const lost = files.file('lost', `0 :invoke :write 1\n0 :ok :write 1\n${read('nil')}`);
   expect(await callCli('history', lost)).toMatchObject({ code: 1, out: expect.stringContaining('Knossos differs') });
 });
 
-test('a history beyond the budget is undecided', async () => {
+test('reports a history as undecided when the budget runs out', async () => {
   const hard = generateHistory(
     { mix: OPERATION_MIXES.store, operations: 2000, clients: 500, keys: 1, lost: 5 },
     seededRandomInt(1),
   );
-  const answer = await callCli('history', files.file('hard', serializeHistory(hard)), '--budget', '1');
-  expect(answer).toMatchObject({ code: 3, out: expect.stringContaining('The checker ran out of steps on key "k0"') });
+  const result = await callCli('history', files.file('hard', serializeHistory(hard)), '--budget', '1');
+  expect(result).toMatchObject({ code: 3, out: expect.stringContaining('The checker ran out of steps on key "k0"') });
 });
 
 test.each([
@@ -132,6 +135,6 @@ test.each([
   ['bad:2: “op” is missing', [files.file('bad', '\n{}')]],
   ['--order does not take a value', ['-', '--order=yes']],
   ['more than 500000 lines', [files.file('long', '{}\n'.repeat(500_001))]],
-])('bad input: %s', async (message, args) =>
+])('rejects invalid input with the message "%s"', async (message, args) =>
   expect(await callCli('history', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(message) }),
 );

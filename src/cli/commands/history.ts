@@ -1,4 +1,4 @@
-/** `history`: checks what the clients of any key-value store saw for linearizability. */
+/** `history`: checks the client history of any key-value store for linearizability. */
 import { readHistory } from '../../formats/history-file/reader.ts';
 import {
   describeSize,

@@ -52,14 +52,19 @@ export async function runCommand(args: readonly string[], terminal: Terminal): P
   if (name === undefined || names.length > 1)
     throw new UsageError('The run command requires exactly one file, link or scenario name. Put links in quotes.');
   const seed = values['seed'] === undefined ? undefined : readNumber('--seed', values['seed'], 0, 0xffff_ffff);
-  const on = values['options'] === undefined ? undefined : readSwitches('--options', values['options']);
+  const enabledOptions = values['options'] === undefined ? undefined : readSwitches('--options', values['options']);
   const until = values['until'] === undefined ? undefined : readDuration('--until', values['until']);
   const source = await readSource(name);
   terminal.progress('Running...');
-  const tell = ({ events, now }: Moment) => {
+  const showProgress = ({ events, now }: Moment) => {
     terminal.progress(`Running: ${events} events, ${timeText(now)}`);
   };
-  const { history, failures, notice } = playInput(source, { seed, on, until, onProgress: tell });
+  const { history, failures, notice } = playInput(source, {
+    seed,
+    on: enabledOptions,
+    until,
+    onProgress: showProgress,
+  });
   terminal.progress('');
   const title = source.kind === 'scenario' ? source.scenario.title : source.title;
   for (const line of [title, notice]) if (line !== '') terminal.out(line);
@@ -85,7 +90,6 @@ function saveHistory({ end }: History, name: string, terminal: Terminal): void {
   terminal.out(`History: ${name}, ${pluralize(recorded.length, 'operation', 'operations')}`);
 }
 
-/** Events between two words about how far it is. */
 const EVENTS_PER_PROGRESS_REPORT = 1000;
 
 async function writeTrace(history: History, name: string, terminal: Terminal): Promise<void> {
@@ -94,7 +98,7 @@ async function writeTrace(history: History, name: string, terminal: Terminal): P
   try {
     let written = 0;
     for (const line of traceLines(history)) {
-      // Whoever writes faster than the disk takes it waits; a file that cannot be written ends it.
+      // Wait for the stream to drain when its buffer is full. `ended` rejects if the file cannot be written.
       if (!file.write(`${line}\n`)) await Promise.race([new Promise<void>((done) => file.once('drain', done)), ended]);
       if (++written % EVENTS_PER_PROGRESS_REPORT === 0)
         terminal.progress(`Trace: ${written} of ${history.end.events + 2} lines`);

@@ -98,7 +98,7 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
   const options: RandomRunOptions = {
     ...(values['servers'] === undefined ? {} : { servers: readNumber('--servers', values['servers'], 1, 51) }),
     ...(values['options'] === undefined ? {} : { on: readSwitches('--options', values['options']) }),
-    ...(values['unsafe'] === undefined ? {} : { unsafe: unsafeOf(values['unsafe']) }),
+    ...(values['unsafe'] === undefined ? {} : { unsafe: readUnsafeRules(values['unsafe']) }),
   };
   const clients = clientOptions(values);
   const hasClients = Object.keys(clients).length > 0 || options.unsafe?.some((id) => id in CLIENT_MUTANTS) === true;
@@ -133,18 +133,20 @@ type RandomRun = RandomRunResult | ClientRunResult | CombinedRunResult;
 const hasFailed = (outcome: RandomRun): boolean => outcome.missing !== '' || findingIn(outcome) !== null;
 
 function clientOptions({ reads, retries, clocks }: Readonly<Record<string, string | undefined>>): ClientRunOptions {
-  const ways = reads?.split(',').map((way) => oneOf('--reads', way, [...READ_MODE_IDS, 'safe'] as const));
+  const readModes = reads?.split(',').map((mode) => oneOf('--reads', mode, [...READ_MODE_IDS, 'safe'] as const));
   return {
-    ...(ways === undefined ? {} : { reads: ways.flatMap((way) => (way === 'safe' ? SAFE_READ_MODES : way)) }),
+    ...(readModes === undefined
+      ? {}
+      : { reads: readModes.flatMap((mode) => (mode === 'safe' ? SAFE_READ_MODES : mode)) }),
     ...(retries === undefined ? {} : { retrying: oneOf('--retries', retries, RETRY_POLICIES) }),
     ...(clocks === undefined ? {} : { badClocks: oneOf('--clocks', clocks, ['good', 'bad']) === 'bad' }),
   };
 }
 
-function oneOf<Word extends string>(option: string, text: string, words: readonly Word[]): Word {
-  const word = words.find((one) => one.toLowerCase() === text.trim().toLowerCase());
-  if (word === undefined) throw new UsageError(unknownNameMessage(`${option}: Unknown value`, text, words));
-  return word;
+function oneOf<Value extends string>(option: string, text: string, allowed: readonly Value[]): Value {
+  const match = allowed.find((candidate) => candidate.toLowerCase() === text.trim().toLowerCase());
+  if (match === undefined) throw new UsageError(unknownNameMessage(`${option}: Unknown value`, text, allowed));
+  return match;
 }
 
 interface Finding {
@@ -161,7 +163,7 @@ function findingIn(outcome: RandomRun): Finding | null {
   return linearizabilityFinding(outcome);
 }
 
-/** A history that could not be decided has not passed either. */
+/** An undecided history also counts as a failure. */
 function linearizabilityFinding(outcome: RandomRun): Finding | null {
   if (!('verdict' in outcome) || outcome.verdict.kind === 'linearizable') return null;
   const { verdict, operations } = outcome;
@@ -178,12 +180,12 @@ function linearizabilityFinding(outcome: RandomRun): Finding | null {
   };
 }
 
-function progressText(seeds: number, of: number, minutes: number, start: number): string {
+function progressText(seeds: number, totalSeeds: number, minutes: number, start: number): string {
   const seconds = Math.round((performance.now() - start) / 1000);
-  return minutes === Infinity ? `${seeds} of ${of} seeds` : `${seeds} seeds, ${seconds} of ${minutes * 60} s`;
+  return minutes === Infinity ? `${seeds} of ${totalSeeds} seeds` : `${seeds} seeds, ${seconds} of ${minutes * 60} s`;
 }
 
-const MISSING: Readonly<Record<RandomRunResult['missing'], string>> = {
+const RECOVERY_FAILURES: Readonly<Record<RandomRunResult['missing'], string>> = {
   '': 'the cluster recovered',
   leader: 'no leader was elected',
   commit: 'no write was committed',
@@ -195,17 +197,17 @@ const MISSING: Readonly<Record<RandomRunResult['missing'], string>> = {
 
 async function describeFinding(seed: number, outcome: RandomRun, page: string): Promise<string[]> {
   const found = findingIn(outcome);
-  const what =
+  const description =
     found === null
-      ? `after the faults stopped, ${MISSING[outcome.missing]}.`
+      ? `after the faults stopped, ${RECOVERY_FAILURES[outcome.missing]}.`
       : `event ${found.event + 1}: ${found.sentence}`;
   return [
-    `FAILED seed ${seed}: ${what}${'pausedActivity' in outcome ? ' (combined run)' : ''}`,
+    `FAILED seed ${seed}: ${description}${'pausedActivity' in outcome ? ' (combined run)' : ''}`,
     `  ${page}${await linkTo(outcome, found)}`,
   ];
 }
 
-/** Opens at the event that broke it, or else at its end, with all that came after it known. */
+/** Returns a link to the whole run that opens at the failing event, or at the end if there is no such event. */
 function linkTo({ run, events, now }: RandomRunResult, found: Finding | null): Promise<string> {
   const end = { events, now };
   const moment = found === null ? end : momentAfter(run, found.event + 1);
@@ -218,8 +220,8 @@ function momentAfter(run: Run, events: number): { events: number; now: number } 
   return { events, now: world.now };
 }
 
-/** Together they must be rules that can be off at once. */
-function unsafeOf(text: string) {
+/** Parses `--unsafe`, and rejects rules that cannot be disabled together. */
+function readUnsafeRules(text: string) {
   const unsafe = readRules('--unsafe', text);
   const run = defaultRun(1);
   const parsed = parseRun({ ...run, options: { ...run.options, unsafe } });

@@ -1,16 +1,17 @@
-// Where a page is served: --host [ADDRESS] and --port NUMBER.
-// By its default export: a Node too old to have parseArgs must get as far as the sentence that says so.
+// Parses the web server's options: --host [ADDRESS] and --port NUMBER.
+// This file uses the default export of node:util. A named import of `parseArgs` would crash an old Node before the
+// caller could report that the version is too old.
 import util from 'node:util';
 
 /**
- * `host` is true for every address of this machine, undefined for this machine alone.
- * Throws with a sentence that says what is wrong.
+ * `host` is true to listen on all interfaces, and undefined to listen only on localhost.
+ * Throws an error with a message for the user if the arguments are invalid.
  * @param {readonly string[]} given
  * @returns {{ host: string | true | undefined, port: number }}
  */
 export function readListenOptions(given) {
   const args = [...given];
-  // `--host` alone means every address of this machine.
+  // `--host` without a value means all interfaces.
   const bareHost = args.findIndex((arg, i) => arg === '--host' && !/^[^-]/.test(args[i + 1] ?? ''));
   if (bareHost >= 0) args[bareHost] = '--host=';
   const { tokens } = util.parseArgs({
@@ -20,14 +21,14 @@ export function readListenOptions(given) {
     tokens: true,
   });
   /** @type {{ host: string | true | undefined, port: number }} */
-  const place = { host: undefined, port: 5173 };
+  const listenOptions = { host: undefined, port: 5173 };
   for (const token of tokens) {
     if (token.kind === 'option-terminator') continue;
-    if (token.kind === 'option' && token.name === 'host') place.host = token.value || true;
-    else if (token.kind === 'option' && token.name === 'port') place.port = readPort(token.value ?? '');
+    if (token.kind === 'option' && token.name === 'host') listenOptions.host = token.value || true;
+    else if (token.kind === 'option' && token.name === 'port') listenOptions.port = readPort(token.value ?? '');
     else throw new Error(`Unexpected argument “${args[token.index]}”. The options are --host and --port.`);
   }
-  return place;
+  return listenOptions;
 }
 
 /** @param {string} text */
@@ -38,8 +39,8 @@ function readPort(text) {
 }
 
 /**
- * The arguments as they were typed. PowerShell takes the `--` out of `npm start -- --host 0.0.0.0`, and npm keeps the
- * option for itself: it is a variable then, and what stood behind it stands alone.
+ * Reconstructs the arguments that the user typed. PowerShell removes the `--` from `npm start -- --host 0.0.0.0`, so
+ * npm treats `--host` as its own option: it sets `npm_config_host` and passes only `0.0.0.0` to the script.
  * @param {readonly string[]} given
  * @param {Readonly<Record<string, string | undefined>>} variables
  */
@@ -49,11 +50,11 @@ export function restoreNpmArguments(given, variables) {
     { option: 'port', value: /^\d+$/ },
     { option: 'host', value: /^[^-]*[^-\d]/ },
   ]) {
-    const kept = variables[`npm_config_${option}`];
-    if (!kept) continue;
-    const alone = args.findIndex((arg) => value.test(arg));
-    const [behind = ''] = kept === 'true' && alone >= 0 ? args.splice(alone, 1) : [];
-    args.push(`--${option}=${kept === 'true' ? behind : kept}`);
+    const npmValue = variables[`npm_config_${option}`];
+    if (!npmValue) continue;
+    const valueIndex = args.findIndex((arg) => value.test(arg));
+    const [detachedValue = ''] = npmValue === 'true' && valueIndex >= 0 ? args.splice(valueIndex, 1) : [];
+    args.push(`--${option}=${npmValue === 'true' ? detachedValue : npmValue}`);
   }
   return args;
 }

@@ -8,7 +8,7 @@ test.each([
   [['--host'], { host: true, port: 5173 }],
   [['--host', '--port', '8080'], { host: true, port: 8080 }],
   [['--port=8080', '--host', '0.0.0.0'], { host: '0.0.0.0', port: 8080 }],
-])('%j', (args, place) => expect(readListenOptions(args)).toEqual(place));
+])('parses %j', (args, expected) => expect(readListenOptions(args)).toEqual(expected));
 
 test.each([
   [['--port', '0'], 'from 1 to 65535, not “0”.'],
@@ -29,13 +29,13 @@ test('npm start exits with 2 for a bad port and escapes it', () => {
   expect(result).toMatchObject({ status: 2, stderr: expect.stringContaining('not “abc\\u001b”') });
 });
 
-// What npm leaves of `npm start -- ...` where a shell has taken the `--` away.
+// Each row has the arguments and variables that npm passes on when the shell drops the `--` of `npm start -- ...`.
 test.each([
   ['--host', [], { host: 'true' }, { host: true, port: 5173 }],
   ['--host --port 8080', ['8080'], { host: 'true', port: 'true' }, { host: true, port: 8080 }],
   ['--host 0.0.0.0 --port 8080', ['0.0.0.0', '8080'], { host: 'true', port: 'true' }, { host: '0.0.0.0', port: 8080 }],
   ['--host=0.0.0.0 --port=8080', [], { host: '0.0.0.0', port: '8080' }, { host: '0.0.0.0', port: 8080 }],
-])('%s, kept by npm', (_, left, kept, place) => {
-  const variables = Object.fromEntries(Object.entries(kept).map(([name, value]) => [`npm_config_${name}`, value]));
-  expect(readListenOptions(restoreNpmArguments(left, variables))).toEqual(place);
+])('restores %s after npm has consumed the options', (_, remainingArgs, npmConfig, expected) => {
+  const variables = Object.fromEntries(Object.entries(npmConfig).map(([name, value]) => [`npm_config_${name}`, value]));
+  expect(readListenOptions(restoreNpmArguments(remainingArgs, variables))).toEqual(expected);
 });

@@ -27,18 +27,18 @@ test.each([
   ['', 'the page', 'text/html; charset=utf-8'],
   ['?embed', 'the page', 'text/html; charset=utf-8'],
   ['assets/a.js', 'a part', 'text/javascript; charset=utf-8'],
-])('/%s', async (path, text, type) => {
+])('serves /%s with the right content type', async (path, text, type) => {
   const response = await fetch(address + path);
   expect([response.status, await response.text(), response.headers.get('content-type')]).toEqual([200, text, type]);
 });
 
-test('nothing but the page is served', async () => {
+test('serves no directories or files outside the folder, and rejects POST', async () => {
   for (const path of ['none.js', 'assets', '..%2fsecret.txt', '%2e%2e/secret.txt'])
     expect((await fetch(address + path)).status).toBe(404);
   expect((await fetch(address, { method: 'POST' })).status).toBe(405);
 });
 
-test('a port that is taken gives way to the next free one', async () => {
+test('uses the next free port if the requested port is taken', async () => {
   const taken = Number(new URL(address).port);
   expect(Number(new URL(await start(taken)).port)).toBeGreaterThan(taken);
 });

@@ -1,4 +1,4 @@
-/** Serves the built page: plain files that are read once, and nothing else of this machine. */
+/** Serves the built web app. The files are read once at startup, so a request can never reach any other file. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import { type AddressInfo, type ListenOptions } from 'node:net';
@@ -17,12 +17,12 @@ const TYPES: Readonly<Record<string, string>> = {
 };
 
 export interface StaticServer {
-  /** Where the page can be opened. */
+  /** The URLs at which the app can be opened. */
   readonly addresses: readonly string[];
   readonly server: Server;
 }
 
-/** `host` is true for every address of this machine. A port that is taken gives way to the next free one. */
+/** `host` is true to listen on all interfaces. If `port` is taken, the server uses the next free port. */
 export async function serveFolder(
   folder: string,
   { host = 'localhost', port }: { readonly host?: string | true | undefined; readonly port: number },
@@ -36,17 +36,17 @@ export async function serveFolder(
     else if (content === undefined) response.writeHead(404).end();
     else {
       const type = TYPES[extname(name)] ?? 'application/octet-stream';
-      // A newer version is seen at once; offline the page has a copy of its own.
+      // `no-cache` makes a new version visible immediately. The service worker keeps its own copy for offline use.
       response.writeHead(200, { 'content-type': type, 'cache-control': 'no-cache' }).end(content);
     }
   });
   await listen(server, host === true ? { port } : { port, host });
-  const { port: taken } = server.address() as AddressInfo;
+  const { port: actualPort } = server.address() as AddressInfo;
   const names = host === true ? ['localhost', ...ownAddresses()] : [host.includes(':') ? `[${host}]` : host];
-  return { addresses: names.map((name) => `http://${name}:${taken}/`), server };
+  return { addresses: names.map((name) => `http://${name}:${actualPort}/`), server };
 }
 
-/** By the paths under which they are asked for. */
+/** Returns the contents of every file in the folder, keyed by URL path. */
 const filesIn = (folder: string): ReadonlyMap<string, Buffer> =>
   new Map(
     readdirSync(folder, { recursive: true, withFileTypes: true })
@@ -55,17 +55,17 @@ const filesIn = (folder: string): ReadonlyMap<string, Buffer> =>
       .map((path) => [`/${path.slice(join(folder, '/').length).replaceAll('\\', '/')}`, readFileSync(path)]),
   );
 
-async function listen(server: Server, at: ListenOptions & { readonly port: number }): Promise<void> {
+async function listen(server: Server, options: ListenOptions & { readonly port: number }): Promise<void> {
   try {
     await new Promise<void>((done, fail) => {
-      server.once('error', fail).listen(at, () => {
+      server.once('error', fail).listen(options, () => {
         server.off('error', fail);
         done();
       });
     });
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE' || at.port >= 65535) throw error;
-    await listen(server, { ...at, port: at.port + 1 });
+    if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE' || options.port >= 65535) throw error;
+    await listen(server, { ...options, port: options.port + 1 });
   }
 }
 

@@ -1,4 +1,4 @@
-/** The command line with a terminal that keeps what it is told, and a folder for files. */
+/** Test helpers that run the CLI with captured output and manage temporary files. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ export async function callCli(...args: readonly string[]) {
 
 export interface TempFolder {
   path(name: string): string;
-  /** Its path. */
+  /** Writes a file and returns its path. */
   file(name: string, content: string | Uint8Array): string;
   remove(): void;
 }
@@ -32,7 +32,7 @@ export function createTempFolder(): TempFolder {
   };
 }
 
-/** One server leads by itself, by hand; `expect` is what it wants to be true then. */
+/** Returns a scenario with a manual clock that elects S1, runs `steps`, and then checks `expect`. */
 export const scenario = (expect: object, steps: readonly object[] = []): string =>
   JSON.stringify(
     {

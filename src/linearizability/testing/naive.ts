@@ -1,7 +1,7 @@
-/** The definition of linearizability, tried order by order. It shares no code with the checker. */
+/** A brute-force linearizability checker that tries every order. It shares no code with the real checker. */
 import type { HistoryOperation, RegisterValue, LinearizabilityVerdict } from '../types.ts';
 
-/** The value afterwards, and the results that are right. */
+/** Returns the new value, followed by the acceptable results. */
 function execute(operation: HistoryOperation, value: RegisterValue): [RegisterValue, ...unknown[]] {
   switch (operation.op) {
     case 'get':
@@ -27,7 +27,10 @@ const isAnswered = (operation: HistoryOperation): boolean =>
   operation.return !== undefined && (operation.op !== 'get' || 'result' in operation);
 const endOf = (operation: HistoryOperation): number => operation.return ?? Infinity;
 
-/** For one key. Operations that are not `trusted` may be left out, and their results do not count. */
+/**
+ * Whether the history of one key has a valid order. Operations that are not `trusted` may be omitted, and their results
+ * are ignored.
+ */
 export function hasOrder(
   history: readonly HistoryOperation[],
   value: RegisterValue,
@@ -43,7 +46,10 @@ export function hasOrder(
   });
 }
 
-/** What is wrong with a verdict or its evidence; null if nothing is. Conflicts must be of small histories of one key. */
+/**
+ * Returns what is wrong with a verdict or its evidence, or null. Conflicts can be checked only for small histories of
+ * one key.
+ */
 export function findVerdictError(
   history: readonly HistoryOperation[],
   initial: RegisterValue,
@@ -52,7 +58,7 @@ export function findVerdictError(
   const { points } = verdict;
   const isWithin = (point: number | null, i: number): boolean =>
     point === null || (point >= history[i]!.call && point <= endOf(history[i]!));
-  if (!points.every(isWithin)) return 'a point lies outside its bar';
+  if (!points.every(isWithin)) return 'a point lies outside its interval';
   if (verdict.kind === 'undecided') return 'undecided';
   if (verdict.kind === 'notLinearizable') {
     const conflict = verdict.conflict.operations.map((i) => history[i]!);

@@ -1,89 +1,89 @@
 /** The rules for client interaction: sessions, ReadIndex and leases. */
-import { clients, type RuleEntry } from './define.ts';
+import { defineClientRule, type RuleEntry } from './define.ts';
 
 export const CLIENT_RULES = {
-  'CL-1': clients(
+  'CL-1': defineClientRule(
     'Client redirection',
     '§8, diss. §6.2',
     'A server that cannot handle a client’s request rejects it and identifies the leader, if it knows of one.',
   ),
-  'CL-2': clients(
+  'CL-2': defineClientRule(
     'Session registration',
     'diss. §6.3',
     'A client opens a session through a log entry, and the index of that entry becomes the client’s ID.',
   ),
-  'CL-3': clients(
+  'CL-3': defineClientRule(
     'Duplicate detection',
     '§8, diss. §6.3',
     'The state machine executes each command in a session at most once. For a duplicate, it returns the saved response.',
   ),
-  'CL-4': clients(
+  'CL-4': defineClientRule(
     'Expired session',
     'diss. §6.3',
     'The state machine rejects a command whose session has expired, although an earlier attempt may already have been executed.',
   ),
-  'CL-5': clients(
+  'CL-5': defineClientRule(
     'Deterministic session expiry',
     'diss. §6.3',
     'Session expiry depends only on the log: when the session table is full, a new session evicts the least recently used one.',
   ),
-  'CL-6': clients(
+  'CL-6': defineClientRule(
     'Sessions in snapshots',
     'diss. §5.1',
     'A snapshot includes the client sessions.',
     'Sessions are part of the state machine, and a snapshot captures the entire state machine.',
   ),
-  'CL-7': clients(
+  'CL-7': defineClientRule(
     'Discarding old responses',
     'diss. §6.3',
     'The state machine discards saved responses that the client is no longer waiting for, and rejects any later duplicates of those commands.',
   ),
-  'RI-1': clients(
+  'RI-1': defineClientRule(
     'Commit before reading',
     '§8, diss. §6.4',
     'A leader does not serve reads until it has committed an entry from its current term.',
   ),
-  'RI-2': clients(
+  'RI-2': defineClientRule(
     'Recording readIndex',
     'diss. §6.4',
     'The leader records its current commitIndex as the readIndex for a read.',
   ),
-  'RI-3': clients(
+  'RI-3': defineClientRule(
     'Leadership confirmation',
     '§8, diss. §6.4',
     'The leader confirms that it is still the leader: a majority must acknowledge heartbeats that it sent after recording the readIndex.',
   ),
-  'RI-4': clients(
+  'RI-4': defineClientRule(
     'Apply before reading',
     'diss. §6.4',
     'A server responds to a read only after lastApplied has reached the readIndex.',
   ),
-  'RI-5': clients(
+  'RI-5': defineClientRule(
     'Follower read',
     'diss. §6.4',
     'A follower requests a readIndex from the leader and then serves the read from its own state machine.',
   ),
-  'RI-6': clients(
+  'RI-6': defineClientRule(
     'Monotonic reads',
     'diss. §6.4.1',
     'A client includes the highest index it has seen in each read, and the server waits until lastApplied reaches that index.',
   ),
-  'LL-1': clients(
+  'LL-1': defineClientRule(
     'Leader lease',
     'diss. §6.4.1',
     'When a majority acknowledges a round of heartbeats, the leader gets a lease that is measured from the time it sent them.',
   ),
-  'LL-2': clients(
+  'LL-2': defineClientRule(
     'Lease assumptions',
     'diss. §6.4.1',
     'A lease is safe only if clock drift is bounded and every voter observes leader stickiness, even right after a restart.',
   ),
-  'LL-3': clients(
+  'LL-3': defineClientRule(
     'Lease read',
     'diss. §6.4.1',
     'A leader that holds a lease and has committed an entry from its current term serves reads without contacting other servers.',
   ),
-  'LT-5': clients(
+  'LT-5': defineClientRule(
     'Lease release on transfer',
     'diss. §6.4.1',
     'A leader gives up its lease before it sends TimeoutNow.',

@@ -1,6 +1,9 @@
-/** The description of a rule, and a function that defines one for each box. */
+/** The type of a rule's description, and one function per group of rules to create such descriptions. */
 
-/** These values are released, so they serve as keys. The page shows the titles from `narration/rules/catalog.ts`. */
+/**
+ * These values are part of the package API, so they only serve as keys. The titles that users see are in
+ * `narration/rules/catalog.ts`.
+ */
 export type RuleBox =
   | 'State'
   | 'RequestVote'
@@ -12,7 +15,7 @@ export type RuleBox =
   | 'Clients and reads';
 
 export interface RuleEntry {
-  /** The box of Figure 2 that the rule belongs to or is closest to, Figure 13, or an extension. */
+  /** The rule's group: the closest box of Figure 2, the box of Figure 13, or an extension of Raft. */
   readonly box: RuleBox;
   /** A short, unique noun phrase: "Election restriction". */
   readonly name: string;
@@ -20,7 +23,7 @@ export interface RuleEntry {
   readonly section: string;
   /** The statement of the rule. */
   readonly line: string;
-  /** Why no event reports the rule, usually because the code has no other way to behave. */
+  /** Set only for a rule that no event reports, to explain why: usually the code has no other way to behave. */
   readonly byConstruction?: string;
 }
 
@@ -33,11 +36,14 @@ export const defineAppendEntriesRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: Ru
   entry('AppendEntries', fields);
 export const defineServerRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) =>
   entry('Rules for servers', fields);
-export const snapshot = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) => entry('InstallSnapshot', fields);
-export const availability = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) => entry('Staying available', fields);
+export const defineSnapshotRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) =>
+  entry('InstallSnapshot', fields);
+export const defineAvailabilityRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) =>
+  entry('Staying available', fields);
 export const defineMembershipRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) =>
   entry('Changing the members', fields);
-export const clients = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) => entry('Clients and reads', fields);
+export const defineClientRule = /* @__NO_SIDE_EFFECTS__ */ (...fields: RuleFields) =>
+  entry('Clients and reads', fields);
 
 function entry(box: RuleBox, [name, section, line, byConstruction]: RuleFields): RuleEntry {
   return byConstruction === undefined ? { box, name, section, line } : { box, name, section, line, byConstruction };

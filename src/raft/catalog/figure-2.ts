@@ -1,4 +1,4 @@
-/** The rules of Figure 2, in the order of its boxes within each group. */
+/** The rules of basic Raft (Figure 2), grouped by topic. */
 import {
   defineAppendEntriesRule,
   defineServerRule,

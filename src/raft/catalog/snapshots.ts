@@ -1,55 +1,55 @@
 /** The rules for snapshots and log compaction (§7, Figure 13). */
-import { type RuleEntry, snapshot } from './define.ts';
+import { defineSnapshotRule, type RuleEntry } from './define.ts';
 
 export const SNAPSHOT_RULES = {
-  'SN-1': snapshot(
+  'SN-1': defineSnapshotRule(
     'Log compaction',
     '§7, diss. §5.1',
     'A server compacts its log by replacing entries with a snapshot. The snapshot covers only entries that the server has applied.',
   ),
-  'SN-2': snapshot(
+  'SN-2': defineSnapshotRule(
     'Persist before compacting',
     '§7, diss. §5.1.3',
     'A server discards log entries only after the snapshot that covers them is on stable storage.',
     'A single atomic disk write stores the snapshot and discards the entries that it covers.',
   ),
-  'SN-3': snapshot(
+  'SN-3': defineSnapshotRule(
     'Snapshot transfer',
     '§7, diss. §5.1',
     'The leader sends InstallSnapshot when it has already compacted the next entry that a follower needs.',
   ),
-  'SN-4': snapshot(
+  'SN-4': defineSnapshotRule(
     'InstallSnapshot term check',
     '§7, diss. §5.1',
     'A follower rejects InstallSnapshot from an earlier term. Otherwise, each chunk resets the follower’s election timer.',
   ),
-  'SN-5': snapshot(
+  'SN-5': defineSnapshotRule(
     'Snapshot chunks',
     '§7, diss. §5.1',
     'A follower accepts snapshot chunks in order, and the leader sends the next chunk after the previous one is acknowledged.',
   ),
-  'SN-6': snapshot(
+  'SN-6': defineSnapshotRule(
     'Stale snapshot',
     'diss. §5.1',
     'A follower ignores a snapshot whose lastIncludedIndex is at or below its own commitIndex.',
   ),
-  'SN-7': snapshot(
+  'SN-7': defineSnapshotRule(
     'Log suffix retention',
     '§7, diss. §5.1',
     'If a follower’s log contains the last entry that a snapshot covers, the follower keeps the entries after it and may discard the covered ones.',
   ),
-  'SN-8': snapshot(
+  'SN-8': defineSnapshotRule(
     'Snapshot installation',
     '§7, diss. §5.1',
     'If a follower’s log does not contain the last entry that a snapshot covers, the follower discards its entire log and loads the snapshot.',
   ),
-  'SN-9': snapshot(
+  'SN-9': defineSnapshotRule(
     'Consistency check after compaction',
     'diss. §5.1.3',
     'In the consistency check, a follower treats the entries covered by its snapshot as matching the leader’s log.',
     'This case is reported under Consistency check (AE-2).',
   ),
-  'SN-10': snapshot(
+  'SN-10': defineSnapshotRule(
     'Independent compaction',
     '§7, diss. §5.1',
     'A leader may compact entries that a follower has not received yet.',

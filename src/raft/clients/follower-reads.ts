@@ -1,4 +1,4 @@
-/** RI-5: a follower answers a read itself, once its leader has told it how far it must have applied (diss. §6.4). */
+/** Follower reads (RI-5, diss. §6.4): a follower gets a readIndex from the leader, then serves the read itself. */
 import { sendAfterTermWrite } from '../core/durability.ts';
 import { actedReportWithFacts, rejectedReport } from '../core/reports.ts';
 import { type ReadIndexRequest, readIndexRequest, type ReadIndexResponse } from '../core/messages.ts';
@@ -34,22 +34,25 @@ export function handleReadIndexRequest(
   rejectRead(turn, read, options);
 }
 
-/** A readIndex was confirmed after its read had begun. So it holds however late it comes, and whoever leads by then. */
+/**
+ * The leader confirmed the readIndex after the read began, so it stays valid even if the reply is late or the leader
+ * has changed.
+ */
 export function handleReadIndexResponse(turn: Turn, response: ReadIndexResponse, options: Options): void {
   const reads = waitingReadsOf(turn.server);
-  const place = reads.findIndex(({ request, waitsFor }) => request === response.request && waitsFor === 'leader');
-  const read = reads[place];
+  const position = reads.findIndex(({ request, waitsFor }) => request === response.request && waitsFor === 'leader');
+  const read = reads[position];
   if (read === undefined) return;
   if (!response.success) {
     rejectRead(turn, read, options);
-    changeReads(turn, reads.toSpliced(place, 1));
+    changeReads(turn, reads.toSpliced(position, 1));
     return;
   }
   const { lastApplied } = turn.server.volatile;
   const readIndex = Math.max(read.readIndex, response.readIndex);
   if (lastApplied < readIndex) report(turn, rejectedReport('RI-4', { readIndex, lastApplied }));
-  changeReads(turn, reads.with(place, { ...read, waitsFor: 'apply', readIndex }));
-  // A question that this one has overtaken may be lost, and its read would wait for ever.
-  const overtaken = reads.slice(0, place).findLast(({ waitsFor }) => waitsFor === 'leader');
+  changeReads(turn, reads.with(position, { ...read, waitsFor: 'apply', readIndex }));
+  // An earlier request that is still unanswered may have been lost. Resend it, or its read could wait forever.
+  const overtaken = reads.slice(0, position).findLast(({ waitsFor }) => waitsFor === 'leader');
   if (overtaken !== undefined) sendRequest(turn, overtaken, options);
 }

@@ -1,6 +1,6 @@
 /**
- * ReadIndex (diss. §6.4). A read waits for three things in turn: that the leader knows what is committed, that a majority
- * still follows it, and that the state machine has come so far.
+ * ReadIndex (diss. §6.4). A read waits for three things in order: the leader commits an entry from its term, a majority
+ * acknowledges a new round of heartbeats, and the state machine reaches the readIndex.
  */
 import { clientResponse } from '../core/client-responses.ts';
 import { redirectClient } from './requests.ts';
@@ -13,12 +13,14 @@ import { beginRound, countRound, roundsOf } from '../replication/heartbeat-round
 import { changeReads, emit, report, type Turn } from '../core/turn.ts';
 import { NOBODY, type Options, type Server, type WaitingRead } from '../core/types.ts';
 
-/** A server that is cut off would collect reads without end. Beyond so many it turns the oldest away. */
+/** Beyond this limit, a server rejects its oldest read. Otherwise, an isolated server would queue reads forever. */
 export const MAX_WAITING_READS = 100;
 
 export const waitingReadsOf = ({ volatile }: Server): readonly WaitingRead[] => volatile.reads ?? [];
 
-/** RI-1: a new leader holds every committed entry, but only a commit of its own shows it which those are. */
+/**
+ * RI-1: a new leader has every committed entry, but doesn't know which ones until it commits an entry from its term.
+ */
 export const knowsCommitIndex = ({ persistent, volatile }: Server, { rules }: Options): boolean =>
   rules.mayReadIn(persistent.currentTerm, termAt(persistent.log, volatile.commitIndex));
 
@@ -30,21 +32,24 @@ export function beginReadIndex(turn: Turn, read: WaitingRead, options: Options):
   enqueueRead(turn, { ...read, waitsFor: 'commit' }, options);
 }
 
-/** The read joins those that wait. If it need not wait, it is answered at the end of this step. */
+/** Queues a read. If the read has nothing to wait for, it is served at the end of this step. */
 export function enqueueRead(turn: Turn, read: WaitingRead, options: Options): void {
   const reads = [...waitingReadsOf(turn.server), read];
   if (reads.length > MAX_WAITING_READS) rejectRead(turn, reads.shift()!, options);
   changeReads(turn, reads);
 }
 
-/** Called at the end of every step while reads wait. One round is under way at a time; the next serves all that came since. */
+/**
+ * Called at the end of every step while reads are queued. Only one heartbeat round for reads runs at a time, and the
+ * next round serves all reads that arrived in the meantime.
+ */
 export function continueReads(turn: Turn, options: Options): void {
   advanceAll(turn, options);
   const oldest = waitingReadsOf(turn.server).find(({ waitsFor }) => waitsFor === 'round');
   if (oldest === undefined || oldest.round <= roundsOf(turn.server).round) return;
   beginRound(turn, options);
   replicate(turn, 0, options);
-  // The only voter is a majority by itself.
+  // A leader that is the only voter completes the round immediately.
   advanceAll(turn, options);
 }
 
@@ -54,7 +59,7 @@ function advanceAll(turn: Turn, options: Options): void {
   if (before.some((read, i) => read !== after[i])) changeReads(turn, after);
 }
 
-/** Takes a read as far as it can go now; null when it is answered. */
+/** Advances a read as far as possible. Returns null once the read has been served or rejected. */
 function advance(turn: Turn, read: WaitingRead, options: Options): WaitingRead | null {
   const { role, leaderId } = turn.server.volatile;
   if (read.waitsFor === 'apply') return awaitApply(turn, read);
@@ -63,7 +68,9 @@ function advance(turn: Turn, read: WaitingRead, options: Options): WaitingRead |
   return read.waitsFor === 'commit' ? awaitCommit(turn, read, options) : awaitRound(turn, read, options);
 }
 
-/** RI-2: notes commitIndex, but not before RI-1 holds: until then it may be too low. */
+/**
+ * RI-2: records commitIndex as the readIndex. Until the leader has committed in its term, commitIndex may be too low.
+ */
 function awaitCommit(turn: Turn, read: WaitingRead, options: Options): WaitingRead | null {
   if (!knowsCommitIndex(turn.server, options)) return read;
   const readIndex = Math.max(read.readIndex, turn.server.volatile.commitIndex);
@@ -72,7 +79,9 @@ function awaitCommit(turn: Turn, read: WaitingRead, options: Options): WaitingRe
   return awaitRound(turn, { ...read, waitsFor: 'round', readIndex, round }, options);
 }
 
-/** RI-3: only a round that began after the read counts. Answers to an earlier one may be older than a new leader. */
+/**
+ * RI-3: only a round that began after the read counts, because a new leader may have been elected since an earlier one.
+ */
 function awaitRound(turn: Turn, read: WaitingRead, options: Options): WaitingRead | null {
   const { request, follower, readIndex, round } = read;
   const { agreed, needed } = countRound(turn.server, round, options);
@@ -88,7 +97,7 @@ function awaitRound(turn: Turn, read: WaitingRead, options: Options): WaitingRea
   return null;
 }
 
-/** RI-4, RI-6: the answer names the state that it comes from. */
+/** RI-4, RI-6: serves the read once readIndex is applied. The response includes lastApplied, for monotonic reads. */
 function awaitApply(turn: Turn, read: WaitingRead): WaitingRead | null {
   const { request, readIndex } = read;
   const { lastApplied } = turn.server.volatile;
@@ -98,7 +107,7 @@ function awaitApply(turn: Turn, read: WaitingRead): WaitingRead | null {
   return null;
 }
 
-/** A read changes nothing, so its outcome is never unknown: the client can simply ask elsewhere. */
+/** A read has no side effects, so the client can safely retry it on another server. */
 export function rejectRead(turn: Turn, { request, follower }: WaitingRead, options: Options): null {
   if (follower === NOBODY) redirectClient(turn, request, 'CL-1');
   else

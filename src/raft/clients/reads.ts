@@ -1,4 +1,4 @@
-/** A read arrives that is to get by without an entry (§8, diss. §6.4). Its way decides what it must wait for. */
+/** Handles reads that bypass the log (§8, diss. §6.4). The read mode determines what a read must wait for. */
 import { redirectClient } from './requests.ts';
 import { actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { requestReadIndex } from './follower-reads.ts';
@@ -7,22 +7,24 @@ import { roundsOf, usesLeases } from '../replication/heartbeat-rounds.ts';
 import { report, type Turn } from '../core/turn.ts';
 import { type Index, NOBODY, type Options, type ReadMode, type RequestId, type WaitingRead } from '../core/types.ts';
 
-/** RI-6: whatever the way, no answer comes from a state older than `seen`. */
-export function handleRead(turn: Turn, request: RequestId, way: ReadMode, seen: Index, options: Options): void {
+/**
+ * RI-6: in every mode, the read waits until lastApplied reaches `seen`, the highest index that the client has seen.
+ */
+export function handleRead(turn: Turn, request: RequestId, mode: ReadMode, seen: Index, options: Options): void {
   const { role, leaderId, lastApplied } = turn.server.volatile;
-  const asked: WaitingRead = { request, follower: NOBODY, waitsFor: 'apply', readIndex: seen, round: 0 };
-  if (role.name !== 'leader' && way !== 'any') {
-    if (way === 'follower' && leaderId !== NOBODY) requestReadIndex(turn, asked, options);
+  const read: WaitingRead = { request, follower: NOBODY, waitsFor: 'apply', readIndex: seen, round: 0 };
+  if (role.name !== 'leader' && mode !== 'any') {
+    if (mode === 'follower' && leaderId !== NOBODY) requestReadIndex(turn, read, options);
     else redirectClient(turn, request, 'CL-1');
-  } else if (way === 'any' || way === 'leader' || (way === 'lease' && holdsLease(turn, options))) {
+  } else if (mode === 'any' || mode === 'leader' || (mode === 'lease' && holdsLease(turn, options))) {
     if (seen > lastApplied) report(turn, rejectedReport('RI-6', { seen, lastApplied }));
-    enqueueRead(turn, asked, options);
+    enqueueRead(turn, read, options);
   } else {
-    beginReadIndex(turn, asked, options);
+    beginReadIndex(turn, read, options);
   }
 }
 
-/** LL-1 to LL-3: whether the leader may answer without asking anybody. If not, the read goes by ReadIndex. */
+/** LL-1 to LL-3: whether the leader may serve a read from its lease. If not, the read falls back to ReadIndex. */
 function holdsLease(turn: Turn, options: Options): boolean {
   const { server, clock } = turn;
   if (clock === undefined || !usesLeases(options)) {

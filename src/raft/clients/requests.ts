@@ -1,4 +1,4 @@
-/** A client's command arrives at a server: taken by the leader, sent elsewhere by the others (§5.3, §8). */
+/** Handles a client's command: the leader appends it, and any other server redirects the client (§5.3, §8). */
 import { clientResponse, respondToApplied } from '../core/client-responses.ts';
 import { rejectsCommandDuringTransfer } from '../elections/leadership-transfer.ts';
 import { countOwnCopy } from '../replication/commitment.ts';
@@ -13,7 +13,7 @@ import { type Command, NOBODY, type Options, type RequestId } from '../core/type
 const APPENDED = actedReport('LR-1');
 const REDIRECTED = actedReport('AE-9');
 
-/** LR-1: the leader appends the command to its log and sends it on; the answer waits until it is applied (LR-2). */
+/** LR-1: the leader appends the command and replicates it. It responds only after applying the entry (LR-2). */
 export function handleClientRequest(turn: Turn, request: RequestId, command: Command, options: Options): void {
   const { role } = turn.server.volatile;
   if (role.name !== 'leader' || !options.rules.takesCommand(role.name)) {
@@ -31,12 +31,12 @@ export function handleClientRequest(turn: Turn, request: RequestId, command: Com
   const pending = role.pending.concat({ index: before + 1, request });
   changeRole(turn, leaderRoleOf(role.nextIndex, role.matchIndex, role.sentIndex, pending, role.extras));
   replicate(turn, before, options);
-  // Neither has anything to do yet, unless a rule is broken: the disk does not hold the entry, and it is not applied.
+  // These calls have an effect only if a rule is broken, because the new entry is not yet on disk or applied.
   countOwnCopy(turn, role.matchIndex[turn.server.id]!, options);
   respondToApplied(turn, options);
 }
 
-/** Not the leader. The hint may be wrong, or nobody (EL-8); redirects are all that leaderId is good for (AE-9). */
+/** Tells the client to try the last known leader (AE-9). The hint may be stale, or `NOBODY` if unknown (EL-8). */
 export function redirectClient(turn: Turn, request: RequestId, rule: 'LR-1' | 'CL-1'): void {
   const { leaderId } = turn.server.volatile;
   report(turn, rejectedReport(rule, { leaderId }));

@@ -1,17 +1,18 @@
 /**
- * Sessions let a client send a command again and have it executed once (§8, diss. §6.3). They are part of the state machine:
- * it calls these functions as it applies entries, and keeps the sessions in its snapshots (CL-6). A check at the leader's
- * door would not do, since the first copy may lie in the log of another server.
+ * Client sessions, which let a client retry a command without having it executed twice (§8, diss. §6.3). Sessions are
+ * part of the state machine, which calls these functions as it applies entries and includes the sessions in its
+ * snapshots (CL-6). Checking for duplicates when the leader receives a command is not enough, because the first attempt
+ * may be in another server's log.
  */
 import { actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import type { Command, Index } from '../core/types.ts';
 
-/** What a client with a session adds to each command. */
+/** The fields that a client with a session adds to each command. */
 export interface Serial {
   readonly clientId: Index;
-  /** Counted from 1 in each session. A command that is sent again keeps its number. */
+  /** Starts at 1 in each session. A retry has the same number as the original command. */
   readonly sequenceNum: number;
-  /** CL-7: the lowest number that the client still wants an answer to. */
+  /** CL-7: the lowest sequence number for which the client is still waiting for a response. */
   readonly firstUnanswered: number;
 }
 
@@ -21,7 +22,7 @@ export interface Session {
   readonly responses: readonly { readonly sequenceNum: number; readonly response: string }[];
 }
 
-/** The one that was used longest ago comes first. */
+/** The open sessions, least recently used first. */
 export type Sessions = readonly Session[];
 
 export interface SessionStep {
@@ -31,41 +32,44 @@ export interface SessionStep {
   readonly fired: readonly Fired[];
 }
 
-/** Null for the command of a client without a session. */
+/** Returns null if the command does not belong to a session. */
 export function serialOf({ clientId, sequenceNum, firstUnanswered }: Command): Serial | null {
   if (clientId === undefined) return null;
   return { clientId: Number(clientId), sequenceNum: Number(sequenceNum), firstUnanswered: Number(firstUnanswered) };
 }
 
 /**
- * CL-2: the entry at `index` opens a session, and its index is the client's id. CL-5: beyond `most` sessions the least
- * recently used expire. No clock has a say, so they expire at the same entry on every server.
+ * CL-2: opens a session for the entry at `index`, which becomes the client's id.
+ * CL-5: evicts the least recently used sessions beyond `maxSessions`. Eviction doesn't depend on a clock, so every
+ * server evicts a session at the same entry.
  */
-export function registerClient(sessions: Sessions, index: Index, most: number): SessionStep {
+export function registerClient(sessions: Sessions, index: Index, maxSessions: number): SessionStep {
   const all = [...sessions, { clientId: index, firstUnanswered: 1, responses: [] }];
-  const expiries = all.slice(0, -most).flatMap(({ clientId }) => actedReportWithFacts('CL-5', { clientId, most }));
+  const expiries = all
+    .slice(0, -maxSessions)
+    .flatMap(({ clientId }) => actedReportWithFacts('CL-5', { clientId, most: maxSessions }));
   const fired = [...actedReportWithFacts('CL-2', { clientId: index }), ...expiries];
-  return { sessions: all.slice(-most), outcome: 'executed', response: String(index), fired };
+  return { sessions: all.slice(-maxSessions), outcome: 'executed', response: String(index), fired };
 }
 
 /**
- * CL-3: calls `execute` unless this command has a response already. CL-4: without its session, nobody can tell whether it
- * has been executed, so it is not.
+ * CL-3: calls `execute` unless the session already has a response for this command.
+ * CL-4: if the session has expired, there is no way to detect a duplicate, so the command is not executed.
  */
 export function executeOnce(sessions: Sessions, serial: Serial, execute: () => string): SessionStep {
   const { clientId, sequenceNum } = serial;
   const facts = { clientId, sequenceNum };
-  const session = sessions.find((one) => one.clientId === clientId);
+  const session = sessions.find((candidate) => candidate.clientId === clientId);
   if (session === undefined || sequenceNum < session.firstUnanswered) {
     return { sessions, outcome: 'expired', response: '', fired: rejectedReport(session ? 'CL-7' : 'CL-4', facts) };
   }
-  const stored = session.responses.find((one) => one.sequenceNum === sequenceNum);
+  const stored = session.responses.find((saved) => saved.sequenceNum === sequenceNum);
   const response = stored?.response ?? execute();
   const firstUnanswered = Math.max(session.firstUnanswered, serial.firstUnanswered);
-  const wanted = session.responses.filter((one) => one.sequenceNum >= firstUnanswered);
-  const responses = stored ? wanted : [...wanted, { sequenceNum, response }];
+  const retained = session.responses.filter((saved) => saved.sequenceNum >= firstUnanswered);
+  const responses = stored ? retained : [...retained, { sequenceNum, response }];
   return {
-    sessions: [...sessions.filter((one) => one !== session), { clientId, firstUnanswered, responses }],
+    sessions: [...sessions.filter((other) => other !== session), { clientId, firstUnanswered, responses }],
     outcome: stored ? 'repeated' : 'executed',
     response,
     fired: stored ? rejectedReport('CL-3', facts) : actedReportWithFacts('CL-3', facts),
@@ -76,12 +80,12 @@ export function executeOnce(sessions: Sessions, serial: Serial, execute: () => s
 export type SkipRule = 'CL-3' | 'CL-4' | 'CL-7';
 
 /**
- * A session opens or expires. A numbered command is executed, repeats an earlier one, is refused because its session has
- * expired, or was abandoned by its client.
+ * What happened to a session or to one of its commands. `refuses` means that the command's session has expired, and
+ * `abandoned` means that the client is no longer waiting for the command.
  */
 export type SessionEvent = 'opens' | 'expires' | 'executes' | 'repeat' | 'refuses' | 'abandoned';
 
-/** What a report of `registerClient` or `executeOnce` means; undefined for any other report. */
+/** Classifies a report from `registerClient` or `executeOnce`. Returns undefined for any other report. */
 export function sessionEventOf({ rule, verdict }: Pick<Fired, 'rule' | 'verdict'>): SessionEvent | undefined {
   switch (rule) {
     case 'CL-2':

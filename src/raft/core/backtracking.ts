@@ -1,11 +1,11 @@
-/** How a leader finds where a follower's log and its own part (§5.3): one entry back, or a whole term at a time. */
+/** Finds where a follower's log diverges from the leader's (§5.3), going back one entry or one term at a time. */
 import { lastOfTerm, type Log } from './log.ts';
 import type { AppendEntriesResponse } from './messages.ts';
 import type { Index } from './types.ts';
 
 /**
- * LR-5, LR-6: nextIndex after a refusal of the request at nextIndex - 1. It always falls, unless that would take it
- * into what this follower has already acknowledged. A refusal that names no conflict costs one entry.
+ * LR-5, LR-6: returns the new nextIndex after the follower rejected the request with prevLogIndex = nextIndex - 1.
+ * nextIndex always decreases, but stays above matchIndex. Without a conflict hint, it decreases by one.
  */
 export function nextIndexAfterRejection(
   log: Log,
@@ -18,9 +18,9 @@ export function nextIndexAfterRejection(
 }
 
 /**
- * Where the leader holds the conflicting term before prevLogIndex, the logs may agree up to the end of that term;
- * where it does not, nothing of that term can stay. Looking only *before* prevLogIndex keeps nextIndex falling, even
- * if the leader holds the same term further on.
+ * If the leader has entries of the conflicting term, the logs may match up to its last such entry. Otherwise, all of
+ * the follower's entries in that term conflict. Searching only before prevLogIndex guarantees that nextIndex decreases,
+ * even if the leader has that term at a later index.
  */
 function skipTerm(log: Log, prevLogIndex: Index, conflictTerm: number, conflictIndex: Index): Index {
   const last = conflictTerm === 0 ? 0 : lastOfTerm(log, conflictTerm, prevLogIndex);

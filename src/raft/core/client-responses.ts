@@ -1,4 +1,4 @@
-/** What clients are told about the commands that a leader took. */
+/** The responses to client commands that a leader has accepted. */
 import { actedReport } from './reports.ts';
 import { leaderRoleOf } from './state.ts';
 import { changeRole, emit, report, type Turn } from './turn.ts';
@@ -8,11 +8,11 @@ const ANSWERED = actedReport('LR-2');
 const UNKNOWN: Answer = { status: 'unknown' };
 export const NO_PENDING_REQUESTS: readonly PendingRequest[] = [];
 
-export function clientResponse(request: RequestId, said: Answer): Effect {
-  return { type: 'answer', request, answer: said, after: 0 };
+export function clientResponse(request: RequestId, answer: Answer): Effect {
+  return { type: 'answer', request, answer, after: 0 };
 }
 
-/** LR-2: answers those whose entries have been applied, in the order of their index. */
+/** LR-2: responds to the clients whose entries have been applied, in log order. */
 export function respondToApplied(turn: Turn, options: Options): void {
   const { role, lastApplied } = turn.server.volatile;
   if (role.name !== 'leader') return;
@@ -28,7 +28,9 @@ export function respondToApplied(turn: Turn, options: Options): void {
   changeRole(turn, leaderRoleOf(role.nextIndex, role.matchIndex, role.sentIndex, waiting, role.extras));
 }
 
-/** A leader that steps down cannot tell the end of what it took: an entry may still commit, or be replaced. */
+/**
+ * A leader that steps down doesn't know the outcome of pending commands: each may still be committed or overwritten.
+ */
 export function respondUnknown(turn: Turn, pending: readonly PendingRequest[]): void {
   for (const { request } of pending) emit(turn, clientResponse(request, UNKNOWN));
 }

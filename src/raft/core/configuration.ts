@@ -1,4 +1,4 @@
-/** Who belongs to the cluster, and which servers must agree (§6, diss. §4). */
+/** Cluster configurations: which servers are members, and which of them form a majority (§6, diss. §4). */
 import { configurationEntryUpTo, type Entry, type Log } from './log.ts';
 import type { Rules } from './rules.ts';
 import { extrasIn } from './state.ts';
@@ -6,25 +6,30 @@ import type { Configuration, Index, Leader, Options, Server, ServerId } from './
 
 const NONE: readonly ServerId[] = [];
 
-/** The servers that a run begins with, in ascending order: its first configuration lies outside the log. */
+/** Returns the voters of the initial configuration in ascending order. That configuration is not stored in the log. */
 export const votersOf = (options: Options): readonly ServerId[] => options.voters;
 
-/** EL-3: a strict majority of the whole configuration, whoever is alive: 1, 2, 2, 3, 3 for 1 to 5 voters. */
+/** EL-3: a strict majority of all voters, including those that are down: 1, 2, 2, 3, 3 for 1 to 5 voters. */
 export const majorityOf = (voters: { readonly length: number }): number => (voters.length >>> 1) + 1;
 
 /**
- * MC-2: what a server goes by: the latest configuration in its log, committed or not. With `membersAtApply` the latest
- * that it has applied.
+ * MC-2: returns the configuration that a server uses: the latest one in its log, committed or not. With
+ * `membersAtApply`, it is the latest one that the server has applied.
  */
 export function configurationOf(server: Server, options: Options): Configuration {
-  return saidBy(changeInForce(server, options), server.persistent.log, options);
+  return configurationFrom(activeConfigurationEntry(server, options), server.persistent.log, options);
 }
 
-/** The entry that says what a server goes by; 0 where it began so, a snapshot's last entry where that says it. */
+/**
+ * Returns the index of the configuration entry in use: 0 for the initial one, or lastIncludedIndex for a snapshot's.
+ */
 export const activeConfigurationIndex = (server: Server, options: Options): Index =>
-  (changeInForce(server, options) ?? server.persistent.log.base).index;
+  (activeConfigurationEntry(server, options) ?? server.persistent.log.base).index;
 
-function changeInForce({ persistent: { log }, volatile }: Server, { membersAtApply }: Options): Entry | null {
+function activeConfigurationEntry(
+  { persistent: { log }, volatile }: Server,
+  { membersAtApply }: Options,
+): Entry | null {
   return membersAtApply === true ? configurationEntryUpTo(log, volatile.lastApplied) : (log.change ?? null);
 }
 
@@ -42,88 +47,91 @@ export function isInitialVoter({ id, persistent }: Server, { voters }: Options):
   );
 }
 
-/** Where the latest configuration stands, whether or not it is in force. */
+/** Returns the index of the latest configuration entry, even if it is not in effect yet. */
 export const changeIndexOf = ({ change, base }: Log): Index => (change ?? base).index;
 
 export const latestConfiguration = (log: Log, options: Options): Configuration =>
-  saidBy(log.change ?? null, log, options);
+  configurationFrom(log.change ?? null, log, options);
 
 /**
- * SN-1: the configuration as of an index of the log. A new server holds entries before it hears of any members: those
- * are from the time of the first ones.
+ * SN-1: returns the configuration as of `index`. A new server can have entries that precede every configuration entry.
+ * Those entries belong to the initial configuration.
  */
 export function configurationAt(log: Log, index: Index, options: Options): Configuration {
-  const configuration = saidBy(configurationEntryUpTo(log, index), log, options);
-  return configuration.voters.length === 0 ? firstOf(options) : configuration;
+  const configuration = configurationFrom(configurationEntryUpTo(log, index), log, options);
+  return configuration.voters.length === 0 ? initialConfiguration(options) : configuration;
 }
 
-function saidBy(change: Entry | null, { base }: Log, options: Options): Configuration {
+function configurationFrom(change: Entry | null, { base }: Log, options: Options): Configuration {
   if (change?.payload.kind === 'configuration') return change.payload.configuration;
-  return base.lastConfig ?? firstOf(options);
+  return base.lastConfig ?? initialConfiguration(options);
 }
 
-const firstOf = (options: Options): Configuration => ({ voters: votersOf(options), outgoing: NONE, learners: NONE });
+const initialConfiguration = (options: Options): Configuration => ({
+  voters: votersOf(options),
+  outgoing: NONE,
+  learners: NONE,
+});
 
-/** JC-1: those that must agree, each by a majority of its own: the members, and while they change the old ones as well. */
+/** JC-1: returns the groups that each need their own majority: the voters, plus C_old during joint consensus. */
 export const quorumGroupsIn = ({ voters, outgoing }: Configuration): readonly (readonly ServerId[])[] =>
   outgoing.length === 0 ? [voters] : [voters, outgoing];
 
-/** Whether enough agree to decide something, whatever rule is off. */
+/** Whether the servers that agree form a quorum under the correct rules, even if a rule is turned off. */
 export const isMajority = (configuration: Configuration, agrees: (server: ServerId) => boolean): boolean =>
   quorumGroupsIn(configuration).every((group) => group.filter(agrees).length >= majorityOf(group));
 
-/** JC-3: all whose agreement may matter: old and new members. */
+/** JC-3: returns the voters of both C_old and C_new. */
 export const allVotersIn = ({ voters, outgoing }: Configuration): readonly ServerId[] => union(voters, outgoing);
 
-/** Voters and learners. */
+/** Returns all voters and learners. */
 export const membersIn = (configuration: Configuration): readonly ServerId[] =>
   union(allVotersIn(configuration), configuration.learners);
 
-/** Whether a server's own vote and copy count. */
+/** Whether a server's vote and replica count toward a majority. */
 export const isVoterIn = ({ voters, outgoing }: Configuration, id: ServerId): boolean =>
   voters.includes(id) || outgoing.includes(id);
 
-/** Those of `servers` whose agreement counts. */
 export const votersAmong = (configuration: Configuration, servers: readonly ServerId[]): readonly ServerId[] =>
   servers.filter((id) => isVoterIn(configuration, id));
 
-/** How many servers stand in one of the lists alone. */
+/** Returns the number of servers that are in exactly one of the two lists. */
 export const countDifferences = (a: readonly ServerId[], b: readonly ServerId[]): number =>
   2 * union(a, b).length - a.length - b.length;
 
-/** LR-3, LN-1: whom a leader sends entries: all members, and those that catch up before they become members (MC-7). */
+/** LR-3, LN-1: returns the servers that a leader replicates to: all members, plus new servers catching up (MC-7). */
 export function receiversOf(server: Server, leader: Leader, options: Options): readonly ServerId[] {
   const members = isInitialVoter(server, options) ? votersOf(options) : membersOf(server, options);
   return union(members, extrasIn(leader).catchUp?.servers ?? NONE);
 }
 
-/** Voters and learners as a leader sees them. With `membersAtApply` those that come or go are members as well. */
+/** Returns a leader's voters and learners. With `membersAtApply`, includes servers that are being added or removed. */
 export function membersOf(server: Server, options: Options): readonly ServerId[] {
   const latest = membersIn(latestConfiguration(server.persistent.log, options));
   return options.membersAtApply === true ? union(latest, membersIn(configurationOf(server, options))) : latest;
 }
 
-/** While old and new members must both agree. */
+/** Whether this is C_old,new, the configuration of joint consensus. */
 export const isJoint = ({ outgoing }: Configuration): boolean => outgoing.length > 0;
 
 /**
- * What follows `now` on the way to `wanted`. MC-1: that itself, where no more than one voter comes or goes. JC-1: else old
- * and new members decide together first, JC-2: and then the new ones alone.
+ * Returns the next configuration on the way from `current` to `target`. If at most one voter changes, that is `target`
+ * itself (MC-1). Otherwise, it is C_old,new (JC-1), followed by C_new (JC-2).
  */
-export function nextConfiguration(now: Configuration, wanted: Configuration, rules: Rules): Configuration {
-  if (isJoint(now)) return finalConfiguration(now);
-  return rules.needsBoth(now.voters, wanted.voters) ? { ...wanted, outgoing: now.voters } : wanted;
+export function nextConfiguration(current: Configuration, target: Configuration, rules: Rules): Configuration {
+  if (isJoint(current)) return finalConfiguration(current);
+  return rules.needsBoth(current.voters, target.voters) ? { ...target, outgoing: current.voters } : target;
 }
 
-/** The new members alone. */
+/** Returns C_new: the configuration without the outgoing voters. */
 export const finalConfiguration = ({ voters, learners }: Configuration): Configuration => ({
   voters,
   outgoing: NONE,
   learners,
 });
 
-/** Each server once, in ascending order. Mostly the second list is empty, and the first one is the answer as it is. */
+/** Merges two lists in ascending order without duplicates. In the common case that `b` is empty, returns `a` as is. */
 export function union(a: readonly ServerId[], b: readonly ServerId[]): readonly ServerId[] {
   if (b.length === 0) return a;
-  return [...new Set([...a, ...b])].sort((one, other) => one - other);
+  return [...new Set([...a, ...b])].sort((left, right) => left - right);
 }

@@ -1,7 +1,7 @@
 /**
- * What must be on disk before what is said (Figure 2: "updated on stable storage before responding to RPCs"). A
- * server never stops for its disk: it goes on in memory, and its messages wait. Writes are numbered and complete in
- * order, so one number says how far the disk has come.
+ * Orders disk writes before the messages that depend on them (Figure 2: "updated on stable storage before responding to
+ * RPCs"). A server never blocks on its disk: it updates its state in memory, and its messages wait for the write.
+ * Writes are numbered and complete in order, so a single number records the disk's progress.
  */
 import { actedReport } from './reports.ts';
 import { lastIndex, type Log } from './log.ts';
@@ -14,21 +14,21 @@ const TERM_FIRST = actedReport('PS-1');
 const VOTE_FIRST = actedReport('RV-4');
 const LOG_FIRST = actedReport('PS-3');
 
-/** Changes currentTerm or votedFor, and has the disk write them (PS-1, PS-2). */
+/** Changes currentTerm or votedFor, and issues a disk write (PS-1, PS-2). */
 export function changeTerm(turn: Turn, currentTerm: Term, votedFor: ServerId): void {
   const { persistent, volatile } = turn.server;
   const write = issueWrite(turn);
   changePersistent(turn, persistentOf(currentTerm, votedFor, persistent.log), write, volatile.writes.log);
 }
 
-/** Changes the log, and has the disk write it (PS-3). */
+/** Changes the log, and issues a disk write (PS-3). */
 export function changeLog(turn: Turn, log: Log): void {
   const { persistent, volatile } = turn.server;
   const write = issueWrite(turn);
   changePersistent(turn, persistentOf(persistent.currentTerm, persistent.votedFor, log), volatile.writes.term, write);
 }
 
-/** However much a step changes, it is one write: what it puts on disk gets there together or not at all. */
+/** All changes in one step share a single atomic write. */
 function issueWrite(turn: Turn): WriteId {
   if (turn.write === 0) turn.write = turn.server.volatile.writes.issued + 1;
   return turn.write;
@@ -44,7 +44,7 @@ function changePersistent(turn: Turn, persistent: Persistent, term: WriteId, log
   );
 }
 
-/** Ends the step. Its write comes first among the effects, because messages of the same step may wait for it. */
+/** Ends the step. The disk write is the first effect, because the step's messages may wait for it. */
 export function finishTurn(turn: Turn): Step {
   if (turn.write !== 0) {
     const { persistent } = turn.server;
@@ -54,21 +54,21 @@ export function finishTurn(turn: Turn): Step {
   return turn;
 }
 
-/** PS-1: a message that shows currentTerm leaves when the disk holds that term. */
+/** PS-1: sends a message that contains currentTerm once that term is on disk. */
 export function sendAfterTermWrite(turn: Turn, to: ServerId, message: Message, options: Options): void {
   const after = options.rules.waitsForTerm(turn.server.volatile.writes);
   if (after > 0) report(turn, TERM_FIRST);
   emit(turn, send(to, message, after));
 }
 
-/** RV-4: so does a yes, for the sake of the vote: one write carries both. */
+/** RV-4: sends a granted vote once votedFor is on disk. The same write contains currentTerm. */
 export function sendVote(turn: Turn, to: ServerId, message: Message, options: Options): void {
   const after = options.rules.waitsForTerm(turn.server.volatile.writes);
   if (after > 0) report(turn, VOTE_FIRST);
   emit(turn, send(to, message, after));
 }
 
-/** PS-3: an acknowledgement leaves when the disk holds the log that it promises, and the term that it shows. */
+/** PS-3: sends an acknowledgment once both the log and currentTerm are on disk. */
 export function sendAcknowledgment(turn: Turn, to: ServerId, message: Message, options: Options): void {
   const { writes } = turn.server.volatile;
   const term = options.rules.waitsForTerm(writes);
@@ -78,7 +78,7 @@ export function sendAcknowledgment(turn: Turn, to: ServerId, message: Message, o
   emit(turn, send(to, message, Math.max(term, log)));
 }
 
-/** `after`: the write that must be durable before the message leaves, 0 for none. */
+/** `after` is the write that must be durable before the message is sent, or 0 for none. */
 function send(to: ServerId, message: Message, after: WriteId): Effect {
   return { type: 'send', to, message, after };
 }

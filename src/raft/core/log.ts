@@ -1,16 +1,19 @@
 /**
- * The log as a value: entries share one array, and a log is that array with a length. Appending in place is legal
- * only for the log that ends where the array ends; every other append copies, so two forks of one log never disturb
- * each other, unless the very same entry follows in the array: a replay shares all it does again with what was done
- * first, however long the log is. `base` is what the entries build on: nothing at first, a snapshot after compaction (§7).
+ * An immutable log. Versions of a log share one array of entries, and each version is that array plus a length.
+ *
+ * An append happens in place only if the log ends where the array ends. If the array already continues with the same
+ * entry, the log just grows over it, so a replay shares its entries with the original run. Any other append copies the
+ * array, so two forks of a log never affect each other.
+ *
+ * `base` is what precedes the entries: nothing at first, and a snapshot after compaction (§7).
  */
 import type { Command, Configuration, Index, Term } from './types.ts';
 
-/** One log entry. `index` and `prevTerm` make Log Matching checkable by looking at one entry. */
+/** One log entry. `index` and `prevTerm` make it possible to check Log Matching one entry at a time. */
 export interface Entry {
   readonly index: Index;
   readonly term: Term;
-  /** Term of the entry before it, 0 for the first. */
+  /** The term of the previous entry, or 0 for the first entry. */
   readonly prevTerm: Term;
   readonly payload: Payload;
 }
@@ -19,29 +22,29 @@ export type Payload =
   | { readonly kind: 'command'; readonly command: Command }
   | { readonly kind: 'configuration'; readonly configuration: Configuration };
 
-/** Index and term of the last entry that is gone; 0 and 0 while none is. */
+/** The index and term of the last compacted entry. Both are 0 if the log has not been compacted. */
 export interface LogBase {
   readonly index: Index;
   readonly term: Term;
-  /** The members as of that index. */
+  /** The configuration as of `index`. */
   readonly lastConfig?: Configuration;
 }
 
-/** SN-1: what stands for the entries up to `index`, its last included one. */
+/** SN-1: replaces the entries up to and including `index`. */
 export interface Snapshot extends LogBase {
   readonly lastConfig: Configuration;
-  /** The state machine as of that index, in its own words, with what it remembers of clients. */
+  /** The serialized state machine as of `index`, including its client sessions. */
   readonly data: string;
 }
 
 export interface Log {
   readonly base: LogBase | Snapshot;
-  /** `entries[i]` holds index `base.index + 1 + i`; only the first `length` belong to this log. */
+  /** `entries[i]` has index `base.index + 1 + i`. Only the first `length` entries belong to this log. */
   readonly entries: readonly Entry[];
   readonly length: number;
-  /** The last of these entries that changes the members, committed or not (MC-2). */
+  /** The last configuration entry in this log, committed or not (MC-2). */
   readonly change?: Entry | null;
-  /** The last change of the members that was applied: where changes count only then, a restart must find it again. */
+  /** The index of the last applied configuration entry. With `membersAtApply`, a restarted server needs it. */
   readonly applied?: Index;
 }
 
@@ -50,41 +53,43 @@ const NO_ENTRIES: readonly Entry[] = [];
 const START: LogBase = { index: 0, term: 0 };
 
 /**
- * A new empty log. Every call makes its own array, because the first append will go into it. `lastConfig`: who the
- * members are from the start; the run's options say it where the log does not.
+ * Returns an empty log with its own array, because the first append writes to that array. `lastConfig` is the initial
+ * configuration. Without it, `Options.voters` applies.
  */
 export const emptyLog = (lastConfig?: Configuration): Log =>
   logOf(lastConfig === undefined ? START : { index: 0, term: 0, lastConfig }, [], 0, null);
 
-/** MC-13: that of a server which is to be added, and belongs to no cluster before it has been told of one. */
+/** MC-13: returns the log of a new server, which has no configuration until it receives one from a leader. */
 export const newServerLog = (): Log => emptyLog(NO_MEMBERS);
 const NO_MEMBERS: Configuration = { voters: [], outgoing: [], learners: [] };
 
-/** Index of the last entry, that of the base when there is none. */
+/** Returns the index of the last entry, or of the base if the log has no entries. */
 export const lastIndex = (log: Log): Index => log.base.index + log.length;
 
-/** Term of the last entry, that of the base when there is none. */
+/** Returns the term of the last entry, or of the base if the log has no entries. */
 export const lastTerm = (log: Log): Term => (log.length === 0 ? log.base.term : log.entries[log.length - 1]!.term);
 
-/** The entry at `index`, undefined where this log holds none. */
+/** Returns the entry at `index`, or undefined if there is none or it has been compacted. */
 export function entryAt(log: Log, index: Index): Entry | undefined {
   const position = index - log.base.index - 1;
   return position >= 0 && position < log.length ? log.entries[position] : undefined;
 }
 
-/** Term of the entry at `index`; 0 where there is none, and at index 0, before the first entry. */
+/**
+ * Returns the term at `index`, which may be the index of the base. Returns 0 if the term is unknown or `index` is 0.
+ */
 export function termAt(log: Log, index: Index): Term {
   const position = index - log.base.index - 1;
   if (position === -1) return log.base.term;
   return position >= 0 && position < log.length ? log.entries[position]!.term : 0;
 }
 
-/** The log with one new entry of `term` at its end. */
+/** Returns the log with a new entry of `term` appended. */
 export function append(log: Log, term: Term, payload: Payload): Log {
   return extend(log, [{ index: lastIndex(log) + 1, term, prevTerm: lastTerm(log), payload }], 0);
 }
 
-/** The log with `received[from]` and those after it at its end. */
+/** Returns the log with the entries from `received[from]` onward appended. */
 export function extend(log: Log, received: readonly Entry[], from: number): Log {
   let { length } = log;
   let next = from;
@@ -99,26 +104,30 @@ export function extend(log: Log, received: readonly Entry[], from: number): Log 
   return logOf(log.base, entries, entries.length, change, log.applied);
 }
 
-/** The log without the entries after `index`. It shares the array, so its next append copies. */
+/**
+ * Returns the log without the entries after `index`. The result shares the array, so appending a new entry copies it.
+ */
 export function truncate(log: Log, index: Index): Log {
   const length = Math.max(0, index - log.base.index);
   return logOf(log.base, log.entries, length, configurationEntryUpTo(log, index), log.applied);
 }
 
-/** The last entry up to `index` that changes the members; null where only the log's base can say who they are. */
+/**
+ * Returns the last configuration entry at or before `index`, or null if the configuration comes from the log's base.
+ */
 export function configurationEntryUpTo({ change = null, entries, length, base }: Log, index: Index): Entry | null {
   if (change === null || change.index <= index) return change;
-  // A broken rule can leave a gap, so that an entry's place is not what its index says.
+  // A broken rule can leave a gap in the log, so an entry's index may not match its position in the array.
   return lastChange(entries, 0, Math.min(index - base.index, length), null);
 }
 
-/** The last of `entries[from]` to `entries[end - 1]` that changes the members; `before` when none of them does. */
-function lastChange(entries: readonly Entry[], from: number, end: number, before: Entry | null): Entry | null {
+/** Returns the last configuration entry from `entries[from]` to `entries[end - 1]`, or `fallback` if there is none. */
+function lastChange(entries: readonly Entry[], from: number, end: number, fallback: Entry | null): Entry | null {
   for (let i = end - 1; i >= from; i--) if (entries[i]!.payload.kind === 'configuration') return entries[i]!;
-  return before;
+  return fallback;
 }
 
-/** The log with a snapshot in place of the entries up to the snapshot's last, which it holds. */
+/** Replaces a prefix of the log with a snapshot. The log must contain the snapshot's last included entry. */
 export function compacted(log: Log, snapshot: Snapshot): Log {
   const entries = log.entries.slice(snapshot.index - log.base.index, log.length);
   const { change = null } = log;
@@ -126,24 +135,24 @@ export function compacted(log: Log, snapshot: Snapshot): Log {
   return logOf(snapshot, entries, entries.length, kept, log.applied);
 }
 
-/** The log with the note that the change at `applied` counts. */
+/** Records that the configuration entry at index `applied` has been applied. */
 export const withApplied = ({ base, entries, length, change = null }: Log, applied: Index): Log =>
   logOf(base, entries, length, change, applied);
 
-/** A log that holds a snapshot and nothing after it. */
+/** Returns a log that consists only of a snapshot. */
 export const logAfter = (snapshot: Snapshot): Log => logOf(snapshot, [], 0, null);
 
-/** What the log builds on, null while it begins with entry 1. */
+/** Returns the log's snapshot, or null if the log starts at entry 1. */
 export const snapshotOf = ({ base }: Log): Snapshot | null => ('data' in base ? base : null);
 
-/** At most `count` entries from `index` on, as they travel in a message. */
+/** Returns up to `count` entries starting at `index`. */
 export function entriesFrom(log: Log, index: Index, count: number): readonly Entry[] {
   const start = index - log.base.index - 1;
   const end = Math.min(start + count, log.length);
   return start < end ? log.entries.slice(start, end) : NO_ENTRIES;
 }
 
-/** Lowest index whose term is that of `index`. Terms never fall along a log, so halving finds it. */
+/** Returns the lowest index with the same term as `index`. Binary search works because terms never decrease. */
 export function firstOfTerm(log: Log, index: Index): Index {
   const term = termAt(log, index);
   let low = log.base.index + 1;
@@ -156,7 +165,7 @@ export function firstOfTerm(log: Log, index: Index): Index {
   return low;
 }
 
-/** Highest index below `before` whose term is exactly `term`, 0 when there is none. */
+/** Returns the highest index below `before` whose term is `term`, or 0 if there is none. */
 export function lastOfTerm(log: Log, term: Term, before: Index): Index {
   let low = log.base.index;
   let high = Math.min(before - 1, lastIndex(log));
@@ -168,7 +177,7 @@ export function lastOfTerm(log: Log, term: Term, before: Index): Index {
   return low <= before - 1 && termAt(log, low) === term ? low : 0;
 }
 
-/** The one place where a log is made: one shape for the engine. */
+/** Every log is created here, so that the JavaScript engine sees a single object shape. */
 function logOf(
   base: Log['base'],
   entries: readonly Entry[],
@@ -179,11 +188,11 @@ function logOf(
   return { base, entries, length, change, applied };
 }
 
-/** The array when nobody has appended to it since it had this length, else a copy. The caller only pushes. */
+/** Returns an array that is safe to push to: the shared array if it ends at `length`, and otherwise a copy. */
 const writable = ({ entries }: Log, length: number): Entry[] =>
   entries.length === length ? (entries as Entry[]) : entries.slice(0, length);
 
-/** The same entry, whether or not it is the same object. */
+/** Compares two entries by value. */
 export function sameEntry(a: Entry, b: Entry): boolean {
   if (a === b) return true;
   return a.index === b.index && a.term === b.term && a.prevTerm === b.prevTerm && samePayload(a.payload, b.payload);

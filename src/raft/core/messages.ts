@@ -1,8 +1,11 @@
-/** What servers say to each other (Figures 2 and 13, and what lies beyond), with one maker per kind: one shape for the engine. */
+/**
+ * The RPCs between servers: those of Figures 2 and 13, plus extensions. Each has one constructor function, so that the
+ * JavaScript engine sees a single object shape per message type.
+ */
 import type { Entry, Snapshot } from './log.ts';
 import type { Configuration, Index, RequestId, ServerId, Term } from './types.ts';
 
-/** A message between servers; who sends to whom stands on the envelope (`send` effect, `message` input). */
+/** A message between servers. The receiver is in the `send` effect, and the sender is in the `message` input. */
 export type Message =
   | RequestVoteRequest
   | RequestVoteResponse
@@ -22,7 +25,7 @@ export interface RequestVoteRequest {
   readonly candidateId: ServerId;
   readonly lastLogIndex: Index;
   readonly lastLogTerm: Term;
-  /** LT-3: the leader itself has asked for this election; absent otherwise. */
+  /** LT-3: set if TimeoutNow started this election, which exempts the request from leader stickiness. */
   readonly transfer?: true;
 }
 export interface RequestVoteResponse {
@@ -38,35 +41,37 @@ export interface AppendEntriesRequest {
   readonly prevLogTerm: Term;
   readonly entries: readonly Entry[];
   readonly leaderCommit: Index;
-  /** RI-3: the leader's last round of heartbeats; absent while it counts none. */
+  /** RI-3: the number of the leader's latest heartbeat round. Absent if the leader is not counting rounds. */
   readonly round?: number;
 }
 export interface AppendEntriesResponse {
   readonly type: 'AppendEntriesResponse';
   readonly term: Term;
   readonly success: boolean;
-  /** success: last index this request verified (AE-7); refusal: 0. */
+  /** On success, the last index that the request confirmed to match (AE-7). 0 on rejection. */
   readonly matchIndex: Index;
-  /** The request's prevLogIndex, so that the leader recognises a refusal that has come too late (LR-5). */
+  /** The request's prevLogIndex, which lets the leader recognize a stale rejection (LR-5). */
   readonly prevLogIndex: Index;
-  /** Refusal for a log mismatch (LR-6): the conflicting term, 0 when the log is too short; 0 otherwise. */
+  /**
+   * After a log mismatch, the follower's term at prevLogIndex (LR-6). 0 if its log is too short, and in other replies.
+   */
   readonly conflictTerm: Term;
-  /** Refusal for a log mismatch (LR-6): first index of that term, or last index + 1; 0 otherwise. */
+  /** After a log mismatch, the first index of `conflictTerm`, or the follower's last index + 1 (LR-6). Otherwise 0. */
   readonly conflictIndex: Index;
-  /** Refusal because the request's term is over (AE-1), not for its log. A leader learns that from `term`. */
+  /** Whether the request was rejected for its stale term (AE-1). The leader itself relies only on `term`. */
   readonly oldTerm: boolean;
-  /** RI-3: the request's round, if it had one and its term is not over. */
+  /** RI-3: the request's round number, unless the request had none or was from an earlier term. */
   readonly round?: number;
 }
 
-/** Figure 13: a part of a snapshot. Text stands for the bytes of the figure; `offset` counts its characters. */
+/** Figure 13: one chunk of a snapshot. `data` is a string instead of bytes, so `offset` counts characters. */
 export interface InstallSnapshotRequest {
   readonly type: 'InstallSnapshotRequest';
   readonly term: Term;
   readonly leaderId: ServerId;
   readonly lastIncludedIndex: Index;
   readonly lastIncludedTerm: Term;
-  /** The members as of lastIncludedIndex. */
+  /** The configuration as of lastIncludedIndex. */
   readonly lastConfig: Configuration;
   readonly offset: number;
   readonly data: string;
@@ -76,17 +81,17 @@ export interface InstallSnapshotResponse {
   readonly type: 'InstallSnapshotResponse';
   readonly term: Term;
   readonly lastIncludedIndex: Index;
-  /** The request's, so that the leader recognises an answer that has come too late. */
+  /** The request's offset, which lets the leader recognize a stale reply. */
   readonly offset: number;
-  /** How much of the data the follower has. */
+  /** The number of characters of the snapshot that the follower has received. */
   readonly received: number;
-  /** Its state covers lastIncludedIndex: the snapshot is installed, or was not needed. */
+  /** Whether the follower now covers lastIncludedIndex, because it installed the snapshot or did not need it. */
   readonly installed: boolean;
-  /** Refusal because the request's term is over (SN-4). A leader learns that from `term`. */
+  /** Whether the request was rejected for its stale term (SN-4). The leader itself relies only on `term`. */
   readonly oldTerm: boolean;
 }
 
-/** PV-1: "would you vote for me in `term`?" It is the term after the sender's, which the sender has not begun. */
+/** PV-1: asks whether the receiver would vote for the sender in `term`, which is the sender's currentTerm + 1. */
 export interface PreVoteRequest {
   readonly type: 'PreVoteRequest';
   readonly term: Term;
@@ -96,18 +101,18 @@ export interface PreVoteRequest {
 }
 export interface PreVoteResponse {
   readonly type: 'PreVoteResponse';
-  /** PV-3: with a yes the term that was asked about, with a no the voter's own. */
+  /** PV-3: the proposed term if the pre-vote is granted, and the voter's currentTerm if it is denied. */
   readonly term: Term;
   readonly voteGranted: boolean;
 }
 
-/** LT-3: the leader asks its successor to start an election at once. */
+/** LT-3: tells the target of a leadership transfer to start an election immediately. */
 export interface TimeoutNowRequest {
   readonly type: 'TimeoutNowRequest';
   readonly term: Term;
 }
 
-/** RI-5: a follower asks its leader how far it must have applied the log to answer a read. */
+/** RI-5: a follower asks the leader for the readIndex of a read. */
 export interface ReadIndexRequest {
   readonly type: 'ReadIndexRequest';
   readonly term: Term;
@@ -117,7 +122,7 @@ export interface ReadIndexResponse {
   readonly type: 'ReadIndexResponse';
   readonly term: Term;
   readonly request: RequestId;
-  /** False: the server that was asked cannot say, as it does not lead. */
+  /** False if the server that received the request could not confirm that it is the leader. */
   readonly success: boolean;
   readonly readIndex: Index;
 }
@@ -211,7 +216,7 @@ export function readIndexResponse(
   return { type: 'ReadIndexResponse', term, request, success, readIndex };
 }
 
-/** RI-3: the message with its round, where there is one. */
+/** RI-3: adds a round number to the message, if there is one. */
 export function inRound<M extends AppendEntriesRequest | AppendEntriesResponse>(message: M, round?: number): M {
   return round === undefined ? message : { ...message, round };
 }

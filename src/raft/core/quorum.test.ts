@@ -12,7 +12,7 @@ const cluster = fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }).map((copies)
   matchIndex: [0, ...copies],
 }));
 
-test('CM-1: agreedIndex is the middle of the sorted copies, or commitIndex if that is higher', () => {
+test('CM-1: agreedIndex is the median matchIndex, or commitIndex if that is higher', () => {
   fc.assert(
     fc.property(cluster, fc.nat(9), ({ voters, matchIndex }, commitIndex) => {
       const needed = majorityOf(voters);
@@ -23,7 +23,7 @@ test('CM-1: agreedIndex is the middle of the sorted copies, or commitIndex if th
   );
 });
 
-test('CM-1: a majority holds what is agreed, and no majority holds the next one', () => {
+test('CM-1: a majority stores the entry at agreedIndex, and no majority stores the next entry', () => {
   fc.assert(
     fc.property(cluster, ({ voters, matchIndex }) => {
       const needed = majorityOf(voters);
@@ -34,12 +34,12 @@ test('CM-1: a majority holds what is agreed, and no majority holds the next one'
   );
 });
 
-test('CM-1: servers that are no voters do not count', () => {
+test('CM-1: servers that are not voters do not count', () => {
   expect(agreedIndex([0, 1, 9, 9, 9], [1, 2, 3], 2, 0)).toBe(9);
   expect(agreedIndex([0, 1, 1, 9, 9], [1, 2, 3], 2, 0)).toBe(1);
 });
 
-test('EL-3: any two majorities of a configuration meet', () => {
+test('EL-3: any two majorities of a configuration overlap', () => {
   for (let n = 1; n <= 51; n++) {
     const voters = Array.from({ length: n }, (_, i) => i + 1);
     expect(2 * majorityOf(voters)).toBeGreaterThan(n);

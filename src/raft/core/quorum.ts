@@ -1,15 +1,15 @@
-/** What a majority agrees to (§5.2, §5.3), and what two majorities do while the members change (§6). */
+/** Counts votes and replicas toward a majority (§5.2, §5.3), or toward both majorities in joint consensus (§6). */
 import type { Facts } from './reports.ts';
 import type { Rules } from './rules.ts';
 import type { Index, ServerId } from './types.ts';
 
-/** A number for each server, by its id. */
+/** A number for each server, indexed by server id. */
 export type ServerSlots = Readonly<Record<ServerId, number>>;
 
 /**
- * The highest index above `commitIndex` that at least `needed` voters hold, or `commitIndex` when there is none.
- * Every round climbs to the lowest copy above the last one, so the usual answer ("not yet") costs one look at each
- * voter, and nothing is ever sorted.
+ * Returns the highest index above `commitIndex` that at least `needed` voters store, or `commitIndex` if there is none.
+ * Each pass advances to the next higher matchIndex. This avoids sorting, and the common case of no progress takes a
+ * single pass.
  */
 export function agreedIndex(
   matchIndex: ServerSlots,
@@ -28,26 +28,26 @@ export function agreedIndex(
         if (match < lowest) lowest = match;
       }
     }
-    // `holders` matters too: a broken quorum may need nobody.
+    // Also stop when there are no holders, because a broken quorum rule can make `needed` 0.
     if (holders < needed || holders === 0) return agreed;
     agreed = lowest;
   }
 }
 
-/** How many have agreed, and how many it takes: of the first group that lacks its majority, else of the first. */
+/** The tally of the first group that lacks a majority, or of the first group if every group has one. */
 export interface QuorumCount {
   readonly agreed: number;
   readonly needed: number;
-  /** JC-1: 1 when these are the old members, while they and the new ones decide; else 0. */
+  /** JC-1: 1 if the tally is for C_old during joint consensus, and 0 otherwise. */
   readonly group: number;
 }
 
 export const hasQuorum = ({ agreed, needed }: Pick<QuorumCount, 'agreed' | 'needed'>): boolean => agreed >= needed;
 
-/** Those that must agree, each by a majority of its own (JC-1): mostly there is one. */
+/** The groups that each need their own majority (JC-1). There is only one, except during joint consensus. */
 export type QuorumGroups = readonly (readonly ServerId[])[];
 
-/** CM-1, JC-1: the highest index above `commitIndex` that a majority of every group holds; else `commitIndex`. */
+/** CM-1, JC-1: returns the highest index that a majority of every group stores, but at least `commitIndex`. */
 export function agreedIndexOfAllGroups(
   matchIndex: ServerSlots,
   groups: QuorumGroups,
@@ -67,25 +67,23 @@ const agreedIn = (
   rules: Rules,
 ) => rules.agreedIndex(matchIndex, rules.counted(group, self), rules.quorum(group), commitIndex);
 
-/**
- * EL-3, CM-1: how the groups stand. A server agrees when its slot holds `least` or more. `self`: the server that counts.
- */
+/** EL-3, CM-1: counts the servers whose slot is at least `threshold`. `self` is the server that is counting. */
 export function countQuorum(
   slots: ServerSlots,
-  least: number,
+  threshold: number,
   groups: QuorumGroups,
   self: ServerId,
   rules: Rules,
 ): QuorumCount {
-  const first = countIn(slots, least, groups, 0, self, rules);
+  const first = countIn(slots, threshold, groups, 0, self, rules);
   if (groups.length === 1 || !hasQuorum(first)) return first;
-  const second = countIn(slots, least, groups, 1, self, rules);
+  const second = countIn(slots, threshold, groups, 1, self, rules);
   return hasQuorum(second) ? first : second;
 }
 
 function countIn(
   slots: ServerSlots,
-  least: number,
+  threshold: number,
   groups: QuorumGroups,
   group: number,
   self: ServerId,
@@ -93,11 +91,11 @@ function countIn(
 ): QuorumCount {
   const members = groups[group]!;
   let agreed = 0;
-  for (const server of rules.counted(members, self)) if (slots[server]! >= least) agreed++;
+  for (const server of rules.counted(members, self)) if (slots[server]! >= threshold) agreed++;
   return { agreed, needed: rules.quorum(members), group };
 }
 
-/** EL-3: a server whose ballots these are wins if that is enough. Only a yes is a vote. */
+/** EL-3: counts the granted votes among a candidate's ballots (see `Candidate.votes`). */
 export function countVotes(
   ballots: readonly number[],
   groups: QuorumGroups,
@@ -108,6 +106,6 @@ export function countVotes(
   return countQuorum(votes, 1, groups, self, rules);
 }
 
-/** Values for a report, with the group where there are two. */
+/** During joint consensus, adds the counted group to the facts of a report. */
 export const withGroup = (facts: Facts, groups: QuorumGroups, { group }: QuorumCount): Facts =>
   groups.length === 1 ? facts : { ...facts, outgoing: group };

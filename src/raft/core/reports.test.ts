@@ -1,4 +1,4 @@
-/** Every rule is either reported by some run or holds by construction, and the catalogue says which. */
+/** Checks that each rule is either reported in some run or marked `byConstruction` in the catalog. */
 import { readdirSync, readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -8,10 +8,10 @@ import { executeOnce, registerClient } from '../clients/sessions.ts';
 import { anyOptions, randomMembershipSteps, randomRun, randomRunWithReads } from '../testing/random-run.ts';
 
 const ids = Object.keys(RULES) as RuleId[];
-const catalogue: Record<RuleId, RuleEntry> = RULES;
-const holdsByConstruction = (id: RuleId) => catalogue[id].byConstruction !== undefined;
+const catalog: Record<RuleId, RuleEntry> = RULES;
+const holdsByConstruction = (id: RuleId) => catalog[id].byConstruction !== undefined;
 
-/** What schedules in which anything may happen report: 'RV-2' acted, 'RV-2!' refused. */
+/** The reports from random runs: 'RV-2' if the rule acted, and 'RV-2!' if it rejected something. */
 const reported = runAll();
 
 function runAll(): ReadonlySet<string> {
@@ -25,7 +25,7 @@ function runAll(): ReadonlySet<string> {
     collect(randomRun(steps, 3, options, 2).history);
     collect(randomRunWithReads(steps, options).history);
   });
-  // The rules of sessions are met in the state machine.
+  // The session rules are reported by the state machine, not by `step`.
   let last = registerClient(registerClient([], 1, 1).sessions, 2, 1);
   for (const [clientId, sequenceNum] of fc.sample(fc.tuple(fc.nat(2), fc.nat(3)), { numRuns: 50, seed: 1 })) {
     collect([last]);
@@ -35,11 +35,11 @@ function runAll(): ReadonlySet<string> {
 }
 
 test('every rule is reported or holds by construction, never both', () => {
-  const named = (id: RuleId) => reported.has(id) || reported.has(`${id}!`);
-  expect(ids.filter((id) => !named(id))).toEqual(ids.filter(holdsByConstruction));
+  const isReported = (id: RuleId) => reported.has(id) || reported.has(`${id}!`);
+  expect(ids.filter((id) => !isReported(id))).toEqual(ids.filter(holdsByConstruction));
 });
 
-test('the verdicts that runs report', () => {
+test('random runs report exactly these verdicts', () => {
   expect([...reported].sort()).toMatchInlineSnapshot(`
     [
       "AE-1!",
@@ -159,11 +159,11 @@ test('every rule has a test in `paper/` with its id in the title', () => {
         readFileSync(`${import.meta.dirname}/../paper/${name}`, 'utf8').match(/^ *(test\(|\[|\]\)\()'.*/gm) ?? [],
     )
     .join('\n');
-  // EL-7 is a demand on the environment, which no server can meet.
+  // EL-7 is a timing requirement on the environment, so there is no server behavior to test.
   expect(ids.filter((id) => !new RegExp(`${id}(?!\\d)`).test(titles))).toEqual(['EL-7']);
 });
 
-test('every rule stands in the code at the place where it is obeyed', () => {
+test('every rule id appears in the source code that implements it', () => {
   const sources = readdirSync(`${import.meta.dirname}/..`, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && !/catalog|mutants|testing/.test(name))
     .map((name) => readFileSync(`${import.meta.dirname}/../${name}`, 'utf8'))

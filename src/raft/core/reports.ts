@@ -1,23 +1,22 @@
-/** The report of a rule: which one, whether it acted or refused, and the values it looked at. */
+/** A report that a rule was evaluated: the rule, whether it acted or rejected something, and the values it used. */
 import type { RuleId } from '../catalog/index.ts';
 
 export interface Fired {
   readonly rule: RuleId;
   readonly verdict: 'acted' | 'refused';
-  /** Values behind the verdict, under Figure 2's names; empty where whoever tells of it can read them off the states. */
+  /** The values behind the verdict, named as in Figure 2. Empty if they can be read from the server's state. */
   readonly facts: Facts;
 }
 export type Facts = Readonly<Record<string, number>>;
 
 const NO_FACTS: Facts = {};
 
-/** For module level: a report without facts, made once and shared by every step that gives it. */
+/** Creates a report without facts. Store it in a module constant, so that all steps share one object. */
 export const actedReport = (rule: RuleId): readonly Fired[] => [{ rule, verdict: 'acted', facts: NO_FACTS }];
 
-/** A report with its facts, made when it is given. */
 export const actedReportWithFacts = (rule: RuleId, facts: Facts): readonly Fired[] => [
   { rule, verdict: 'acted', facts },
 ];
 
-/** A refusal with what it was founded on. */
+/** Creates a report that a rule rejected or delayed something, with the values that caused it. */
 export const rejectedReport = (rule: RuleId, facts: Facts): readonly Fired[] => [{ rule, verdict: 'refused', facts }];

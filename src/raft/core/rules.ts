@@ -1,7 +1,6 @@
 /**
- * Every decision of the protocol, one function each, in one table. The rest of the module asks the table in
- * `options.rules` and decides nothing itself, so that a lesson or a mutant breaks Raft by replacing exactly one of
- * these. They are pure, see only numbers and logs, and are named by what they answer.
+ * Every decision of the protocol as a table of pure functions. The rest of the module always calls `options.rules`
+ * instead of deciding for itself, so a lesson or a mutant can break Raft by replacing exactly one function.
  */
 import { nextIndexAfterRejection } from './backtracking.ts';
 import { countDifferences, quorumGroupsIn, isVoterIn, majorityOf } from './configuration.ts';
@@ -22,175 +21,181 @@ import {
 } from './types.ts';
 
 export interface Rules {
-  // State: what lasts, and what may be said before it does
+  // Persistence
 
-  /** PS-1, PS-2, PS-4: what a restarted server finds of its durable copy. All of it, and nothing else. */
+  /** PS-1, PS-2, PS-4: the state that a restarted server recovers from its disk. Correctly, all of it. */
   readonly recovered: (durable: Persistent) => Persistent;
-  /** PS-1, RV-4: the write that a message must wait for because it shows currentTerm or a vote; 0 for none. */
+  /** PS-1, RV-4: the write that a message containing currentTerm or a vote must wait for, or 0 for none. */
   readonly waitsForTerm: (writes: Writes) => WriteId;
-  /** PS-3: the write that an acknowledgement must wait for because it promises the log; 0 for none. */
+  /** PS-3: the write that an acknowledgment of log entries must wait for, or 0 for none. */
   readonly waitsForLog: (writes: Writes) => WriteId;
-  /** PS-3: how far a leader counts its own copy: as far as its disk holds it. */
+  /** PS-3: the matchIndex that a leader uses for itself: the last index on its disk. */
   readonly ownCopy: (durableIndex: Index, lastIndex: Index) => Index;
-  /** PS-2: whether a candidate's vote for itself counts yet: when its disk holds it. */
+  /** PS-2: whether a candidate may count its own vote: only once the vote is on disk. */
   readonly ownVote: (writes: Writes) => boolean;
 
   // Rules for servers: terms and roles
 
-  /** TM-1: whether a message makes this server adopt its term: any message, in any role, if the term is higher. */
+  /** TM-1: whether a server adopts a message's term: whenever that term is higher, for any message and role. */
   readonly adoptsTerm: (message: Message, currentTerm: Term, role: RoleName) => boolean;
-  /** PS-2: whether following `term` clears the vote: only if it is a new term. */
+  /** PS-2: whether becoming a follower in `term` clears votedFor: only if the term is new. */
   readonly clearsVote: (term: Term, currentTerm: Term) => boolean;
-  /** EL-8: who is taken for the leader of a term that has just begun: nobody. */
+  /** EL-8: the value of leaderId at the start of a new term: `NOBODY`. */
   readonly leaderOfNewTerm: (formerLeader: ServerId) => ServerId;
-  /** TM-3: whether a vote comes too late: its term is over. */
+  /** TM-3: whether a RequestVote reply is from an earlier term. */
   readonly staleVote: (term: Term, currentTerm: Term) => boolean;
-  /** TM-3: whether an answer to AppendEntries comes too late: its term is over. */
+  /** TM-3: whether an AppendEntries reply is from an earlier term. */
   readonly staleReply: (term: Term, currentTerm: Term) => boolean;
-  /** RO-2, PV-5: whether AppendEntries of the current term ends this role: a candidacy, never a leadership. */
+  /** RO-2, PV-5: whether AppendEntries from the current term makes a server a follower: unless it is the leader. */
   readonly yieldsToLeader: (role: RoleName) => boolean;
 
   // RequestVote and elections
 
-  /** EL-1, EL-4: whether an election timeout starts an election: at followers and candidates. */
+  /** EL-1, EL-4: whether an election timeout starts an election: in every role but leader. */
   readonly campaigns: (role: RoleName) => boolean;
-  /** EL-1: the term a candidate campaigns in. */
+  /** EL-1: the term of a new election. */
   readonly campaignTerm: (currentTerm: Term) => Term;
-  /** EL-2: how long an election timer runs, given a fresh uniform draw from [min, max). The simulator asks. */
+  /** EL-2: the election timeout, given a fresh uniform sample from [min, max). The simulator calls this function. */
   readonly electionTimeout: (drawn: number, min: number) => number;
-  /** RV-1: whether a request for votes is refused because its term is over. */
+  /** RV-1: whether a server denies a RequestVote because it is from an earlier term. */
   readonly refusesOldCandidate: (term: Term, currentTerm: Term) => boolean;
-  /** RV-2: whether this server may still give this candidate its vote of the term. */
+  /** RV-2: whether a server may still vote for this candidate in the current term. */
   readonly mayVote: (votedFor: ServerId, candidateId: ServerId) => boolean;
   /** RV-3: whether the candidate's log is at least as up-to-date as the voter's: term first, then index (§5.4.1). */
   readonly upToDate: (lastLogTerm: Term, lastLogIndex: Index, ownLastTerm: Term, ownLastIndex: Index) => boolean;
-  /** RV-5: whether answering a request for votes restarts the voter's election timer. */
+  /** RV-5: whether replying to RequestVote resets the election timer: only if the vote is granted. */
   readonly restartsTimerOnVote: (granted: boolean) => boolean;
-  /** EL-3: what a voter's answer leaves in its slot: 0 none, 1 yes, 2 no. A yes is for the whole term. */
+  /** EL-3: a voter's new ballot after a reply: 1 for granted, 2 for denied. A granted vote stays granted. */
   readonly ballot: (before: number, granted: boolean) => number;
-  /** EL-3: votes (and CM-1: copies) needed to decide: a majority of the whole configuration. */
+  /** EL-3, CM-1: the number of votes or replicas needed: a majority of all voters. */
   readonly quorum: (voters: readonly ServerId[]) => number;
   /** EL-5: a new leader's nextIndex for every server. */
   readonly initialNextIndex: (lastIndex: Index) => Index;
-  /** EL-5: a new leader's matchIndex for every other server: it knows nothing of them. */
+  /** EL-5: a new leader's matchIndex for every other server. */
   readonly initialMatchIndex: (lastIndex: Index) => Index;
 
-  // Staying available: PreVote, CheckQuorum, loyalty, transfer
+  // Availability: PreVote, CheckQuorum, leader stickiness and leadership transfer
 
-  /** PV-3: the term that a yes to a pre-vote names: the one asked about, which the voter has not begun either. */
-  readonly termOfPreVote: (asked: Term, currentTerm: Term) => Term;
-  /** PV-4: whether answering a pre-vote restarts the voter's election timer: never. */
+  /** PV-3: the term in a granted pre-vote: the proposed term, not the voter's currentTerm. */
+  readonly termOfPreVote: (proposedTerm: Term, currentTerm: Term) => Term;
+  /** PV-4: whether replying to PreVote resets the election timer: never. */
   readonly restartsTimerOnPreVote: (granted: boolean) => boolean;
-  /** CQ-1: whether a leader that so many have answered, itself included, leads on. */
+  /** CQ-1: whether a leader passes the quorum check, having heard from `heard` servers including itself. */
   readonly mayLeadOn: (heard: number, needed: number) => boolean;
-  /** CQ-3: whether a server that hears a leader ignores a candidate; `forced`: one that this leader has sent (LT-3). */
+  /** CQ-3: whether leader stickiness applies to a RequestVote. `forced` means that TimeoutNow caused it (LT-3). */
   readonly staysLoyal: (forced: boolean) => boolean;
-  /** LT-1: whether a leader takes commands while it hands over to `transferee`; NOBODY while it does not. */
+  /** LT-1: whether a leader accepts commands. `transferee` is the transfer target, or `NOBODY` if there is none. */
   readonly takesCommandDuring: (transferee: ServerId) => boolean;
-  /** LT-2: whether a successor with a copy up to `matchIndex` may be told to lead: when it has the whole log. */
+  /** LT-2: whether the transfer target is up to date, so that the leader may send TimeoutNow. */
   readonly isLevel: (matchIndex: Index, lastIndex: Index) => boolean;
-  /** LT-3: whether a server in this role starts an election because its leader asks: a follower does. */
+  /** LT-3: whether a server in this role starts an election on TimeoutNow: only a follower does. */
   readonly leadsOnRequest: (role: RoleName) => boolean;
 
-  // Changing the members
+  // Membership changes
 
-  /** JC-1: the groups that must agree, each by its majority: the members; while they change, the new and the old ones. */
+  /** JC-1: the groups that each need their own majority: the voters, plus C_old during joint consensus. */
   readonly groups: (configuration: Configuration) => readonly (readonly ServerId[])[];
-  /** MC-9: whose agreement counts in a group when server `self` counts: that of its members, and of nobody else. */
+  /** MC-9: the servers that `self` counts toward a group's majority: only the group's members. */
   readonly counted: (group: readonly ServerId[], self: ServerId) => readonly ServerId[];
-  /** MC-1: whether old and new members must both agree on the way from one to the other: unless one server changes. */
+  /** MC-1: whether a change needs joint consensus: if more than one voter is added or removed. */
   readonly needsBoth: (before: readonly ServerId[], after: readonly ServerId[]) => boolean;
-  /** MC-4, JC-4: whether another change may follow the last one: once that is committed. */
+  /** MC-4, JC-4: whether another change may start: once the last configuration entry is committed. */
   readonly mayChangeAfter: (changeIndex: Index, commitIndex: Index) => boolean;
-  /** MC-5: whether a leader may change the members: once it has committed an entry of its own term. */
+  /** MC-5: whether a leader may change the configuration: once it has committed an entry from its current term. */
   readonly mayChangeIn: (currentTerm: Term, committedTerm: Term) => boolean;
-  /** MC-7: whether future voters must first catch up with the log. */
+  /** MC-7: whether a new server must catch up before it becomes a voter. */
   readonly mustCatchUp: () => boolean;
-  /** MC-7: whether a new server's progress keeps a round going. It does only if that server had not finished the round. */
+  /** MC-7: whether a new server's progress keeps a catch-up round alive: only if it had not finished the round. */
   readonly extendsRound: (wasLagging: boolean) => boolean;
-  /** MC-9: whether a leader that is no member any more leads on: until the change that removes it is committed. */
+  /** MC-9: whether a removed leader remains leader: until the entry that removes it is committed. */
   readonly leadsOnRemoved: (changeIndex: Index, commitIndex: Index) => boolean;
   /**
-   * LN-1, MC-10: whether a server stands for election: one that votes now, or did before the change that its log ends
-   * with. `before` is the same as `now` once that change is committed.
+   * LN-1, MC-10: whether a server may start an election: if it is a voter in the latest configuration (`now`) or in the
+   * previous one (`before`). Once the latest configuration is committed, `before` is the same as `now`.
    */
   readonly mayCampaign: (id: ServerId, now: Configuration, before: Configuration) => boolean;
 
   // Snapshots
 
-  /** SN-1: whether the entries up to `index` may give way to a snapshot: once they are applied. */
+  /** SN-1: whether a snapshot may replace the entries up to `index`: once they are applied. */
   readonly mayCompact: (index: Index, lastApplied: Index) => boolean;
-  /** SN-3: whether the entry at nextIndex is gone, so that the follower is sent the snapshot that ends at `baseIndex`. */
+  /**
+   * SN-3: whether the entry at nextIndex is compacted, so that the follower needs the snapshot ending at `baseIndex`.
+   */
   readonly needsSnapshot: (nextIndex: Index, baseIndex: Index) => boolean;
-  /** SN-6: whether a snapshot tells a follower anything that it has not committed. */
+  /** SN-6: whether a follower installs a snapshot: only if it extends past the follower's commitIndex. */
   readonly installs: (lastIncludedIndex: Index, commitIndex: Index) => boolean;
-  /** SN-7: whether the log holds the snapshot's last entry, and with it all that follows there. */
+  /** SN-7: whether a follower keeps the entries after a snapshot: if its log contains the snapshot's last entry. */
   readonly keepsLog: (log: Log, lastIncludedIndex: Index, lastIncludedTerm: Term) => boolean;
-  /** SN-5: whether the part that begins at `offset` is taken when so much is here: if it comes next. */
+  /** SN-5: whether a follower accepts the chunk at `offset`: only if it directly follows the data received so far. */
   readonly takesPart: (offset: number, received: number) => boolean;
 
   // AppendEntries at a follower
 
-  /** AE-1: whether AppendEntries is refused because its term is over. */
+  /** AE-1: whether a server rejects AppendEntries because it is from an earlier term. */
   readonly refusesOldLeader: (term: Term, currentTerm: Term) => boolean;
-  /** AE-1, AE-2: whether AppendEntries restarts the election timer: not if its term is over, but if it does not fit. */
+  /**
+   * AE-1, AE-2: whether AppendEntries resets the election timer: even after a log mismatch, but not if it is stale.
+   */
   readonly restartsTimerOnAppend: (outcome: AppendOutcome) => boolean;
   /**
-   * AE-2, SN-9: whether this log holds prevLogTerm at prevLogIndex. Heartbeats are checked like all others. What a
-   * snapshot covers is committed, so it matches.
+   * AE-2, SN-9: the consistency check, which also applies to heartbeats: whether the log has prevLogTerm at
+   * prevLogIndex. Entries covered by a snapshot are committed, so they always match.
    */
   readonly consistent: (log: Log, request: AppendEntriesRequest) => boolean;
-  /** AE-3: the lowest index where the log holds another term than the request: deleted from there on; 0 for none. */
+  /** AE-3: the first index at which the log conflicts with the request, or 0. The follower truncates from there. */
   readonly conflict: (log: Log, request: AppendEntriesRequest) => Index;
-  /** AE-4: how many of the request's entries the log holds already. The rest is appended. */
+  /** AE-4: how many of the request's entries are already in the log. The follower appends the rest. */
   readonly heldAlready: (log: Log, request: AppendEntriesRequest) => number;
-  /** AE-5, CM-3: commitIndex after a request that verified the log up to `verified`; never lower than before. */
+  /** AE-5, CM-3: the new commitIndex after a request confirmed the log up to `verified`. It never decreases. */
   readonly followerCommitIndex: (commitIndex: Index, leaderCommit: Index, verified: Index, lastIndex: Index) => Index;
-  /** LR-6: the term that a refusal names: the follower's own at prevLogIndex, 0 when its log is too short. */
+  /** LR-6: the conflictTerm of a rejection: the follower's term at prevLogIndex, or 0 if its log is too short. */
   readonly conflictTerm: (log: Log, prevLogIndex: Index) => Term;
-  /** LR-6: the index that a refusal names: where that term begins, or last index + 1 when the log is too short. */
+  /**
+   * LR-6: the conflictIndex of a rejection: the first index of that term, or last index + 1 if the log is too short.
+   */
   readonly conflictIndex: (log: Log, prevLogIndex: Index) => Index;
 
   // Rules for leaders: replication and commitment
 
-  /** LR-1, CL-1: whether a client's command is taken here. */
+  /** LR-1, CL-1: whether a server in this role accepts client commands. */
   readonly takesCommand: (role: RoleName) => boolean;
-  /** LR-4: matchIndex after a success that verified the follower's log up to `verified`; never lower than before. */
+  /** LR-4: the new matchIndex after a follower confirmed its log up to `verified`. It never decreases. */
   readonly matchAfterSuccess: (matchIndex: Index, verified: Index, lastIndex: Index) => Index;
-  /** LR-5: whether a refusal answers an earlier request than the one that nextIndex stands for now. */
+  /** LR-5: whether a rejection is for an earlier request, sent before nextIndex last changed. */
   readonly staleRefusal: (prevLogIndex: Index, nextIndex: Index) => boolean;
-  /** LR-5, LR-6: nextIndex after a refusal: lower than before, never below matchIndex + 1. */
-  readonly nextAfterRefusal: (log: Log, nextIndex: Index, matchIndex: Index, refusal: AppendEntriesResponse) => Index;
-  /** CM-1, counting: the highest index that `needed` voters hold, if above `commitIndex`; else `commitIndex`. */
+  /** LR-5, LR-6: the new nextIndex after a rejection. It decreases, but never below matchIndex + 1. */
+  readonly nextAfterRefusal: (log: Log, nextIndex: Index, matchIndex: Index, rejection: AppendEntriesResponse) => Index;
+  /** CM-1, majority condition: the highest index that `needed` voters store, but at least `commitIndex`. */
   readonly agreedIndex: (
     matchIndex: ServerSlots,
     voters: readonly ServerId[],
     needed: number,
     commitIndex: Index,
   ) => Index;
-  /** CM-1, current term: whether a leader may commit the entry at `index` because a majority holds it (§5.4.2). */
+  /** CM-1, term condition: whether the entry at `index` may be committed by counting replicas (§5.4.2). */
   readonly mayCommit: (log: Log, index: Index, currentTerm: Term, commitIndex: Index) => boolean;
-  /** LR-2: whether the client that waits for `index` is answered now: once the entry is applied. */
+  /** LR-2: whether the leader may respond to the client waiting for `index`: once the entry is applied. */
   readonly mayAnswer: (index: Index, lastApplied: Index) => boolean;
 
   // Clients and reads
 
-  /** CL-3: what the log keeps of a command: all of it, its session and its number too. */
+  /** CL-3: the part of a command that goes into the log: all of it, including the session and sequence number. */
   readonly logged: (command: Command) => Command;
-  /** RI-1, LL-3: whether a leader's commitIndex will do for reads: once it has committed an entry of its own term. */
+  /** RI-1, LL-3: whether a leader may serve reads: once it has committed an entry from its current term. */
   readonly mayReadIn: (currentTerm: Term, committedTerm: Term) => boolean;
-  /** RI-3: whether a leader can be sure of leading when so many have answered since a read came, itself included. */
+  /** RI-3: whether leadership is confirmed, given that `heard` servers (leader included) acknowledged the round. */
   readonly stillLeads: (heard: number, needed: number) => boolean;
-  /** LL-2: whether a leader may rely on a lease: only where voters are loyal. */
+  /** LL-2: whether a leader may rely on a lease: only with leader stickiness. */
   readonly mayLease: (stickiness: boolean) => boolean;
-  /** LL-2: whether, where there are leases, a restarted server lets a minimum election timeout pass before it votes. */
+  /** LL-2: whether, with leases on, a restarted server waits for the minimum election timeout before it votes. */
   readonly waitsAfterRestart: () => boolean;
 }
 
-/** How AppendEntries fared: its term is over, or its prevLogIndex does not fit, or it was taken. */
+/** The outcome of AppendEntries: it was from an earlier term, failed the consistency check, or was accepted. */
 export type AppendOutcome = 'old' | 'mismatch' | 'taken';
 
-/** Raft as published. */
+/** The correct rules, as published in the paper and the dissertation. */
 export const rules: Rules = {
   recovered: (durable) => durable,
   waitsForTerm: (writes) => (writes.term > writes.written ? writes.term : 0),
@@ -218,7 +223,7 @@ export const rules: Rules = {
   initialNextIndex: (last) => last + 1,
   initialMatchIndex: () => 0,
 
-  termOfPreVote: (asked) => asked,
+  termOfPreVote: (proposedTerm) => proposedTerm,
   restartsTimerOnPreVote: () => false,
   mayLeadOn: (heard, needed) => heard >= needed,
   staysLoyal: (forced) => !forced,

@@ -1,6 +1,6 @@
 /**
- * The makers of a server's state. Each kind of object is made in one place only, with its fields in one order: the
- * engine then sees one shape everywhere, and a step costs a few small allocations.
+ * Constructors for a server's state. Each kind of object is created in one place with a fixed field order, so the
+ * JavaScript engine sees a single shape and a step costs only a few small allocations.
  */
 import { emptyLog, type Log } from './log.ts';
 import {
@@ -24,23 +24,23 @@ import {
   type Writes,
 } from './types.ts';
 
-/** A follower of Figure 2: it holds nothing of its own. */
+/** A follower in basic Raft has no state of its own, so all such followers share this object. */
 export const FOLLOWER: Follower = { name: 'follower' };
 
 export function followerOf(hearsLeader: boolean, receiving: Receiving | null): Follower {
   return hearsLeader || receiving !== null ? { name: 'follower', hearsLeader, receiving } : FOLLOWER;
 }
 
-/** A leader of Figure 2 keeps nothing more. */
+/** The extras of a leader in basic Raft. */
 export const NO_EXTRAS: LeaderExtras = { heard: [], transferee: NOBODY, sending: [], changes: [], catchUp: null };
 
-/** The extras with some of them changed. */
+/** Returns the extras with `changed` applied, reusing `NO_EXTRAS` if the result is empty. */
 export function extrasWith(extras: LeaderExtras, changed: Partial<LeaderExtras>): LeaderExtras {
-  const now = { ...extras, ...changed };
-  return isIdle(now) && now.hasHandedOver === undefined ? NO_EXTRAS : now;
+  const merged = { ...extras, ...changed };
+  return isIdle(merged) && merged.hasHandedOver === undefined ? NO_EXTRAS : merged;
 }
 
-/** Whether a leader does nothing beyond Figure 2 at present. */
+/** Whether the leader is not using any extension beyond Figure 2 right now. */
 export function isIdle({ heard, transferee, sending, changes, catchUp, rounds }: LeaderExtras): boolean {
   const areEmpty = heard.length === 0 && sending.length === 0 && changes.length === 0;
   return areEmpty && transferee === NOBODY && catchUp === null && rounds === undefined;
@@ -87,10 +87,10 @@ export function leaderRoleOf(
   return { name: 'leader', nextIndex, matchIndex, sentIndex, pending, extras };
 }
 
-/** A leader that was written down before leaders kept extras has none. */
+/** Tolerates leader states from older versions of the package, which have no `extras` field. */
 export const extrasIn = ({ extras }: Leader): LeaderExtras => extras ?? NO_EXTRAS;
 
-/** The same leader with some of its extras changed. */
+/** Returns the leader with some of its extras changed. */
 export const withExtras = (leader: Leader, changed: Partial<LeaderExtras>): Leader =>
   leaderRoleOf(
     leader.nextIndex,
@@ -100,14 +100,16 @@ export const withExtras = (leader: Leader, changed: Partial<LeaderExtras>): Lead
     extrasWith(extrasIn(leader), changed),
   );
 
-/** Figure 2 at first boot: term 0, no vote, empty log. */
+/** The persistent state on first boot (Figure 2): term 0, no vote and an empty log. */
 export const freshPersistent = (): Persistent => persistentOf(0, NOBODY, emptyLog());
 
-/** PS-4: what a server knows beyond its disk when it starts. What the log's base covers is committed and applied. */
+/**
+ * PS-4: the volatile state after a start or restart. Entries covered by the snapshot count as committed and applied.
+ */
 export const freshVolatile = (log: Log, writes: Writes): Volatile =>
   volatileOf(log.base.index, log.base.index, NOBODY, FOLLOWER, writes);
 
-/** The slots with one changed: the same ones if it holds that value already. */
+/** Returns a per-server array with one slot changed, or the same array if the slot already has that value. */
 export function withSlot(slots: readonly number[], slot: number, value: number): readonly number[] {
   if (slots[slot] === value) return slots;
   const copy = slots.slice();
@@ -115,7 +117,7 @@ export function withSlot(slots: readonly number[], slot: number, value: number):
   return copy;
 }
 
-/** The slots with the same value for each of these servers, which may be new. */
+/** Sets the slots of the given servers to `value`, growing the array for new servers. */
 export function withSlots(slots: readonly number[], servers: readonly ServerId[], value: number): readonly number[] {
   const changed = slots.slice();
   for (const server of servers) {
@@ -125,7 +127,7 @@ export function withSlots(slots: readonly number[], servers: readonly ServerId[]
   return changed;
 }
 
-/** One number for every server id up to the highest of these; slot 0 is unused. */
+/** Returns an array filled with `value` and indexed by server id. `servers` must be sorted. Slot 0 is unused. */
 export function slotsFor(servers: readonly ServerId[], value: number): number[] {
   const slots: number[] = [];
   for (let id = 0; id <= servers[servers.length - 1]!; id++) slots.push(value);

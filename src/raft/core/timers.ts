@@ -1,7 +1,7 @@
-/** What a server asks for its timers, made once. */
+/** The timer effects, which are constants so that steps don't allocate them. */
 import type { Effect } from './types.ts';
 
-/** EL-2: setting a timer that runs draws its duration afresh; the core never names one. */
+/** EL-2: the caller picks a new random duration each time this timer is set. The protocol code never specifies one. */
 export const SET_ELECTION_TIMER: Effect = { type: 'setTimer', timer: 'election' };
 export const CLEAR_ELECTION_TIMER: Effect = { type: 'clearTimer', timer: 'election' };
 export const SET_HEARTBEAT_TIMER: Effect = { type: 'setTimer', timer: 'heartbeat' };

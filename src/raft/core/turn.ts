@@ -1,6 +1,6 @@
 /**
- * What one step has done so far. Inside a step it is filled in place; when the step returns, it is the result and
- * nobody writes to it again. An input that changes nothing leaves `server` the very same object.
+ * A step in progress. Handlers mutate the turn, and it is then returned as the step's result and never changed again.
+ * If an input changes nothing, `server` stays the same object.
  */
 import type { Fired } from './reports.ts';
 import { serverOf, volatileOf } from './state.ts';
@@ -10,7 +10,7 @@ export interface Turn extends Step {
   server: Server;
   effects: readonly Effect[];
   fired: readonly Fired[];
-  /** The disk write that this step issues, 0 while it has changed nothing that must survive. */
+  /** The disk write that this step issues, or 0 if the persistent state has not changed. */
   write: WriteId;
   readonly clock: Clock | undefined;
 }
@@ -31,8 +31,8 @@ export function emit(turn: Turn, effect: Effect): void {
 }
 
 /**
- * Adds a report, which always comes as a list of one: the first of a step is taken as it is, so most cost nothing.
- * What acts for each of several servers (a request to everybody) is reported once.
+ * Adds a rule report. Reports come as one-element arrays, so the first report of a step needs no allocation. A shared
+ * report is added only once, even if its rule acts for several servers.
  */
 export function report(turn: Turn, fired: readonly Fired[]): void {
   if (turn.fired.length === 0) turn.fired = fired;
@@ -66,8 +66,8 @@ export function changeReads(turn: Turn, waiting: readonly WaitingRead[]): void {
 }
 
 /**
- * The list with one more item. Short lists are made anew in exactly their length, because a pushed array reserves
- * room for 17 and the history keeps thousands of these; from three on the list is this turn's own and grows in place.
+ * Appends an item. Short lists are copied at their exact length, because `push` reserves space for 17 items and the
+ * history keeps thousands of these lists. A list of three or more belongs to this turn and grows in place.
  */
 function added<T>(list: readonly T[], item: T): readonly T[] {
   switch (list.length) {

@@ -1,193 +1,198 @@
 /**
- * The vocabulary of the paper. State and message fields carry the names of Figure 2 letter for letter, actions
- * those of the TLA+ specification. Every value is immutable and of fixed shape: one value serves as a frame on the
- * screen, a checkpoint, a fork point and a state of the explorer.
+ * The protocol's types. State and message fields have the same names as in Figure 2. Every value is immutable and has a
+ * fixed shape, so the same object can be displayed, checkpointed, forked and used as a model checker state.
  */
 import type { Entry, Log, Snapshot } from './log.ts';
 import type { Rules } from './rules.ts';
 import type { Fired } from './reports.ts';
 import type { Message } from './messages.ts';
 
-/** Servers are numbered from 1. 0 (`NOBODY`) stands where Figure 2 writes null. */
+/** Servers are numbered from 1. 0 (`NOBODY`) is used where Figure 2 has null. */
 export type ServerId = number;
 export const NOBODY: ServerId = 0;
 
-/** Logical clock of §5.1: starts at 0, only grows, is compared and nothing else (TM-4); a term may have no leader. */
+/** The logical clock of §5.1. Terms start at 0, only increase, and are unrelated to real time (TM-4). */
 export type Term = number;
 
 /** Position in the log, 1-based; 0 means "before the first entry". */
 export type Index = number;
 
-/** Disk writes of one server are numbered from 1 in the order of issue; 0 means "none". */
+/** Each server numbers its disk writes from 1 in the order it issues them. 0 means "none". */
 export type WriteId = number;
 
-/** Who belongs to the cluster, each list in ascending order (§6, diss. §4). */
+/** The members of the cluster (§6, diss. §4). Each list is in ascending order. */
 export interface Configuration {
-  /** Their votes and copies count. */
+  /** The servers whose votes and replicas count. During joint consensus, these are the voters of C_new. */
   readonly voters: readonly ServerId[];
-  /** JC-1: the old members, while old and new ones must both agree; nobody else. */
+  /** JC-1: the voters of C_old during joint consensus. Empty otherwise. */
   readonly outgoing: readonly ServerId[];
-  /** LN-1: they are sent all entries, and count for nothing. */
+  /** LN-1: the servers that receive entries but do not count toward any majority. */
   readonly learners: readonly ServerId[];
 }
 
-/** Identity of a client's request, chosen by the client; unique within a run. */
+/** The id of a client request. The client chooses it, and it is unique within a run. */
 export type RequestId = number;
 
-/** What survives a crash (Figure 2, "Persistent state on all servers"). */
+/** The state that survives a crash (Figure 2, "Persistent state on all servers"). */
 export interface Persistent {
   readonly currentTerm: Term;
   readonly votedFor: ServerId;
   readonly log: Log;
 }
 
-/** What a crash takes with it (Figure 2, "Volatile state"), the role included (PS-4). */
+/** The state that a crash loses (Figure 2, "Volatile state"), including the role (PS-4). */
 export interface Volatile {
   readonly commitIndex: Index;
   readonly lastApplied: Index;
-  /** Who led `currentTerm` when last heard of; NOBODY while unknown (EL-8). Used for redirects only (AE-9). */
+  /** The last known leader of `currentTerm`, or `NOBODY` (EL-8). It is used to redirect clients (AE-9). */
   readonly leaderId: ServerId;
   readonly role: Role;
   readonly writes: Writes;
-  /** Reads that cannot be answered yet, oldest first; undefined while there are none. */
+  /** Reads that cannot be served yet, oldest first. Undefined if there are none. */
   readonly reads?: readonly WaitingRead[] | undefined;
 }
 
 /**
- * How a read gets by without an entry (diss. §6.4). `any` and `leader` are answered at once from the server's own state,
- * by any server or by one that thinks it leads: both can be stale. `follower` is ReadIndex on behalf of any server.
+ * How a read bypasses the log (diss. §6.4). `any` and `leader` read the local state of any server or of a server that
+ * believes it is the leader, so both can be stale. `follower` lets any server serve a read with a readIndex from the
+ * leader.
  */
 export type ReadMode = 'any' | 'leader' | 'readIndex' | 'lease' | 'follower';
 
 export interface WaitingRead {
   readonly request: RequestId;
-  /** RI-5: the follower that wants the readIndex; NOBODY where a client of this server wants the answer. */
+  /** RI-5: the follower that requested a readIndex, or `NOBODY` if the read came directly from a client. */
   readonly follower: ServerId;
-  /** A commit in the leader's term (RI-1), a majority (RI-3), the leader's readIndex (RI-5), or entries (RI-4, RI-6). */
+  /**
+   * What the read is waiting for: a commit in the leader's term (RI-1), a heartbeat round (RI-3), a readIndex from the
+   * leader (RI-5), or lastApplied to reach the readIndex (RI-4, RI-6).
+   */
   readonly waitsFor: 'commit' | 'round' | 'leader' | 'apply';
-  /** The answer must reflect the log at least up to here. */
+  /** The result must reflect the log at least up to this index. */
   readonly readIndex: Index;
-  /** The round that a majority must answer; 0 while it has none. */
+  /** The heartbeat round that a majority must acknowledge, or 0 if none is assigned yet. */
   readonly round: number;
 }
 
-/** Which disk writes are under way. A disk completes its writes in order. */
+/** The progress of a server's disk writes. A disk completes its writes in order. */
 export interface Writes {
-  /** Last write issued. */
+  /** The last write issued. */
   readonly issued: WriteId;
-  /** Last write known to be durable. */
+  /** The last write known to be durable. */
   readonly written: WriteId;
-  /** Write that carries currentTerm and votedFor as they are now. */
+  /** The write that contains the current values of currentTerm and votedFor. */
   readonly term: WriteId;
-  /** Write that carries the log as it is now. */
+  /** The write that contains the current log. */
   readonly log: WriteId;
 }
 
-/** One at a time (RO-3), with what belongs to it alone. */
+/** A server's single role (RO-3), with the state that only that role needs. */
 export type Role = Follower | PreCandidate | Candidate | Leader;
 export interface Follower {
   readonly name: 'follower';
-  /** The leader was heard within a minimum election timeout. Kept while PV-2 or CQ-3 ask for it. */
+  /**
+   * Whether the leader was heard from within the minimum election timeout. Tracked for PreVote and stickiness only.
+   */
   readonly hearsLeader?: boolean;
-  /** SN-5: a snapshot of which some parts have arrived. */
+  /** SN-5: the snapshot that the follower has partly received. */
   readonly receiving?: Receiving | null;
 }
-/** PV-1: asks whether it would be elected before it begins a term. */
+/** PV-1: a server in the PreVote phase, which checks whether it could win before it increments its term. */
 export interface PreCandidate {
   readonly name: 'preCandidate';
-  /** As a candidate's. */
+  /** Pre-votes, encoded like `Candidate.votes`. */
   readonly votes: readonly number[];
 }
 export interface Candidate {
   readonly name: 'candidate';
-  /** By server id (slot 0 unused): 0 no answer yet, 1 granted, 2 refused. */
+  /** By server id (slot 0 unused): 0 for no reply yet, 1 for granted, 2 for denied. */
   readonly votes: readonly number[];
 }
 export interface Leader {
   readonly name: 'leader';
   /** By server id (slot 0 unused). */
   readonly nextIndex: readonly Index[];
-  /** By server id (slot 0 unused). The leader's own slot holds what its own disk holds (PS-3). */
+  /** By server id (slot 0 unused). The leader's own slot is the last index on its disk (PS-3). */
   readonly matchIndex: readonly Index[];
   /**
-   * By server id: the highest index sent since the last mismatch or heartbeat. It keeps an answer from setting off
-   * once more what is on its way already.
+   * By server id: the highest index sent since the last mismatch or heartbeat. It keeps a reply from triggering a
+   * resend of entries that are already in flight.
    */
   readonly sentIndex: readonly Index[];
-  /** Client requests waiting for their entry to be applied, in the order of their index (LR-2). */
+  /** Client requests that are waiting for their entries to be applied, in log order (LR-2). */
   readonly pending: readonly PendingRequest[];
-  /** What a leader keeps beyond Figure 2: `NO_EXTRAS` at all that have nothing to keep. */
+  /** The leader's state for extensions beyond Figure 2. Leaders without such state share `NO_EXTRAS`. */
   readonly extras: LeaderExtras;
 }
 export type RoleName = Role['name'];
 
 export interface LeaderExtras {
-  /** CQ-2: who has answered since the last check; others than the leader itself. */
+  /** CQ-2: the other servers that have replied since the last quorum check. */
   readonly heard: readonly ServerId[];
-  /** LT-1: who is to lead next; NOBODY while no transfer is under way. */
+  /** LT-1: the target of the leadership transfer in progress, or `NOBODY`. */
   readonly transferee: ServerId;
-  /** SN-5: the snapshots that go out in parts, at most one to each server. */
+  /** SN-5: the snapshots being sent in chunks, at most one per follower. */
   readonly sending: readonly Sending[];
-  /** MC-6: who the members are to be, one change after the other; the first is under way. */
+  /** MC-6: the requested configurations that are not in the log yet, in the order in which they will be applied. */
   readonly changes: readonly Configuration[];
-  /** MC-7: future voters that are not level yet; null while nobody has to catch up. */
+  /** MC-7: the catch-up phase of the new voters, or null if there is none. */
   readonly catchUp: CatchUp | null;
-  /** Absent until a read or a lease needs them. */
+  /** The heartbeat rounds. Absent until a read or a lease needs them. */
   readonly rounds?: Rounds;
-  /** LT-5: it has told another server to take over. */
+  /** LT-5: set once the leader has sent TimeoutNow, after which it must not use a lease. */
   readonly hasHandedOver?: true;
 }
 
-/** RI-3, LL-1: a leader numbers its heartbeats, so that an answer shows how lately it was still followed. */
+/** RI-3, LL-1: a leader numbers its heartbeat rounds, so that a reply shows how recently a follower accepted it. */
 export interface Rounds {
-  /** The last round begun, counted from 1 in each term. */
+  /** The last round started, counted from 1 in each term. */
   readonly round: number;
-  /** By server id: the last round that each has answered. */
+  /** By server id: the last round that the server acknowledged. */
   readonly answered: readonly number[];
-  /** How long the lease will last once a majority has answered each of these rounds, oldest first. */
+  /** For each unconfirmed round, oldest first: when the lease will end if a majority acknowledges that round. */
   readonly renewals: readonly { readonly round: number; readonly until: number }[];
-  /** When the lease ends by the leader's own clock; 0 without one. */
+  /** When the lease ends on the leader's own clock, or 0 if there is no lease. */
   readonly leaseUntil: number;
 }
 
-/** A server's own clock, in any unit. Only leases look at it. */
+/** A server's local clock, in any unit. Only leases use it. */
 export interface Clock {
-  /** Not below 0, and it never goes back. */
+  /** The current time. It is never negative and never decreases. */
   readonly now: number;
-  /** LL-1: the shortest election timeout, divided by how much faster another server's clock may run. */
+  /** LL-1: the minimum election timeout divided by the clock drift bound. */
   readonly leaseDuration: number;
 }
 
-/** MC-7: a round lasts until its servers hold what the leader held when it began. */
+/** MC-7: a catch-up round lasts until the new servers have every entry that the leader had when the round began. */
 export interface CatchUp {
   readonly servers: readonly ServerId[];
   /** Counted from 1. */
   readonly round: number;
-  /** The leader's last entry when the round began. */
+  /** The leader's last log index when the round began. */
   readonly upTo: Index;
-  /** The round has taken longer than a minimum election timeout. */
+  /** Whether the round has taken longer than the minimum election timeout. */
   readonly isSlow: boolean;
   /** By server id: each server's progress when the round's timer was last set. */
   readonly progress: readonly number[];
   /** The servers that had not finished the round at that time. */
   readonly lagging: readonly ServerId[];
-  /** They have caught up; the change waits for the log alone (MC-4, MC-5). */
+  /** Whether the new servers have caught up. The change may still have to wait for a commit (MC-4, MC-5). */
   readonly isLevel: boolean;
 }
 
 export interface Sending {
   readonly to: ServerId;
   readonly snapshot: Snapshot;
-  /** Where the part that is on its way begins; all before it has arrived. */
+  /** The offset of the chunk in flight. All earlier data has been acknowledged. */
   readonly offset: number;
-  /** How long a part is; the last may be shorter. */
+  /** The length of each chunk. The last chunk may be shorter. */
   readonly size: number;
 }
 
 export interface Receiving {
   readonly lastIncludedIndex: Index;
   readonly lastIncludedTerm: Term;
-  /** All parts so far, in order. */
+  /** The concatenation of the chunks received so far. */
   readonly data: string;
 }
 
@@ -203,10 +208,11 @@ export interface Server {
 }
 
 /**
- * Timers a server may run. The core names the kind; the simulator draws the duration (EL-2) and knows time (EL-7). A
- * leader's election timer says when to check its quorum (CQ-1) and when to give up a transfer (LT-4). `silence` lasts a
- * minimum election timeout: at a follower since the last word from its leader (PV-2, CQ-3), at a leader since a round of
- * catching up began (MC-7).
+ * The timers of a server. The protocol code only names the timer, and the caller picks the duration (EL-2, EL-7).
+ *
+ * On a leader, the election timer triggers the quorum check (CQ-1) and aborts a leadership transfer (LT-4). `silence`
+ * lasts the minimum election timeout. A follower sets it on each message from the leader (PV-2, CQ-3), and a leader
+ * sets it to time a catch-up round (MC-7).
  */
 export type TimerKind = 'election' | 'heartbeat' | 'silence';
 
@@ -215,31 +221,39 @@ export type Input =
   | { readonly type: 'message'; readonly from: ServerId; readonly message: Message }
   | { readonly type: 'timeout'; readonly timer: TimerKind }
   | { readonly type: 'clientRequest'; readonly request: RequestId; readonly command: Command }
-  /** A client wants to read without an entry. `seen`: the highest index that an answer has shown it (RI-6). */
+  /**
+   * A read that bypasses the log. `way` is the read mode, and `seen` is the highest index the client has seen (RI-6).
+   */
   | { readonly type: 'read'; readonly request: RequestId; readonly way: ReadMode; readonly seen?: Index }
-  /** The state machine gives what it was after entry `index`, for the entries up to there to be dropped (SN-1). */
+  /** Replaces the entries up to `index` with a snapshot. `data` is the state machine as of that index (SN-1). */
   | { readonly type: 'compact'; readonly index: Index; readonly data: string }
-  /** The leader is to hand over to server `to` (LT-1). */
+  /** Asks the leader to transfer leadership to server `to` (LT-1). */
   | { readonly type: 'transfer'; readonly to: ServerId }
-  /** MC-6: the leader is to make these the members. Through both majorities where more than one voter changes (JC-1). */
+  /** MC-6: asks the leader to change the configuration. Changing several voters uses joint consensus (JC-1). */
   | { readonly type: 'changeMembers'; readonly voters: readonly ServerId[]; readonly learners: readonly ServerId[] }
-  /** The disk reports that `write` and all before it are durable; the log was `lastIndex` long when it was issued. */
+  /** The disk reports that `write` and all earlier writes are durable. `lastIndex` comes from the `persist` effect. */
   | { readonly type: 'written'; readonly write: WriteId; readonly lastIndex: Index }
-  /** The process starts with what the disk holds, for the first time or again; `server.persistent` must be that copy. */
+  /** The server starts or restarts. `server.persistent` must be the state that is on its disk. */
   | { readonly type: 'start' | 'restart' };
 
-/** What a server asks of its environment. `after`: the write that must be durable first (PS-1, PS-3, RV-4), 0: none. */
+/**
+ * An action that the caller must perform for the server. `after` is the write that must be durable first (PS-1, PS-3,
+ * RV-4), or 0 for none.
+ */
 export type Effect =
   | { readonly type: 'send'; readonly to: ServerId; readonly message: Message; readonly after: WriteId }
   | { readonly type: 'setTimer'; readonly timer: TimerKind }
   | { readonly type: 'clearTimer'; readonly timer: TimerKind }
   | { readonly type: 'persist'; readonly write: WriteId; readonly persistent: Persistent; readonly lastIndex: Index }
   | { readonly type: 'apply'; readonly index: Index; readonly entry: Entry }
-  /** The state machine is to become what the snapshot says (SN-8), whatever it was before. */
+  /** Replace the entire state machine with the snapshot's contents (SN-8). */
   | { readonly type: 'restore'; readonly snapshot: Snapshot }
   | { readonly type: 'answer'; readonly request: RequestId; readonly answer: Answer; readonly after: WriteId };
 
-/** What a client is told. `unknown`: the leader stepped down before the entry was applied; it may still commit (trap 28). */
+/**
+ * A response to a client. `unknown` means that the leader stepped down before applying the entry, which may still be
+ * committed.
+ */
 export type Answer =
   | { readonly status: 'applied'; readonly index: Index }
   /** The state machine may be read now. It has applied the log up to `index`. */
@@ -247,35 +261,37 @@ export type Answer =
   | { readonly status: 'notLeader'; readonly leaderId: ServerId }
   | { readonly status: 'unknown' };
 
-/** A client's command is opaque to Raft: it is stored, replicated, applied. Values that travel are plain data. */
+/** A client's command: plain data that Raft stores, replicates and applies without interpreting it. */
 export type Command = Readonly<Record<string, string | number>>;
 
 export interface Options {
-  /** The initial configuration, in ascending order; it lies outside the log at position 0. */
+  /** The voters of the initial configuration, in ascending order. This configuration is not stored in the log. */
   readonly voters: readonly ServerId[];
-  /** EL-6: a new leader appends a no-op of its term. */
+  /** EL-6: a new leader appends a no-op entry. */
   readonly noop: boolean;
-  /** LR-6: a refusal tells the conflicting term and its first index. */
+  /** LR-6: a rejection includes the conflicting term and its first index. */
   readonly fastBacktrack: boolean;
-  /** Upper bound on the entries of one AppendEntries. */
+  /** The maximum number of entries in one AppendEntries. */
   readonly maxEntries: number;
-  /** PV-1: a server begins a term only after a majority has said that it would vote for it. Off unless said. */
+  /** PV-1: a server increments its term only after a majority has granted it a pre-vote. Off by default. */
   readonly preVote?: boolean;
-  /** CQ-1: a leader that no majority answers steps down. Off unless said. */
+  /** CQ-1: a leader steps down if it stops hearing from a majority. Off by default. */
   readonly checkQuorum?: boolean;
-  /** CQ-3: who hears a leader ignores other candidates. Off unless said. */
+  /** CQ-3: a server ignores RequestVote if it has recently heard from a leader. Off by default. */
   readonly stickiness?: boolean;
-  /** A change of members is in force once it is applied, as in etcd, and not when it is in the log. Off unless said. */
+  /** A configuration takes effect when it is applied, as in etcd, instead of when it is appended. Off by default. */
   readonly membersAtApply?: boolean;
-  /** LL-1: answered heartbeats give a leader a lease. It needs `stickiness`, and a clock at each step. Off unless said. */
+  /**
+   * LL-1: acknowledged heartbeats give the leader a lease. Needs `stickiness` and a clock in each step. Off by default.
+   */
   readonly leases?: boolean;
-  /** SN-5: a snapshot travels in so many parts; 4 unless said. */
+  /** SN-5: the number of chunks in which a snapshot is sent. The default is 4. */
   readonly snapshotParts?: number;
-  /** Every decision of the protocol, each replaceable by itself. */
+  /** The protocol's decisions. Each one can be replaced individually. */
   readonly rules: Rules;
 }
 
-/** What one input did: the new state, what it asks for, and the rules that acted or refused. */
+/** The result of one input: the new state, the effects to perform, and a report for each rule that was involved. */
 export interface Step {
   readonly server: Server;
   readonly effects: readonly Effect[];

@@ -1,4 +1,4 @@
-/** Elections as the candidate sees them (§5.2): asking for votes, counting them, becoming leader. */
+/** The candidate's side of an election (§5.2): requesting votes, counting them and becoming leader. */
 import { NO_PENDING_REQUESTS } from '../core/client-responses.ts';
 import { configurationOf, allVotersIn, membersOf, union } from '../core/configuration.ts';
 import { changeLog, changeTerm, sendAfterTermWrite } from '../core/durability.ts';
@@ -20,8 +20,8 @@ const LEADING = actedReport('EL-5');
 const NOOP_APPENDED = actedReport('EL-6');
 
 /**
- * EL-1, EL-4: a new term, a vote for itself, a fresh timer. Nobody was heard of for an election timeout, or the leader
- * itself has asked for it (`transfer`).
+ * EL-1, EL-4: starts an election: increments currentTerm, votes for itself and resets the election timer. `transfer` is
+ * true if TimeoutNow caused the election.
  */
 export function campaign(turn: Turn, options: Options, transfer: boolean): void {
   const { id, persistent, volatile } = turn.server;
@@ -35,31 +35,31 @@ export function campaign(turn: Turn, options: Options, transfer: boolean): void 
   countOwnVote(turn, options);
 }
 
-/** One slot for each whose vote counts, and for the candidate, which may have been removed (MC-10). */
+/** Returns a slot for each voter and for the candidate, which may have been removed from the configuration (MC-10). */
 export const emptyVoteSlots = (server: Server, options: Options): readonly number[] =>
   slotsFor(union(allVotersIn(configurationOf(server, options)), [server.id]), 0);
 
-/** EL-2: two that ask at the same time will hardly ask together again. */
+/** EL-2: a new random timeout makes it unlikely that two candidates collide again. */
 export function startElectionTimer(turn: Turn): void {
   report(turn, TIMER_DRAWN);
   emit(turn, SET_ELECTION_TIMER);
 }
 
-/** EL-1: asks all others in parallel. LT-3: the flag tells loyal voters that their leader wants this. */
+/** EL-1: sends RequestVote to all other voters. The `transfer` flag bypasses leader stickiness (LT-3). */
 function requestVote(turn: Turn, options: Options, transfer: boolean): void {
-  const asked = voteRequestOf(turn.server);
-  const request = transfer ? { ...asked, transfer } : asked;
+  const plainRequest = voteRequestOf(turn.server);
+  const request = transfer ? { ...plainRequest, transfer } : plainRequest;
   const voters = allVotersIn(configurationOf(turn.server, options));
   for (const voter of voters) if (voter !== turn.server.id) sendAfterTermWrite(turn, voter, request, options);
 }
 
-/** What a candidate asks with in its term: the one message that says how far its log goes (RV-3). */
+/** Builds the RequestVote for the server's current term, with its last index and term for the log check (RV-3). */
 export function voteRequestOf({ id, persistent }: Server): RequestVoteRequest {
   const { currentTerm, log } = persistent;
   return requestVoteRequest(currentTerm, id, lastIndex(log), lastTerm(log));
 }
 
-/** A candidate counts its own vote when its disk holds it (PS-2); alone in its cluster, it then leads at once. */
+/** A candidate counts its own vote once it is on disk (PS-2). If it is the only voter, it then becomes leader. */
 export function countOwnVote(turn: Turn, options: Options): void {
   const { id, volatile } = turn.server;
   const { role, writes } = volatile;
@@ -81,7 +81,9 @@ export function handleRequestVoteResponse(
   countVote(turn, from, response.voteGranted, options);
 }
 
-/** EL-3, JC-1: one slot a voter, so nobody counts twice; a majority of the whole configuration wins. */
+/**
+ * EL-3, JC-1: records a vote, and becomes leader on a majority. Each voter has one slot, so duplicates don't count.
+ */
 function countVote(turn: Turn, from: ServerId, granted: boolean, options: Options): void {
   const { role } = turn.server.volatile;
   if (role.name !== 'candidate') return;
@@ -101,8 +103,8 @@ function countVote(turn: Turn, from: ServerId, granted: boolean, options: Option
 }
 
 /**
- * EL-5: a new leader assumes that every log ends like its own and knows of no copy but its own durable one. Whoever
- * wins has sent requests, which waited for its write; the disk works in order, so by then it holds the whole log.
+ * EL-5: initializes the leader's state. The leader's whole log is normally durable at this point, because its
+ * RequestVote messages waited for a later write and the disk completes writes in order.
  */
 function becomeLeader(turn: Turn, options: Options): void {
   const { id, persistent, volatile } = turn.server;

@@ -1,4 +1,4 @@
-/** Leadership changes hands on purpose (diss. §3.10): without the silence that a crash would cost. */
+/** Leadership transfer (diss. §3.10), which changes the leader without waiting for an election timeout. */
 import { configurationOf, isVoterIn } from '../core/configuration.ts';
 import { canCampaign } from '../roles/election-timer.ts';
 import { campaign } from './candidate.ts';
@@ -15,8 +15,9 @@ import { type Leader, NOBODY, type Options, type ServerId } from '../core/types.
 const TIMEOUT_NOW_RECEIVED = actedReport('LT-3');
 
 /**
- * LT-1, LT-2: takes no more commands, and brings the log of its successor level. Naming another server takes back what was
- * asked before, naming the leader itself does only that; the same successor again gets no more time.
+ * LT-1, LT-2: stops accepting commands and brings the target's log up to date. A request for a different target aborts
+ * the current transfer first, and a request for the leader itself only aborts it. Repeating the same target does not
+ * extend the deadline.
  */
 export function transferLeadership(turn: Turn, to: ServerId, options: Options): void {
   const { id, persistent, volatile } = turn.server;
@@ -39,7 +40,7 @@ export function transferLeadership(turn: Turn, to: ServerId, options: Options): 
   else sendAppendEntries(turn, leader, to, options);
 }
 
-/** LT-1: whether the leader rejects a client's command because a transfer is under way. Reports the rejection. */
+/** LT-1: whether the leader rejects a client's command because a transfer is in progress. Reports the rejection. */
 export function rejectsCommandDuringTransfer(turn: Turn, leader: Leader, { rules }: Options): boolean {
   const { transferee } = extrasIn(leader);
   if (rules.takesCommandDuring(transferee)) return false;
@@ -47,17 +48,17 @@ export function rejectsCommandDuringTransfer(turn: Turn, leader: Leader, { rules
   return true;
 }
 
-/** LT-4: nobody has taken over within an election timeout, or it was taken back: the leader goes on as before. */
+/** LT-4: aborts a transfer that timed out or was canceled, so the leader accepts commands again. */
 export function abortTransfer(turn: Turn, leader: Leader): Leader {
   report(turn, actedReportWithFacts('LT-4', { transferee: extrasIn(leader).transferee }));
-  const leadsOn = withTransferTarget(leader, NOBODY);
-  changeRole(turn, leadsOn);
-  return leadsOn;
+  const resumed = withTransferTarget(leader, NOBODY);
+  changeRole(turn, resumed);
+  return resumed;
 }
 
 const withTransferTarget = (leader: Leader, transferee: ServerId): Leader => withExtras(leader, { transferee });
 
-/** LT-3: an election without a timeout and without PreVote (PV-6). Only a follower of that very term is meant. */
+/** LT-3: starts an election immediately and skips PreVote (PV-6). Only a follower in the request's term does so. */
 export function handleTimeoutNowRequest(turn: Turn, request: TimeoutNowRequest, options: Options): void {
   const { persistent, volatile } = turn.server;
   const mayLead = options.rules.leadsOnRequest(volatile.role.name) && canCampaign(turn.server, options);

@@ -14,17 +14,17 @@ import { changeLeaderId, changeRole, report, type Turn } from '../core/turn.ts';
 import { NOBODY, type Options, type ServerId } from '../core/types.ts';
 import { passesElectionRestriction } from './voter.ts';
 
-const ASKED = actedReport('PV-1');
+const PRE_VOTE_STARTED = actedReport('PV-1');
 const TIMER_RESTARTED = actedReport('PV-4');
 
 /**
- * PV-1: asks all others about the next term. Neither currentTerm nor votedFor changes, here or there; but whoever looks for
- * a new leader names the old one to clients no more (EL-8).
+ * PV-1: sends PreVote requests for the next term. No server changes currentTerm or votedFor, but this server stops
+ * redirecting clients to the old leader (EL-8).
  */
 export function preCampaign(turn: Turn, options: Options): void {
   const { id, persistent } = turn.server;
   const { currentTerm, log } = persistent;
-  report(turn, ASKED);
+  report(turn, PRE_VOTE_STARTED);
   clearLeaderContact(turn);
   changeRole(turn, preCandidateOf(emptyVoteSlots(turn.server, options)));
   changeLeaderId(turn, NOBODY);
@@ -35,11 +35,13 @@ export function preCampaign(turn: Turn, options: Options): void {
   countPreVote(turn, id, true, options);
 }
 
-/** PV-2: as if it were asked for its vote, except that whoever hears a leader wants no other. Nothing changes here. */
+/**
+ * PV-2: decides like RequestVote, but also denies if the server has recently heard from a leader. No state changes.
+ */
 export function handlePreVoteRequest(turn: Turn, from: ServerId, request: PreVoteRequest, options: Options): void {
   const { rules } = options;
   const granted = wouldVote(turn, request, options);
-  // PV-4: a yes is no vote, and promises none.
+  // PV-4: a pre-vote is not a vote, so only a broken rule resets the timer here.
   if (rules.restartsTimerOnPreVote(granted)) {
     report(turn, TIMER_RESTARTED);
     restartElectionTimer(turn, options);
@@ -54,7 +56,7 @@ function wouldVote(turn: Turn, request: PreVoteRequest, options: Options): boole
   const { term, candidateId } = request;
   const { currentTerm, votedFor } = turn.server.persistent;
   const { leaderId } = turn.server.volatile;
-  // An asker that lags behind asks about a term that has begun here, and may have its leader.
+  // A sender that is one term behind proposes this server's current term, which may already have a leader.
   if (hasRecentLeaderContact(turn.server) || (term === currentTerm && leaderId !== NOBODY)) {
     report(turn, rejectedReport('PV-2', { leaderId, term }));
     return false;
@@ -70,19 +72,19 @@ function wouldVote(turn: Turn, request: PreVoteRequest, options: Options): boole
   return passesElectionRestriction(turn, request, options);
 }
 
-/** PV-3: a yes names the term that was asked about, and that is not begun by it. */
+/** PV-3: a granted pre-vote carries the proposed term, which the pre-candidate has not entered yet. */
 export function handlePreVoteResponse(turn: Turn, from: ServerId, response: PreVoteResponse, options: Options): void {
   const { persistent, volatile } = turn.server;
-  const asked = options.rules.campaignTerm(persistent.currentTerm);
+  const proposedTerm = options.rules.campaignTerm(persistent.currentTerm);
   const { term, voteGranted } = response;
-  if (volatile.role.name !== 'preCandidate' || term !== (voteGranted ? asked : persistent.currentTerm)) {
+  if (volatile.role.name !== 'preCandidate' || term !== (voteGranted ? proposedTerm : persistent.currentTerm)) {
     dropStaleResponse(turn, term);
     return;
   }
   countPreVote(turn, from, voteGranted, options);
 }
 
-/** PV-4: a majority would vote for it, so the election begins (EL-1). */
+/** PV-4: records a pre-vote, and starts the real election (EL-1) once a majority has granted one. */
 function countPreVote(turn: Turn, from: ServerId, granted: boolean, options: Options): void {
   const { role } = turn.server.volatile;
   if (role.name !== 'preCandidate') return;

@@ -1,6 +1,6 @@
 /**
- * RequestVote at the receiver (Figure 2, §5.2, §5.4.1). It never asks who the candidate is to it, nor what it is itself (RV-6,
- * MC-11): a learner votes as well (LN-2), because the others may count it as a voter before it knows.
+ * The RequestVote handler (Figure 2, §5.2, §5.4.1). It never checks the configuration (RV-6, MC-11). Even a learner
+ * votes (LN-2), because it may have been promoted without knowing it.
  */
 import { changeTerm, sendAfterTermWrite, sendVote } from '../core/durability.ts';
 import { restartElectionTimer } from '../roles/election-timer.ts';
@@ -10,10 +10,10 @@ import { requestVoteResponse, type RequestVoteRequest } from '../core/messages.t
 import { report, type Turn } from '../core/turn.ts';
 import type { Options, ServerId } from '../core/types.ts';
 
-const VOTE_FREE = actedReport('RV-2');
+const VOTE_AVAILABLE = actedReport('RV-2');
 const UP_TO_DATE = actedReport('RV-3');
 const TIMER_RESTARTED = actedReport('RV-5');
-const TIMER_RUNS_ON = rejectedReport('RV-5', {});
+const TIMER_NOT_RESET = rejectedReport('RV-5', {});
 
 export function handleRequestVoteRequest(
   turn: Turn,
@@ -30,15 +30,15 @@ export function handleRequestVoteRequest(
     report(turn, TIMER_RESTARTED);
     restartElectionTimer(turn, options);
   } else if (turn.server.volatile.role.name !== 'leader') {
-    // A leader has no election timer that could run on.
-    report(turn, TIMER_RUNS_ON);
+    // Don't report this for a leader, which is not waiting for an election timeout.
+    report(turn, TIMER_NOT_RESET);
   }
   const response = requestVoteResponse(currentTerm, granted);
   if (granted) sendVote(turn, from, response, options);
   else sendAfterTermWrite(turn, from, response, options);
 }
 
-/** The three questions of Figure 2 in their order; the first "no" is the reason. */
+/** Runs the three checks of Figure 2 in order, and reports the first one that fails. */
 function grantsVote(turn: Turn, request: RequestVoteRequest, options: Options): boolean {
   const { rules } = options;
   const { term, candidateId } = request;
@@ -52,7 +52,7 @@ function grantsVote(turn: Turn, request: RequestVoteRequest, options: Options): 
     return false;
   }
   if (!passesElectionRestriction(turn, request, options)) return false;
-  report(turn, VOTE_FREE);
+  report(turn, VOTE_AVAILABLE);
   report(turn, UP_TO_DATE);
   return true;
 }

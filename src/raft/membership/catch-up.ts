@@ -1,4 +1,7 @@
-/** Future voters first come level with the log, in rounds (diss. §4.2.1): a voter that lacks most of it would hold all up. */
+/**
+ * Brings new servers up to date in rounds before they become voters (diss. §4.2.1). A voter that is missing most of the
+ * log could block commits.
+ */
 import { snapshotInFlightTo } from '../replication/snapshot-chunks.ts';
 import { membersOf } from '../core/configuration.ts';
 import { actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
@@ -9,21 +12,21 @@ import { SET_SILENCE_TIMER, CLEAR_SILENCE_TIMER } from '../core/timers.ts';
 import { changeRole, emit, report, type Turn } from '../core/turn.ts';
 import type { CatchUp, Index, Leader, Options, ServerId } from '../core/types.ts';
 
-const MOST_ROUNDS = 10;
+const MAX_ROUNDS = 10;
 
-/** MC-7: whether these servers have caught up. If not, that begins or goes on. */
+/** MC-7: whether these servers have caught up. If they have not, starts or continues the catch-up. */
 export function haveCaughtUp(turn: Turn, servers: readonly ServerId[], options: Options): boolean {
   const leader = turn.server.volatile.role as Leader;
   if (servers.length === 0 || !options.rules.mustCatchUp()) return true;
   const { catchUp } = extrasIn(leader);
   if (catchUp === null) {
-    begin(turn, leader, servers, options);
+    beginCatchUp(turn, leader, servers, options);
     return false;
   }
   if (catchUp.isLevel) return true;
   if (laggingServers(leader, catchUp).length > 0) return false;
   if (catchUp.isSlow) {
-    if (catchUp.round === MOST_ROUNDS) giveUp(turn, leader, catchUp);
+    if (catchUp.round === MAX_ROUNDS) abortChanges(turn, leader, catchUp);
     else beginRound(turn, leader, catchUp.servers, catchUp.round + 1);
     return false;
   }
@@ -33,12 +36,12 @@ export function haveCaughtUp(turn: Turn, servers: readonly ServerId[], options: 
   return true;
 }
 
-/** All of them are to answer now: a learner that was level when it was last heard of may be gone by now. */
-function begin(turn: Turn, leader: Leader, servers: readonly ServerId[], options: Options): void {
+/** Resets matchIndex so that every server must reply again: a learner that was up to date may have crashed since. */
+function beginCatchUp(turn: Turn, leader: Leader, servers: readonly ServerId[], options: Options): void {
   const members = membersOf(turn.server, options);
-  const strangers = servers.filter((server) => !members.includes(server));
-  const known = withNewServers(leader, strangers, lastIndex(turn.server.persistent.log));
-  const { nextIndex, matchIndex, sentIndex, pending, extras } = known;
+  const nonMembers = servers.filter((server) => !members.includes(server));
+  const updated = withNewServers(leader, nonMembers, lastIndex(turn.server.persistent.log));
+  const { nextIndex, matchIndex, sentIndex, pending, extras } = updated;
   beginRound(turn, leaderRoleOf(nextIndex, withSlots(matchIndex, servers, 0), sentIndex, pending, extras), servers, 1);
   for (const server of servers) sendAppendEntries(turn, turn.server.volatile.role as Leader, server, options);
 }
@@ -58,19 +61,19 @@ function beginRound(turn: Turn, leader: Leader, servers: readonly ServerId[], ro
 export function handleCatchUpTimeout(turn: Turn, leader: Leader, { rules }: Options): void {
   const { catchUp } = extrasIn(leader);
   if (catchUp === null || catchUp.isLevel) return;
-  const now = measure(leader, catchUp);
+  const current = measure(leader, catchUp);
   const extendsRound = (server: ServerId): boolean =>
-    now.progress[server] !== catchUp.progress[server] && rules.extendsRound(catchUp.lagging.includes(server));
-  if (now.lagging.length > 0 && !catchUp.servers.some(extendsRound)) {
-    giveUp(turn, leader, catchUp);
+    current.progress[server] !== catchUp.progress[server] && rules.extendsRound(catchUp.lagging.includes(server));
+  if (current.lagging.length > 0 && !catchUp.servers.some(extendsRound)) {
+    abortChanges(turn, leader, catchUp);
     return;
   }
   emit(turn, SET_SILENCE_TIMER);
-  changeRole(turn, withExtras(leader, { catchUp: { ...catchUp, isSlow: true, ...now } }));
+  changeRole(turn, withExtras(leader, { catchUp: { ...catchUp, isSlow: true, ...current } }));
 }
 
-/** MC-7: nothing comes of this change, nor of those that were to follow: nobody is removed because another was to come (MC-14). */
-function giveUp(turn: Turn, leader: Leader, { round }: CatchUp): void {
+/** MC-7: aborts this change and all queued ones, so that no server is removed when its replacement failed (MC-14). */
+function abortChanges(turn: Turn, leader: Leader, { round }: CatchUp): void {
   report(turn, rejectedReport('MC-7', { round, givenUp: 1 }));
   changeRole(turn, withExtras(leader, { changes: [], catchUp: null }));
 }
@@ -99,19 +102,21 @@ function progressOf(leader: Leader, servers: readonly ServerId[]): readonly numb
   return progress;
 }
 
-/** What a leader knew of one that was a member before says nothing of its disk now (PS-6). */
-export function withNewServers(leader: Leader, newcomers: readonly ServerId[], last: Index): Leader {
-  if (newcomers.length === 0) return leader;
+/**
+ * Resets the leader's progress for new servers. A former member may have lost its data since it was removed (PS-6).
+ */
+export function withNewServers(leader: Leader, newServers: readonly ServerId[], last: Index): Leader {
+  if (newServers.length === 0) return leader;
   const { nextIndex, matchIndex, sentIndex, pending } = leader;
   const extras = extrasIn(leader);
-  const known = leaderRoleOf(
-    withSlots(nextIndex, newcomers, last + 1),
-    withSlots(matchIndex, newcomers, 0),
-    withSlots(sentIndex, newcomers, last),
+  const updated = leaderRoleOf(
+    withSlots(nextIndex, newServers, last + 1),
+    withSlots(matchIndex, newServers, 0),
+    withSlots(sentIndex, newServers, last),
     pending,
     extras,
   );
-  return withExtras(known, { sending: extras.sending.filter(({ to }) => !newcomers.includes(to)) });
+  return withExtras(updated, { sending: extras.sending.filter(({ to }) => !newServers.includes(to)) });
 }
 
 /** The rule that delays a membership change while new servers are behind. */
@@ -123,5 +128,5 @@ export function catchUpBlockerOf(leader: Leader): CatchUpBlocker | null {
   return catchUp !== null && !catchUp.isLevel ? 'MC-7' : null;
 }
 
-/** Whether a report says that a round of catching up began, succeeded or was aborted. */
+/** Whether a report says that a catch-up round began, succeeded or was aborted. */
 export const isCatchUpStep = ({ rule }: Fired): boolean => rule === 'MC-7';

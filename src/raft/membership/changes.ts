@@ -1,6 +1,6 @@
 /**
- * The members change through the log alone (§6, diss. §4): one voter at a time, or more at once by way of a time in which
- * old and new members must both agree.
+ * Membership changes (§6, diss. §4). Every change is a log entry. A change of one voter takes a single entry, and a
+ * larger change uses joint consensus.
  */
 import { haveCaughtUp, withNewServers } from './catch-up.ts';
 import {
@@ -24,9 +24,9 @@ import { stepDown } from '../roles/terms.ts';
 import { changeRole, report, type Turn } from '../core/turn.ts';
 import { type Configuration, type Leader, NOBODY, type Options, type Server, type ServerId } from '../core/types.ts';
 
-const ASKED = actedReport('MC-6');
+const CHANGE_REQUESTED = actedReport('MC-6');
 
-/** MC-6: the leader notes what is wanted. It begins with it when the changes before are through. */
+/** MC-6: queues a membership change. The leader starts it after all earlier changes have finished. */
 export function changeMembership(
   turn: Turn,
   voters: readonly ServerId[],
@@ -34,33 +34,35 @@ export function changeMembership(
   options: Options,
 ): void {
   const { role, leaderId } = turn.server.volatile;
-  const wanted = membersWanted(voters, learners);
+  const target = requestedConfiguration(voters, learners);
   if (
     role.name !== 'leader' ||
     voters.length === 0 ||
-    sameConfiguration(wanted, plannedConfiguration(turn.server, options))
+    sameConfiguration(target, plannedConfiguration(turn.server, options))
   ) {
     report(turn, rejectedReport('MC-6', { leaderId }));
     return;
   }
-  report(turn, ASKED);
-  changeRole(turn, withExtras(role, { changes: [...extrasIn(role).changes, wanted] }));
+  report(turn, CHANGE_REQUESTED);
+  changeRole(turn, withExtras(role, { changes: [...extrasIn(role).changes, target] }));
   reportWaiting(turn, options);
 }
 
-/** Whoever asks may name servers in any order, or twice. A voter is no learner besides. */
-function membersWanted(voters: readonly ServerId[], learners: readonly ServerId[]): Configuration {
+/** Sorts the requested servers and removes duplicates. A server in both lists becomes a voter. */
+function requestedConfiguration(voters: readonly ServerId[], learners: readonly ServerId[]): Configuration {
   const others = learners.filter((server) => !voters.includes(server));
   return { voters: union([], voters), outgoing: [], learners: union([], others) };
 }
 
-/** Who the members will be when all that a leader has been asked for is done; at others, who they are. */
+/**
+ * Returns the configuration after all queued changes. Only a leader has a queue, so other servers return the latest.
+ */
 export function plannedConfiguration({ persistent, volatile }: Server, options: Options): Configuration {
   const planned = volatile.role.name === 'leader' ? extrasIn(volatile.role).changes.at(-1) : undefined;
   return planned ?? finalConfiguration(latestConfiguration(persistent.log, options));
 }
 
-/** Called at the end of every step of a leader: does what the changes under way have waited for, if it has come. */
+/** Called at the end of every step of a leader. Advances the current membership change if it is no longer blocked. */
 export function continueChange(turn: Turn, options: Options): void {
   const { id, persistent, volatile } = turn.server;
   const { role, commitIndex } = volatile;
@@ -68,48 +70,49 @@ export function continueChange(turn: Turn, options: Options): void {
   const { rules } = options;
   const latest = latestConfiguration(persistent.log, options);
   const index = changeIndexOf(persistent.log);
-  // Removed, or a learner from now on (LN-3); JC-5: after a joint change when the new members have taken over.
+  // The leader was removed or demoted to learner (LN-3). After joint consensus, this happens once C_new commits (JC-5).
   if (!isVoterIn(latest, id) && !rules.leadsOnRemoved(index, commitIndex)) {
     report(turn, actedReportWithFacts('MC-9', { index }));
-    // Where changes count once applied, the others still need this server until they hear that this one is committed.
+    // With `membersAtApply`, the followers still count on this server until they learn that the change is committed.
     if (options.membersAtApply === true) replicate(turn, 0, options);
     stepDown(turn, options);
     return;
   }
   const { changes, transferee } = extrasIn(role);
   if (isJoint(latest)) {
-    // JC-4: also what an earlier leader has begun. MC-5 is not asked: whoever finishes the change makes the same members.
+    // JC-4: also finishes a change that an earlier leader started. This need not wait for a commit in the current term
+    // (MC-5), because every leader would append the same C_new.
     if (transferee === NOBODY && rules.mayChangeAfter(index, commitIndex)) {
       appendConfiguration(turn, nextConfiguration(latest, latest, rules), options);
       report(turn, actedReportWithFacts('JC-2', { index: lastIndex(turn.server.persistent.log) }));
     }
     return;
   }
-  const [wanted] = changes;
-  if (wanted === undefined) return;
-  const newcomers = wanted.voters.filter((server) => server !== id && !latest.voters.includes(server));
-  if (haveCaughtUp(turn, newcomers, options) && changeBlockerOf(turn.server, options) === null)
-    begin(turn, wanted, options);
+  const [target] = changes;
+  if (target === undefined) return;
+  const newServers = target.voters.filter((server) => server !== id && !latest.voters.includes(server));
+  if (haveCaughtUp(turn, newServers, options) && changeBlockerOf(turn.server, options) === null)
+    beginChange(turn, target, options);
 }
 
-/** MC-1, JC-1: the first change that the leader has been asked for. */
-function begin(turn: Turn, wanted: Configuration, options: Options): void {
+/** MC-1, JC-1: appends the configuration entry for the first queued change. */
+function beginChange(turn: Turn, target: Configuration, options: Options): void {
   const latest = latestConfiguration(turn.server.persistent.log, options);
-  const next = nextConfiguration(latest, wanted, options.rules);
+  const next = nextConfiguration(latest, target, options.rules);
   appendConfiguration(turn, next, options);
   const leader = turn.server.volatile.role as Leader;
   changeRole(turn, withExtras(leader, { changes: extrasIn(leader).changes.slice(1), catchUp: null }));
   report(turn, actedReportWithFacts(isJoint(next) ? 'JC-1' : 'MC-1', { index: lastIndex(turn.server.persistent.log) }));
 }
 
-/** MC-2: in force as soon as it is in the log. Whoever is no member any more is sent nothing from here on (MC-8). */
+/** MC-2: the configuration takes effect on append, so the leader stops replicating to removed servers (MC-8). */
 function appendConfiguration(turn: Turn, configuration: Configuration, options: Options): void {
   const leader = turn.server.volatile.role as Leader;
   const { currentTerm, log } = turn.server.persistent;
   const before = lastIndex(log);
   const known = union(receiversOf(turn.server, leader, options), [turn.server.id]);
-  const newcomers = membersIn(configuration).filter((server) => !known.includes(server));
-  changeRole(turn, withNewServers(leader, newcomers, before));
+  const newServers = membersIn(configuration).filter((server) => !known.includes(server));
+  changeRole(turn, withNewServers(leader, newServers, before));
   changeLog(turn, append(log, currentTerm, { kind: 'configuration', configuration }));
   replicate(turn, before, options);
 }
@@ -117,11 +120,11 @@ function appendConfiguration(turn: Turn, configuration: Configuration, options: 
 /** The rules that keep a leader from starting a membership change. */
 export type ChangeBlocker = 'LT-1' | 'MC-4' | 'MC-5';
 
-/** The rule that keeps a change from starting now; null if it may start. */
+/** Returns the rule that keeps a change from starting now, or null if it may start. */
 export function changeBlockerOf({ persistent, volatile }: Server, { rules }: Options): ChangeBlocker | null {
   const { currentTerm, log } = persistent;
   const { commitIndex, role } = volatile;
-  // A successor could not come level with a log that grows (LT-2).
+  // A transfer target could not catch up if the log kept growing (LT-2).
   if (role.name === 'leader' && extrasIn(role).transferee !== NOBODY) return 'LT-1';
   if (!rules.mayChangeAfter(changeIndexOf(log), commitIndex)) return 'MC-4';
   return rules.mayChangeIn(currentTerm, termAt(log, commitIndex)) ? null : 'MC-5';
@@ -141,7 +144,7 @@ export function awaitedEntryOf(blocker: ChangeBlocker): 'configuration' | 'ownTe
   return blocker === 'MC-4' ? 'configuration' : 'ownTerm';
 }
 
-/** The rules that say whose majority must store a configuration entry before it is committed. */
+/** The rules that define which majority must store a configuration entry to commit it. */
 export type ChangeCommitRule = 'JC-1' | 'MC-3';
 
 export const commitRuleOf = (configuration: Configuration): ChangeCommitRule =>

@@ -4,7 +4,7 @@ import type { Rules } from '../core/rules.ts';
 
 export interface Mutant {
   readonly rule: RuleId;
-  /** Its number in the list of mutants. */
+  /** A unique, stable reference number, such as "M04". */
   readonly number: string;
   /** The requirement that is turned off, as a singular noun phrase that can follow "the": "election restriction". */
   readonly short: string;

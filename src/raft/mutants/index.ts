@@ -10,7 +10,7 @@ import { type Rules, rules } from '../core/rules.ts';
 import { MEMBERSHIP_MUTANTS } from './membership.ts';
 import { SNAPSHOT_MUTANTS } from './snapshots.ts';
 
-/** In the order of the rules' boxes: a list of them is always sorted so. */
+/** The order of this table is the canonical order of mutants (see `sortMutants`). */
 export const MUTANTS = {
   ...FIGURE_2_MUTANTS,
   ...SNAPSHOT_MUTANTS,
@@ -29,13 +29,13 @@ export const MUTANT_RULES = Object.fromEntries(MUTANT_IDS.map((id) => [id, MUTAN
 
 export const isMutantId = (id: unknown): id is MutantId => typeof id === 'string' && Object.hasOwn(MUTANTS, id);
 
-/** In the order of the registry, so that the same rules off are the same list. */
+/** Sorts mutants in registry order, so that equal sets give equal lists. */
 export const sortMutants = (ids: readonly MutantId[]): readonly MutantId[] =>
   MUTANT_IDS.filter((id) => ids.includes(id));
 
 /**
- * The published rules with those of `ids` replaced; the very table of the published ones when there are none. A rule that
- * is off never throws: it leads to states that the checks then find.
+ * Returns the rule table with the given mutants applied, or `rules` itself if there are none. A broken rule never
+ * throws. It only leads to states that the safety checks detect.
  */
 export function rulesWith(ids: readonly MutantId[]): Rules {
   return ids.reduce<Rules>((table, id) => ({ ...table, ...MUTANTS[id].change }), rules);
@@ -44,8 +44,8 @@ export function rulesWith(ids: readonly MutantId[]): Rules {
 const decisionOf = (id: MutantId): string => Object.keys(MUTANTS[id].change)[0]!;
 
 /**
- * The one of `ids` that replaces the same decision as `id` in another way: both cannot be off at once, because either
- * would hide the other.
+ * Returns the mutant in `ids` that replaces the same function as `id`, if any. The two cannot be used together, because
+ * one would override the other.
  */
 export const conflictingMutant = (id: MutantId, ids: readonly MutantId[]): MutantId | undefined =>
   ids.find((other) => other !== id && decisionOf(other) === decisionOf(id));

@@ -1,4 +1,4 @@
-/** §5.1, Raft basics, sentence by sentence. */
+/** Tests each statement in §5.1 of the paper, "Raft basics". */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, majorityOf, type Message, NOBODY, step } from '../index.ts';
 import {
@@ -26,7 +26,7 @@ import {
 
 const options = defaultOptions(5);
 
-/** One message of every type, of the given term, as S2 would send it. */
+/** Returns each request and reply of Figure 2 with the given term, as S2 would send it. */
 const messages = (term: number): Message[] => [
   requestVoteRequest(term, 2, 0, 0),
   requestVoteResponse(term, false),
@@ -35,11 +35,11 @@ const messages = (term: number): Message[] => [
 ];
 
 describe('servers and roles', () => {
-  test('EL-3: five servers go on with two of them lost, because three are a majority', () => {
+  test('EL-3: a majority is more than half of the servers, so five servers tolerate two failures', () => {
     expect([1, 2, 3, 4, 5, 6, 7].map((n) => majorityOf(defaultOptions(n).voters))).toEqual([1, 2, 2, 3, 3, 4, 4]);
   });
 
-  test('RO-3: a server is a follower, then a candidate, then a leader, and always exactly one of them', () => {
+  test('RO-3: a server goes from follower to candidate to leader, with exactly one role at a time', () => {
     const cluster = new Cluster({ servers: 3 });
     const roles = [cluster.server(1).volatile.role.name];
     cluster.timeout(1);
@@ -49,7 +49,7 @@ describe('servers and roles', () => {
     expect(roles).toEqual(['follower', 'candidate', 'leader']);
   });
 
-  test('RO-3: a leader stays one whatever timer runs out and whatever its own term brings', () => {
+  test('RO-3: a leader remains leader after an election timeout or any message from its own term', () => {
     const s1 = leader(options, { term: 3 });
     expect(step(s1, ELECTION_TIMEOUT, options)).toMatchObject({ server: s1, effects: [] });
     for (const message of messages(3)) {
@@ -57,7 +57,7 @@ describe('servers and roles', () => {
     }
   });
 
-  test('RO-1: a follower issues no request of its own; it answers requests', () => {
+  test('RO-1: a follower sends no requests and only responds to them', () => {
     const s1 = follower();
     expect(step(s1, HEARTBEAT_TIMEOUT, options)).toMatchObject({ server: s1, effects: [] });
     expect(messagesOf(step(s1, requestVoteInput(2, 1), options)).map((m) => m.type)).toEqual(['RequestVoteResponse']);
@@ -66,7 +66,7 @@ describe('servers and roles', () => {
     ]);
   });
 
-  test('LR-1, AE-9: a client that asks a follower is sent to the leader', () => {
+  test('LR-1, AE-9: a follower redirects a client to the leader', () => {
     const { effects, ...rest } = step(
       follower({ leaderId: 4 }),
       { type: 'clientRequest', request: 7, command: {} },
@@ -76,19 +76,19 @@ describe('servers and roles', () => {
     expect(firedOf({ effects, ...rest })).toEqual(['LR-1!', 'AE-9']);
   });
 
-  test('AE-9: whom a message names as leader changes nothing else', () => {
-    const naming = (leaderId: number) => {
+  test('AE-9: the leaderId in AppendEntries affects only the leader hint', () => {
+    const stepWithLeaderId = (leaderId: number) => {
       const message = appendEntriesRequest(1, leaderId, 0, 0, [], 0);
       const { server, effects } = step(follower(), from(2, message), options);
       expect(server.volatile.leaderId).toBe(leaderId);
       return { effects, persistent: server.persistent, volatile: { ...server.volatile, leaderId: NOBODY } };
     };
-    expect(naming(3)).toEqual(naming(2));
+    expect(stepWithLeaderId(3)).toEqual(stepWithLeaderId(2));
   });
 });
 
 describe('terms', () => {
-  test('EL-1: terms are consecutive integers, each begun by an election', () => {
+  test('EL-1: each election increments the term by one', () => {
     let server = follower({ term: 0 });
     for (const term of [1, 2, 3]) {
       server = step(server, ELECTION_TIMEOUT, options).server;
@@ -96,7 +96,7 @@ describe('terms', () => {
     }
   });
 
-  test('TM-4: a term may end without a leader, and the next one begins all the same', () => {
+  test('TM-4: a term can end without a leader, and the next term can still elect one', () => {
     const cluster = new Cluster({ servers: 4 });
     cluster.timeout(1);
     cluster.timeout(3);
@@ -111,25 +111,25 @@ describe('terms', () => {
     expect(cluster.server(1).persistent.currentTerm).toBe(2);
   });
 
-  test('TM-4: a term far ahead is one more tick of the clock, however many were left out', () => {
+  test('TM-4: a much higher term is handled like the next term', () => {
     const voteIn = (term: number) => step(follower({ term: 1 }), requestVoteInput(2, term), options).server;
     const { persistent, volatile } = voteIn(100);
     expect(persistent).toEqual({ ...voteIn(2).persistent, currentTerm: 100 });
     expect(volatile.role).toEqual(voteIn(2).volatile.role);
   });
 
-  test('PS-2: votedFor is cleared when the term grows, and by nothing else', () => {
+  test('PS-2: votedFor is cleared only when the term increases', () => {
     const voted = follower({ term: 3, votedFor: 4 });
     const votedFor = (term: number) =>
       messages(term).map((message) => step(voted, from(2, message), options).server.persistent.votedFor);
     expect(votedFor(2)).toEqual([4, 4, 4, 4]);
     expect(votedFor(3)).toEqual([4, 4, 4, 4]);
-    // The first of them asks for the vote that is free again.
+    // The first message is a RequestVote from S2, which gets the vote in the new term.
     expect(votedFor(4)).toEqual([2, NOBODY, NOBODY, NOBODY]);
     expect(step(voted, { type: 'restart' }, options).server.persistent.votedFor).toBe(4);
   });
 
-  test('PS-1: currentTerm only grows: a message of an older term leaves it alone', () => {
+  test('PS-1: a message from an earlier term does not decrease currentTerm', () => {
     for (const server of [follower({ term: 5 }), candidate(options, { term: 5 }), leader(options, { term: 5 })]) {
       for (const message of messages(4)) {
         expect(step(server, from(2, message), options).server.persistent.currentTerm).toBe(5);
@@ -137,7 +137,7 @@ describe('terms', () => {
     }
   });
 
-  test('TM-2: every message of a server carries its term, answers too', () => {
+  test('TM-2: every request and reply carries the sender’s term', () => {
     const cluster = new Cluster({ servers: 3, term: 6 });
     cluster.elect(1, 2);
     cluster.client(1);
@@ -147,7 +147,7 @@ describe('terms', () => {
     }
   });
 
-  test('TM-1: a server that sees a higher term adopts it, be it in a request or in a response', () => {
+  test('TM-1: a server adopts a higher term from a request or a reply', () => {
     for (const message of messages(9)) {
       const { server } = step(follower({ term: 3, votedFor: 4 }), from(2, message), options);
       expect(server.persistent.currentTerm).toBe(9);
@@ -155,7 +155,7 @@ describe('terms', () => {
     }
   });
 
-  test('TM-1: a candidate or leader that finds its term out of date becomes a follower at once', () => {
+  test('TM-1: a candidate or leader that sees a higher term immediately becomes a follower', () => {
     for (const server of [candidate(options, { term: 3 }), leader(options, { term: 3 })]) {
       for (const message of messages(4)) {
         const result = step(server, from(2, message), options);
@@ -165,26 +165,26 @@ describe('terms', () => {
     }
   });
 
-  test('TM-1: a leader that steps down needs an election timer again; a candidate’s goes on', () => {
-    const refusal = from(2, requestVoteResponse(4, false));
-    expect(setsTimer(step(leader(options, { term: 3 }), refusal, options), 'election')).toBe(true);
-    expect(effectsOf(step(leader(options, { term: 3 }), refusal, options), 'clearTimer')).toHaveLength(1);
-    expect(setsTimer(step(candidate(options, { term: 3 }), refusal, options), 'election')).toBe(false);
+  test('TM-1: a leader that steps down starts its election timer, and a candidate’s timer keeps running', () => {
+    const denial = from(2, requestVoteResponse(4, false));
+    expect(setsTimer(step(leader(options, { term: 3 }), denial, options), 'election')).toBe(true);
+    expect(effectsOf(step(leader(options, { term: 3 }), denial, options), 'clearTimer')).toHaveLength(1);
+    expect(setsTimer(step(candidate(options, { term: 3 }), denial, options), 'election')).toBe(false);
   });
 
-  test('RV-1, TM-2: a request for votes with a lower term is refused with the current term', () => {
+  test('RV-1, TM-2: RequestVote from an earlier term is denied with the current term', () => {
     const result = step(follower({ term: 5 }), requestVoteInput(2, 4, '1 1 1'), options);
     expect(messagesOf(result)).toEqual([requestVoteResponse(5, false)]);
     expect(factsOf(result, 'RV-1')).toEqual({ term: 4, currentTerm: 5 });
   });
 
-  test('AE-1, TM-2: entries with a lower term are refused with the current term, and name no conflict', () => {
+  test('AE-1, TM-2: AppendEntries from an earlier term is rejected with the current term and no conflict hint', () => {
     const result = step(follower({ term: 5, log: '1' }), appendEntriesInput(2, 4, '1 1 4', { first: 3 }), options);
     expect(messagesOf(result)).toEqual([appendEntriesResponse(5, false, 0, 2, 0, 0, true)]);
     expect(factsOf(result, 'AE-1')).toEqual({ term: 4, currentTerm: 5 });
   });
 
-  test('TM-3: an answer of an earlier term is dropped', () => {
+  test('TM-3: a reply from an earlier term is ignored', () => {
     const s1 = leader(options, { term: 5 });
     for (const message of [requestVoteResponse(4, true), appendEntriesResponse(4, true, 3, 0, 0, 0)]) {
       const result = step(s1, from(2, message), options);
@@ -193,14 +193,14 @@ describe('terms', () => {
     }
   });
 
-  test('TM-3: a vote that reaches its candidate after the election is over is dropped', () => {
+  test('TM-3: a vote that arrives after the candidate has won is ignored', () => {
     const s1 = leader(options, { term: 5 });
     const result = step(s1, from(5, requestVoteResponse(5, true)), options);
     expect(result.server).toBe(s1);
     expect(firedOf(result)).toEqual(['TM-3!']);
   });
 
-  test('EL-8: a new term has no known leader yet', () => {
+  test('EL-8: a server forgets the leader when its term changes', () => {
     const s1 = follower({ term: 3, leaderId: 2 });
     for (const input of [ELECTION_TIMEOUT, requestVoteInput(3, 4)]) {
       const result = step(s1, input, options);

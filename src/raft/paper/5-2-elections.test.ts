@@ -1,4 +1,4 @@
-/** §5.2, leader election, sentence by sentence. */
+/** Tests each statement in §5.2 of the paper, "Leader election". */
 import { describe, expect, test } from 'vitest';
 import { bootServer, defaultOptions, NOBODY, step } from '../index.ts';
 import { requestVoteRequest, requestVoteResponse } from '../core/messages.ts';
@@ -25,29 +25,29 @@ test('RO-1: a server starts as a follower with a running election timer', () => 
   expect(result.server.volatile.role).toEqual({ name: 'follower' });
   expect(result.server.persistent).toMatchObject({ currentTerm: 0, votedFor: NOBODY });
   expect(setsTimer(result, 'election')).toBe(true);
-  // There was no life before of which anything could be lost.
+  // A first start loses no volatile state, so PS-4 is not reported.
   expect(firedOf(result)).toEqual(['RO-1']);
 });
 
 describe('staying a follower', () => {
-  test('AE-2: whatever comes from the current leader restarts the timer, even if it does not fit', () => {
+  test('AE-2: AppendEntries from the current leader resets the election timer, even after a log mismatch', () => {
     expect(setsTimer(step(follower(), appendEntriesInput(2, 1, '', { first: 1 }), options), 'election')).toBe(true);
     expect(setsTimer(step(follower(), appendEntriesInput(2, 1, '1 1', { first: 3 }), options), 'election')).toBe(true);
   });
 
-  test('RV-5: granting a vote restarts the timer, refusing does not', () => {
+  test('RV-5: granting a vote resets the election timer, and denying one does not', () => {
     expect(setsTimer(step(follower(), requestVoteInput(2, 1), options), 'election')).toBe(true);
     expect(setsTimer(step(follower({ votedFor: 3 }), requestVoteInput(2, 1), options), 'election')).toBe(false);
     expect(setsTimer(step(follower({ log: '1' }), requestVoteInput(2, 2), options), 'election')).toBe(false);
   });
 
-  test('RV-5: a refusal is reported where a timer runs on, so not at a leader', () => {
+  test('RV-5: a follower that denies a vote reports that its timer was not reset, but a leader does not', () => {
     expect(firedOf(step(follower({ votedFor: 3 }), requestVoteInput(2, 1), options))).toEqual(['RV-2!', 'RV-5!']);
     expect(firedOf(step(follower({ term: 2 }), requestVoteInput(2, 1), options))).toEqual(['RV-1!', 'RV-5!']);
     expect(firedOf(step(leader(options), requestVoteInput(2, 1), options))).toEqual(['RV-2!']);
   });
 
-  test('AE-6: a leader sends heartbeats to all others, again and again', () => {
+  test('AE-6: a leader sends heartbeats to every follower each time its heartbeat timer expires', () => {
     let server = leader(options, { log: '1', matchIndex: { 2: 1, 3: 1, 4: 1, 5: 1 } });
     for (let round = 0; round < 2; round++) {
       const result = step(server, { type: 'timeout', timer: 'heartbeat' }, options);
@@ -63,24 +63,24 @@ describe('staying a follower', () => {
 describe('starting an election', () => {
   const started = step(follower({ term: 3, log: '1 3' }), ELECTION_TIMEOUT, options);
 
-  test('EL-1: a follower that hears nothing raises its term, becomes a candidate and votes for itself', () => {
+  test('EL-1: a follower that times out increments its term, becomes a candidate and votes for itself', () => {
     expect(started.server.persistent).toMatchObject({ currentTerm: 4, votedFor: 1 });
     expect(started.server.volatile.role.name).toBe('candidate');
     expect(firedOf(started)).toEqual(['EL-1', 'EL-2', 'PS-1']);
   });
 
-  test('EL-1: it asks all others in parallel', () => {
+  test('EL-1: a candidate sends RequestVote to all other servers in parallel', () => {
     expect(effectsOf(started, 'send').map((sent) => sent.to)).toEqual([2, 3, 4, 5]);
     expect(messagesOf(started)).toEqual(Array(4).fill(requestVoteRequest(4, 1, 2, 3)));
   });
 
-  test('EL-2: it draws a new timeout as the election begins', () => {
+  test('EL-2: a candidate resets its election timer when the election starts', () => {
     expect(setsTimer(started, 'election')).toBe(true);
   });
 });
 
 describe('winning', () => {
-  test('EL-3: votes of three of five make a leader; two do not', () => {
+  test('EL-3: a candidate needs three of five votes to become leader', () => {
     const two = step(candidate(options), from(2, requestVoteResponse(1, true)), options);
     expect(two.server.volatile.role.name).toBe('candidate');
     expect(factsOf(two, 'EL-3')).toEqual({ votes: 2, needed: 3 });
@@ -89,20 +89,22 @@ describe('winning', () => {
     expect(factsOf(three, 'EL-3')).toEqual({ votes: 3, needed: 3 });
   });
 
-  test('EL-3: refusals are remembered and do not count', () => {
+  test('EL-3: a denied vote is recorded but not counted', () => {
     const result = step(candidate(options), from(2, requestVoteResponse(1, false)), options);
     expect(result.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 1, 2, 0, 0, 0] });
     expect(factsOf(result, 'EL-3')).toEqual({ votes: 1, needed: 3 });
   });
 
-  test('EL-1, EL-3: alone in its cluster, a server wins as soon as its own vote is on disk', () => {
-    const alone = { ...defaultOptions(1), noop: false };
-    const { server } = step(follower(), ELECTION_TIMEOUT, alone);
+  test('EL-1, EL-3: the only server in a cluster wins as soon as its own vote is on disk', () => {
+    const singleServer = { ...defaultOptions(1), noop: false };
+    const { server } = step(follower(), ELECTION_TIMEOUT, singleServer);
     expect(server.volatile.role.name).toBe('candidate');
-    expect(step(server, { type: 'written', write: 1, lastIndex: 0 }, alone).server.volatile.role.name).toBe('leader');
+    expect(step(server, { type: 'written', write: 1, lastIndex: 0 }, singleServer).server.volatile.role.name).toBe(
+      'leader',
+    );
   });
 
-  test('RV-2: a server votes once in a term, for the first who asks', () => {
+  test('RV-2: a server votes only for the first candidate that asks in a term', () => {
     const first = step(follower({ term: 2 }), requestVoteInput(2, 2), options);
     expect(messagesOf(first)).toEqual([requestVoteResponse(2, true)]);
     const second = step(first.server, requestVoteInput(3, 2), options);
@@ -111,32 +113,32 @@ describe('winning', () => {
     expect(second.server).toBe(first.server);
   });
 
-  test('RV-2: asked again by the same candidate, it says yes again', () => {
+  test('RV-2: a server grants a repeated request from the same candidate', () => {
     const first = step(follower({ term: 2 }), requestVoteInput(2, 2), options);
     const again = step(first.server, requestVoteInput(2, 2), options);
     expect(messagesOf(again)).toEqual([requestVoteResponse(2, true)]);
     expect(again.server).toBe(first.server);
   });
 
-  test('RV-2: a new term is a new vote', () => {
+  test('RV-2: a server can vote again in a new term', () => {
     const result = step(follower({ term: 2, votedFor: 2 }), requestVoteInput(3, 3), options);
     expect(result.server.persistent).toMatchObject({ currentTerm: 3, votedFor: 3 });
   });
 
-  test('RV-6: a voter answers a server that its own configuration does not name', () => {
+  test('RV-6: a server votes for a candidate that is not in its configuration', () => {
     expect(messagesOf(step(follower(), requestVoteInput(9, 1), options))).toEqual([requestVoteResponse(1, true)]);
   });
 
-  test('EL-5: the winner speaks up at once, and its election timer stops', () => {
-    const asked = step(candidate(options), from(2, requestVoteResponse(1, true)), options).server;
-    const result = step(asked, from(3, requestVoteResponse(1, true)), options);
+  test('EL-5: a new leader immediately sends heartbeats and stops its election timer', () => {
+    const withTwoVotes = step(candidate(options), from(2, requestVoteResponse(1, true)), options).server;
+    const result = step(withTwoVotes, from(3, requestVoteResponse(1, true)), options);
     expect(effectsOf(result, 'send').map((sent) => sent.to)).toEqual([2, 3, 4, 5]);
     expect(effectsOf(result, 'clearTimer')).toEqual([{ type: 'clearTimer', timer: 'election' }]);
     expect(setsTimer(result, 'heartbeat')).toBe(true);
     expect(result.server.volatile.leaderId).toBe(1);
   });
 
-  test('EL-6: with the option, the first thing it sends is a no-op of its term', () => {
+  test('EL-6: with no-op entries on, a new leader’s first AppendEntries contains a no-op from its term', () => {
     const cluster = new Cluster({ servers: 3, logs: ['1', '1', '1'], options: { noop: true } });
     cluster.elect(1, 2);
     expect(cluster.log(1)).toBe('1 2');
@@ -148,27 +150,27 @@ describe('winning', () => {
 });
 
 describe('losing', () => {
-  test('RO-2: a candidate that hears from a leader of its term recognises it', () => {
+  test('RO-2: a candidate becomes a follower when it hears from the leader of its term', () => {
     const result = step(candidate(options, { term: 2 }), appendEntriesInput(3, 2, '', { first: 1 }), options);
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower' }, leaderId: 3 });
     expect(result.server.persistent.votedFor).toBe(1);
     expect(firedOf(result)).toContain('RO-2');
   });
 
-  test('RO-2, TM-1: and so it does with a leader of a later term', () => {
+  test('RO-2, TM-1: a candidate becomes a follower when it hears from the leader of a later term', () => {
     const result = step(candidate(options, { term: 2 }), appendEntriesInput(3, 4, '', { first: 1 }), options);
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower' }, leaderId: 3 });
     expect(result.server.persistent.currentTerm).toBe(4);
   });
 
-  test('AE-1: it refuses a leader of an earlier term and remains a candidate', () => {
+  test('AE-1: a candidate rejects a leader from an earlier term and remains a candidate', () => {
     const s1 = candidate(options, { term: 2 });
     const result = step(s1, appendEntriesInput(3, 1, '', { first: 1 }), options);
     expect(result.server).toBe(s1);
     expect(messagesOf(result)).toMatchObject([{ success: false, term: 2 }]);
   });
 
-  test('EL-4: when nobody wins, the candidate times out and starts over in a new term', () => {
+  test('EL-4: a candidate that times out starts a new election in the next term', () => {
     const result = step(candidate(options, { term: 2 }), ELECTION_TIMEOUT, options);
     expect(result.server.persistent).toMatchObject({ currentTerm: 3, votedFor: 1 });
     expect(result.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
@@ -176,7 +178,7 @@ describe('losing', () => {
     expect(setsTimer(result, 'election')).toBe(true);
   });
 
-  test('EL-2: the rule takes the timeout as it was drawn, so two servers rarely agree', () => {
+  test('EL-2: the election timeout is the random sample, unchanged', () => {
     expect(options.rules.electionTimeout(231_000, 150_000)).toBe(231_000);
   });
 });

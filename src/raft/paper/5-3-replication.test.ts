@@ -1,4 +1,4 @@
-/** §5.3, log replication, sentence by sentence. */
+/** Tests each statement in §5.3 of the paper, "Log replication". */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, entryAt, step } from '../index.ts';
 import { appendEntriesResponse } from '../core/messages.ts';
@@ -19,7 +19,7 @@ import {
 const options = { ...defaultOptions(5), noop: false };
 
 describe('a client’s command', () => {
-  test('LR-1: the leader appends it in its own term and sends it to all others in parallel', () => {
+  test('LR-1: the leader appends the command in its current term and sends it to all followers in parallel', () => {
     const s1 = leader(options, { term: 3, log: '1 2', matchIndex: { 2: 2, 3: 2, 4: 2, 5: 2 } });
     const result = step(s1, { type: 'clientRequest', request: 1, command: { name: 'x' } }, options);
     expect(termsOf(result.server.persistent.log)).toBe('1 2 3');
@@ -33,7 +33,7 @@ describe('a client’s command', () => {
     expect(messagesOf(result)[0]).toMatchObject({ prevLogIndex: 2, prevLogTerm: 2, entries: [{ index: 3 }] });
   });
 
-  test('LR-2, CM-1: it is answered when a majority holds it and the leader has applied it, not before', () => {
+  test('LR-2, CM-1: the leader responds only after a majority stores the entry and the leader has applied it', () => {
     const cluster = new Cluster({ servers: 5 });
     cluster.elect(1, 2, 3);
     const request = cluster.client(1);
@@ -44,7 +44,7 @@ describe('a client’s command', () => {
     expect(cluster.answers.get(request)).toEqual({ status: 'applied', index: 1 });
   });
 
-  test('LR-3: the leader sends again for ever, even after the answer', () => {
+  test('LR-3: the leader retries a follower indefinitely, even after responding to the client', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
     cluster.client(1);
@@ -59,7 +59,7 @@ describe('a client’s command', () => {
     expect(cluster.log(3)).toBe('1');
   });
 
-  test('CM-1: one slow follower does not slow the others', () => {
+  test('CM-1: a crashed follower does not block commits, and catches up after it restarts', () => {
     const cluster = new Cluster({ servers: 5 });
     cluster.elect(1, 2, 3);
     cluster.crash(5);
@@ -76,31 +76,34 @@ describe('a client’s command', () => {
 describe('commitment', () => {
   const s1 = leader(options, { term: 2, log: '1 2 2', commitIndex: 1, matchIndex: { 2: 1, 3: 1 } });
 
-  test('CM-1: an entry is committed once the leader that made it has it on a majority', () => {
-    const one = step(s1, from(2, appendEntriesResponse(2, true, 3, 1, 0, 0)), options);
-    expect(one.server.volatile.commitIndex).toBe(1);
-    expect(factsOf(one, 'CM-1')).toEqual({ index: 3, copies: 2, needed: 3 });
-    const two = step(one.server, from(3, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
-    expect(two.server.volatile.commitIndex).toBe(2);
-    expect(factsOf(two, 'CM-1')).toEqual({ from: 2, to: 2, copies: 3, needed: 3 });
+  test('CM-1: an entry is committed once the leader that created it has replicated it on a majority', () => {
+    const afterOneAck = step(s1, from(2, appendEntriesResponse(2, true, 3, 1, 0, 0)), options);
+    expect(afterOneAck.server.volatile.commitIndex).toBe(1);
+    expect(factsOf(afterOneAck, 'CM-1')).toEqual({ index: 3, copies: 2, needed: 3 });
+    const afterTwoAcks = step(afterOneAck.server, from(3, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
+    expect(afterTwoAcks.server.volatile.commitIndex).toBe(2);
+    expect(factsOf(afterTwoAcks, 'CM-1')).toEqual({ from: 2, to: 2, copies: 3, needed: 3 });
   });
 
-  test('CM-2: everything before it is committed with it, entries of earlier leaders too', () => {
+  test('CM-2: committing an entry commits all earlier entries, including those from earlier terms', () => {
     const older = leader(options, { term: 2, log: '1 2 2' });
-    const one = step(older, from(2, appendEntriesResponse(2, true, 2, 1, 0, 0)), options).server;
-    const two = step(one, from(3, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
-    expect(effectsOf(two, 'apply').map(({ index, entry }) => `${index}:${entry.term}`)).toEqual(['1:1', '2:2']);
-    expect(firedOf(two)).toContain('CM-2');
+    const afterOneAck = step(older, from(2, appendEntriesResponse(2, true, 2, 1, 0, 0)), options).server;
+    const afterTwoAcks = step(afterOneAck, from(3, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
+    expect(effectsOf(afterTwoAcks, 'apply').map(({ index, entry }) => `${index}:${entry.term}`)).toEqual([
+      '1:1',
+      '2:2',
+    ]);
+    expect(firedOf(afterTwoAcks)).toContain('CM-2');
   });
 
-  test('AE-6: leaderCommit travels with every AppendEntries, heartbeats included', () => {
+  test('AE-6: every AppendEntries includes leaderCommit, even a heartbeat', () => {
     const server = leader(options, { log: '1 1', commitIndex: 2, matchIndex: { 2: 2, 3: 2 } });
     for (const message of messagesOf(step(server, HEARTBEAT_TIMEOUT, options))) {
       expect(message).toMatchObject({ leaderCommit: 2 });
     }
   });
 
-  test('LR-3: a follower that is far behind is sent one message at a time, however many heartbeats repeat it', () => {
+  test('LR-3: a follower that is far behind gets one batch at a time, even if heartbeats resend the batch', () => {
     const batches = { ...options, maxEntries: 2 };
     const far = leader(batches, { log: '1 1 1 1 1 1', matchIndex: { 2: 2 } });
     const once = step(far, HEARTBEAT_TIMEOUT, batches);
@@ -113,7 +116,7 @@ describe('commitment', () => {
     expect(messagesOf(step(answered.server, stored, batches))).toEqual([]);
   });
 
-  test('AE-5, AP-1: a follower that learns of it applies in the order of the log', () => {
+  test('AE-5, AP-1: a follower that learns of committed entries applies them in log order', () => {
     const result = step(
       follower({ log: '1 1 1' }),
       appendEntriesInput(2, 1, '1 1 1', { first: 4, commit: 3 }),
@@ -124,7 +127,7 @@ describe('commitment', () => {
     expect(firedOf(result)).toEqual(['AE-2', 'AE-5', 'AP-1']);
   });
 
-  test('AP-2: what there is to apply is the entry alone, the same at every server', () => {
+  test('AP-2: every server applies identical entries', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
     for (let i = 0; i < 3; i++) cluster.client(1);
@@ -135,7 +138,7 @@ describe('commitment', () => {
     for (const id of [2, 3]) expect(cluster.applied[id]).toEqual(cluster.applied[1]);
   });
 
-  test('CM-3: no leader that knows less takes commitIndex back, be its message late or its term new', () => {
+  test('CM-3: a lower leaderCommit from a late message or a new leader does not decrease commitIndex', () => {
     const server = follower({ log: '1 1 1', commitIndex: 3 });
     for (const term of [1, 2]) {
       const result = step(server, appendEntriesInput(2, term, '1 1 1', { first: 4, commit: 1 }), options);
@@ -144,31 +147,31 @@ describe('commitment', () => {
     }
   });
 
-  test('AE-5: it commits nothing beyond the last entry that the message verified', () => {
+  test('AE-5: a follower does not advance commitIndex past the last entry that the request confirmed', () => {
     const result = step(follower({ log: '1 1 1' }), appendEntriesInput(2, 1, '1 1', { first: 3, commit: 3 }), options);
     expect(result.server.volatile.commitIndex).toBe(2);
   });
 });
 
 describe('the consistency check', () => {
-  test('AE-2: a follower without the entry before the new ones refuses them', () => {
+  test('AE-2: a follower rejects AppendEntries if it has no entry at prevLogIndex', () => {
     const result = step(follower({ log: '1' }), appendEntriesInput(2, 2, '1 1 2', { first: 3 }), options);
     expect(messagesOf(result)).toMatchObject([{ success: false, prevLogIndex: 2 }]);
     expect(factsOf(result, 'AE-2')).toEqual({ prevLogIndex: 2, prevLogTerm: 1, ownTerm: 0, ownLastIndex: 1 });
   });
 
-  test('AE-2: nor does the same index with another term fit', () => {
+  test('AE-2: a follower rejects AppendEntries if its entry at prevLogIndex has a different term', () => {
     const result = step(follower({ term: 3, log: '1 2' }), appendEntriesInput(2, 3, '1 1 3', { first: 3 }), options);
     expect(factsOf(result, 'AE-2')).toEqual({ prevLogIndex: 2, prevLogTerm: 1, ownTerm: 2, ownLastIndex: 2 });
     expect(termsOf(result.server.persistent.log)).toBe('1 2');
   });
 
-  test('AE-2: before the first entry all logs agree', () => {
+  test('AE-2: a prevLogIndex of 0 always passes', () => {
     const result = step(follower({ term: 3, log: '1 2' }), appendEntriesInput(2, 3, '3', { first: 1 }), options);
     expect(messagesOf(result)).toMatchObject([{ success: true, matchIndex: 1 }]);
   });
 
-  test('AE-7, LR-4: success tells the leader that the logs agree up to the last entry sent', () => {
+  test('AE-7, LR-4: a successful reply tells the leader that the logs match up to the last entry sent', () => {
     const result = step(follower({ log: '1 1 1' }), appendEntriesInput(2, 1, '1 1 1', { first: 2, last: 2 }), options);
     expect(messagesOf(result)).toEqual([appendEntriesResponse(1, true, 2, 1, 0, 0)]);
     const s2 = leader(options, { id: 2, log: '1 1 1' });
@@ -177,42 +180,42 @@ describe('the consistency check', () => {
   });
 });
 
-describe('bringing logs into consistency', () => {
+describe('repairing a follower’s log', () => {
   test.each([
-    ['AE-4: what is missing is appended', '1', '1 1 2', 2, '1 1 2', ['AE-2', 'AE-4', 'PS-3']],
-    ['AE-4: an empty log takes everything', '', '1 1 2', 1, '1 1 2', ['AE-2', 'AE-4', 'PS-3']],
+    ['AE-4: missing entries are appended', '1', '1 1 2', 2, '1 1 2', ['AE-2', 'AE-4', 'PS-3']],
+    ['AE-4: an empty log accepts all entries', '', '1 1 2', 1, '1 1 2', ['AE-2', 'AE-4', 'PS-3']],
     [
-      'AE-3: a conflicting entry goes, and everything after it',
+      'AE-3: a conflicting entry and all later entries are deleted',
       '1 1 1 1',
       '1 2',
       2,
       '1 2',
       ['AE-2', 'AE-3', 'AE-4', 'PS-3'],
     ],
-    ['AE-3: what agrees before the conflict stays', '1 1 1', '1 1 2 2', 2, '1 1 2 2', ['AE-2', 'AE-3', 'AE-4', 'PS-3']],
-    ['AE-4: entries beyond the request stay when nothing conflicts', '1 1 1', '1 1', 2, '1 1 1', ['AE-2', 'AE-8']],
-    ['AE-8: the same request once more changes nothing', '1 1 2', '1 1 2', 2, '1 1 2', ['AE-2', 'AE-8']],
-  ])('%s', (_, log, leaders, first, expected, fired) => {
+    ['AE-3: entries before the conflict are kept', '1 1 1', '1 1 2 2', 2, '1 1 2 2', ['AE-2', 'AE-3', 'AE-4', 'PS-3']],
+    ['AE-4: entries beyond the request are kept if none conflicts', '1 1 1', '1 1', 2, '1 1 1', ['AE-2', 'AE-8']],
+    ['AE-8: a repeated request changes nothing', '1 1 2', '1 1 2', 2, '1 1 2', ['AE-2', 'AE-8']],
+  ])('%s', (_, log, leaderLog, first, expected, fired) => {
     const s1 = follower({ term: 2, log });
-    const result = step(s1, appendEntriesInput(2, 2, leaders, { first }), options);
+    const result = step(s1, appendEntriesInput(2, 2, leaderLog, { first }), options);
     expect(termsOf(result.server.persistent.log)).toBe(expected);
     expect(firedOf(result)).toEqual(fired);
-    expect(messagesOf(result)).toMatchObject([{ success: true, matchIndex: leaders.split(' ').length }]);
+    expect(messagesOf(result)).toMatchObject([{ success: true, matchIndex: leaderLog.split(' ').length }]);
     if (expected === log) expect(result.server.persistent).toBe(s1.persistent);
   });
 
-  test('AE-3: the report says what was removed', () => {
+  test('AE-3: the report includes the range of deleted entries', () => {
     const result = step(follower({ term: 2, log: '1 1 1 1' }), appendEntriesInput(2, 2, '1 2', { first: 2 }), options);
     expect(factsOf(result, 'AE-3')).toEqual({ from: 2, to: 4 });
   });
 
-  test('EL-5: a new leader sets nextIndex just behind its log, matchIndex to 0', () => {
+  test('EL-5: a new leader sets nextIndex to its last index + 1 and matchIndex to 0', () => {
     const cluster = new Cluster({ servers: 3, logs: ['1 1 2', '1', ''] });
     cluster.elect(1, 2);
     expect(cluster.server(1).volatile.role).toMatchObject({ nextIndex: [4, 4, 4, 4], matchIndex: [0, 3, 0, 0] });
   });
 
-  test('LR-5: after a refusal it lowers nextIndex by one and tries again at once', () => {
+  test('LR-5: after a rejection, the leader decrements nextIndex and retries immediately', () => {
     const s1 = leader(options, { term: 2, log: '1 1 2' });
     const result = step(s1, from(2, appendEntriesResponse(2, false, 0, 3, 0, 0)), options);
     expect(result.server.volatile.role).toMatchObject({ nextIndex: [4, 4, 3, 4, 4, 4] });
@@ -222,7 +225,7 @@ describe('bringing logs into consistency', () => {
     expect(firedOf(result)).toEqual(['LR-5', 'LR-3']);
   });
 
-  test('LR-6: with the conflicting term named, it skips a term at a time', () => {
+  test('LR-6: with a conflict hint, the leader skips back a whole term', () => {
     const short = step(follower({ term: 6, log: '1 1' }), appendEntriesInput(2, 6, '1 1 4 4 6', { first: 6 }), options);
     expect(messagesOf(short)).toMatchObject([{ conflictTerm: 0, conflictIndex: 3 }]);
     const other = step(
@@ -237,13 +240,13 @@ describe('bringing logs into consistency', () => {
     expect(firedOf(result)).toEqual(['LR-6', 'LR-3']);
   });
 
-  test('LR-6: where the leader has the conflicting term too, it tries behind the end of it', () => {
+  test('LR-6: if the leader also has the conflicting term, it retries after its last entry of that term', () => {
     const s2 = leader(options, { id: 2, term: 6, log: '1 2 2 4 6' });
     const result = step(s2, from(1, appendEntriesResponse(6, false, 0, 5, 2, 2)), options);
     expect(result.server.volatile.role).toMatchObject({ nextIndex: [6, 4, 6, 6, 6, 6] });
   });
 
-  test('AE-3, AE-4: whatever a follower held, it ends with the leader’s log', () => {
+  test('AE-3, AE-4: followers with missing or conflicting entries end up with the leader’s log', () => {
     const cluster = new Cluster({ servers: 3, logs: ['1 1 1 4 4', '1 1 1 4', '1 1 2 2 3 3 3'] });
     cluster.elect(1, 2);
     cluster.client(1);
@@ -251,7 +254,7 @@ describe('bringing logs into consistency', () => {
     expect([cluster.log(1), cluster.log(2), cluster.log(3)]).toEqual(Array(3).fill('1 1 1 4 4 5'));
   });
 
-  test('LR-7: a leader keeps its own log, whatever arrives', () => {
+  test('LR-7: a leader does not change its log for an AppendEntries from its own term', () => {
     const s1 = leader(options, { term: 3, log: '1 2 3' });
     const result = step(s1, appendEntriesInput(2, 3, '1 3', { first: 2 }), options);
     expect(result.server).toBe(s1);

@@ -1,4 +1,4 @@
-/** §5.4, safety: who may be elected, and what a leader may call committed. Figure 8 has a file of its own. */
+/** Tests §5.4 of the paper, "Safety": the election restriction and the commit rule. See also `figure8.test.ts`. */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';
 import { appendEntriesResponse, requestVoteResponse } from '../core/messages.ts';
@@ -15,15 +15,15 @@ describe('§5.4.1, election restriction', () => {
     ['the same last term, but shorter', '1 1 1', '1 1', false],
     ['a later last term, though shorter', '1 1 1 1', '1 2', true],
     ['an earlier last term, though longer', '1 2', '1 1 1 1', false],
-    ['entries against none', '', '1', true],
-    ['none against entries', '1', '', false],
-  ])('RV-3: %s: voter %j, candidate %j: %s', (_, voter, candidate, granted) => {
+    ['only the candidate has entries', '', '1', true],
+    ['only the voter has entries', '1', '', false],
+  ])('RV-3: %s: voter %j, candidate %j, vote granted: %s', (_, voter, candidate, granted) => {
     const result = step(follower({ term: 2, log: voter }), requestVoteInput(2, 3, candidate), options);
     expect(messagesOf(result)).toEqual([requestVoteResponse(3, granted)]);
     expect(firedOf(result).includes(granted ? 'RV-3' : 'RV-3!')).toBe(true);
   });
 
-  test('RV-3: a refusal says what was compared', () => {
+  test('RV-3: the report of a denied vote includes the values that were compared', () => {
     const result = step(follower({ term: 2, log: '1 2' }), requestVoteInput(2, 3, '1 1 1'), options);
     expect(factsOf(result, 'RV-3')).toEqual({
       lastLogTerm: 1,
@@ -33,7 +33,7 @@ describe('§5.4.1, election restriction', () => {
     });
   });
 
-  test('RV-3: a server that lacks a committed entry cannot win', () => {
+  test('RV-3: a server that is missing a committed entry cannot win an election', () => {
     const cluster = new Cluster({ servers: 5 });
     cluster.elect(1, 2, 3);
     cluster.client(1);
@@ -50,21 +50,21 @@ describe('§5.4.1, election restriction', () => {
 });
 
 describe('§5.4.2, entries of earlier terms', () => {
-  test('CM-1: copies on a majority do not commit an entry of an earlier term', () => {
+  test('CM-1: a leader does not commit an entry from an earlier term by counting replicas', () => {
     const s1 = leader(options, { term: 4, log: '1 2', commitIndex: 1, matchIndex: { 2: 2 } });
     const result = step(s1, from(3, appendEntriesResponse(4, true, 2, 1, 0, 0)), options);
     expect(result.server.volatile.commitIndex).toBe(1);
     expect(factsOf(result, 'CM-1')).toEqual({ index: 2, term: 2, copies: 3, needed: 3, currentTerm: 4 });
   });
 
-  test('CM-1, CM-2: an entry of the leader’s own term does, and takes the earlier ones with it', () => {
+  test('CM-1, CM-2: an entry from the leader’s term commits on a majority, along with all earlier entries', () => {
     const s1 = leader(options, { term: 4, log: '1 2 4', commitIndex: 1, matchIndex: { 2: 3 } });
     const result = step(s1, from(3, appendEntriesResponse(4, true, 3, 1, 0, 0)), options);
     expect(result.server.volatile.commitIndex).toBe(3);
     expect(firedOf(result)).toEqual(['LR-4', 'CM-1', 'CM-2', 'AP-1']);
   });
 
-  test('LR-7: entries keep the term in which they were made, whoever sends them later', () => {
+  test('LR-7: an entry keeps its original term when a later leader replicates it', () => {
     const cluster = new Cluster({ servers: 3, logs: ['1 2', '1', '1'] });
     cluster.elect(1, 2);
     cluster.client(1);
@@ -74,7 +74,7 @@ describe('§5.4.2, entries of earlier terms', () => {
 });
 
 describe('§5.5, crashes of followers and candidates', () => {
-  test('LR-3, AE-8: a follower that crashes after writing and before answering is asked again, and says yes', () => {
+  test('LR-3, AE-8: a follower that crashes between writing an entry and replying accepts the retry without changing its log', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
     cluster.client(1);

@@ -1,4 +1,4 @@
-/** §7 and Figure 13, log compaction, with what chapter 5 of the dissertation adds. */
+/** Tests log compaction: §7 and Figure 13 of the paper, and chapter 5 of the dissertation. */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, type Server, snapshotOf, step } from '../index.ts';
 import { appendEntriesResponse, installSnapshotResponse } from '../core/messages.ts';
@@ -29,7 +29,7 @@ const isSnapshot = ({ message }: SentMessage) => message.type === 'InstallSnapsh
 describe('taking a snapshot', () => {
   const applied = follower({ term: 2, log: '1 1 2 2', commitIndex: 3 });
 
-  test('SN-1: it takes the place of the entries up to its last one; those behind it stay', () => {
+  test('SN-1: a snapshot replaces the entries up to its last included entry and keeps later ones', () => {
     const { server, effects } = step(applied, compact(2), options);
     expect(log(server)).toBe('[2:1] 2 2');
     expect(snapshotOf(server.persistent.log)).toEqual({
@@ -39,11 +39,11 @@ describe('taking a snapshot', () => {
       data: 'all up to 2',
     });
     expect(server.volatile).toMatchObject({ commitIndex: 3, lastApplied: 3 });
-    // The state machine is what it was: only its past has gone.
+    // The state machine is unchanged, so there is no `restore` effect.
     expect(effects.map(({ type }) => type)).toEqual(['persist']);
   });
 
-  test('SN-1: no entry goes that has not been applied, and none goes twice', () => {
+  test('SN-1: a server does not compact entries that are unapplied or already compacted', () => {
     const result = step(applied, compact(4), options);
     expect(result.server).toBe(applied);
     expect(factsOf(result, 'SN-1')).toEqual({ index: 4, lastApplied: 3, lastIncludedIndex: 0 });
@@ -51,7 +51,7 @@ describe('taking a snapshot', () => {
     for (const index of [0, 1, 2]) expect(step(server, compact(index), options).server).toBe(server);
   });
 
-  test('SN-1, RV-3: a log without entries still ends with its last one', () => {
+  test('SN-1, RV-3: a fully compacted log uses the snapshot’s last index and term', () => {
     const { server } = step(follower({ term: 2, log: '1 2', commitIndex: 2 }), compact(2), options);
     expect(log(server)).toBe('[2:2]');
     expect(messagesOf(step(server, ELECTION_TIMEOUT, options))[0]).toMatchObject({ lastLogIndex: 2, lastLogTerm: 2 });
@@ -60,7 +60,7 @@ describe('taking a snapshot', () => {
     expect(log(step(server, appendEntriesInput(2, 2, '1 2 2', { first: 3 }), options).server)).toBe('[2:2] 2');
   });
 
-  test('SN-2: one write brings the snapshot and takes the entries, so a crash finds either both or neither', () => {
+  test('SN-2: storing the snapshot and discarding the entries is atomic across a crash', () => {
     const crashed = (isWritten: boolean) => {
       const cluster = new Cluster({ servers: 1, slowDisks: true });
       cluster.timeout(1);
@@ -80,7 +80,7 @@ describe('taking a snapshot', () => {
     ]);
   });
 
-  test('SN-10: a leader drops what a follower still lacks, and its own copies count as before', () => {
+  test('SN-10: a leader can compact entries that a follower is missing, without changing its replication state', () => {
     const s1 = leader(options, { log: '1 1 1', commitIndex: 3, matchIndex: { 2: 3 } });
     const { server } = step(s1, compact(3), options);
     expect(log(server)).toBe('[3:1]');
@@ -88,10 +88,10 @@ describe('taking a snapshot', () => {
   });
 });
 
-describe('sending it', () => {
+describe('sending a snapshot', () => {
   const s1 = leader(options, { log: '[4:1] 1 1', commitIndex: 5, matchIndex: { 2: 4, 3: 3 } });
 
-  test('SN-3: only a follower whose next entry is gone is sent the snapshot', () => {
+  test('SN-3: the leader sends the snapshot only to a follower whose next entry has been compacted', () => {
     const { effects } = step(s1, HEARTBEAT_TIMEOUT, options);
     expect(effects).toMatchObject([
       { type: 'setTimer' },
@@ -100,26 +100,29 @@ describe('sending it', () => {
     ]);
   });
 
-  test('SN-3, LR-5: a follower whose log parts from the leader’s before the snapshot’s end is sent it at once', () => {
-    const asking = leader(options, { term: 2, log: '[4:1] 1 1', commitIndex: 5 });
-    const result = step(asking, from(2, appendEntriesResponse(2, false, 0, 6, 0, 2)), options);
+  test('SN-3, LR-5: the leader sends the snapshot immediately if backtracking reaches the compacted entries', () => {
+    const newLeader = leader(options, { term: 2, log: '[4:1] 1 1', commitIndex: 5 });
+    const result = step(newLeader, from(2, appendEntriesResponse(2, false, 0, 6, 0, 2)), options);
     expect(firedOf(result)).toEqual(['LR-6', 'SN-3']);
     expect(messagesOf(result)).toMatchObject([{ type: 'InstallSnapshotRequest' }]);
   });
 
-  test('SN-5: the next part goes when the one before it has arrived, and again with each heartbeat until then', () => {
+  test('SN-5: the leader resends a chunk with each heartbeat, and sends the next one after it is acknowledged', () => {
     let { server, effects } = step(s1, HEARTBEAT_TIMEOUT, { ...options, snapshotParts: 3 });
     const { data } = snapshotAt(4, 1);
     const sent: unknown[] = [];
     for (let received = 0; received < data.length;) {
-      const part = effects.flatMap((effect) => (effect.type === 'send' && effect.to === 3 ? [effect.message] : []))[0]!;
-      if (part.type !== 'InstallSnapshotRequest') throw new Error('Entries come after the last part.');
-      sent.push([part.offset, part.data, part.done]);
+      const chunk = effects.flatMap((effect) =>
+        effect.type === 'send' && effect.to === 3 ? [effect.message] : [],
+      )[0]!;
+      if (chunk.type !== 'InstallSnapshotRequest')
+        throw new Error('Expected a snapshot chunk, but got another message.');
+      sent.push([chunk.offset, chunk.data, chunk.done]);
       const again = step(server, HEARTBEAT_TIMEOUT, options);
       expect(again.server).toBe(server);
-      expect(messagesOf(again)).toContainEqual(part);
-      received += part.data.length;
-      const answer = installSnapshotResponse(1, part, received, part.done);
+      expect(messagesOf(again)).toContainEqual(chunk);
+      received += chunk.data.length;
+      const answer = installSnapshotResponse(1, chunk, received, chunk.done);
       ({ server, effects } = step(server, from(3, answer), options));
     }
     expect(sent).toEqual([
@@ -127,12 +130,12 @@ describe('sending it', () => {
       [4, 'up t', false],
       [8, 'o 4', true],
     ]);
-    // LR-4: what the snapshot does not cover follows as entries.
+    // LR-4: the entries after the snapshot follow in an AppendEntries.
     expect(effects).toMatchObject([{ to: 3, message: { prevLogIndex: 4, entries: [{ index: 5 }, { index: 6 }] } }]);
     expect(server.volatile.role).toMatchObject({ matchIndex: [0, 6, 4, 4], extras: { sending: [] } });
   });
 
-  test('SN-5: an answer to a part that was sent before, or to another snapshot, sets nothing off', () => {
+  test('SN-5: the leader ignores a reply for a different chunk or snapshot', () => {
     const { server } = step(s1, HEARTBEAT_TIMEOUT, options);
     for (const late of [
       { lastIncludedIndex: 4, offset: 3 },
@@ -144,7 +147,7 @@ describe('sending it', () => {
     }
   });
 
-  test('SN-5: a follower that has lost the parts, as in a crash, is sent them again', () => {
+  test('SN-5: the leader starts over if the follower has lost the earlier chunks', () => {
     const answer = (offset: number, received: number) =>
       from(3, installSnapshotResponse(1, { lastIncludedIndex: 4, offset }, received, false));
     const first = step(s1, HEARTBEAT_TIMEOUT, { ...options, snapshotParts: 2 });
@@ -153,7 +156,7 @@ describe('sending it', () => {
     expect(messagesOf(step(second.server, answer(6, 0), options))).toMatchObject([{ offset: 0, done: false }]);
   });
 
-  test('SN-10, SN-5: a snapshot under way is finished although the leader has a newer one; then that one goes', () => {
+  test('SN-10, SN-5: the leader finishes sending a snapshot before it sends a newer one', () => {
     const cluster = new Cluster({ servers: 3, options: { snapshotParts: 2 } });
     cluster.elect(1, 2);
     for (let i = 0; i < 2; i++) cluster.client(1);
@@ -176,15 +179,15 @@ describe('sending it', () => {
     expect(cluster.applied[3]).toEqual(cluster.applied[1]);
   });
 
-  test('SN-5, LR-1: commands that come meanwhile are not sent to a follower that waits for its snapshot', () => {
+  test('SN-5, LR-1: the leader sends no new entries to a follower that is receiving a snapshot', () => {
     const { server } = step(s1, HEARTBEAT_TIMEOUT, options);
     const result = step(server, { type: 'clientRequest', request: 1, command: {} }, options);
     expect(effectsOf(result, 'send').map(({ to }) => to)).toEqual([2]);
   });
 });
 
-describe('receiving it', () => {
-  test('SN-4: a leader of an earlier term is refused and told the newer one; its part is no sign of life', () => {
+describe('receiving a snapshot', () => {
+  test('SN-4: a chunk from an earlier term is rejected with the current term and does not reset the election timer', () => {
     const s2 = follower({ id: 2, term: 3 });
     const result = step(s2, installSnapshotInput(1, 2, [4, 1]), options);
     expect(result.server).toBe(s2);
@@ -192,7 +195,7 @@ describe('receiving it', () => {
     expect(setsTimer(result, 'election')).toBe(false);
   });
 
-  test('SN-4, RO-2: any part from the current leader restarts the timer and ends a candidacy', () => {
+  test('SN-4, RO-2: a chunk from the current leader resets the election timer and makes a candidate a follower', () => {
     for (const s2 of [follower({ id: 2, term: 2 }), candidate(options, { id: 2, term: 2 })]) {
       const result = step(s2, installSnapshotInput(1, 2, [4, 1], [0, 3]), options);
       expect(setsTimer(result, 'election')).toBe(true);
@@ -200,11 +203,11 @@ describe('receiving it', () => {
     }
   });
 
-  test('SN-5: parts are taken in order; one that comes twice or too early takes nothing away', () => {
-    const part = (offset: number, end: number) => installSnapshotInput(1, 1, [4, 1], [offset, end]);
+  test('SN-5: chunks are accepted in order, and duplicate or early chunks are ignored', () => {
+    const chunk = (offset: number, end: number) => installSnapshotInput(1, 1, [4, 1], [offset, end]);
     let server = follower({ id: 2 });
     const received: unknown[] = [];
-    for (const input of [part(4, 8), part(0, 4), part(0, 4), part(8, 11), part(4, 8), part(0, 4), part(8, 11)]) {
+    for (const input of [chunk(4, 8), chunk(0, 4), chunk(0, 4), chunk(8, 11), chunk(4, 8), chunk(0, 4), chunk(8, 11)]) {
       const result = step(server, input, options);
       received.push(messagesOf(result).map((answer) => 'received' in answer && [answer.received, answer.installed])[0]);
       if (firedOf(result).includes('SN-5!')) expect(result.server.volatile.role).toBe(server.volatile.role);
@@ -223,14 +226,14 @@ describe('receiving it', () => {
     expect(server.volatile.role).toEqual({ name: 'follower' });
   });
 
-  test('SN-5: a late part of another snapshot does not disturb the one that is coming in', () => {
+  test('SN-5: a late chunk of another snapshot does not affect the snapshot being received', () => {
     const half = step(follower({ id: 2 }), installSnapshotInput(1, 1, [8, 1], [0, 5]), options).server;
     const { server } = step(half, installSnapshotInput(1, 1, [4, 1], [5, 8]), options);
     expect(server.volatile.role).toBe(half.volatile.role);
     expect(log(step(server, installSnapshotInput(1, 1, [8, 1], [5, 11]), options).server)).toBe('[8:1]');
   });
 
-  test('SN-5: a new leader, or a crash, makes it begin with the first part again', () => {
+  test('SN-5: a partly received snapshot is discarded after a leader change or a restart', () => {
     const half = step(follower({ id: 2 }), installSnapshotInput(1, 1, [8, 1], [0, 5]), options).server;
     const answers = [
       step(half, installSnapshotInput(3, 2, [8, 1], [5, 11]), options),
@@ -239,9 +242,9 @@ describe('receiving it', () => {
     expect(answers).toMatchObject([[{ received: 0, installed: false }], [{ received: 0, installed: false }]]);
   });
 
-  test('SN-6: what a follower has committed already it does not take from a snapshot, and says that it has it', () => {
-    for (const held of ['1 1 1 1 1', '[5:1]', '[4:1] 1']) {
-      const s2 = follower({ id: 2, leaderId: 1, log: held, commitIndex: 5 });
+  test('SN-6: a follower acknowledges a snapshot at or below its commitIndex without installing it', () => {
+    for (const initialLog of ['1 1 1 1 1', '[5:1]', '[4:1] 1']) {
+      const s2 = follower({ id: 2, leaderId: 1, log: initialLog, commitIndex: 5 });
       const result = step(s2, installSnapshotInput(1, 1, [4, 1]), options);
       expect(result.server).toBe(s2);
       expect(messagesOf(result)).toMatchObject([{ lastIncludedIndex: 4, installed: true }]);
@@ -249,20 +252,20 @@ describe('receiving it', () => {
     }
   });
 
-  test('SN-7: a log that holds the last included entry stays, with all behind it; what is covered is applied first', () => {
+  test('SN-7: a follower that has the last included entry keeps its log and applies the covered entries', () => {
     const s2 = follower({ id: 2, term: 2, leaderId: 1, log: '1 1 2 2', commitIndex: 1 });
     const result = step(s2, installSnapshotInput(1, 2, [3, 2], [0, 5]), options);
     expect(log(result.server)).toBe('1 1 2 2');
     expect(effectsOf(result, 'apply').map(({ index }) => index)).toEqual([2, 3]);
     expect(effectsOf(result, 'restore')).toEqual([]);
     expect(result.server.volatile).toMatchObject({ commitIndex: 3, lastApplied: 3 });
-    // The first part is enough to know it.
+    // The first chunk is enough, because it identifies the last included entry.
     expect(messagesOf(result)).toMatchObject([{ lastIncludedIndex: 3, installed: true }]);
   });
 
-  test('SN-8: any other log goes, and the state machine becomes that of the snapshot', () => {
-    for (const held of ['', '1 1', '1 1 1 1 1 1', '[2:1] 1 1']) {
-      const s2 = follower({ id: 2, term: 3, log: held, commitIndex: held === '' ? 0 : 2 });
+  test('SN-8: a follower without the last included entry discards its log and restores the snapshot', () => {
+    for (const initialLog of ['', '1 1', '1 1 1 1 1 1', '[2:1] 1 1']) {
+      const s2 = follower({ id: 2, term: 3, log: initialLog, commitIndex: initialLog === '' ? 0 : 2 });
       const result = step(s2, installSnapshotInput(1, 3, [4, 2]), options);
       expect(log(result.server)).toBe('[4:2]');
       expect(result.server.volatile).toMatchObject({ commitIndex: 4, lastApplied: 4 });
@@ -270,7 +273,7 @@ describe('receiving it', () => {
     }
   });
 
-  test('PS-3, SN-8: that it is installed is said when the disk has it; that a part has come needs no disk', () => {
+  test('PS-3, SN-8: the reply to the last chunk waits for the disk, but replies to earlier chunks do not', () => {
     const s2 = follower({ id: 2 });
     const after = (end?: number) =>
       effectsOf(step(s2, installSnapshotInput(1, 1, [4, 1], [0, end ?? Infinity]), options), 'send').map(
@@ -280,8 +283,8 @@ describe('receiving it', () => {
   });
 });
 
-describe('living with it', () => {
-  test('SN-9: at the snapshot’s last entry its term decides; below it everything matches', () => {
+describe('running with a compacted log', () => {
+  test('SN-9: the consistency check uses lastIncludedTerm at lastIncludedIndex, and always passes below it', () => {
     const s2 = follower({ id: 2, term: 2, leaderId: 1, log: '[3:1] 2', commitIndex: 3 });
     const matched = (entries: string, first: number) => {
       const result = step(s2, appendEntriesInput(1, 2, entries, { first }), options);
@@ -289,14 +292,14 @@ describe('living with it', () => {
     };
     expect(matched('1 1 1 2 2', 4)).toMatchObject(['[3:1] 2 2', { success: true, matchIndex: 5 }]);
     expect(matched('1 2 2 2 2', 4)).toMatchObject(['[3:1] 2', { success: false }]);
-    // A request that begins below: with nothing new, and with entries that reach beyond.
+    // Requests whose prevLogIndex is inside the snapshot, first without new entries and then with them.
     expect(matched('1 1 1', 2)).toMatchObject(['[3:1] 2', { success: true, matchIndex: 3 }]);
     expect(matched('1 1', 3)).toMatchObject(['[3:1] 2', { success: true, matchIndex: 2 }]);
     expect(matched('1 1 1 2 2 2', 2)).toMatchObject(['[3:1] 2 2 2', { success: true, matchIndex: 6 }]);
     expect(matched('1 1 1 1', 2)).toMatchObject(['[3:1] 1', { success: true, matchIndex: 4 }]);
   });
 
-  test('SN-1, PS-4: a server starts with its snapshot, all of which is committed and applied', () => {
+  test('SN-1, PS-4: a restarted server restores its snapshot and treats it as committed and applied', () => {
     const s1 = follower({ term: 2, log: '[3:1] 2', commitIndex: 4 });
     const result = step(s1, { type: 'restart' }, options);
     expect(result.effects).toEqual([
@@ -307,7 +310,7 @@ describe('living with it', () => {
     expect(result.server.persistent.log).toBe(s1.persistent.log);
   });
 
-  test('SN-3, SN-8, LR-3: who was away for ten writes gets eight by snapshot and two as entries', () => {
+  test('SN-3, SN-8, LR-3: a follower that missed ten writes gets eight in a snapshot and two as entries', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
     cluster.take((sent) => sent.to === 3);
@@ -323,7 +326,7 @@ describe('living with it', () => {
     expect([...cluster.oracle.broken]).toEqual([]);
   });
 
-  test('a log that is drawn reads as it was drawn', () => {
-    for (const drawn of ['', '1 1 4', '[3:2]', '[3:2] 2 4']) expect(termsOf(logOf(drawn))).toBe(drawn);
+  test('the log notation of the test helpers round-trips', () => {
+    for (const notation of ['', '1 1 4', '[3:2]', '[3:2] 2 4']) expect(termsOf(logOf(notation))).toBe(notation);
   });
 });

@@ -1,14 +1,17 @@
-/** Reads that bypass the log (§8, diss. §6.4). An answer names the index of its state, which shows whether it is stale. */
+/**
+ * Tests reads that bypass the log (§8, diss. §6.4). Each response includes the applied index, which shows whether the
+ * read is stale.
+ */
 import { describe, expect, test } from 'vitest';
 import { type MutantId, rulesWith } from '../mutants/index.ts';
 import { MAX_WAITING_READS } from '../clients/read-index.ts';
 import { Cluster, LEASE } from '../testing/cluster.ts';
-import { bounce, tryElect, write } from '../testing/safety-counterexamples.ts';
+import { crashAndRestart, tryElect, write } from '../testing/safety-counterexamples.ts';
 import type { Options, ReadMode } from '../core/types.ts';
 
-/** S1 leads, and all three have applied entry 1. */
-function settled(options: Partial<Options> = {}, ...off: MutantId[]) {
-  const cluster = new Cluster({ servers: 3, options: { ...options, rules: rulesWith(off) } });
+/** Returns a cluster in which S1 is the leader and all three servers have applied entry 1. */
+function settled(options: Partial<Options> = {}, ...mutants: MutantId[]) {
+  const cluster = new Cluster({ servers: 3, options: { ...options, rules: rulesWith(mutants) } });
   for (const id of cluster.ids) cluster.silence(id);
   cluster.elect(1, 2);
   write(cluster, 1, 2, 3);
@@ -17,7 +20,7 @@ function settled(options: Partial<Options> = {}, ...off: MutantId[]) {
   return cluster;
 }
 
-/** S3 leads and has answered entry 2. S1 knows nothing of it. */
+/** Elects S3 and commits entry 2 without S1 finding out. */
 function depose(cluster: Cluster) {
   cluster.elect(3, 2);
   write(cluster, 3, 2);
@@ -25,66 +28,66 @@ function depose(cluster: Cluster) {
   return cluster;
 }
 
-const from = (index: number) => ({ status: 'read', index });
-const atOnce = (cluster: Cluster, id: number, way: ReadMode) => cluster.answers.get(cluster.read(id, way));
+const readAt = (index: number) => ({ status: 'read', index });
+const immediateResponse = (cluster: Cluster, id: number, mode: ReadMode) => cluster.answers.get(cluster.read(id, mode));
 
-describe('from a server’s own state', () => {
-  test('a deposed leader and a follower that lags both answer with what is stale', () => {
+describe('local reads', () => {
+  test('a deposed leader and a lagging follower both return stale results', () => {
     const cluster = depose(settled());
-    expect([atOnce(cluster, 1, 'leader'), atOnce(cluster, 2, 'any'), atOnce(cluster, 3, 'leader')]).toEqual([
-      from(1),
-      from(1),
-      from(2),
-    ]);
+    expect([
+      immediateResponse(cluster, 1, 'leader'),
+      immediateResponse(cluster, 2, 'any'),
+      immediateResponse(cluster, 3, 'leader'),
+    ]).toEqual([readAt(1), readAt(1), readAt(2)]);
   });
 
-  test('CL-1: a follower names the leader', () => {
-    for (const way of ['leader', 'readIndex', 'lease'] as const) {
-      expect(atOnce(settled(), 2, way)).toEqual({ status: 'notLeader', leaderId: 1 });
+  test('CL-1: a follower redirects a leader-only read to the leader', () => {
+    for (const mode of ['leader', 'readIndex', 'lease'] as const) {
+      expect(immediateResponse(settled(), 2, mode)).toEqual({ status: 'notLeader', leaderId: 1 });
     }
   });
 
-  test('RI-6: a server that is behind what the client has seen waits, also across a change of its role', () => {
+  test('RI-6: a server that is behind the client’s last seen index waits to catch up, even if its role changes', () => {
     const cluster = depose(settled());
     const request = cluster.read(1, 'leader', 2);
     expect(cluster.answers.has(request)).toBe(false);
     cluster.replicate(3, 1);
-    expect(cluster.answers.get(request)).toEqual(from(2));
+    expect(cluster.answers.get(request)).toEqual(readAt(2));
   });
 });
 
 describe('ReadIndex', () => {
-  test('RI-3: a read is answered when a majority has answered, and leaves no entry', () => {
+  test('RI-3: a read is served once a majority acknowledges a heartbeat, and adds no log entry', () => {
     const cluster = settled();
     const request = cluster.read(1, 'readIndex');
     expect(cluster.answers.has(request)).toBe(false);
     cluster.talk(1, 2);
-    expect([cluster.answers.get(request), cluster.log(1)]).toEqual([from(1), '1']);
+    expect([cluster.answers.get(request), cluster.log(1)]).toEqual([readAt(1), '1']);
   });
 
-  test('RI-3: a deposed leader learns of the new term, and turns the read away; M25 answers it stale', () => {
+  test('RI-3: a deposed leader rejects the read, but returns a stale result without the leadership check', () => {
     const cluster = depose(settled());
     const request = cluster.read(1, 'readIndex');
     cluster.settle();
     expect(cluster.answers.get(request)).toMatchObject({ status: 'notLeader' });
-    expect(atOnce(depose(settled({}, 'readsUnconfirmed')), 1, 'readIndex')).toEqual(from(1));
+    expect(immediateResponse(depose(settled({}, 'readsUnconfirmed')), 1, 'readIndex')).toEqual(readAt(1));
   });
 
-  test('RI-3: answers to heartbeats from before the read do not count (trap 33)', () => {
+  test('RI-3: replies to heartbeats sent before the read do not count', () => {
     const cluster = settled();
     const early = cluster.read(1, 'readIndex');
     cluster.deliver(1, 2);
     const late = cluster.take(({ to }) => to === 1);
     const request = depose(cluster).read(1, 'readIndex');
     cluster.arrive(late);
-    expect([cluster.answers.get(early), cluster.answers.get(request)]).toEqual([from(1), undefined]);
+    expect([cluster.answers.get(early), cluster.answers.get(request)]).toEqual([readAt(1), undefined]);
   });
 
-  test('RI-3: a round of an earlier term of the same leader does not count', () => {
+  test('RI-3: a reply to a round from the same leader’s earlier term does not count', () => {
     const cluster = settled();
     cluster.read(1, 'readIndex');
     const old = cluster.take(({ to }) => to === 2);
-    bounce(cluster, 1);
+    crashAndRestart(cluster, 1);
     cluster.elect(1, 2);
     write(cluster, 1, 2);
     cluster.arrive(old);
@@ -93,7 +96,7 @@ describe('ReadIndex', () => {
     expect(cluster.answers.has(request)).toBe(false);
   });
 
-  test('RI-3: one round serves all reads that came during the round before', () => {
+  test('RI-3: one round serves all reads that arrived during the previous round', () => {
     const cluster = settled();
     const requests = Array.from({ length: 10 }, () => cluster.read(1, 'readIndex'));
     cluster.talk(1, 2);
@@ -101,26 +104,26 @@ describe('ReadIndex', () => {
     expect(cluster.inFlight).toHaveLength(2);
   });
 
-  test('RI-3: the next heartbeat makes up for a round that was lost', () => {
+  test('RI-3: the next heartbeat replaces a lost round', () => {
     const cluster = settled();
     const request = cluster.read(1, 'readIndex');
     cluster.replicate(1, 3);
-    expect(cluster.answers.get(request)).toEqual(from(1));
+    expect(cluster.answers.get(request)).toEqual(readAt(1));
   });
 
-  test('RI-3: old and new members must both answer', () => {
+  test('RI-3: during joint consensus, a read needs a majority of both configurations', () => {
     const cluster = settled();
     cluster.changeMembers(1, [1]);
     const request = cluster.read(1, 'readIndex');
     expect(cluster.answers.has(request)).toBe(false);
     cluster.settle();
     expect(cluster.answers.get(request)).toMatchObject({ status: 'read' });
-    expect(atOnce(cluster, 1, 'readIndex')).toEqual(from(3));
+    expect(immediateResponse(cluster, 1, 'readIndex')).toEqual(readAt(3));
   });
 
-  test('RI-1, RI-2: a new leader waits for its first commit; M26 misses a write that was answered (trap 32)', () => {
-    const run = (...off: MutantId[]) => {
-      const cluster = settled({}, ...off);
+  test('RI-1, RI-2: a new leader waits for its first commit, and without that rule it misses an acknowledged write', () => {
+    const run = (...mutants: MutantId[]) => {
+      const cluster = settled({}, ...mutants);
       write(cluster, 1, 2);
       cluster.elect(2, 3);
       const request = cluster.read(2, 'readIndex');
@@ -128,10 +131,10 @@ describe('ReadIndex', () => {
       write(cluster, 2, 3);
       return cluster.answers.get(request);
     };
-    expect([run(), run('readsBeforeCommit')]).toEqual([from(3), from(1)]);
+    expect([run(), run('readsBeforeCommit')]).toEqual([readAt(3), readAt(1)]);
   });
 
-  test('a leader that is cut off keeps a bounded number of reads', () => {
+  test('an isolated leader queues a bounded number of reads', () => {
     const cluster = settled();
     const [oldest] = Array.from({ length: MAX_WAITING_READS + 1 }, () => cluster.read(1, 'readIndex'));
     expect(cluster.server(1).volatile.reads).toHaveLength(MAX_WAITING_READS);
@@ -139,8 +142,8 @@ describe('ReadIndex', () => {
   });
 });
 
-describe('at a follower', () => {
-  test('RI-4, RI-5: it learns the readIndex, and answers when it has applied up to that index', () => {
+describe('follower reads', () => {
+  test('RI-4, RI-5: the follower gets a readIndex and responds once it has applied that index', () => {
     const cluster = settled();
     write(cluster, 1, 2);
     const request = cluster.read(3, 'follower');
@@ -150,22 +153,22 @@ describe('at a follower', () => {
     cluster.deliver(1, 3);
     expect(cluster.server(3).volatile.reads).toMatchObject([{ waitsFor: 'apply', readIndex: 2 }]);
     cluster.replicate(1, 3);
-    expect(cluster.answers.get(request)).toEqual(from(2));
+    expect(cluster.answers.get(request)).toEqual(readAt(2));
   });
 
-  test('RI-5: a question that was lost is asked again when a later one is answered', () => {
+  test('RI-5: a lost ReadIndex request is resent when a later one gets a reply', () => {
     const cluster = settled();
     const request = cluster.read(3, 'follower');
     cluster.take(() => true);
     cluster.read(3, 'follower');
     cluster.settle();
-    expect(cluster.answers.get(request)).toEqual(from(1));
+    expect(cluster.answers.get(request)).toEqual(readAt(1));
   });
 
-  test('RI-5: the read is turned away when the leader leads no more, or the follower gives it up', () => {
+  test('RI-5: the read is rejected if the leader has lost its role or the follower times out', () => {
     const cluster = settled();
     const requests = [cluster.read(2, 'follower'), cluster.read(3, 'follower')];
-    bounce(cluster, 1);
+    crashAndRestart(cluster, 1);
     cluster.talk(1, 2);
     cluster.timeout(3);
     expect(requests.map((request) => cluster.answers.get(request)?.status)).toEqual(['notLeader', 'notLeader']);
@@ -175,37 +178,38 @@ describe('at a follower', () => {
 describe('leases', () => {
   const LEASES = { leases: true, stickiness: true };
 
-  test('LL-1: a lease counts from the heartbeat, not from its answer; after it a read asks a majority (trap 34)', () => {
+  test('LL-1: a lease starts when the heartbeat is sent, and reads fall back to ReadIndex after it expires', () => {
     const cluster = settled(LEASES);
     cluster.now = 1000;
     cluster.heartbeat(1);
-    expect(atOnce(cluster, 1, 'lease')).toBeUndefined();
+    expect(immediateResponse(cluster, 1, 'lease')).toBeUndefined();
     cluster.now += LEASE - 1;
     cluster.settle();
-    expect(atOnce(cluster, 1, 'lease')).toEqual(from(1));
+    expect(immediateResponse(cluster, 1, 'lease')).toEqual(readAt(1));
     cluster.now++;
     const request = cluster.read(1, 'lease');
     expect(cluster.answers.has(request)).toBe(false);
     cluster.settle();
-    expect(cluster.answers.get(request)).toEqual(from(1));
+    expect(cluster.answers.get(request)).toEqual(readAt(1));
   });
 
-  test('LL-2: there is none without loyal voters; M27 reads stale with perfect clocks (trap 35)', () => {
-    const run = (...off: MutantId[]) => atOnce(depose(settled({ leases: true }, ...off)), 1, 'lease');
-    expect([run(), run('leasesWithoutLoyalty')]).toEqual([undefined, from(1)]);
+  test('LL-2: there is no lease without leader stickiness, or a read could be stale even with perfect clocks', () => {
+    const run = (...mutants: MutantId[]) =>
+      immediateResponse(depose(settled({ leases: true }, ...mutants)), 1, 'lease');
+    expect([run(), run('leasesWithoutLoyalty')]).toEqual([undefined, readAt(1)]);
   });
 
-  test('LL-2: a restarted voter waits before it votes; M41 elects another within the lease (trap 36)', () => {
-    const run = (...off: MutantId[]) => {
-      const cluster = settled(LEASES, ...off);
-      bounce(cluster, 2);
+  test('LL-2: a restarted server waits before it votes, or a new leader could be elected during the lease', () => {
+    const run = (...mutants: MutantId[]) => {
+      const cluster = settled(LEASES, ...mutants);
+      crashAndRestart(cluster, 2);
       tryElect(cluster, 3, 2);
       return cluster.isLeader(3);
     };
     expect([run(), run('votesAfterRestart')]).toEqual([false, true]);
   });
 
-  test('LL-2: a voter stays loyal when a late answer tells it of a newer term', () => {
+  test('LL-2: leader stickiness still applies after a voter learns a higher term from a late reply', () => {
     const cluster = settled(LEASES);
     cluster.timeout(3);
     cluster.arrive([{ from: 3, to: 2, message: { type: 'PreVoteResponse', term: 2, voteGranted: false } }]);
@@ -216,16 +220,16 @@ describe('leases', () => {
     expect(cluster.isLeader(3)).toBe(true);
   });
 
-  test('LL-3: a lease is of no use before the first commit of the term', () => {
+  test('LL-3: a leader does not use its lease before it commits an entry from its term', () => {
     const cluster = settled(LEASES);
     cluster.transfer(1, 2);
     cluster.settle();
-    expect(atOnce(cluster, 2, 'lease')).toBeUndefined();
+    expect(immediateResponse(cluster, 2, 'lease')).toBeUndefined();
     write(cluster, 2, 3);
-    expect(atOnce(cluster, 2, 'lease')).toEqual(from(2));
+    expect(immediateResponse(cluster, 2, 'lease')).toEqual(readAt(2));
   });
 
-  test('LT-5: after TimeoutNow there is no lease, even if the transfer is given up', () => {
+  test('LT-5: a leader has no lease after sending TimeoutNow, even if the transfer is aborted', () => {
     const cluster = settled(LEASES);
     cluster.transfer(1, 3);
     const late = cluster.take(() => true);
@@ -233,6 +237,6 @@ describe('leases', () => {
     cluster.replicate(1, 2);
     cluster.arrive(late);
     cluster.talk(3, 2);
-    expect([cluster.isLeader(3), atOnce(cluster, 1, 'lease')]).toEqual([true, undefined]);
+    expect([cluster.isLeader(3), immediateResponse(cluster, 1, 'lease')]).toEqual([true, undefined]);
   });
 });

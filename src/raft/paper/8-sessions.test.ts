@@ -1,4 +1,4 @@
-/** Each command once (§8, diss. §6.3), with a counter as the state machine. */
+/** Tests client sessions (§8, diss. §6.3), with a counter as the state machine. */
 import { expect, test } from 'vitest';
 import { type MutantId, rulesWith } from '../mutants/index.ts';
 import { executeOnce, registerClient, serialOf, type Sessions } from '../clients/sessions.ts';
@@ -19,11 +19,11 @@ function counter(sessions: Sessions = registerClient([], 1, 2).sessions) {
   };
 }
 
-test('CL-2: the index of its entry is the id of a client', () => {
+test('CL-2: the client’s id is the index of its registration entry', () => {
   expect(registerClient([], 7, 2)).toMatchObject({ response: '7', sessions: [{ clientId: 7 }] });
 });
 
-test('CL-3: a repeat gets the first answer, whatever others have done since', () => {
+test('CL-3: a duplicate gets the original response, even after other clients’ commands', () => {
   const state = counter();
   state.register(2);
   expect([state.increment(1, 1), state.increment(2, 1), state.increment(1, 1)]).toEqual([
@@ -34,9 +34,9 @@ test('CL-3: a repeat gets the first answer, whatever others have done since', ()
   expect(state.value).toBe(2);
 });
 
-test('CL-3: two leaders each log a copy, and one is executed; M28 executes both (trap 29)', () => {
-  const run = (...off: MutantId[]) => {
-    const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(off) } });
+test('CL-3: a command that two leaders both append is executed once, but twice without sessions', () => {
+  const run = (...mutants: MutantId[]) => {
+    const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(mutants) } });
     for (const leader of [1, 2]) {
       cluster.elect(leader, 3);
       cluster.client(leader, { op: 'increment', clientId: 1, sequenceNum: 1, firstUnanswered: 1 });
@@ -56,12 +56,12 @@ test('CL-3: two leaders each log a copy, and one is executed; M28 executes both 
   ]);
 });
 
-test('CL-4: a command of an unknown session is not executed, and opens none', () => {
+test('CL-4: a command from an unknown session is not executed and does not open a session', () => {
   const state = counter([]);
   expect([state.increment(1, 1), state.value, state.sessions]).toEqual(['expired', 0, []]);
 });
 
-test('CL-5: the session that was used longest ago expires, not the oldest (trap 31)', () => {
+test('CL-5: the least recently used session expires, not the oldest', () => {
   const state = counter();
   state.register(2);
   state.increment(1, 1);
@@ -69,13 +69,13 @@ test('CL-5: the session that was used longest ago expires, not the oldest (trap 
   expect([state.increment(1, 2), state.increment(2, 1)]).toEqual(['executed 2', 'expired']);
 });
 
-test('CL-6: sessions are plain data, which a snapshot can hold (trap 30)', () => {
+test('CL-6: sessions survive serialization, so a snapshot can include them', () => {
   const state = counter();
   state.increment(1, 1);
   expect(counter(JSON.parse(JSON.stringify(state.sessions))).increment(1, 1)).toBe('repeated 1');
 });
 
-test('CL-7: commands may overtake each other, and their answers are kept until the client has them', () => {
+test('CL-7: commands can arrive out of order, and responses are kept until the client has received them', () => {
   const state = counter();
   expect([state.increment(1, 2, 1), state.increment(1, 1, 1), state.increment(1, 2, 1)]).toEqual([
     'executed 1',

@@ -1,4 +1,4 @@
-/** CheckQuorum (diss. §6.2) and voters that are loyal to a leader they hear (§6, diss. §4.2.3). */
+/** Tests CheckQuorum (diss. §6.2) and leader stickiness (§6, diss. §4.2.3). */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, step } from '../index.ts';
 import { appendEntriesResponse, installSnapshotResponse, requestVoteResponse } from '../core/messages.ts';
@@ -20,50 +20,50 @@ import {
   SILENCE_TIMEOUT,
 } from '../testing/servers.ts';
 
-describe('a leader', () => {
+describe('a leader with CheckQuorum', () => {
   const options = { ...defaultOptions(5), noop: false, checkQuorum: true };
   const s1 = leader(options, { term: 3, log: '1 3', matchIndex: { 2: 2 } });
-  const heardBy = (...others: number[]) =>
+  const afterRepliesFrom = (...others: number[]) =>
     others.reduce(
       (server, id) => step(server, from(id, appendEntriesResponse(3, true, 2, 1, 0, 0)), options).server,
       s1,
     );
 
-  test('CQ-1: steps down in its term when no majority has answered for an election timeout', () => {
-    const result = step(heardBy(2), ELECTION_TIMEOUT, options);
+  test('CQ-1: steps down without changing its term if a majority has not replied within an election timeout', () => {
+    const result = step(afterRepliesFrom(2), ELECTION_TIMEOUT, options);
     expect(factsOf(result, 'CQ-1')).toEqual({ heard: 2, needed: 3 });
     expect(result.server.persistent).toBe(s1.persistent);
     expect(result.server.volatile).toMatchObject({ role: { name: 'follower' }, leaderId: NOBODY });
     expect(effectsOf(result, 'clearTimer')).toEqual([{ type: 'clearTimer', timer: 'heartbeat' }]);
     expect(setsTimer(result, 'election')).toBe(true);
-    // Its next timeout is that of any follower.
+    // After stepping down, the server starts an election on its next timeout.
     expect(step(result.server, ELECTION_TIMEOUT, options).server.persistent.currentTerm).toBe(4);
   });
 
-  test('CQ-1: whom it leaves waiting it tells that the outcome is unknown, and whoever asks then that it knows no leader', () => {
-    const asked = step(s1, { type: 'clientRequest', request: 7, command: {} }, options).server;
-    const resigned = step(asked, ELECTION_TIMEOUT, options);
+  test('CQ-1: after stepping down, tells waiting clients that the outcome is unknown and gives new clients no leader hint', () => {
+    const withPendingRequest = step(s1, { type: 'clientRequest', request: 7, command: {} }, options).server;
+    const resigned = step(withPendingRequest, ELECTION_TIMEOUT, options);
     expect(effectsOf(resigned, 'answer')).toMatchObject([{ request: 7, answer: { status: 'unknown' } }]);
     const next = step(resigned.server, { type: 'clientRequest', request: 8, command: {} }, options);
     expect(effectsOf(next, 'answer')).toMatchObject([{ answer: { status: 'notLeader', leaderId: NOBODY } }]);
-    // What it sent may still be stored; the answers come to a leader no more.
+    // Followers may still store the entry, but the former leader ignores their replies.
     const late = step(resigned.server, from(2, appendEntriesResponse(3, true, 3, 2, 0, 0)), options);
     expect(late).toMatchObject({ server: resigned.server, effects: [] });
   });
 
-  test('CQ-1: leads on while a majority answers, and looks again after another election timeout', () => {
-    const result = step(heardBy(2, 3), ELECTION_TIMEOUT, options);
+  test('CQ-1: remains leader if a majority has replied, and checks again after another election timeout', () => {
+    const result = step(afterRepliesFrom(2, 3), ELECTION_TIMEOUT, options);
     expect(factsOf(result, 'CQ-1')).toEqual({ heard: 3, needed: 3 });
     expect(result.server.volatile.role.name).toBe('leader');
     expect(result.effects).toEqual([{ type: 'setTimer', timer: 'election' }]);
   });
 
-  test('CQ-2: each check begins a new count', () => {
-    const checked = step(heardBy(2, 3), ELECTION_TIMEOUT, options).server;
+  test('CQ-2: starts a new count after each check', () => {
+    const checked = step(afterRepliesFrom(2, 3), ELECTION_TIMEOUT, options).server;
     expect(factsOf(step(checked, ELECTION_TIMEOUT, options), 'CQ-1')).toEqual({ heard: 1, needed: 3 });
   });
 
-  test('CQ-2: any answer to its term counts, once for each server: refusals and parts of snapshots too', () => {
+  test('CQ-2: counts each follower once for any AppendEntries or InstallSnapshot reply in its term, even a rejection', () => {
     const answers = [
       from(2, appendEntriesResponse(3, false, 0, 2, 1, 1)),
       from(2, appendEntriesResponse(3, true, 1, 0, 0, 0)),
@@ -75,26 +75,26 @@ describe('a leader', () => {
     expect(factsOf(step(server, ELECTION_TIMEOUT, options), 'CQ-1')).toEqual({ heard: 3, needed: 3 });
   });
 
-  test('CQ-1: alone in its cluster is a majority', () => {
-    const alone = { ...defaultOptions(1), checkQuorum: true };
-    expect(step(leader(alone), ELECTION_TIMEOUT, alone).server.volatile.role.name).toBe('leader');
+  test('CQ-1: passes the check if it is the only server', () => {
+    const singleServer = { ...defaultOptions(1), checkQuorum: true };
+    expect(step(leader(singleServer), ELECTION_TIMEOUT, singleServer).server.volatile.role.name).toBe('leader');
   });
 
-  test('CQ-1: has an election timer from its first moment on, and none without the option', () => {
+  test('CQ-1: starts its election timer when elected, unlike a leader without CheckQuorum', () => {
     const elected = (checkQuorum: boolean) => {
-      const given = { ...defaultOptions(3), checkQuorum };
-      return step(candidate(given), from(2, requestVoteResponse(1, true)), given);
+      const leaderOptions = { ...defaultOptions(3), checkQuorum };
+      return step(candidate(leaderOptions), from(2, requestVoteResponse(1, true)), leaderOptions);
     };
     expect([elected(true), elected(false)].map((result) => setsTimer(result, 'election'))).toEqual([true, false]);
     expect(effectsOf(elected(false), 'clearTimer')).toEqual([{ type: 'clearTimer', timer: 'election' }]);
   });
 });
 
-describe('a loyal voter', () => {
+describe('a server with leader stickiness', () => {
   const options = { ...defaultOptions(5), noop: false, stickiness: true };
   const s2 = follower({ id: 2, term: 3, leaderId: 3, hearsLeader: true });
 
-  test('CQ-3: neither answers a candidate while it hears a leader, nor adopts its term', () => {
+  test('CQ-3: ignores vote requests and their terms while it hears from a leader', () => {
     for (const input of [
       requestVoteInput(1, 4),
       requestVoteInput(1, 3),
@@ -107,37 +107,37 @@ describe('a loyal voter', () => {
     }
   });
 
-  test('CQ-3, TM-2: tells a candidate of an earlier term that its term is over', () => {
+  test('CQ-3, TM-2: still rejects a candidate from an earlier term with its current term', () => {
     expect(messagesOf(step(s2, requestVoteInput(1, 2), options))).toEqual([requestVoteResponse(3, false)]);
   });
 
-  test('CQ-3: votes again when its leader has been silent for a minimum election timeout', () => {
+  test('CQ-3: votes again once it has not heard from the leader for the minimum election timeout', () => {
     const silent = step(s2, SILENCE_TIMEOUT, options);
     expect(firedOf(silent)).toEqual(['CQ-3']);
     expect(silent.server.volatile.leaderId).toBe(3);
     expect(messagesOf(step(silent.server, requestVoteInput(1, 4), options))).toEqual([requestVoteResponse(4, true)]);
-    // The timer has run out for good.
+    // A second timeout has no effect.
     expect(step(silent.server, SILENCE_TIMEOUT, options)).toMatchObject({ server: silent.server, fired: [] });
   });
 
-  test('CQ-3: is loyal from the first word of a leader on, and no more in a new term or after a crash', () => {
+  test('CQ-3: ignores candidates from the first AppendEntries on, until its term changes or it restarts', () => {
     const heard = step(follower({ id: 2, term: 3 }), appendEntriesInput(3, 3, '', { first: 1 }), options);
     expect(setsTimer(heard, 'silence')).toBe(true);
     expect(messagesOf(step(heard.server, requestVoteInput(1, 4), options))).toEqual([]);
     const newer = step(heard.server, from(4, requestVoteResponse(4, false)), options).server;
     const restarted = step(heard.server, { type: 'restart' }, options).server;
-    for (const free of [newer, restarted])
-      expect(messagesOf(step(free, requestVoteInput(1, 5), options))).toHaveLength(1);
+    for (const server of [newer, restarted])
+      expect(messagesOf(step(server, requestVoteInput(1, 5), options))).toHaveLength(1);
   });
 
-  test('CQ-3: is the leader itself, too; who campaigns is loyal to nobody', () => {
+  test('CQ-3: ignores candidates as the leader too, but not after it starts its own election', () => {
     const s1 = leader(options, { term: 3 });
     expect(step(s1, requestVoteInput(2, 4), options)).toMatchObject({ server: s1, effects: [] });
-    const tired = step(s2, ELECTION_TIMEOUT, options).server;
-    expect(messagesOf(step(tired, requestVoteInput(1, 5), options))).toEqual([requestVoteResponse(5, true)]);
+    const campaigning = step(s2, ELECTION_TIMEOUT, options).server;
+    expect(messagesOf(step(campaigning, requestVoteInput(1, 5), options))).toEqual([requestVoteResponse(5, true)]);
   });
 
-  test('CQ-3: lets nobody who comes back with a newer term depose the leader, until it answers the leader itself', () => {
+  test('CQ-3: is not deposed as leader by a returning server’s RequestVote, only by its reply to a heartbeat', () => {
     const cluster = new Cluster({ servers: 3, options: { stickiness: true, checkQuorum: true } });
     cluster.elect(1, 2);
     cluster.settle();
@@ -151,7 +151,7 @@ describe('a loyal voter', () => {
   });
 });
 
-test('CQ-4: where voters stay with a leader they hear, one that hears nobody blocks all unless it checks its quorum', () => {
+test('CQ-4: with PreVote or stickiness, a leader that receives no messages blocks elections unless CheckQuorum is on', () => {
   const run = (option: 'preVote' | 'stickiness', checkQuorum: boolean) => {
     const cluster = new Cluster({ servers: 3, options: { [option]: true, checkQuorum } });
     cluster.elect(1, 2);
@@ -160,7 +160,7 @@ test('CQ-4: where voters stay with a leader they hear, one that hears nobody blo
       for (const id of [2, 3]) cluster.deliver(1, id);
       cluster.take((sent) => sent.to === 1);
       cluster.timeout(1);
-      // Nobody hears it any more if it has resigned.
+      // A leader that has stepped down sends no more heartbeats.
       if (!cluster.isLeader(1)) for (const id of [2, 3]) cluster.silence(id);
     }
     cluster.timeout(2);

@@ -1,5 +1,5 @@
 /**
- * Figure 7: what a new leader may find. L is about to lead term 8.
+ * Figure 7: the follower logs that a new leader may find. L is about to become the leader of term 8.
  *
  *   index   1  2  3  4  5  6  7  8  9 10 11 12
  *   L       1  1  1  4  4  5  5  6  6  6
@@ -35,23 +35,23 @@ function elected(fastBacktrack: boolean): Cluster {
   return cluster;
 }
 
-/** Brings every follower to the leader's log and counts how often each refused on the way. */
+/** Repairs every follower's log, and returns how many AppendEntries each follower rejected. */
 function repair(cluster: Cluster): Record<string, number> {
-  const refusals: Record<string, number> = {};
+  const rejections: Record<string, number> = {};
   for (const name of FOLLOWERS) {
     const before = cluster.history.length;
     cluster.talk(1, idOf(name));
     const steps = cluster.history.slice(before);
-    refusals[name] = steps.filter(({ fired }) =>
+    rejections[name] = steps.filter(({ fired }) =>
       fired.some((f) => f.rule === 'AE-2' && f.verdict === 'refused'),
     ).length;
   }
-  return refusals;
+  return rejections;
 }
 
 const logs = (cluster: Cluster) => FOLLOWERS.map((name) => `${name} ${cluster.log(idOf(name))}`);
 
-test('RV-3: a, b, e and f may vote for L; c and d may not', () => {
+test('RV-3: a, b, e and f vote for L, but c and d do not', () => {
   const cluster = elected(true);
   expect(cluster.server(1).persistent.currentTerm).toBe(8);
   expect(FOLLOWERS.filter((name) => cluster.server(idOf(name)).persistent.votedFor === 1)).toEqual([
@@ -63,15 +63,15 @@ test('RV-3: a, b, e and f may vote for L; c and d may not', () => {
   expect(cluster.isLeader(1)).toBe(true);
 });
 
-test('LR-5: one entry back at a time, the followers refuse 1, 6, 0, 0, 5 and 7 times', () => {
+test('LR-5: backtracking one entry at a time takes 1, 6, 0, 0, 5 and 7 rejections', () => {
   expect(repair(elected(false))).toEqual({ a: 1, b: 6, c: 0, d: 0, e: 5, f: 7 });
 });
 
-test('LR-6: one term back at a time, 1, 1, 0, 0, 2 and 2 times', () => {
+test('LR-6: backtracking one term at a time takes 1, 1, 0, 0, 2 and 2 rejections', () => {
   expect(repair(elected(true))).toEqual({ a: 1, b: 1, c: 0, d: 0, e: 2, f: 2 });
 });
 
-test('AE-3: the extra entries of c and d outlive heartbeats and go with the first entry of term 8', () => {
+test('AE-3: the extra entries of c and d survive heartbeats and are deleted by the first entry of term 8', () => {
   const cluster = elected(true);
   repair(cluster);
   cluster.heartbeat(1);
@@ -88,7 +88,7 @@ describe('golden transcript', () => {
   test.each([
     ['a term at a time', true, 'figure7-skipping.txt'],
     ['an entry at a time', false, 'figure7-decrementing.txt'],
-  ])('%s', async (_, fastBacktrack, file) => {
+  ])('matches when backtracking %s', async (_, fastBacktrack, file) => {
     const cluster = elected(fastBacktrack);
     repair(cluster);
     cluster.client(1);

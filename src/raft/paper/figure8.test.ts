@@ -1,5 +1,5 @@
 /**
- * Figure 8: an entry of an earlier term on a majority may still be lost. Index 1 is committed everywhere.
+ * Figure 8: an entry from an earlier term can be overwritten even if a majority stores it. Every server has entry 1.
  *
  *          (a)     (b)     (c)       (d)     (e)
  *   S1     1 2     1 2     1 2 4     1 3     1 2 4
@@ -13,7 +13,7 @@ import { Cluster } from '../testing/cluster.ts';
 import { rulesWith } from '../mutants/index.ts';
 import type { Rules } from '../core/rules.ts';
 
-/** Up to (c): entry 2 of term 2 lies on S1, S2 and S3, and S1 leads term 4. Its own entry 3:4 is still on S1 alone. */
+/** Plays up to (c): S1 is the leader of term 4, and S1, S2 and S3 store entry 2 of term 2. S1 has no entry 3 yet. */
 function untilC(options: { rules?: Rules } = {}): Cluster {
   const cluster = new Cluster({ servers: 5, logs: Array(5).fill('1'), options });
   cluster.elect(1, 2, 3);
@@ -31,7 +31,7 @@ function untilC(options: { rules?: Rules } = {}): Cluster {
   return cluster;
 }
 
-/** (d): S1 crashes, S5 is elected by S2, S3 and S4 and sends its entry to everybody. */
+/** Plays (d): S1 crashes, and S5 is elected by S2, S3 and S4 and replicates its log to them. */
 function thenD(cluster: Cluster): void {
   cluster.crash(1);
   cluster.restart(5);
@@ -44,7 +44,7 @@ function thenD(cluster: Cluster): void {
 
 const commitIndexes = (cluster: Cluster) => cluster.all.map((server) => server.volatile.commitIndex);
 
-test('CM-1: in (c) the majority of copies commits nothing', () => {
+test('CM-1: in (c), entry 2 is on a majority but is not committed', () => {
   const cluster = untilC();
   expect([1, 2, 3].map((id) => cluster.log(id))).toEqual(['1 2', '1 2', '1 2']);
   expect(cluster.server(1).persistent.currentTerm).toBe(4);
@@ -56,14 +56,14 @@ test('CM-1: in (c) the majority of copies commits nothing', () => {
   });
 });
 
-test('(d): S5 may replace the entry everywhere, and nobody has been told otherwise', () => {
+test('in (d), S5 overwrites entry 2 without violating safety', () => {
   const cluster = untilC();
   thenD(cluster);
   expect([2, 3, 4, 5].map((id) => cluster.log(id))).toEqual(Array(4).fill('1 3 5'));
   expect([...cluster.oracle.broken]).toEqual([]);
 });
 
-test('CM-1, CM-2: (e): an entry of term 4 on the same majority commits both, and S5 cannot win any more', () => {
+test('CM-1, CM-2: in (e), replicating an entry of term 4 commits both entries, and S5 can no longer win', () => {
   const cluster = untilC();
   cluster.client(1);
   cluster.replicate(1, 2);
@@ -79,7 +79,7 @@ test('CM-1, CM-2: (e): an entry of term 4 on the same majority commits both, and
   expect([...cluster.oracle.broken]).toEqual([]);
 });
 
-test('M10: without the rule about the current term, (c) commits and (d) takes it back', () => {
+test('without the current-term commit rule, (c) commits entry 2 and (d) overwrites it', () => {
   const cluster = untilC({ rules: rulesWith(['commitsByCount']) });
   expect(cluster.server(1).volatile.commitIndex).toBe(2);
   thenD(cluster);

@@ -1,4 +1,4 @@
-/** Learners, and how a server catches up before it votes (diss. §4.2.1). */
+/** Tests learners and the catch-up phase for new voters (diss. §4.2.1). */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, emptyLog, type MutantId, rulesWith, serverFromSpec, step } from '../index.ts';
 import { timeoutNowRequest } from '../core/messages.ts';
@@ -7,9 +7,9 @@ import { requestVoteInput, ELECTION_TIMEOUT, firedOf, from, messagesOf, setsTime
 
 const options = { ...defaultOptions(3), noop: false };
 
-/** S1 leads three servers with `entries` committed, and S4 is there to be added. */
-function led({ entries = 1, ...given }: Partial<typeof options> & { entries?: number } = {}): Cluster {
-  const cluster = new Cluster({ servers: 3, newcomers: 1, options: given });
+/** Returns a three-server cluster in which S1 has committed `entries` entries, plus S4, which is not a member yet. */
+function createCluster({ entries = 1, ...overrides }: Partial<typeof options> & { entries?: number } = {}): Cluster {
+  const cluster = new Cluster({ servers: 3, newServers: 1, options: overrides });
   cluster.elect(1, 2);
   for (let i = 0; i < entries; i++) cluster.client(1);
   cluster.settle();
@@ -17,8 +17,8 @@ function led({ entries = 1, ...given }: Partial<typeof options> & { entries?: nu
 }
 
 describe('a learner', () => {
-  test('LN-1, LN-3: becomes one by an entry, is sent all, and counts neither for commits nor for votes', () => {
-    const cluster = led();
+  test('LN-1, LN-3: is added by an entry and receives the log, but counts toward neither commits nor elections', () => {
+    const cluster = createCluster();
     cluster.changeMembers(1, [1, 2, 3], [4]);
     cluster.settle();
     expect([cluster.members(4), cluster.log(4)]).toEqual(['1 2 3 + 4', cluster.log(1)]);
@@ -48,25 +48,25 @@ describe('a learner', () => {
     expect(effects.flatMap((effect) => (effect.type === 'send' ? effect.to : []))).toEqual([2, 3, 4]);
   });
 
-  test('LN-1, LT-1, LT-3: never stands for election, not even when it is told to', () => {
+  test('LN-1, LT-1, LT-3: never starts an election, even on TimeoutNow, and cannot be a transfer target', () => {
     const s4 = serverFromSpec({ id: 4, currentTerm: 1, members: { voters: [1, 2, 3], learners: [4] } }, options);
     for (const input of [ELECTION_TIMEOUT, from(1, timeoutNowRequest(1))]) {
       expect(step(s4, input, options)).toMatchObject({ server: s4, effects: [] });
     }
-    const cluster = led();
+    const cluster = createCluster();
     cluster.changeMembers(1, [1, 2, 3], [4]);
     cluster.settle();
     cluster.transfer(1, 4);
     expect(firedOf({ ...cluster.history.at(-1)!, server: cluster.server(1) })).toEqual(['LT-1!']);
   });
 
-  test('LN-2: answers whoever asks for its vote: it may be a voter already and not know', () => {
+  test('LN-2: grants votes, because it may have been promoted without knowing it', () => {
     const s4 = serverFromSpec({ id: 4, currentTerm: 1, members: { voters: [1, 2, 3], learners: [4] } }, options);
     expect(messagesOf(step(s4, requestVoteInput(2, 2), options))).toMatchObject([{ voteGranted: true }]);
   });
 
-  test('LN-3: becomes a voter, and a voter a learner, by an entry each', () => {
-    const cluster = led();
+  test('LN-3: is promoted or demoted by a configuration entry', () => {
+    const cluster = createCluster();
     cluster.changeMembers(1, [1, 2, 3], [4]);
     cluster.changeMembers(1, [1, 2, 3, 4]);
     cluster.settle();
@@ -74,15 +74,15 @@ describe('a learner', () => {
     cluster.changeMembers(1, [1, 2, 4], [3]);
     cluster.settle();
     expect(cluster.members(3)).toBe('1 2 4 + 3');
-    // MC-10: it stands until it hears that this is committed.
+    // MC-10: S3 may start elections until it learns that its demotion is committed.
     cluster.heartbeat(1);
     cluster.settle();
     cluster.timeout(3);
     expect(cluster.server(3).volatile.role.name).toBe('follower');
   });
 
-  test('LN-3, MC-9: a leader that becomes one steps down when that is committed', () => {
-    const cluster = led();
+  test('LN-3, MC-9: that was the leader steps down once its demotion is committed', () => {
+    const cluster = createCluster();
     cluster.changeMembers(1, [2, 3], [1]);
     expect(cluster.isLeader(1)).toBe(true);
     cluster.settle();
@@ -92,16 +92,16 @@ describe('a learner', () => {
     expect(cluster.log(1)).toBe(cluster.log(2));
   });
 
-  test('LN-3, JC-1: of the new members, it still decides among the old ones until they have agreed', () => {
+  test('LN-3, JC-1: of C_new can still start elections during joint consensus if it is a voter in C_old', () => {
     const log = [1, { term: 1, voters: [1, 4, 5], outgoing: [1, 2, 3], learners: [2, 3] }];
     const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 1 }, options);
     expect(step(s2, ELECTION_TIMEOUT, options).server.volatile.role.name).toBe('candidate');
   });
 });
 
-describe('a future voter', () => {
-  test('MC-7: is sent the log first, and becomes a voter when it is level', () => {
-    const cluster = led({ entries: 3, maxEntries: 1 });
+describe('a server that is being added as a voter', () => {
+  test('MC-7: receives the log first, and becomes a voter once it has caught up', () => {
+    const cluster = createCluster({ entries: 3, maxEntries: 1 });
     cluster.changeMembers(1, [1, 2, 3, 4]);
     while (cluster.log(4) !== '1 1 1') {
       expect(cluster.members(1)).toBe('1 2 3');
@@ -111,12 +111,12 @@ describe('a future voter', () => {
     expect(cluster.members(1)).toBe('1 2 3 4');
   });
 
-  test('MC-7: begins another round when one has taken longer than the shortest election timeout', () => {
-    const cluster = led({ entries: 4, maxEntries: 1 });
+  test('MC-7: needs another catch-up round if a round takes longer than the minimum election timeout', () => {
+    const cluster = createCluster({ entries: 4, maxEntries: 1 });
     cluster.changeMembers(1, [1, 2, 3, 4]);
     for (let i = 0; i < 4; i++) cluster.arrive(cluster.take(() => true));
     cluster.silence(1);
-    // What is written meanwhile is for the next round.
+    // A write during round 1 belongs to round 2.
     cluster.client(1);
     cluster.settle();
     const rounds = cluster.history.flatMap(({ fired }) => fired.filter(({ rule }) => rule === 'MC-7'));
@@ -129,10 +129,10 @@ describe('a future voter', () => {
   });
 
   test.each([
-    ['one that nobody has heard of', false],
-    ['a learner that was level when it was last heard of', true],
-  ])('MC-7: %s is given up when it does not answer, and nobody is removed for it', (_, isLearner) => {
-    const cluster = led();
+    ['a new server', false],
+    ['a learner that was up to date before it crashed', true],
+  ])('MC-7: adding %s is aborted if it does not reply, along with the queued removal', (_, isLearner) => {
+    const cluster = createCluster();
     if (isLearner) cluster.changeMembers(1, [1, 2, 3], [4]);
     cluster.settle();
     const before = cluster.members(1);
@@ -146,14 +146,14 @@ describe('a future voter', () => {
     cluster.heartbeat(1);
     cluster.settle();
     expect(cluster.members(1)).toBe(before);
-    // What it hears of late is no answer to anything.
+    // The late replies from S4 did not revive the aborted change, but a new request succeeds.
     cluster.changeMembers(1, [1, 2, 3, 4]);
     cluster.settle();
     expect(cluster.members(1)).toBe('1 2 3 4');
   });
 
-  test('MC-7: is not given up while its leader looks for an entry that fits, one step at a time', () => {
-    const cluster = led({ entries: 6, fastBacktrack: false });
+  test('MC-7: is not timed out while the leader backtracks one entry at a time', () => {
+    const cluster = createCluster({ entries: 6, fastBacktrack: false });
     cluster.changeMembers(1, [1, 2, 3, 4]);
     for (let steps = 0; steps < 3; steps++) {
       for (let i = 0; i < 2; i++) cluster.arrive(cluster.take(() => true));
@@ -161,15 +161,15 @@ describe('a future voter', () => {
     }
     expect(cluster.log(4)).toBe('');
     cluster.settle();
-    // The second round has nothing more to bring.
+    // The second round has no new entries to send.
     cluster.heartbeat(1);
     cluster.settle();
     expect(cluster.members(1)).toBe('1 2 3 4');
   });
 
-  test('MC-7: without it, three that do not answer, one after the other, stop the cluster', () => {
-    const added = (off: readonly MutantId[]) => {
-      const cluster = new Cluster({ servers: 3, newcomers: 3, options: { rules: rulesWith(off) } });
+  test('MC-7: without catch-up, adding three crashed servers in a row makes the cluster unavailable', () => {
+    const added = (mutants: readonly MutantId[]) => {
+      const cluster = new Cluster({ servers: 3, newServers: 3, options: { rules: rulesWith(mutants) } });
       for (const id of [4, 5, 6]) cluster.crash(id);
       cluster.elect(1, 2);
       cluster.client(1);
@@ -184,12 +184,12 @@ describe('a future voter', () => {
       return [cluster.members(1), cluster.answers.get(request)?.status];
     };
     expect(added([])).toEqual(['1 2 3', 'applied']);
-    // The third change takes four of six.
+    // The third change needs four of six servers, and only three are up.
     expect(added(['addsBehind'])).toEqual(['1 2 3 4 5 6', undefined]);
   });
 
   test('MC-7: a new server that has caught up and keeps acknowledging writes does not hide a dead one', () => {
-    const cluster = new Cluster({ servers: 3, newcomers: 2 });
+    const cluster = new Cluster({ servers: 3, newServers: 2 });
     cluster.elect(1, 2);
     cluster.client(1);
     cluster.settle();
@@ -205,8 +205,8 @@ describe('a future voter', () => {
     expect(timeouts).toEqual([[], [{ round: 1, givenUp: 1 }]]);
   });
 
-  test('MC-7, LT-1: goes on catching up while leadership changes hands', () => {
-    const cluster = led({ entries: 3, maxEntries: 1 });
+  test('MC-7, LT-1: keeps catching up during a leadership transfer', () => {
+    const cluster = createCluster({ entries: 3, maxEntries: 1 });
     cluster.crash(2);
     cluster.changeMembers(1, [1, 2, 3, 4]);
     cluster.transfer(1, 2);
@@ -218,12 +218,12 @@ describe('a future voter', () => {
   });
 });
 
-describe('where a change counts once it is applied', () => {
-  test('LN-4: nobody stands for election with one that is committed and not applied, for the two are one step', () => {
-    const cluster = led({ membersAtApply: true });
+describe('with configurations that take effect at apply time', () => {
+  test('LN-4: a server applies a committed configuration entry before it can start an election', () => {
+    const cluster = createCluster({ membersAtApply: true });
     cluster.changeMembers(1, [1, 2, 3, 4]);
     cluster.settle();
-    // S1 has applied it. The others have its entry, and hear that it is committed with the next heartbeat.
+    // S1 has applied the entry. The other servers store it, and learn that it is committed from the next heartbeat.
     expect([1, 2, 4].map((id) => cluster.members(id))).toEqual(['1 2 3 4', '1 2 3', '']);
     cluster.timeout(4);
     expect(cluster.server(4).volatile.role.name).toBe('follower');
@@ -237,8 +237,8 @@ describe('where a change counts once it is applied', () => {
     expect(cluster.server(4).volatile.role.name).toBe('candidate');
   });
 
-  test('LN-4, EL-2: a new voter waits for a leader from then on', () => {
-    const cluster = led({ membersAtApply: true });
+  test('LN-4, EL-2: a new voter starts its election timer when it applies the entry', () => {
+    const cluster = createCluster({ membersAtApply: true });
     cluster.changeMembers(1, [1, 2, 3, 4]);
     cluster.settle();
     cluster.heartbeat(1);
@@ -248,8 +248,8 @@ describe('where a change counts once it is applied', () => {
     expect(setsTimer({ ...heard, server: heard.after }, 'election')).toBe(true);
   });
 
-  test('PS-4: it counts after a restart as well, and is known to be committed', () => {
-    const cluster = led({ membersAtApply: true });
+  test('PS-4: an applied configuration is still in effect and committed after a restart', () => {
+    const cluster = createCluster({ membersAtApply: true });
     cluster.changeMembers(1, [1, 2]);
     cluster.settle();
     cluster.crash(1);
@@ -257,7 +257,7 @@ describe('where a change counts once it is applied', () => {
     expect([cluster.server(1).volatile.commitIndex, cluster.members(1)]).toEqual([2, '1 2']);
   });
 
-  test('CM-1: what fewer have to hold is committed with the change, though no new copy comes', () => {
+  test('CM-1: applying a smaller configuration commits later entries that already have enough replicas', () => {
     const cluster = new Cluster({ servers: 2, options: { membersAtApply: true } });
     cluster.elect(1, 2);
     cluster.client(1);

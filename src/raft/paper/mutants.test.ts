@@ -1,6 +1,6 @@
 /**
- * Each of these runs is harmless in Raft as published and breaks a safety property when exactly one rule is replaced:
- * what every rule is there for, and a proof that every rule can be replaced.
+ * Runs each counterexample twice: it is harmless with the correct rules, and fails when one rule is broken. This shows
+ * why each rule is needed, and that each one can be replaced by itself.
  */
 import { expect, test } from 'vitest';
 import { MUTANT_IDS, type MutantId, rulesWith, MUTANTS } from '../mutants/index.ts';
@@ -12,34 +12,37 @@ import { AVAILABILITY_COUNTEREXAMPLES } from '../testing/availability-counterexa
 
 const titleOf = (off: MutantId): string => `${MUTANTS[off].number}: ${MUTANTS[off].label}`;
 
-const exposing = [...SAFETY_COUNTEREXAMPLES, ...MEMBERSHIP_COUNTEREXAMPLES];
-test.each(exposing.map((run) => [titleOf(run.off), run] as const))('%s', (_, { off, falls, setup, run }) => {
-  const sound = new Cluster(setup);
-  run(sound);
-  expect([...sound.oracle.broken]).toEqual([]);
-  const mutant = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([off]) } });
-  run(mutant);
-  expect([...mutant.oracle.broken]).toContain(falls);
-});
-
-const stuck = AVAILABILITY_COUNTEREXAMPLES.map(
-  (run) => [`${titleOf(run.off)}: the cluster gets stuck, and nothing else falls`, run] as const,
+const safetyCounterexamples = [...SAFETY_COUNTEREXAMPLES, ...MEMBERSHIP_COUNTEREXAMPLES];
+test.each(safetyCounterexamples.map((run) => [titleOf(run.off), run] as const))(
+  '%s',
+  (_, { off, violates, setup, run }) => {
+    const correct = new Cluster(setup);
+    run(correct);
+    expect([...correct.oracle.broken]).toEqual([]);
+    const mutant = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([off]) } });
+    run(mutant);
+    expect([...mutant.oracle.broken]).toContain(violates);
+  },
 );
-test.each(stuck)('%s', (_, { off, setup, run, comesAbout }) => {
-  const sound = new Cluster(setup);
-  run(sound);
-  expect(comesAbout(sound)).toBe(true);
+
+const availabilityCases = AVAILABILITY_COUNTEREXAMPLES.map(
+  (run) => [`${titleOf(run.off)}: the cluster makes no progress, but safety holds`, run] as const,
+);
+test.each(availabilityCases)('%s', (_, { off, setup, run, reachesGoal }) => {
+  const correct = new Cluster(setup);
+  run(correct);
+  expect(reachesGoal(correct)).toBe(true);
   const mutant = new Cluster({ ...setup, options: { ...setup.options, rules: rulesWith([off]) } });
   run(mutant);
-  expect(comesAbout(mutant)).toBe(false);
-  for (const { oracle } of [sound, mutant]) expect([...oracle.broken]).toEqual([]);
+  expect(reachesGoal(mutant)).toBe(false);
+  for (const { oracle } of [correct, mutant]) expect([...oracle.broken]).toEqual([]);
 });
 
 test(titleOf('fixedTimeouts'), () => {
   expect(rulesWith(['fixedTimeouts']).electionTimeout(231_000, 150_000)).toBe(150_000);
 });
 
-test(`${titleOf('ignoresTermOfReplies')}: it goes on leading a term that is over, and nothing else falls`, () => {
+test(`${titleOf('ignoresTermOfReplies')}: a stale leader does not step down, but safety holds`, () => {
   const run = (off: readonly MutantId[]) => {
     const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(off) } });
     cluster.elect(1, 2);
@@ -53,8 +56,8 @@ test(`${titleOf('ignoresTermOfReplies')}: it goes on leading a term that is over
   expect([...run(['ignoresTermOfReplies']).oracle.broken]).toEqual([]);
 });
 
-/** As the published TLA+ specification has it: nothing is unsafe, but a server has then applied what it calls open. */
-test(`${titleOf('lowersCommitIndex')}: below lastApplied, and nothing else falls (trap 24)`, () => {
+/** The published TLA+ specification allows this. It is safe, but lastApplied ends up above commitIndex. */
+test(`${titleOf('lowersCommitIndex')}: commitIndex drops below lastApplied, but safety holds`, () => {
   const run = (off: readonly MutantId[]) => {
     const cluster = new Cluster({ servers: 3, options: { rules: rulesWith(off) } });
     cluster.elect(1, 2);
@@ -73,9 +76,9 @@ test(`${titleOf('lowersCommitIndex')}: below lastApplied, and nothing else falls
   expect([...run(['lowersCommitIndex']).oracle.broken]).toEqual([]);
 });
 
-test('every rule that can be switched off has its run: here, in Figure 8, among the traps, or in §8', () => {
-  const here = [...exposing, ...AVAILABILITY_COUNTEREXAMPLES].map(({ off }) => off);
+test('every mutant has a test, in this file or elsewhere in this folder', () => {
+  const testedHere = [...safetyCounterexamples, ...AVAILABILITY_COUNTEREXAMPLES].map(({ off }) => off);
   const harmless = ['fixedTimeouts', 'ignoresTermOfReplies', 'lowersCommitIndex'];
-  const elsewhere = ['commitsByCount', 'wantsLongerLog', 'timerHearsRefusals', ...Object.keys(CLIENT_MUTANTS)];
-  expect([...here, ...harmless, ...elsewhere].sort()).toEqual([...MUTANT_IDS].sort());
+  const testedInOtherFiles = ['commitsByCount', 'wantsLongerLog', 'timerHearsRefusals', ...Object.keys(CLIENT_MUTANTS)];
+  expect([...testedHere, ...harmless, ...testedInOtherFiles].sort()).toEqual([...MUTANT_IDS].sort());
 });

@@ -1,4 +1,4 @@
-/** What a disk must hold before what is said or counted, and what a crash takes (Figure 2 "State", diss. §3.8). */
+/** Tests what must be on disk before a server sends or counts it, and what a crash loses (Figure 2, diss. §3.8). */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, step } from '../index.ts';
 import { appendEntriesResponse, requestVoteResponse } from '../core/messages.ts';
@@ -16,65 +16,65 @@ import {
 } from '../testing/servers.ts';
 
 const options = { ...defaultOptions(3), noop: false };
-const after = (result: ReturnType<typeof step>) => effectsOf(result, 'send').map((sent) => sent.after);
+const awaitedWrites = (result: ReturnType<typeof step>) => effectsOf(result, 'send').map((sent) => sent.after);
 
-describe('before it is said', () => {
-  test('PS-1: a candidate’s requests wait for its new term and its own vote', () => {
+describe('persisting before sending', () => {
+  test('PS-1: RequestVote waits until the candidate’s new term and own vote are on disk', () => {
     const result = step(follower(), ELECTION_TIMEOUT, options);
     expect(result.effects[0]).toMatchObject({ type: 'persist', write: 1, persistent: { currentTerm: 2, votedFor: 1 } });
-    expect(after(result)).toEqual([1, 1]);
+    expect(awaitedWrites(result)).toEqual([1, 1]);
     expect(firedOf(result)).toContain('PS-1');
   });
 
-  test('RV-4: a vote waits for its write', () => {
+  test('RV-4: a granted vote waits until votedFor is on disk', () => {
     const result = step(follower(), requestVoteInput(2, 1), options);
     expect(result.effects[0]).toMatchObject({ type: 'persist', write: 1, persistent: { votedFor: 2 } });
-    expect(after(result)).toEqual([1]);
+    expect(awaitedWrites(result)).toEqual([1]);
     expect(firedOf(result)).toContain('RV-4');
   });
 
-  test('PS-1: a refusal waits too when it shows a term that is not on disk yet', () => {
+  test('PS-1: a denied vote waits too if it carries a term that is not on disk yet', () => {
     const result = step(follower({ log: '1' }), requestVoteInput(2, 4), options);
     expect(messagesOf(result)).toEqual([requestVoteResponse(4, false)]);
-    expect(after(result)).toEqual([1]);
+    expect(awaitedWrites(result)).toEqual([1]);
   });
 
-  test('PS-3: an acknowledgement waits for the entries that it promises', () => {
+  test('PS-3: an acknowledgment waits until the entries are on disk', () => {
     const result = step(follower(), appendEntriesInput(2, 1, '1 1', { first: 1 }), options);
     expect(result.effects.map((effect) => effect.type)).toEqual(['persist', 'setTimer', 'send']);
     expect(result.effects[0]).toMatchObject({ write: 1, lastIndex: 2 });
-    expect(after(result)).toEqual([1]);
+    expect(awaitedWrites(result)).toEqual([1]);
     expect(firedOf(result)).toContain('PS-3');
   });
 
-  test('PS-3: so does the next one, though it brought nothing new', () => {
+  test('PS-3: the reply to a heartbeat also waits for earlier entries to reach the disk', () => {
     const first = step(follower(), appendEntriesInput(2, 1, '1 1', { first: 1 }), options);
-    expect(after(step(first.server, appendEntriesInput(2, 1, '1 1', { first: 3 }), options))).toEqual([1]);
+    expect(awaitedWrites(step(first.server, appendEntriesInput(2, 1, '1 1', { first: 3 }), options))).toEqual([1]);
     const { server } = step(first.server, { type: 'written', write: 1, lastIndex: 2 }, options);
-    expect(after(step(server, appendEntriesInput(2, 1, '1 1', { first: 3 }), options))).toEqual([0]);
+    expect(awaitedWrites(step(server, appendEntriesInput(2, 1, '1 1', { first: 3 }), options))).toEqual([0]);
   });
 
-  test('PS-1: a refusal for a mismatch promises no log and waits for the term alone', () => {
+  test('PS-1: a rejection for a log mismatch does not wait for log writes', () => {
     const entries = step(follower(), appendEntriesInput(2, 1, '1', { first: 1 }), options);
-    expect(after(step(entries.server, appendEntriesInput(2, 1, '1 1 1', { first: 3 }), options))).toEqual([0]);
+    expect(awaitedWrites(step(entries.server, appendEntriesInput(2, 1, '1 1 1', { first: 3 }), options))).toEqual([0]);
   });
 
   test('PS-3: a leader sends entries before its own disk has them', () => {
     const s1 = leader(options, { term: 2, log: '1', matchIndex: { 2: 1, 3: 1 } });
     const result = step(s1, { type: 'clientRequest', request: 1, command: {} }, options);
     expect(effectsOf(result, 'persist')).toMatchObject([{ write: 1, lastIndex: 2 }]);
-    expect(after(result)).toEqual([0, 0]);
+    expect(awaitedWrites(result)).toEqual([0, 0]);
   });
 
-  test('PS-1: whatever a step changes is one write', () => {
+  test('PS-1: all changes in one step go into a single write', () => {
     const result = step(follower({ term: 1 }), appendEntriesInput(2, 5, '1 1', { first: 1 }), options);
     expect(effectsOf(result, 'persist')).toHaveLength(1);
     expect(result.server.volatile.writes).toEqual({ issued: 1, written: 0, term: 1, log: 1 });
   });
 });
 
-describe('before it is counted', () => {
-  test('PS-2: a candidate’s own vote counts when its disk holds it', () => {
+describe('persisting before counting', () => {
+  test('PS-2: a candidate counts its own vote only once it is on disk', () => {
     const cluster = new Cluster({ servers: 3, slowDisks: true });
     cluster.timeout(1);
     expect(cluster.server(1).volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0] });
@@ -84,14 +84,14 @@ describe('before it is counted', () => {
     expect(cluster.inFlight).toHaveLength(2);
   });
 
-  test('PS-2: the write of an earlier candidacy does not count for this one', () => {
+  test('PS-2: the write for an earlier election does not count as the vote in the current one', () => {
     const first = step(follower(), ELECTION_TIMEOUT, options).server;
     const second = step(first, ELECTION_TIMEOUT, options).server;
     const result = step(second, { type: 'written', write: 1, lastIndex: 0 }, options);
     expect(result.server.volatile.role).toEqual({ name: 'candidate', votes: [0, 0, 0, 0] });
   });
 
-  test('PS-3: a leader’s own copy counts when its disk holds it', () => {
+  test('PS-3: a leader counts its own replica only once it is on disk', () => {
     const s1 = leader(options, { term: 2, log: '2', commitIndex: 1, matchIndex: { 2: 1 } });
     const sent = step(s1, { type: 'clientRequest', request: 1, command: {} }, options).server;
     const acknowledged = step(sent, from(2, appendEntriesResponse(2, true, 2, 1, 0, 0)), options);
@@ -101,7 +101,7 @@ describe('before it is counted', () => {
     expect(firedOf(result)).toEqual(['PS-3', 'CM-1', 'AP-1', 'LR-2']);
   });
 
-  test('PS-3: a leader may commit ahead of its own disk when a majority of others holds the entry', () => {
+  test('PS-3: a leader can commit before its own disk write if a majority of other servers stores the entry', () => {
     const s1 = leader(options, { term: 2, log: '2', commitIndex: 1, matchIndex: { 2: 1, 3: 1 } });
     let { server } = step(s1, { type: 'clientRequest', request: 1, command: {} }, options);
     for (const id of [2, 3])
@@ -109,7 +109,7 @@ describe('before it is counted', () => {
     expect(server.volatile).toMatchObject({ commitIndex: 2, writes: { written: 0 } });
   });
 
-  test('a report about a write that is known already changes nothing', () => {
+  test('a duplicate write completion changes nothing', () => {
     const { server } = step(follower(), requestVoteInput(2, 1), options);
     const once = step(server, { type: 'written', write: 1, lastIndex: 0 }, options).server;
     expect(step(once, { type: 'written', write: 1, lastIndex: 0 }, options).server).toBe(once);
@@ -117,7 +117,7 @@ describe('before it is counted', () => {
 });
 
 describe('a crash', () => {
-  test('PS-4: takes role, commitIndex, lastApplied and the known leader, and leaves term, vote and log', () => {
+  test('PS-4: loses the role, commitIndex, lastApplied and leaderId, but keeps currentTerm, votedFor and the log', () => {
     const s1 = leader(options, { term: 3, log: '1 3', commitIndex: 2 });
     const result = step(s1, { type: 'restart' }, options);
     expect(result.server.persistent).toBe(s1.persistent);
@@ -131,14 +131,14 @@ describe('a crash', () => {
     expect(firedOf(result)).toEqual(['PS-4', 'RO-1']);
   });
 
-  test('PS-3: a report about a write of the life before changes nothing in this one', () => {
+  test('PS-3: makes the server ignore completions of writes from before the crash', () => {
     const { server } = step(follower(), requestVoteInput(2, 1), options);
     const restarted = step({ ...server, persistent: follower().persistent }, { type: 'restart' }, options).server;
     expect(step(restarted, { type: 'written', write: 1, lastIndex: 0 }, options).server).toBe(restarted);
-    expect(after(step(restarted, requestVoteInput(2, 1), options))).toEqual([2]);
+    expect(awaitedWrites(step(restarted, requestVoteInput(2, 1), options))).toEqual([2]);
   });
 
-  test('PS-2, PS-6: a server that has voted says no to others after it', () => {
+  test('PS-2, PS-6: does not let a server vote for a second candidate in the same term', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.timeout(1);
     cluster.deliver(1, 2);
@@ -151,7 +151,7 @@ describe('a crash', () => {
     expect(cluster.server(2).persistent).toMatchObject({ currentTerm: 1, votedFor: 1 });
   });
 
-  test('PS-3: takes the writes under way with everything that waited for them', () => {
+  test('PS-3: loses unfinished writes and the messages that were waiting for them', () => {
     const cluster = new Cluster({ servers: 3, slowDisks: true });
     cluster.timeout(1);
     cluster.crash(1);
@@ -161,7 +161,7 @@ describe('a crash', () => {
     expect(cluster.server(1).persistent.currentTerm).toBe(0);
   });
 
-  test('PS-4, PS-5: commitIndex and the state machine are found again from the log and the leader', () => {
+  test('PS-4, PS-5: is followed by rebuilding commitIndex and the state machine from the leader and the log', () => {
     const cluster = new Cluster({ servers: 3, options: { noop: true } });
     cluster.elect(1, 2);
     cluster.client(1);

@@ -1,4 +1,4 @@
-/** Transfer of leadership (diss. §3.10), with what etcd makes of the cases that the dissertation leaves open. */
+/** Tests leadership transfer (diss. §3.10). Where the dissertation leaves a case open, the behavior follows etcd. */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, type Input, NOBODY, step } from '../index.ts';
 import { appendEntriesResponse, requestVoteResponse, timeoutNowRequest } from '../core/messages.ts';
@@ -24,24 +24,24 @@ const write: Input = { type: 'clientRequest', request: 7, command: {} };
 const TIMEOUT_NOW = timeoutNowRequest(3);
 
 describe('the leader', () => {
-  // S2 is level, S3 is not.
+  // S2 is up to date, and S3 is missing one entry.
   const s1 = leader(options, { term: 3, log: '1 3', commitIndex: 2, matchIndex: { 2: 2, 3: 1 } });
 
-  test('LT-3: tells a successor whose log is level at once to start an election', () => {
+  test('LT-3: sends TimeoutNow immediately if the target is up to date', () => {
     const result = step(s1, transfer(2), options);
     expect(effectsOf(result, 'send')).toEqual([{ type: 'send', to: 2, message: TIMEOUT_NOW, after: 0 }]);
     expect(firedOf(result)).toEqual(['LT-1', 'LT-2', 'LT-3']);
     expect(setsTimer(result, 'election')).toBe(true);
   });
 
-  test('LT-2: first sends one that lags what it lacks, and tells it when that has arrived', () => {
+  test('LT-2: sends a lagging target its missing entries, and TimeoutNow after they are acknowledged', () => {
     const result = step(s1, transfer(3), options);
     expect(messagesOf(result)).toMatchObject([{ type: 'AppendEntriesRequest', entries: [{ index: 2 }] }]);
-    const level = step(result.server, from(3, appendEntriesResponse(3, true, 2, 1, 0, 0)), options);
-    expect(messagesOf(level)).toEqual([TIMEOUT_NOW]);
+    const caughtUp = step(result.server, from(3, appendEntriesResponse(3, true, 2, 1, 0, 0)), options);
+    expect(messagesOf(caughtUp)).toEqual([TIMEOUT_NOW]);
   });
 
-  test('LT-2, SN-3: brings it level by its snapshot where the entries are gone', () => {
+  test('LT-2, SN-3: sends the target a snapshot if the missing entries have been compacted', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
     for (let i = 0; i < 3; i++) cluster.client(1);
@@ -55,15 +55,15 @@ describe('the leader', () => {
     expect(cluster.log(3)).toBe('[2:1] 1');
   });
 
-  test('LT-3: says it again with each answer, should it have been lost', () => {
+  test('LT-3: resends TimeoutNow after each reply from the target, in case it was lost', () => {
     const { server } = step(s1, transfer(2), options);
-    const answer = from(2, appendEntriesResponse(3, true, 2, 2, 0, 0));
-    for (let times = 0; times < 2; times++) expect(messagesOf(step(server, answer, options))).toEqual([TIMEOUT_NOW]);
-    // To nobody else: S3 is level now as well.
+    const reply = from(2, appendEntriesResponse(3, true, 2, 2, 0, 0));
+    for (let times = 0; times < 2; times++) expect(messagesOf(step(server, reply, options))).toEqual([TIMEOUT_NOW]);
+    // S3 is now up to date too, but only the target gets TimeoutNow.
     expect(messagesOf(step(server, from(3, appendEntriesResponse(3, true, 2, 1, 0, 0)), options))).toEqual([]);
   });
 
-  test('LT-1: takes no more commands, and goes on with the rest of its duties', () => {
+  test('LT-1: rejects client commands but keeps sending heartbeats', () => {
     const { server } = step(s1, transfer(3), options);
     const result = step(server, write, options);
     expect(result.server).toBe(server);
@@ -72,7 +72,7 @@ describe('the leader', () => {
     expect(effectsOf(step(server, HEARTBEAT_TIMEOUT, options), 'send').map(({ to }) => to)).toEqual([2, 3]);
   });
 
-  test('LT-4: leads on when an election timeout has passed', () => {
+  test('LT-4: aborts the transfer after an election timeout and accepts commands again', () => {
     const { server } = step(s1, transfer(3), options);
     const result = step(server, ELECTION_TIMEOUT, options);
     expect(factsOf(result, 'LT-4')).toEqual({ transferee: 3 });
@@ -80,7 +80,7 @@ describe('the leader', () => {
     expect(effectsOf(step(result.server, write, options), 'answer')).toEqual([]);
   });
 
-  test('LT-4, CQ-1: and then looks at once whether a majority answers', () => {
+  test('LT-4, CQ-1: runs the quorum check immediately after aborting the transfer', () => {
     const checking = { ...options, checkQuorum: true };
     const { server } = step(s1, transfer(3), checking);
     const result = step(server, ELECTION_TIMEOUT, checking);
@@ -88,22 +88,22 @@ describe('the leader', () => {
     expect(result.server.volatile.role.name).toBe('follower');
   });
 
-  test('LT-1: asked for the same successor again, gives it no more time', () => {
+  test('LT-1: does not extend the deadline when asked for the same target again', () => {
     const { server } = step(s1, transfer(3), options);
     expect(step(server, transfer(3), options)).toMatchObject({ server, effects: [] });
   });
 
-  test('LT-1, LT-4: hands over to another when asked, and to nobody when it is named itself', () => {
+  test('LT-1, LT-4: switches to a new target on request, and cancels the transfer if it is the new target itself', () => {
     const { server } = step(s1, transfer(3), options);
     const other = step(server, transfer(2), options);
     expect(messagesOf(other)).toEqual([TIMEOUT_NOW]);
     expect(setsTimer(other, 'election')).toBe(true);
-    const nobody = step(server, transfer(1), options);
-    expect(nobody.server).toEqual(s1);
-    expect(firedOf(nobody)).toEqual(['LT-4', 'LT-1!']);
+    const canceled = step(server, transfer(1), options);
+    expect(canceled.server).toEqual(s1);
+    expect(firedOf(canceled)).toEqual(['LT-4', 'LT-1!']);
   });
 
-  test('LT-1: hands over neither to itself nor to a stranger; and nobody else hands over at all', () => {
+  test('LT-1: rejects a transfer to itself or a non-member, and other roles reject every transfer', () => {
     for (const to of [1, 4, 0]) expect(step(s1, transfer(to), options)).toMatchObject({ server: s1, effects: [] });
     for (const other of [follower({ leaderId: 2 }), candidate(options)]) {
       const result = step(other, transfer(2), options);
@@ -113,10 +113,10 @@ describe('the leader', () => {
   });
 });
 
-describe('its successor', () => {
+describe('the transfer target', () => {
   const s2 = follower({ id: 2, term: 3, log: '1 3', leaderId: 1, hearsLeader: true });
 
-  test('LT-3, PV-6: starts an election at once, without asking first, and says who wants it', () => {
+  test('LT-3, PV-6: starts an election immediately, skips PreVote and sets the transfer flag', () => {
     for (const preVote of [false, true]) {
       const result = step(s2, from(1, TIMEOUT_NOW), { ...options, preVote });
       expect(result.server.persistent).toMatchObject({ currentTerm: 4, votedFor: 2 });
@@ -126,14 +126,14 @@ describe('its successor', () => {
     }
   });
 
-  test('LT-3: does so once: a copy, or one that comes late, is of a term that is over', () => {
+  test('LT-3: ignores a duplicate or late TimeoutNow from an earlier term', () => {
     const { server } = step(s2, from(1, TIMEOUT_NOW), options);
     expect(step(server, from(1, TIMEOUT_NOW), options)).toMatchObject({ server, effects: [] });
     const later = follower({ id: 2, term: 5, leaderId: 3 });
     expect(step(later, from(1, TIMEOUT_NOW), options)).toMatchObject({ server: later, effects: [] });
   });
 
-  test('LT-3: is a follower: who campaigns already, or leads, goes on with that', () => {
+  test('LT-3: ignores TimeoutNow unless it is a follower', () => {
     const preCandidate = step(s2, ELECTION_TIMEOUT, { ...options, preVote: true }).server;
     for (const server of [candidate(options, { id: 2, term: 3 }), leader(options, { id: 2, term: 3 }), preCandidate]) {
       const result = step(server, from(1, TIMEOUT_NOW), options);
@@ -142,17 +142,17 @@ describe('its successor', () => {
     }
   });
 
-  test('LT-3: an election after that one is like any other', () => {
+  test('LT-3: does not set the transfer flag in later elections', () => {
     const { server } = step(s2, from(1, TIMEOUT_NOW), options);
     const [request] = messagesOf(step(server, ELECTION_TIMEOUT, options));
     expect(request).not.toHaveProperty('transfer');
   });
 });
 
-describe('the change of hands', () => {
+describe('a transfer in a cluster', () => {
   const extensions = { preVote: true, checkQuorum: true, stickiness: true };
 
-  test('LT-3, CQ-3: loyal voters, the leader among them, let the successor win while they hear the leader', () => {
+  test('LT-3, CQ-3: the target wins despite leader stickiness', () => {
     const cluster = new Cluster({ servers: 3, options: extensions });
     cluster.elect(1, 2);
     cluster.settle();
@@ -167,20 +167,20 @@ describe('the change of hands', () => {
     expect(cluster.answers.get(request)).toMatchObject({ status: 'applied' });
   });
 
-  test('LT-4: a leader whose successor is down takes commands again', () => {
+  test('LT-4: the leader accepts commands again if the target is down', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
     cluster.settle();
     cluster.crash(3);
     cluster.transfer(1, 3);
-    const refused = cluster.client(1);
+    const rejected = cluster.client(1);
     cluster.timeout(1);
-    const taken = cluster.client(1);
+    const accepted = cluster.client(1);
     cluster.settle();
-    expect([refused, taken].map((id) => cluster.answers.get(id)?.status)).toEqual(['notLeader', 'applied']);
+    expect([rejected, accepted].map((id) => cluster.answers.get(id)?.status)).toEqual(['notLeader', 'applied']);
   });
 
-  test('LT-1, TM-1: a newer term ends it like any leadership', () => {
+  test('LT-1, TM-1: a higher term deposes a leader during a transfer', () => {
     const s1 = leader(options, { term: 3, matchIndex: { 2: 0 } });
     const { server } = step(s1, transfer(3), options);
     const result = step(server, requestVoteInput(2, 4), options);

@@ -1,6 +1,6 @@
 /**
- * Mistakes that implementations have made with snapshots, PreVote, loyal voters, transfers and changes of the members, each
- * in the situation that shows it, with the rule and without it.
+ * Tests for common implementation mistakes in snapshots, PreVote, leader stickiness, leadership transfer and membership
+ * changes. Most tests run both with the correct rule and with the mistake.
  */
 import { expect, test } from 'vitest';
 import {
@@ -32,7 +32,7 @@ import {
 const options = { ...defaultOptions(3), noop: false };
 const without = (rule: MutantId) => ({ ...options, rules: rulesWith([rule]) });
 
-test('trap 37: a snapshot older than what is applied does not take the state machine back in time', () => {
+test('a snapshot older than lastApplied does not roll back the state machine', () => {
   const late = installSnapshotInput(1, 1, [3, 1]);
   const s2 = follower({ id: 2, leaderId: 1, log: '[5:1] 1', commitIndex: 6 });
   expect(step(s2, late, options).server).toBe(s2);
@@ -41,43 +41,43 @@ test('trap 37: a snapshot older than what is applied does not take the state mac
   expect(back.effects).toContainEqual({ type: 'restore', snapshot: expect.objectContaining({ index: 3 }) });
 });
 
-test('trap 38: a snapshot does not take entries behind it that match, for they may have been acknowledged', () => {
+test('a snapshot does not delete matching entries after it, which may have been acknowledged', () => {
   const s2 = follower({ id: 2, leaderId: 1, log: '1 1 1 1' });
-  const heldAfter = (given: typeof options) =>
-    termsOf(step(s2, installSnapshotInput(1, 1, [3, 1]), given).server.persistent.log);
-  expect(heldAfter(options)).toBe('1 1 1 1');
-  expect(heldAfter(without('dropsLogForSnapshot'))).toBe('[3:1]');
+  const logAfterSnapshot = (testOptions: typeof options) =>
+    termsOf(step(s2, installSnapshotInput(1, 1, [3, 1]), testOptions).server.persistent.log);
+  expect(logAfterSnapshot(options)).toBe('1 1 1 1');
+  expect(logAfterSnapshot(without('dropsLogForSnapshot'))).toBe('[3:1]');
 });
 
-test('trap 39: a snapshot names the members as of its last entry, not those of a later one that may be taken back', () => {
+test('a snapshot records the configuration as of its last entry, not a later uncommitted one', () => {
   const log = [1, 1, { term: 1, voters: [1, 2] }];
   const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 2 }, options);
   const { base } = step(s2, { type: 'compact', index: 2, data: '' }, options).server.persistent.log;
   expect(base.lastConfig).toMatchObject({ voters: [1, 2, 3] });
 });
 
-test('trap 40: entries that begin below the snapshot are not refused, or they would be for ever', () => {
+test('AppendEntries that starts inside the snapshot is accepted, or the leader would retry it forever', () => {
   const s2 = follower({ id: 2, leaderId: 1, log: '[3:1]', commitIndex: 3 });
   const entries = appendEntriesInput(1, 1, '1 1 1 1', { first: 3 });
   expect(messagesOf(step(s2, entries, options))).toMatchObject([{ success: true, matchIndex: 4 }]);
-  const refusal = messagesOf(step(s2, entries, without('refusesBelowSnapshot')))[0]!;
-  expect(refusal).toMatchObject({ success: false });
-  // Its leader knows that entry 2 is there, so it can go back no further.
+  const rejection = messagesOf(step(s2, entries, without('refusesBelowSnapshot')))[0]!;
+  expect(rejection).toMatchObject({ success: false });
+  // The leader's matchIndex for S2 is 2, so it cannot backtrack any further.
   const s1 = leader(options, { log: '1 1 1 1', matchIndex: { 2: 2 } });
-  expect(step(s1, from(2, refusal), options)).toMatchObject({ server: s1, effects: [] });
+  expect(step(s1, from(2, rejection), options)).toMatchObject({ server: s1, effects: [] });
 });
 
-test('trap 41: the yes of a voter that lags names the term that was asked about, or it would be taken for late', () => {
-  const asking = { ...options, preVote: true };
-  const s1 = step(follower({ term: 5 }), ELECTION_TIMEOUT, asking).server;
-  const rolesAfter = (given: typeof options) => {
-    const [yes] = messagesOf(step(follower({ id: 2, term: 2 }), preVoteInput(1, 6), given));
-    return step(s1, from(2, yes!), asking).server.volatile.role.name;
+test('a lagging voter’s pre-vote carries the proposed term, or it would be ignored as stale', () => {
+  const withPreVote = { ...options, preVote: true };
+  const s1 = step(follower({ term: 5 }), ELECTION_TIMEOUT, withPreVote).server;
+  const rolesAfter = (testOptions: typeof options) => {
+    const [preVote] = messagesOf(step(follower({ id: 2, term: 2 }), preVoteInput(1, 6), testOptions));
+    return step(s1, from(2, preVote!), withPreVote).server.volatile.role.name;
   };
   expect([options, without('preVoteNamesOwnTerm')].map(rolesAfter)).toEqual(['candidate', 'preCandidate']);
 });
 
-test('trap 42: a pre-vote restarts no timer and is no vote', () => {
+test('a pre-vote neither resets the election timer nor counts as a vote', () => {
   const s2 = follower({ id: 2, term: 2 });
   const result = step(s2, preVoteInput(1, 3), options);
   expect(result.server).toBe(s2);
@@ -85,9 +85,9 @@ test('trap 42: a pre-vote restarts no timer and is no vote', () => {
   expect(setsTimer(step(s2, preVoteInput(1, 3), without('timerHearsPreVotes')), 'election')).toBe(true);
 });
 
-test('trap 43: loyal voters hear out the successor that their leader has chosen; else the transfer ends in an election', () => {
-  const run = (off: readonly MutantId[]) => {
-    const cluster = new Cluster({ servers: 3, options: { stickiness: true, rules: rulesWith(off) } });
+test('leader stickiness does not block the transfer target, or the cluster would be left without a leader', () => {
+  const run = (mutants: readonly MutantId[]) => {
+    const cluster = new Cluster({ servers: 3, options: { stickiness: true, rules: rulesWith(mutants) } });
     cluster.elect(1, 2);
     cluster.settle();
     cluster.transfer(1, 2);
@@ -98,68 +98,68 @@ test('trap 43: loyal voters hear out the successor that their leader has chosen;
     return [leads, cluster.isLeader(1)];
   };
   expect(run([])).toEqual([true, false]);
-  // The newer term reaches the leader with the answer to its next heartbeat: nobody leads.
+  // S2's reply to the next heartbeat carries its higher term and deposes S1, so there is no leader.
   expect(run(['ignoresSuccessor'])).toEqual([false, false]);
 });
 
-test('trap 44: a server stranded in a newer term is answered to, not ignored for ever', () => {
+test('a server stuck in a higher term replies to the leader, which adopts that term', () => {
   const stranded = candidate(options, { id: 3, term: 9 });
-  const refusal = step(stranded, appendEntriesInput(1, 2, '', { first: 1 }), {
+  const rejection = step(stranded, appendEntriesInput(1, 2, '', { first: 1 }), {
     ...options,
     stickiness: true,
     checkQuorum: true,
   });
-  expect(firedOf(refusal)).toEqual(['AE-1!']);
-  const s1 = step(leader(options, { term: 2 }), from(3, messagesOf(refusal)[0]!), options).server;
+  expect(firedOf(rejection)).toEqual(['AE-1!']);
+  const s1 = step(leader(options, { term: 2 }), from(3, messagesOf(rejection)[0]!), options).server;
   expect(s1.persistent.currentTerm).toBe(9);
 });
 
 const members = (server: Server) => formatTestConfiguration(configurationOf(server, options));
 
-/** S1 leads four servers in term 2. */
-const four = { id: 1, role: 'leader', currentTerm: 2, members: { voters: [1, 2, 3, 4] } } as const;
-const removes = (...voters: number[]) => ({ type: 'changeMembers', voters, learners: [] }) as const;
+/** S1 is the leader of four servers in term 2. */
+const leaderOfFour = { id: 1, role: 'leader', currentTerm: 2, members: { voters: [1, 2, 3, 4] } } as const;
+const changeTo = (...voters: number[]) => ({ type: 'changeMembers', voters, learners: [] }) as const;
 const acknowledges = (id: number, index: number) => from(id, appendEntriesResponse(2, true, index, index, 0, 0));
 
-test('trap 45: the members are those of the log, committed or not, and those before when the entry goes', () => {
+test('a server uses an uncommitted configuration, and reverts it when the entry is deleted', () => {
   const log = [1, { term: 1, voters: [1, 2] }];
   const s2 = serverFromSpec({ id: 2, currentTerm: 1, log, commitIndex: 1 }, options);
-  // It needs the vote of S1 now, and S3 is not asked.
+  // S2 requests a vote only from S1, because S3 is no longer a member.
   expect(messagesOf(step(s2, ELECTION_TIMEOUT, options))).toHaveLength(1);
   const { server } = step(s2, appendEntriesInput(3, 2, '1 2', { first: 2 }), options);
   expect(messagesOf(step(server, ELECTION_TIMEOUT, options))).toHaveLength(2);
 });
 
-test('trap 46: another change waits while the last one is not committed', () => {
+test('a membership change waits until the previous one is committed', () => {
   const log = [2, { term: 2, voters: [1, 2, 3] }];
-  const s1 = serverFromSpec({ ...four, log, commitIndex: 1 }, options);
-  const after = (given: typeof options) => members(step(s1, removes(1, 2), given).server);
+  const s1 = serverFromSpec({ ...leaderOfFour, log, commitIndex: 1 }, options);
+  const after = (testOptions: typeof options) => members(step(s1, changeTo(1, 2), testOptions).server);
   expect([after(options), after(without('changesAgainAtOnce'))]).toEqual(['1 2 3', '1 2']);
 });
 
-test('trap 47: a new leader waits until it has committed an entry of its own term', () => {
-  const s1 = serverFromSpec({ ...four, log: [1, 2], commitIndex: 1 }, options);
-  const after = (given: typeof options) => members(step(s1, removes(1, 2, 3), given).server);
+test('a new leader does not change the configuration until it has committed an entry from its term', () => {
+  const s1 = serverFromSpec({ ...leaderOfFour, log: [1, 2], commitIndex: 1 }, options);
+  const after = (testOptions: typeof options) => members(step(s1, changeTo(1, 2, 3), testOptions).server);
   expect([after(options), after(without('changesBeforeCommit'))]).toEqual(['1 2 3 4', '1 2 3']);
 });
 
-test('trap 48: a leader that is removed does not count its own copy', () => {
+test('a removed leader does not count its own replica', () => {
   const log = [2, { term: 2, voters: [2, 3, 4] }];
-  const s1 = serverFromSpec({ ...four, log, commitIndex: 1 }, options);
-  const after = (given: typeof options) => step(s1, acknowledges(2, 2), given).server.volatile.commitIndex;
+  const s1 = serverFromSpec({ ...leaderOfFour, log, commitIndex: 1 }, options);
+  const after = (testOptions: typeof options) => step(s1, acknowledges(2, 2), testOptions).server.volatile.commitIndex;
   expect([after(options), after(without('countsRemovedLeader'))]).toEqual([1, 2]);
 });
 
-test('trap 49: and leads on until its removal is committed', () => {
+test('a removed leader remains leader until its removal is committed', () => {
   const log = [2, { term: 2, voters: [2, 3, 4] }];
-  const s1 = serverFromSpec({ ...four, log, commitIndex: 1 }, options);
-  const after = (given: typeof options) => step(s1, acknowledges(2, 2), given).server.volatile.role.name;
+  const s1 = serverFromSpec({ ...leaderOfFour, log, commitIndex: 1 }, options);
+  const after = (testOptions: typeof options) => step(s1, acknowledges(2, 2), testOptions).server.volatile.role.name;
   expect([after(options), after(without('resignsEarly'))]).toEqual(['leader', 'follower']);
 });
 
-test('trap 50: old and new members need a majority each, not one of all together', () => {
+test('joint consensus needs a majority of each configuration, not of their union', () => {
   const log = [2, { term: 2, voters: [1, 4, 5], outgoing: [1, 2, 3] }];
-  const s1 = serverFromSpec({ ...four, log, commitIndex: 1, matchIndex: { 4: 2 } }, options);
-  const after = (given: typeof options) => step(s1, acknowledges(5, 2), given).server.volatile.commitIndex;
+  const s1 = serverFromSpec({ ...leaderOfFour, log, commitIndex: 1, matchIndex: { 4: 2 } }, options);
+  const after = (testOptions: typeof options) => step(s1, acknowledges(5, 2), testOptions).server.volatile.commitIndex;
   expect([after(options), after(without('countsUnion'))]).toEqual([1, 2]);
 });

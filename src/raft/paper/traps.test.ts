@@ -1,6 +1,6 @@
 /**
- * Mistakes that implementations of Raft have made, each in the situation that shows it. Those that one broken rule
- * brings about are run twice, with the rule and without it.
+ * Tests for common mistakes in implementations of basic Raft. If a mistake corresponds to one broken rule, the test
+ * runs both with the correct rule and with the mistake.
  */
 import { describe, expect, test } from 'vitest';
 import { defaultOptions, NOBODY, rules, type Rules, step } from '../index.ts';
@@ -28,26 +28,26 @@ const without = (change: Partial<Rules>) => ({ ...options, rules: { ...rules, ..
 const appends = (sent: SentMessage) => sent.message.type === 'AppendEntriesRequest';
 
 describe('elections', () => {
-  test('trap 1: a refused candidate, however often it asks, does not keep others from campaigning', () => {
+  test('denying a vote does not reset the election timer, so a losing candidate cannot delay other servers', () => {
     const stale = requestVoteInput(3, 4, '1');
     const voter = follower({ term: 3, log: '1 3' });
     expect(setsTimer(step(voter, stale, options), 'election')).toBe(false);
     expect(setsTimer(step(voter, stale, without(MUTANTS.timerHearsRefusals.change)), 'election')).toBe(true);
   });
 
-  test('trap 2: a leader of an earlier term is no sign of life', () => {
+  test('AppendEntries from an earlier term does not reset the election timer', () => {
     expect(
       setsTimer(step(follower({ term: 2 }), appendEntriesInput(2, 1, '', { first: 1 }), options), 'election'),
     ).toBe(false);
   });
 
-  test('trap 3: the current leader is one, even while its entries do not fit', () => {
+  test('AppendEntries from the current leader resets the election timer even after a log mismatch', () => {
     const result = step(follower({ term: 2 }), appendEntriesInput(2, 2, '1 2', { first: 3 }), options);
     expect(messagesOf(result)).toMatchObject([{ success: false }]);
     expect(setsTimer(result, 'election')).toBe(true);
   });
 
-  test('trap 4: every setting of the timer asks for a new draw; the core names no duration', () => {
+  test('each election sets the timer again without a duration, so the caller picks a new random one', () => {
     const first = step(follower(), ELECTION_TIMEOUT, options);
     const second = step(first.server, ELECTION_TIMEOUT, options);
     for (const result of [first, second]) {
@@ -55,7 +55,7 @@ describe('elections', () => {
     }
   });
 
-  test('trap 5: following a leader of the same term does not give the vote back', () => {
+  test('becoming a follower in the same term does not clear votedFor', () => {
     const run = (change: Partial<Rules>) => {
       const cluster = new Cluster({ servers: 3, options: { rules: { ...rules, ...change } } });
       cluster.timeout(1);
@@ -68,7 +68,7 @@ describe('elections', () => {
     expect([...run({ clearsVote: () => true }).oracle.broken]).toContain('Election Safety');
   });
 
-  test('trap 6: a vote that is not on disk has not been given', () => {
+  test('a vote is not sent until it is on disk', () => {
     const run = (change: Partial<Rules>) => {
       const cluster = new Cluster({ servers: 3, slowDisks: true, options: { rules: { ...rules, ...change } } });
       for (const id of [1, 3]) {
@@ -85,7 +85,7 @@ describe('elections', () => {
     expect([...run({ waitsForTerm: () => 0 }).oracle.broken]).toContain('Election Safety');
   });
 
-  test('trap 7: with three of five down, nobody is elected', () => {
+  test('no leader is elected while three of five servers are down', () => {
     const cluster = new Cluster({ servers: 5 });
     for (const id of [3, 4, 5]) cluster.crash(id);
     for (let tries = 0; tries < 3; tries++) {
@@ -95,7 +95,7 @@ describe('elections', () => {
     expect(cluster.isLeader(1)).toBe(false);
   });
 
-  test('trap 8: half of an even number is no majority', () => {
+  test('half of an even-sized cluster is not a majority', () => {
     const run = (change: Partial<Rules>) => {
       const cluster = new Cluster({ servers: 4, options: { rules: { ...rules, ...change } } });
       cluster.timeout(1);
@@ -108,27 +108,27 @@ describe('elections', () => {
     expect([...run(MUTANTS.halfIsEnough.change).oracle.broken]).toContain('Election Safety');
   });
 
-  test('trap 9: a yes of an earlier term does not count', () => {
+  test('a vote from an earlier term does not count', () => {
     const once = step(candidate(options, { term: 3 }), from(2, requestVoteResponse(2, true)), options);
     expect(once.server.volatile.role).toMatchObject({ votes: [0, 1, 0, 0, 0, 0] });
     expect(firedOf(once)).toEqual(['TM-3!']);
   });
 
-  test('trap 10: the same yes twice is one vote', () => {
-    const yes = from(2, requestVoteResponse(1, true));
-    const once = step(candidate(options), yes, options);
-    const twice = step(once.server, yes, options);
+  test('a duplicate vote counts once', () => {
+    const vote = from(2, requestVoteResponse(1, true));
+    const once = step(candidate(options), vote, options);
+    const twice = step(once.server, vote, options);
     expect(twice.server).toBe(once.server);
     expect(factsOf(twice, 'EL-3')).toEqual({ votes: 2, needed: 3 });
   });
 
-  test('trap 11: a long log of an old term does not step a short one of a later term', () => {
+  test('a long log with an earlier last term is less up-to-date than a short log with a later one', () => {
     expect(messagesOf(step(follower({ term: 3, log: '1 3' }), requestVoteInput(2, 4, '1 1 1'), options))).toEqual([
       requestVoteResponse(4, false),
     ]);
   });
 
-  test('trap 12: equal logs are up-to-date, or nobody could ever be elected', () => {
+  test('an identical log counts as up-to-date, or no candidate could win', () => {
     const run = (change: Partial<Rules>) => {
       const cluster = new Cluster({ servers: 3, logs: ['1', '1', '1'], options: { rules: { ...rules, ...change } } });
       for (const id of [1, 2, 3, 1]) {
@@ -143,30 +143,31 @@ describe('elections', () => {
 });
 
 describe('AppendEntries', () => {
-  test('trap 13: a heartbeat goes through the consistency check before it commits anything', () => {
+  test('a heartbeat must pass the consistency check before it advances commitIndex', () => {
     const heartbeat = appendEntriesInput(2, 2, '1 1 2', { first: 4, commit: 3 });
     const lagging = follower({ term: 2, log: '1' });
     expect(step(lagging, heartbeat, options).server.volatile.commitIndex).toBe(0);
     expect(step(lagging, heartbeat, without(MUTANTS.skipsCheckOnHeartbeat.change)).server.volatile.commitIndex).toBe(3);
   });
 
-  test('trap 14: a shorter request that comes late does not shorten the log', () => {
-    const one = appendEntriesInput(2, 1, '1', { first: 1 });
-    const two = appendEntriesInput(2, 1, '1 1', { first: 1 });
-    const run = (given: typeof options) => step(step(follower(), two, given).server, one, given);
+  test('a late request with fewer entries does not truncate the log', () => {
+    const shortRequest = appendEntriesInput(2, 1, '1', { first: 1 });
+    const longRequest = appendEntriesInput(2, 1, '1 1', { first: 1 });
+    const run = (testOptions: typeof options) =>
+      step(step(follower(), longRequest, testOptions).server, shortRequest, testOptions);
     expect(termsOf(run(options).server.persistent.log)).toBe('1 1');
     expect(firedOf(run(options))).toContain('AE-8');
     expect(termsOf(run(without(MUTANTS.truncatesAlways.change)).server.persistent.log)).toBe('1');
   });
 
-  test('trap 15: an unverified tail is not committed', () => {
+  test('a follower does not advance commitIndex over entries that the request did not confirm', () => {
     const old = follower({ term: 2, log: '1 1 1' });
     const heartbeat = appendEntriesInput(2, 2, '1', { first: 2, commit: 3 });
     expect(step(old, heartbeat, options).server.volatile.commitIndex).toBe(1);
     expect(step(old, heartbeat, without(MUTANTS.commitsOwnEnd.change)).server.volatile.commitIndex).toBe(3);
   });
 
-  test('trap 16: matchIndex is what the answer verified, not what the leader’s log has grown to', () => {
+  test('matchIndex comes from the reply, not from the current length of the leader’s log', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
     cluster.client(1);
@@ -177,13 +178,13 @@ describe('AppendEntries', () => {
     expect(cluster.server(1).volatile.commitIndex).toBe(1);
   });
 
-  test('trap 17, LR-4: a late answer moves neither matchIndex nor nextIndex back', () => {
+  test('LR-4: a late reply decreases neither matchIndex nor nextIndex', () => {
     const s1 = leader(options, { log: '1 1 1', matchIndex: { 2: 3 } });
     const result = step(s1, from(2, appendEntriesResponse(1, true, 1, 0, 0, 0)), options);
     expect(result.server).toBe(s1);
   });
 
-  test('trap 18: a leader elected again knows nothing of what it knew before', () => {
+  test('a reelected leader resets matchIndex', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 3);
     for (let i = 0; i < 2; i++) cluster.client(1);
@@ -196,19 +197,19 @@ describe('AppendEntries', () => {
     expect(cluster.server(1).volatile.role).toMatchObject({ matchIndex: [0, 2, 0, 0] });
   });
 
-  test('trap 19: a refusal for the term deposes the leader; it does not move nextIndex', () => {
+  test('a rejection with a higher term deposes the leader instead of causing a retry', () => {
     const s1 = leader(options, { term: 2, log: '1 2' });
     const result = step(s1, from(2, appendEntriesResponse(3, false, 0, 2, 0, 0)), options);
     expect(result.server.volatile.role.name).toBe('follower');
     expect(messagesOf(result)).toEqual([]);
   });
 
-  test('trap 19: the refusal itself cannot be mistaken for a mismatch', () => {
+  test('a rejection for a stale term carries no conflict hint', () => {
     const result = step(follower({ term: 3, log: '1' }), appendEntriesInput(2, 2, '1 2', { first: 3 }), options);
     expect(messagesOf(result)).toMatchObject([{ conflictTerm: 0, conflictIndex: 0 }]);
   });
 
-  test('trap 24: a late request with a lower leaderCommit does not move commitIndex back', () => {
+  test('a late request with a lower leaderCommit does not decrease commitIndex', () => {
     const server = follower({ log: '1 1 1', commitIndex: 3 });
     const result = step(server, appendEntriesInput(2, 1, '1 1 1', { first: 4, commit: 1 }), options);
     expect(result.server.volatile.commitIndex).toBe(3);
@@ -217,20 +218,20 @@ describe('AppendEntries', () => {
 });
 
 describe('commitment', () => {
-  test('trap 20: copies of an old entry do not commit it', () => {
+  test('an entry from an earlier term is not committed by counting replicas', () => {
     const s1 = leader(options, { term: 4, log: '1 2', commitIndex: 1, matchIndex: { 2: 2 } });
     const reply = from(3, appendEntriesResponse(4, true, 2, 1, 0, 0));
     expect(step(s1, reply, options).server.volatile.commitIndex).toBe(1);
     expect(step(s1, reply, without(MUTANTS.commitsByCount.change)).server.volatile.commitIndex).toBe(2);
   });
 
-  test('trap 21: old entries in front do not stop a current one behind them from committing', () => {
+  test('uncommitted entries from earlier terms do not block the commit of a current-term entry', () => {
     const s1 = leader(options, { term: 4, log: '1 2 4', commitIndex: 1, matchIndex: { 2: 3 } });
     const reply = from(3, appendEntriesResponse(4, true, 3, 2, 0, 0));
     expect(step(s1, reply, options).server.volatile.commitIndex).toBe(3);
   });
 
-  test('trap 22: a leader whose own disk is behind does not count itself', () => {
+  test('a leader does not count its own replica before it is on disk', () => {
     const run = (change: Partial<Rules>) => {
       const cluster = new Cluster({ servers: 3, slowDisks: true, options: { rules: { ...rules, ...change } } });
       cluster.timeout(1);
@@ -248,7 +249,7 @@ describe('commitment', () => {
     expect(run(MUTANTS.countsUnwrittenCopy.change)).toBe(1);
   });
 
-  test('trap 23: entries are applied one by one, none left out', () => {
+  test('entries are applied in order, without gaps', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
     for (let i = 0; i < 4; i++) cluster.client(1);
@@ -258,7 +259,7 @@ describe('commitment', () => {
     for (const id of [1, 2, 3]) expect(cluster.applied[id]!.map((entry) => entry.index)).toEqual([1, 2, 3, 4]);
   });
 
-  test('trap 25: commitIndex is not on disk, so it cannot be ahead of the log after a crash', () => {
+  test('commitIndex is not persisted, so it cannot exceed the log after a crash', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
     cluster.client(1);
@@ -273,18 +274,18 @@ describe('commitment', () => {
 describe('clients', () => {
   const request = { type: 'clientRequest', request: 1, command: {} } as const;
 
-  test('trap 26: two followers never send a client back and forth: a new term forgets the leader', () => {
+  test('a follower forgets the leader in a new term, so clients are not redirected in a loop', () => {
     const s2 = step(follower({ id: 2, term: 1, leaderId: 3 }), requestVoteInput(1, 2, ''), options).server;
     expect(effectsOf(step(s2, request, options), 'answer')).toMatchObject([
       { answer: { status: 'notLeader', leaderId: NOBODY } },
     ]);
   });
 
-  test('trap 27: the answer comes after applying, neither with the append nor with the majority alone', () => {
+  test('the leader responds only after applying the entry', () => {
     const s1 = leader(options, { log: '1', commitIndex: 1, matchIndex: { 2: 1, 3: 1 } });
-    const asked = step(s1, request, options);
-    expect(effectsOf(asked, 'answer')).toEqual([]);
-    let { server } = step(asked.server, { type: 'written', write: 1, lastIndex: 2 }, options);
+    const appended = step(s1, request, options);
+    expect(effectsOf(appended, 'answer')).toEqual([]);
+    let { server } = step(appended.server, { type: 'written', write: 1, lastIndex: 2 }, options);
     server = step(server, from(2, appendEntriesResponse(1, true, 2, 1, 0, 0)), options).server;
     const done = step(server, from(3, appendEntriesResponse(1, true, 2, 1, 0, 0)), options);
     const order = done.effects.map((effect) => effect.type).filter((type) => type === 'apply' || type === 'answer');
@@ -293,7 +294,7 @@ describe('clients', () => {
     expect(effectsOf(tooEarly, 'answer')).toMatchObject([{ answer: { status: 'applied' } }]);
   });
 
-  test('trap 28: a deposed leader tells its clients that the outcome is unknown, and the entry may still commit', () => {
+  test('a deposed leader tells its clients that the outcome is unknown, and the entry may still commit', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
     const id = cluster.client(1);
@@ -308,18 +309,18 @@ describe('clients', () => {
   });
 });
 
-describe('traffic', () => {
-  test('LR-5: a refusal that comes twice moves nextIndex once', () => {
+describe('message traffic', () => {
+  test('LR-5: a duplicate rejection decreases nextIndex only once', () => {
     const s1 = leader(options, { term: 2, log: '1 1 2' });
-    const refusal = from(2, appendEntriesResponse(2, false, 0, 3, 0, 0));
-    const once = step(s1, refusal, options);
-    const twice = step(once.server, refusal, options);
+    const rejection = from(2, appendEntriesResponse(2, false, 0, 3, 0, 0));
+    const once = step(s1, rejection, options);
+    const twice = step(once.server, rejection, options);
     expect(twice.server).toBe(once.server);
     expect(factsOf(twice, 'LR-5')).toEqual({ prevLogIndex: 3, nextIndex: 3 });
     expect(messagesOf(twice)).toEqual([]);
   });
 
-  test('LR-3: what is on its way is not sent again with every answer', () => {
+  test('LR-3: entries in flight are not resent after each reply', () => {
     const cluster = new Cluster({ servers: 3 });
     cluster.elect(1, 2);
     for (let i = 0; i < 10; i++) cluster.client(1);
@@ -329,7 +330,7 @@ describe('traffic', () => {
     expect(cluster.inFlight.filter((sent) => sent.to === 2)).toEqual([]);
   });
 
-  test('LR-3: a long tail goes in batches, each after the answer to the one before', () => {
+  test('LR-3: a long backlog is sent in batches, each after the previous one is acknowledged', () => {
     const logs = [Array(10).fill(1).join(' '), ''];
     const cluster = new Cluster({ servers: 3, logs, options: { maxEntries: 4 } });
     cluster.elect(1, 3);

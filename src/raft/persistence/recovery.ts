@@ -1,4 +1,4 @@
-/** Starting, for the first time or again after a crash (§5.1, PS-4). */
+/** Starts a server, for the first time or after a crash (§5.1, PS-4). */
 import { commitTo } from '../replication/commitment.ts';
 import { restartElectionTimer } from '../roles/election-timer.ts';
 import { actedReport } from '../core/reports.ts';
@@ -8,53 +8,53 @@ import { freshPersistent, freshVolatile, persistentOf, serverOf, writesOf } from
 import { emit, report, type Turn } from '../core/turn.ts';
 import { NOBODY, type Options, type Persistent, type Server, type ServerId, type WriteId } from '../core/types.ts';
 
-const FORGOT = actedReport('PS-4');
-const FOLLOWS = actedReport('RO-1');
+const VOLATILE_STATE_LOST = actedReport('PS-4');
+const STARTED_AS_FOLLOWER = actedReport('RO-1');
 
-/** A server before its first step: `start` starts it. `persistent` gives it a history that its disk holds. */
+/** Creates a server that has not run yet. Step it with a `start` input. `persistent` is the content of its disk. */
 export function bootServer(id: ServerId, persistent: Persistent = freshPersistent()): Server {
-  return startOf(id, persistent, 0);
+  return freshServer(id, persistent, 0);
 }
 
-/** MC-13: one that comes later, to be added. It belongs to no cluster before a leader has told it of one. */
+/** MC-13: creates a server to be added to a cluster. It has no configuration until it receives one from a leader. */
 export const bootNewServer = (id: ServerId): Server => bootServer(id, persistentOf(0, NOBODY, newServerLog()));
 
 /**
- * PS-4: nothing else of the life before than its disk is left: the environment has dropped its timers, its writes
- * under way and the messages that waited for them. commitIndex and lastApplied are found again from the leader and the
- * log, and the state machine with them (PS-5); what a snapshot covers is there at once.
+ * PS-4: only the disk survives a crash. The caller must already have dropped the server's timers, its unfinished writes
+ * and the messages that waited for them. The snapshot is restored immediately. The server then relearns commitIndex
+ * from the leader and rebuilds the state machine from the log (PS-5).
  */
 export function restart(turn: Turn, options: Options): void {
-  report(turn, FORGOT);
+  report(turn, VOLATILE_STATE_LOST);
   start(turn, options);
   if (options.rules.waitsAfterRestart()) honorLease(turn, options);
 }
 
 /**
- * RO-1: begins as a follower with all that its disk held (PS-6). The numbering of writes goes on, so that no report
- * about a life before is ever taken for one about this.
+ * RO-1: starts as a follower with the state on disk (PS-6). Write ids continue from before the crash, so a stale
+ * completion can't be mistaken for that of a new write.
  */
 export function start(turn: Turn, options: Options): void {
   const { id, persistent, volatile } = turn.server;
-  turn.server = startOf(id, options.rules.recovered(persistent), volatile.writes.issued);
+  turn.server = freshServer(id, options.rules.recovered(persistent), volatile.writes.issued);
   const snapshot = snapshotOf(turn.server.persistent.log);
   if (snapshot !== null) emit(turn, { type: 'restore', snapshot });
-  report(turn, FOLLOWS);
+  report(turn, STARTED_AS_FOLLOWER);
   if (options.membersAtApply === true) applyChanges(turn, options);
   restartElectionTimer(turn, options);
 }
 
 /**
- * Where a change of the members counts once it is applied, it must count again at once. And whoever is sent the next change
- * must hear that this one is committed: else it would go by members two changes ago, whose majorities miss those of now.
- * etcd keeps commitIndex on disk for that.
+ * With `membersAtApply`, reapplies the configuration entries that were applied before the crash. The server must also
+ * report them as committed when it replicates the next change. Otherwise, a follower could be two configurations
+ * behind, and its majorities might not overlap with current ones. etcd persists commitIndex for the same reason.
  */
 function applyChanges(turn: Turn, options: Options): void {
   const { log } = turn.server.persistent;
-  const known = Math.min(log.applied ?? 0, lastIndex(log));
-  if (known > turn.server.volatile.commitIndex) commitTo(turn, known, options);
+  const appliedIndex = Math.min(log.applied ?? 0, lastIndex(log));
+  if (appliedIndex > turn.server.volatile.commitIndex) commitTo(turn, appliedIndex, options);
 }
 
-function startOf(id: ServerId, persistent: Persistent, issued: WriteId): Server {
+function freshServer(id: ServerId, persistent: Persistent, issued: WriteId): Server {
   return serverOf(id, persistent, freshVolatile(persistent.log, writesOf(issued, issued, issued, issued)));
 }

@@ -1,11 +1,11 @@
-/** The disk reports back: what a server said or did may now count for itself. */
+/** Handles a completed disk write, after which a server may count its own vote or its own replica. */
 import { countOwnCopy } from '../replication/commitment.ts';
 import { countOwnVote } from '../elections/candidate.ts';
 import { volatileOf, writesOf } from '../core/state.ts';
 import { changeVolatile, type Turn } from '../core/turn.ts';
 import type { Index, Options, WriteId } from '../core/types.ts';
 
-/** `write` and all before it are durable; the log was `lastIndex` long when it was issued. */
+/** `write` and all earlier writes are durable. `lastIndex` is the last log index at the time `write` was issued. */
 export function handleWriteCompleted(turn: Turn, write: WriteId, lastIndex: Index, options: Options): void {
   const { commitIndex, lastApplied, leaderId, role, writes, reads } = turn.server.volatile;
   if (write <= writes.written) return;

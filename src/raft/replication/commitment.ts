@@ -1,4 +1,4 @@
-/** When an entry is committed, and what follows from it (§5.3, §5.4.2). */
+/** Advances commitIndex and applies committed entries (§5.3, §5.4.2). */
 import { respondToApplied } from '../core/client-responses.ts';
 import { configurationOf } from '../core/configuration.ts';
 import { changeLog } from '../core/durability.ts';
@@ -14,7 +14,7 @@ const OWN_COPY = actedReport('PS-3');
 const EARLIER_TERMS = actedReport('CM-2');
 const APPLIED = actedReport('AP-1');
 
-/** PS-3: the leader's own copy counts as far as its disk holds it; only then does it help to commit. */
+/** PS-3: the leader counts its own replica toward a majority only up to the last index on its disk. */
 export function countOwnCopy(turn: Turn, durableIndex: Index, options: Options): void {
   const { id, persistent, volatile } = turn.server;
   const { role } = volatile;
@@ -29,10 +29,10 @@ export function countOwnCopy(turn: Turn, durableIndex: Index, options: Options):
 }
 
 /**
- * CM-1: one server's copy has grown from `before` to `copied`. Commits what a majority holds, if the highest such
- * entry is of the leader's own term. Terms never fall along a log, so if that entry is older, all before it are; and
- * a majority of copies alone does not protect those (Figure 8). MC-3: an entry that changes the members is committed by
- * those that it names, because the leader goes by it already.
+ * CM-1: called when a server's matchIndex has grown from `before` to `copied`. Advances commitIndex to the highest
+ * entry on a majority, if that entry is from the leader's term. If it is older, so are all entries before it, and a
+ * majority of replicas does not protect such entries (Figure 8).
+ * MC-3: a configuration entry is committed by the configuration that it introduces, which the leader already uses.
  */
 export function advanceCommitIndex(turn: Turn, before: Index, copied: Index, options: Options): void {
   const { id, persistent, volatile } = turn.server;
@@ -44,8 +44,8 @@ export function advanceCommitIndex(turn: Turn, before: Index, copied: Index, opt
   const groups = rules.groups(configurationOf(turn.server, options));
   const agreed = agreedIndexOfAllGroups(matchIndex, groups, commitIndex, id, rules);
   const commits = agreed > commitIndex && rules.mayCommit(log, agreed, currentTerm, commitIndex);
-  // A majority that stood before this copy came has been judged before, unless others decide now (MC-2); the news is then
-  // about `copied`.
+  // Choose the entry to report on. A majority that existed before this update was already reported, so report on
+  // `copied` instead, unless the majority now commits (as after a configuration change, MC-2).
   const index = commits || agreed > Math.max(before, commitIndex) ? agreed : copied;
   const count = countQuorum(matchIndex, index, groups, id, rules);
   const { agreed: copies, needed } = count;
@@ -56,7 +56,7 @@ export function advanceCommitIndex(turn: Turn, before: Index, copied: Index, opt
     );
     if (termAt(log, commitIndex + 1) < currentTerm) report(turn, EARLIER_TERMS);
     commitTo(turn, agreed, options);
-    // Fewer may be needed from here on, and what follows may lie with them already.
+    // The newly applied configuration may need fewer replicas, which later entries may already have.
     if (changesAtApply(log, turn.server.persistent.log, options)) {
       advanceCommitIndex(turn, agreed, lastIndex(log), options);
     }
@@ -69,8 +69,8 @@ export function advanceCommitIndex(turn: Turn, before: Index, copied: Index, opt
 }
 
 /**
- * AP-1, AP-2: whatever is committed is applied at once, entry by entry; a state machine is given nothing else. So no server
- * ever stands for election with a change that it knows to be committed and has not applied (LN-4).
+ * AP-1, AP-2: sets commitIndex and immediately applies the new entries in order. A server therefore never starts an
+ * election with a configuration entry that it knows is committed but has not applied (LN-4).
  */
 export function commitTo(turn: Turn, commitIndex: Index, options: Options): void {
   const { log } = turn.server.persistent;
@@ -78,7 +78,7 @@ export function commitTo(turn: Turn, commitIndex: Index, options: Options): void
   const before = lastApplied;
   while (lastApplied < commitIndex) {
     const entry = entryAt(log, lastApplied + 1);
-    // Only a broken rule lets commitIndex pass the log's end (trap 13).
+    // Only a broken rule can move commitIndex past the end of the log.
     if (entry === undefined) break;
     lastApplied++;
     emit(turn, { type: 'apply', index: lastApplied, entry });
@@ -90,7 +90,7 @@ export function commitTo(turn: Turn, commitIndex: Index, options: Options): void
   respondToApplied(turn, options);
 }
 
-/** Where a change counts once applied (`membersAtApply`), it must count after a restart as well. */
+/** Persists the index of the applied configuration entry, so that it survives a restart with `membersAtApply`. */
 function keepAppliedChange(turn: Turn, lastApplied: Index, options: Options): void {
   const { log } = turn.server.persistent;
   const change = configurationEntryUpTo(log, lastApplied);
@@ -102,16 +102,16 @@ function keepAppliedChange(turn: Turn, lastApplied: Index, options: Options): vo
 const changesAtApply = (before: Log, after: Log, { membersAtApply }: Options): boolean =>
   membersAtApply === true && before.applied !== after.applied;
 
-/** Whether a report comes from a leader counting the copies of an entry. It then has one of the three outcomes below. */
+/** Whether a report comes from a leader counting the replicas of an entry. The three outcomes follow below. */
 export const isCopyCount = ({ rule }: Fired): boolean => rule === 'CM-1';
 
-/** The leader advanced commitIndex. */
+/** Whether the leader advanced commitIndex. */
 export const advancesCommit = (fired: Fired): boolean => isCopyCount(fired) && fired.verdict === 'acted';
 
-/** The entry is not on a majority yet. */
+/** Whether the entry is not on a majority yet. */
 export const lacksCopies = (fired: Fired): boolean =>
   isCopyCount(fired) && fired.verdict === 'refused' && fired.facts['currentTerm'] === undefined;
 
-/** The entry is on a majority, but is from an earlier term (Figure 8). */
+/** Whether the entry is on a majority but is from an earlier term (Figure 8). */
 export const lacksOwnTermEntry = (fired: Fired): boolean =>
   isCopyCount(fired) && fired.verdict === 'refused' && fired.facts['currentTerm'] !== undefined;

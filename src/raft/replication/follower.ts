@@ -1,4 +1,4 @@
-/** AppendEntries at the receiver (Figure 2, §5.3): the consistency check, and a log that follows the leader's. */
+/** The AppendEntries handler (Figure 2, §5.3): runs the consistency check and makes the log match the leader's. */
 import { commitTo } from './commitment.ts';
 import { changeLog, sendAcknowledgment, sendAfterTermWrite } from '../core/durability.ts';
 import { syncElectionTimer, restartElectionTimer } from '../roles/election-timer.ts';
@@ -27,7 +27,7 @@ export function handleAppendEntriesRequest(
   const { currentTerm } = turn.server.persistent;
   if (rules.refusesOldLeader(request.term, currentTerm)) {
     report(turn, rejectedReport('AE-1', { term: request.term, currentTerm }));
-    refuse(turn, from, request, 'old', options);
+    rejectRequest(turn, from, request, 'old', options);
     return;
   }
   if (!acceptLeader(turn, request, options)) return;
@@ -36,17 +36,17 @@ export function handleAppendEntriesRequest(
     const { prevLogIndex, prevLogTerm } = request;
     const ownTerm = termAt(log, prevLogIndex);
     report(turn, rejectedReport('AE-2', { prevLogIndex, prevLogTerm, ownTerm, ownLastIndex: lastIndex(log) }));
-    refuse(turn, from, request, 'mismatch', options);
+    rejectRequest(turn, from, request, 'mismatch', options);
     return;
   }
   report(turn, CONSISTENT);
-  take(turn, from, request, options);
+  acceptRequest(turn, from, request, options);
 }
 
 /**
- * RO-2, LR-7: whoever hears from the leader of its term follows it, and only followers take entries. A *leader*
- * never hears one in correct Raft; where a broken rule has made two leaders of a term, it says so and stays as it is:
- * both are then there to be seen.
+ * RO-2, LR-7: makes the server a follower of the sender, because only followers accept entries. Returns false if the
+ * server is itself the leader of that term, which only a broken rule can cause. It then remains leader, so that the
+ * user can see both leaders.
  */
 export function acceptLeader(turn: Turn, request: FromLeader, options: Options): boolean {
   const { role } = turn.server.volatile;
@@ -65,25 +65,31 @@ export function acceptLeader(turn: Turn, request: FromLeader, options: Options):
 type FromLeader = Pick<AppendEntriesRequest, 'term' | 'leaderId'>;
 
 /**
- * A refusal for the term names no conflict: it must not be mistaken for a mismatch (LR-5). It is always sent, or a server
- * in a newer term that nobody elects would be left out for ever (PV-7).
+ * A rejection for a stale term has no conflict hint, so that it can't be mistaken for a log mismatch (LR-5). It is
+ * always sent, because otherwise a server with a higher term that cannot win an election could never rejoin (PV-7).
  */
-function refuse(turn: Turn, to: ServerId, request: AppendEntriesRequest, why: AppendOutcome, options: Options): void {
+function rejectRequest(
+  turn: Turn,
+  to: ServerId,
+  request: AppendEntriesRequest,
+  outcome: AppendOutcome,
+  options: Options,
+): void {
   const { rules } = options;
   const { currentTerm, log } = turn.server.persistent;
   const { prevLogIndex } = request;
-  if (rules.restartsTimerOnAppend(why)) restartElectionTimer(turn, options);
-  const hint = why === 'mismatch' && options.fastBacktrack;
+  if (rules.restartsTimerOnAppend(outcome)) restartElectionTimer(turn, options);
+  const hint = outcome === 'mismatch' && options.fastBacktrack;
   const conflictTerm = hint ? rules.conflictTerm(log, prevLogIndex) : 0;
   const conflictIndex = hint ? rules.conflictIndex(log, prevLogIndex) : 0;
-  const old = why === 'old';
-  const response = appendEntriesResponse(currentTerm, false, 0, prevLogIndex, conflictTerm, conflictIndex, old);
-  // Rounds are counted anew in each term, so one of an old term would pass for one of this (RI-3).
-  sendAfterTermWrite(turn, to, old ? response : inRound(response, request.round), options);
+  const isStale = outcome === 'old';
+  const response = appendEntriesResponse(currentTerm, false, 0, prevLogIndex, conflictTerm, conflictIndex, isStale);
+  // Round numbers restart in each term, so a round from an earlier term could be mistaken for a current one (RI-3).
+  sendAfterTermWrite(turn, to, isStale ? response : inRound(response, request.round), options);
 }
 
-/** The logs agree up to prevLogIndex: makes them agree up to the request's last entry, and says so (AE-7). */
-function take(turn: Turn, to: ServerId, request: AppendEntriesRequest, options: Options): void {
+/** Merges a request that passed the consistency check, and acknowledges up to its last entry (AE-7). */
+function acceptRequest(turn: Turn, to: ServerId, request: AppendEntriesRequest, options: Options): void {
   const { rules } = options;
   const { prevLogIndex, entries } = request;
   const verified = prevLogIndex + entries.length;
@@ -96,8 +102,8 @@ function take(turn: Turn, to: ServerId, request: AppendEntriesRequest, options: 
 }
 
 /**
- * AE-3, AE-4: only a real conflict shortens the log, and what it holds already stays as it is. A shorter, older
- * request that arrives late therefore takes nothing away (AE-8).
+ * AE-3, AE-4: truncates the log only at a real conflict, and keeps matching entries. A delayed request with fewer
+ * entries therefore deletes nothing (AE-8).
  */
 function mergeEntries(turn: Turn, request: AppendEntriesRequest, options: Options): void {
   const { rules } = options;
@@ -117,7 +123,7 @@ function mergeEntries(turn: Turn, request: AppendEntriesRequest, options: Option
   if (turn.server.persistent.log.change !== log.change) syncElectionTimer(turn, options);
 }
 
-/** AE-5, CM-3: learns what is committed, but never beyond what this request has verified, and never back. */
+/** AE-5, CM-3: advances commitIndex to leaderCommit, but never past the entries that this request confirmed. */
 function learnCommitIndex(turn: Turn, request: AppendEntriesRequest, verified: number, options: Options): void {
   const { commitIndex, lastApplied } = turn.server.volatile;
   const { leaderCommit } = request;

@@ -1,6 +1,7 @@
 /**
- * Numbered rounds of heartbeats (diss. §6.4). A majority that answers a round proves that no newer leader had been elected
- * when it began. ReadIndex asks for that proof after each read; a lease trusts the last one for a while.
+ * Numbered heartbeat rounds (diss. §6.4). If a majority acknowledges a round, no newer leader had been elected when
+ * that round began. ReadIndex needs a new round after a read arrives, and a lease trusts the last round for a limited
+ * time.
  */
 import { configurationOf } from '../core/configuration.ts';
 import { actedReport, actedReportWithFacts, type Fired } from '../core/reports.ts';
@@ -21,8 +22,8 @@ export const usesLeases = ({ leases, stickiness, rules }: Options): boolean =>
   leases === true && rules.mayLease(stickiness === true);
 
 /**
- * Every AppendEntries from here on belongs to a new round. LL-1: its lease counts from now, not from the answers. A voter's
- * loyalty begins when the heartbeat arrives, and its answer may take any time.
+ * Starts a new round, which every later AppendEntries carries. LL-1: the round's lease is measured from now, because a
+ * follower's leader stickiness starts when the heartbeat arrives, and its reply can take arbitrarily long.
  */
 export function beginRound(turn: Turn, options: Options): void {
   const { clock, server } = turn;
@@ -30,24 +31,27 @@ export function beginRound(turn: Turn, options: Options): void {
   const round = before.round + 1;
   changeRounds(turn, { round });
   if (clock !== undefined && usesLeases(options) && !hasSentTimeoutNow(server)) {
-    const useful = before.renewals.filter(({ until }) => until > clock.now);
-    changeRounds(turn, { renewals: [...useful, { round, until: clock.now + clock.leaseDuration }] });
+    const unexpired = before.renewals.filter(({ until }) => until > clock.now);
+    changeRounds(turn, { renewals: [...unexpired, { round, until: clock.now + clock.leaseDuration }] });
   }
   recordRoundResponse(turn, server.id, round, options);
 }
 
-/** A refusal for the log counts as well: it accepts the leader's term. */
+/** A rejection for a log mismatch also counts, because the follower has accepted the leader's term. */
 export function recordRoundResponse(turn: Turn, from: ServerId, round: number, options: Options): void {
   const { answered, renewals } = roundsOf(turn.server);
   if (round <= (answered[from] ?? 0)) return;
   changeRounds(turn, { answered: withSlots(answered, [from], round) });
-  const renewal = renewals.findLast((one) => hasQuorum(countRound(turn.server, one.round, options)));
+  const renewal = renewals.findLast((pending) => hasQuorum(countRound(turn.server, pending.round, options)));
   if (renewal === undefined) return;
   report(turn, actedReportWithFacts('LL-1', { round: renewal.round, leaseUntil: renewal.until }));
-  changeRounds(turn, { leaseUntil: renewal.until, renewals: renewals.filter((one) => one.round > renewal.round) });
+  changeRounds(turn, {
+    leaseUntil: renewal.until,
+    renewals: renewals.filter((pending) => pending.round > renewal.round),
+  });
 }
 
-/** How many have answered this round or a later one, and how many must. */
+/** Counts the servers that have acknowledged this round or a later one. */
 export function countRound(server: Server, round: number, options: Options): QuorumCount {
   const { rules } = options;
   return countQuorum(
@@ -60,8 +64,9 @@ export function countRound(server: Server, round: number, options: Options): Quo
 }
 
 /**
- * LT-5: loyal voters do vote for a successor. TimeoutNow may arrive long after the transfer was given up, so there is no
- * lease for the rest of the term. That is noted without leases too, since they may be switched on later.
+ * LT-5: gives up the lease, because leader stickiness does not block the transfer target. TimeoutNow can arrive long
+ * after the transfer was aborted, so the leader has no lease for the rest of its term. This is recorded even with
+ * leases off, because they can be turned on later.
  */
 export function giveUpLease(turn: Turn, leader: Leader, options: Options): void {
   if (hasSentTimeoutNow(turn.server)) return;
@@ -70,7 +75,7 @@ export function giveUpLease(turn: Turn, leader: Leader, options: Options): void 
   if (extrasIn(leader).rounds !== undefined) changeRounds(turn, { renewals: [], leaseUntil: 0 });
 }
 
-/** The server without its lease, and without the renewals that are still pending. Unchanged if they have all expired. */
+/** Returns the server without its lease and its pending renewals, or unchanged if they have all expired. */
 export function withoutLease(server: Server, now: number): Server {
   const { leaseUntil, renewals } = roundsOf(server);
   if (leaseUntil <= now && renewals.every(({ until }) => until <= now)) return server;

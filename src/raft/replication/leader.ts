@@ -1,4 +1,4 @@
-/** Log replication as the leader sees it (§5.3): what it sends to whom, and what the answers teach it. */
+/** The leader's side of log replication (§5.3): sending AppendEntries and handling the replies. */
 import { recordResponse } from '../roles/check-quorum.ts';
 import { sendSnapshotChunk, withoutObsoleteSnapshot } from './snapshot-chunks.ts';
 import { advanceCommitIndex } from './commitment.ts';
@@ -26,7 +26,7 @@ const MATCHED = actedReport('LR-4');
 const ONE_BACK = actedReport('LR-5');
 const TERM_BACK = actedReport('LR-6');
 
-/** AE-6, LR-3: to everybody, from nextIndex on; whatever is unacknowledged goes once more, for ever. */
+/** AE-6, LR-3: sends AppendEntries to every follower from its nextIndex, which also resends unacknowledged entries. */
 export function sendHeartbeats(turn: Turn, options: Options): void {
   report(turn, HEARTBEAT);
   emit(turn, SET_HEARTBEAT_TIMER);
@@ -35,8 +35,8 @@ export function sendHeartbeats(turn: Turn, options: Options): void {
 }
 
 /**
- * LR-3: sends from nextIndex to every server to which the log was sent up to `sentBefore` at least. Those that are
- * further behind are being served in batches, and get the next one when they answer.
+ * LR-3: sends AppendEntries to every follower that was already sent the log up to `sentBefore`. Followers that are
+ * further behind are catching up in batches, and get the next batch when they reply.
  */
 export function replicate(turn: Turn, sentBefore: Index, options: Options): void {
   const { id, persistent, volatile } = turn.server;
@@ -53,7 +53,7 @@ export function replicate(turn: Turn, sentBefore: Index, options: Options): void
       (behind ??= []).push(server);
       continue;
     }
-    // Servers with the same nextIndex are sent the same value.
+    // Consecutive followers with the same nextIndex share one request object.
     if (request === null || request.prevLogIndex !== nextIndex[server]! - 1) {
       request = requestFrom(turn.server, role, nextIndex[server]!, options);
       if (request.entries.length > 0) report(turn, SENT);
@@ -66,7 +66,7 @@ export function replicate(turn: Turn, sentBefore: Index, options: Options): void
   behind?.forEach((server) => sendSnapshotChunk(turn, turn.server.volatile.role as Leader, server, options));
 }
 
-/** One AppendEntries to one server, from its nextIndex on; a part of the snapshot where that entry is gone (SN-3). */
+/** Sends one follower an AppendEntries from its nextIndex, or a snapshot chunk if that entry is compacted (SN-3). */
 export function sendAppendEntries(turn: Turn, leader: Leader, to: ServerId, options: Options): void {
   const { nextIndex, matchIndex, sentIndex, pending, extras } = leader;
   if (options.rules.needsSnapshot(nextIndex[to]!, turn.server.persistent.log.base.index)) {
@@ -103,7 +103,10 @@ export function handleAppendEntriesResponse(
   if (response.round !== undefined) recordRoundResponse(turn, from, response.round, options);
 }
 
-/** What this leader was when an answer to its term came; null where nobody waits for it any more (TM-3, MC-8). */
+/**
+ * Returns the leader's state for handling a reply, or null if the reply is stale (TM-3) or from a removed server
+ * (MC-8).
+ */
 export function acceptResponse(turn: Turn, from: ServerId, term: Term, options: Options): Leader | null {
   const { persistent, volatile } = turn.server;
   if (options.rules.staleReply(term, persistent.currentTerm) || volatile.role.name !== 'leader') {
@@ -117,7 +120,7 @@ export function acceptResponse(turn: Turn, from: ServerId, term: Term, options: 
   return options.checkQuorum === true ? recordResponse(turn, volatile.role, from) : volatile.role;
 }
 
-/** LR-4: this follower's log agrees with the leader's up to `verified`, which its answer names (AE-7). */
+/** LR-4: records that a follower's log matches the leader's up to `verified`, the index in its reply (AE-7). */
 export function recordMatch(turn: Turn, leader: Leader, from: ServerId, verified: Index, options: Options): void {
   const last = lastIndex(turn.server.persistent.log);
   const before = leader.matchIndex[from]!;
@@ -132,30 +135,36 @@ export function recordMatch(turn: Turn, leader: Leader, from: ServerId, verified
   }
   if (match > before) advanceCommitIndex(turn, before, match, options);
   if (options.rules.isLevel(match, last)) sendTimeoutNow(turn, from, options);
-  // What was sent already is on its way, or the next heartbeat repeats it; only a rest that no message carries goes
-  // now, and only when all before it has arrived. Without this every answer would set off the same entries once more,
-  // and every heartbeat to a server that is far behind one more train of them.
+  // Send more entries only once everything sent so far is acknowledged. Anything else is in flight, or the next
+  // heartbeat resends it. Without this check, every reply would resend the same entries, and every heartbeat to a
+  // lagging follower would start another chain of batches.
   const { role } = turn.server.volatile;
   if (role.name === 'leader' && role.sentIndex[from] === match && last > match)
     sendAppendEntries(turn, role, from, options);
 }
 
 /**
- * LR-5, LR-6: the logs differ at prevLogIndex: tries further back, at once. A refusal of an earlier request has been
- * acted upon; one of what this follower had acknowledged would mean that its disk has lost something (PS-6).
+ * LR-5, LR-6: decreases nextIndex after a log mismatch and retries immediately. Ignores a stale rejection, which was
+ * already handled, and a rejection of acknowledged entries, which would mean that the follower lost data (PS-6).
  */
-function backtrack(turn: Turn, leader: Leader, from: ServerId, refusal: AppendEntriesResponse, options: Options): void {
+function backtrack(
+  turn: Turn,
+  leader: Leader,
+  from: ServerId,
+  rejection: AppendEntriesResponse,
+  options: Options,
+): void {
   const { rules } = options;
-  const { prevLogIndex } = refusal;
+  const { prevLogIndex } = rejection;
   const before = leader.nextIndex[from]!;
   const match = leader.matchIndex[from]!;
   const stale = rules.staleRefusal(prevLogIndex, before);
-  const next = stale ? before : rules.nextAfterRefusal(turn.server.persistent.log, before, match, refusal);
+  const next = stale ? before : rules.nextAfterRefusal(turn.server.persistent.log, before, match, rejection);
   if (next === before) {
     report(turn, rejectedReport('LR-5', { prevLogIndex, nextIndex: before }));
     return;
   }
-  report(turn, refusal.conflictIndex === 0 ? ONE_BACK : TERM_BACK);
+  report(turn, rejection.conflictIndex === 0 ? ONE_BACK : TERM_BACK);
   const nextIndex = withSlot(leader.nextIndex, from, next);
   const { matchIndex, sentIndex, pending, extras } = leader;
   sendAppendEntries(turn, leaderRoleOf(nextIndex, matchIndex, sentIndex, pending, extras), from, options);

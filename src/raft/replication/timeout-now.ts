@@ -1,4 +1,4 @@
-/** The last step of a transfer at the leader: its successor holds the whole log and is told to go ahead (diss. §3.10). */
+/** The last step of a leadership transfer: sending TimeoutNow to a target that is up to date (diss. §3.10). */
 import { sendAfterTermWrite } from '../core/durability.ts';
 import { actedReport } from '../core/reports.ts';
 import { timeoutNowRequest } from '../core/messages.ts';
@@ -10,7 +10,10 @@ import type { Options, ServerId } from '../core/types.ts';
 const TARGET_UP_TO_DATE = actedReport('LT-2');
 const TIMEOUT_NOW_SENT = actedReport('LT-3');
 
-/** LT-2, LT-3: called when the log of `follower` is level with the leader's; again with each answer, should it be lost. */
+/**
+ * LT-2, LT-3: called after each reply that shows `follower` is up to date, so a lost TimeoutNow is resent. Does nothing
+ * unless `follower` is the transfer target.
+ */
 export function sendTimeoutNow(turn: Turn, follower: ServerId, options: Options): void {
   const { persistent, volatile } = turn.server;
   if (volatile.role.name !== 'leader' || extrasIn(volatile.role).transferee !== follower) return;

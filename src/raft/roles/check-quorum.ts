@@ -1,4 +1,6 @@
-/** A leader that no majority answers steps down (diss. §6.2): it could commit nothing and would not know. */
+/**
+ * CheckQuorum (diss. §6.2): a leader that stops hearing from a majority steps down, because it can't commit anything.
+ */
 import { configurationOf } from '../core/configuration.ts';
 import { actedReportWithFacts, type Fired, rejectedReport } from '../core/reports.ts';
 import { countQuorum, withGroup } from '../core/quorum.ts';
@@ -8,16 +10,16 @@ import { SET_ELECTION_TIMER } from '../core/timers.ts';
 import { changeRole, emit, report, type Turn } from '../core/turn.ts';
 import type { Leader, Options, ServerId } from '../core/types.ts';
 
-/** CQ-2: whoever answers counts until the next check, whatever the answer says. */
+/** CQ-2: counts a follower toward the next check, whether its reply is a success or a rejection. */
 export function recordResponse(turn: Turn, leader: Leader, from: ServerId): Leader {
   const { heard } = extrasIn(leader);
   if (heard.includes(from)) return leader;
-  const noted = withExtras(leader, { heard: [...heard, from] });
-  changeRole(turn, noted);
-  return noted;
+  const updated = withExtras(leader, { heard: [...heard, from] });
+  changeRole(turn, updated);
+  return updated;
 }
 
-/** CQ-1: an election timeout has passed since the last check. The leader counts itself if it is a voter. */
+/** CQ-1: runs once per election timeout. The leader counts itself if it is a voter. */
 export function checkQuorum(turn: Turn, leader: Leader, options: Options): void {
   const { heard } = extrasIn(leader);
   const { rules } = options;

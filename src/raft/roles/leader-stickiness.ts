@@ -1,4 +1,7 @@
-/** Who hears a leader needs no other (§6, diss. §4.2.3). The silence after a leader's last word is a timer of its own. */
+/**
+ * Leader stickiness (§6, diss. §4.2.3): a server ignores candidates while it hears from a leader. The `silence` timer
+ * measures the time since the leader's last message.
+ */
 import { actedReport, type Fired, rejectedReport } from '../core/reports.ts';
 import type { Message } from '../core/messages.ts';
 import { FOLLOWER, followerOf } from '../core/state.ts';
@@ -10,7 +13,7 @@ const FREE_TO_VOTE = actedReport('CQ-3');
 const HONORS_LEASE = actedReport('LL-2');
 const FREE_TO_PRE_VOTE = actedReport('PV-2');
 
-/** A follower has heard from the leader of its term: for a minimum election timeout it will remember that. */
+/** Records that a follower has heard from its leader. This lasts for the minimum election timeout. */
 export function recordLeaderContact(turn: Turn, options: Options): void {
   if (options.preVote !== true && options.stickiness !== true) return;
   const { role } = turn.server.volatile;
@@ -19,14 +22,14 @@ export function recordLeaderContact(turn: Turn, options: Options): void {
   if (role.hearsLeader !== true) changeRole(turn, followerOf(true, role.receiving ?? null));
 }
 
-/** LL-2: a lease may rest on what this server has heard and no longer knows. So it acts as if it had just heard a leader. */
+/** LL-2: a lease may depend on a leader contact that this server has forgotten, so act as if it just had one. */
 export function honorLease(turn: Turn, options: Options): void {
   if (options.leases !== true || options.stickiness !== true) return;
   report(turn, HONORS_LEASE);
   recordLeaderContact(turn, options);
 }
 
-/** What a follower has heard, and was sent in parts, counts no more; nor does the silence after it. */
+/** Forgets a follower's leader contact and any partly received snapshot, and stops the `silence` timer. */
 export function clearLeaderContact(turn: Turn): void {
   const { role } = turn.server.volatile;
   if (role.name !== 'follower' || role === FOLLOWER) return;
@@ -34,7 +37,7 @@ export function clearLeaderContact(turn: Turn): void {
   if (role.hearsLeader === true) emit(turn, CLEAR_SILENCE_TIMER);
 }
 
-/** The minimum election timeout is over: from now on this server may vote for another leader. */
+/** The follower has not heard from the leader for the minimum election timeout, so it may vote again. */
 export function handleSilenceTimeout(turn: Turn, options: Options): void {
   const { role } = turn.server.volatile;
   if (role.name !== 'follower' || role.hearsLeader !== true) return;
@@ -42,15 +45,15 @@ export function handleSilenceTimeout(turn: Turn, options: Options): void {
   changeRole(turn, followerOf(false, role.receiving ?? null));
 }
 
-/** A leader counts as hearing itself. */
+/** A leader always counts as being in contact with itself. */
 export function hasRecentLeaderContact({ volatile: { role } }: Server): boolean {
   return role.name === 'leader' || (role.name === 'follower' && role.hearsLeader === true);
 }
 
 /**
- * CQ-3: a request for votes that finds a loyal server gets no answer, and its term is not adopted. What comes from an
- * earlier term is refused as ever, so that its sender learns the newer one. MC-12: a server that was removed and has not heard
- * of it asks again and again, and is ignored by all who hear the leader.
+ * CQ-3: whether the server ignores a vote request, neither replying nor adopting its term. A request from an earlier
+ * term is still rejected normally, so that its sender learns the current term.
+ * MC-12: this also neutralizes a removed server that keeps starting elections.
  */
 export function ignoresVoteRequest(turn: Turn, message: Message, options: Options): boolean {
   if (message.type !== 'RequestVoteRequest' && message.type !== 'PreVoteRequest') return false;

@@ -1,4 +1,4 @@
-/** Terms (§5.1): a logical clock that every message carries, refusals too (TM-2), and every server follows. */
+/** Terms (§5.1): the logical clock that every message carries, including rejections (TM-2). */
 import { respondUnknown } from '../core/client-responses.ts';
 import { changeTerm } from '../core/durability.ts';
 import { restartElectionTimer } from './election-timer.ts';
@@ -14,16 +14,17 @@ const ADOPTED = actedReport('TM-1');
 const VOTE_CLEARED = actedReport('PS-2');
 const LEADER_FORGOTTEN = actedReport('EL-8');
 
-/** TM-1: a message with a higher term, request or response, makes any server a follower of that term. */
+/** TM-1: a request or reply with a higher term makes any server a follower in that term. */
 export function updateTerm(turn: Turn, message: Message, options: Options): void {
   const { persistent, volatile } = turn.server;
   if (!options.rules.adoptsTerm(message, persistent.currentTerm, volatile.role.name) || carriesProposedTerm(message))
     return;
   report(turn, ADOPTED);
   followTerm(turn, message.term, options);
-  // A late answer can bring a new term to a loyal voter, and its leader would not know that the lease has lost a voter.
-  const wasLoyal = volatile.role.name === 'follower' && volatile.role.hearsLeader === true;
-  if (wasLoyal && !('leaderId' in message)) honorLease(turn, options);
+  // A late reply can raise a follower's term without its leader knowing. The leader's lease may still depend on this
+  // follower, so keep leader stickiness in effect.
+  const hadLeaderContact = volatile.role.name === 'follower' && volatile.role.hearsLeader === true;
+  if (hadLeaderContact && !('leaderId' in message)) honorLease(turn, options);
 }
 
 /** PV-3: a pre-vote request and a granted pre-vote carry a term that no server has started. */
@@ -31,8 +32,8 @@ export const carriesProposedTerm = (message: Message): boolean =>
   message.type === 'PreVoteRequest' || (message.type === 'PreVoteResponse' && message.voteGranted);
 
 /**
- * Becomes a follower of `term`, be it new or the current one (RO-2). Called on every AppendEntries too, where it
- * mostly finds nothing to do.
+ * Becomes a follower in `term`, which is either new or the current term (RO-2). Every accepted AppendEntries calls
+ * this, and usually nothing changes.
  */
 export function followTerm(turn: Turn, term: Term, options: Options): void {
   const { currentTerm, votedFor } = turn.server.persistent;
@@ -43,25 +44,25 @@ export function followTerm(turn: Turn, term: Term, options: Options): void {
   becomeFollower(turn, options);
 }
 
-/** CQ-1, MC-9: a leader gives up its term, which goes on without one. */
+/** CQ-1, MC-9: the leader becomes a follower without changing its term. */
 export function stepDown(turn: Turn, options: Options): void {
   changeLeaderId(turn, NOBODY);
   becomeFollower(turn, options);
 }
 
-/** EL-8: a leader known from an earlier term must not be named to clients in this one. */
+/** EL-8: forgets the leader of the previous term, so that clients are not redirected to it. */
 export function forgetLeader(turn: Turn, options: Options): void {
   const { leaderId } = turn.server.volatile;
   clearLeaderContact(turn);
-  const known = options.rules.leaderOfNewTerm(leaderId);
-  if (known === leaderId) return;
+  const newLeaderId = options.rules.leaderOfNewTerm(leaderId);
+  if (newLeaderId === leaderId) return;
   report(turn, LEADER_FORGOTTEN);
-  changeLeaderId(turn, known);
+  changeLeaderId(turn, newLeaderId);
 }
 
 /**
- * A candidate's election timer keeps running: stepping down is no sign of life from a leader (RV-5, AE-1). A leader
- * had none and needs one; its clients are told that the end of their commands is unknown.
+ * A candidate's election timer keeps running, because stepping down doesn't mean that a leader is alive (RV-5, AE-1). A
+ * leader starts its election timer and tells its waiting clients that their outcome is unknown.
  */
 function becomeFollower(turn: Turn, options: Options): void {
   const { role } = turn.server.volatile;
@@ -74,7 +75,7 @@ function becomeFollower(turn: Turn, options: Options): void {
   respondUnknown(turn, role.pending);
 }
 
-/** TM-3: an answer to a question of an earlier term or role says nothing about this one. */
+/** TM-3: ignores a reply to a request that the server sent in an earlier term or role. */
 export function dropStaleResponse(turn: Turn, term: Term): void {
   report(turn, rejectedReport('TM-3', { term, currentTerm: turn.server.persistent.currentTerm }));
 }

@@ -1,4 +1,4 @@
-/** A server drops the entries that its state machine has taken in (§7, diss. §5.1), each on its own. */
+/** Log compaction (§7, diss. §5.1): each server independently replaces applied entries with a snapshot. */
 import { configurationAt } from '../core/configuration.ts';
 import { changeLog } from '../core/durability.ts';
 import { actedReportWithFacts, rejectedReport } from '../core/reports.ts';
@@ -7,8 +7,8 @@ import { report, type Turn } from '../core/turn.ts';
 import type { Index, Options } from '../core/types.ts';
 
 /**
- * SN-1, SN-2: `data` is what the state machine was after entry `index`. One write puts the snapshot on disk and takes the
- * entries off it, so a crash never finds the one without the other. A leader may do so while followers lag (SN-10).
+ * SN-1, SN-2: `data` is the state machine as of entry `index`. A single write stores the snapshot and discards the
+ * entries, so a crash can't separate the two. A leader may compact entries that followers still need (SN-10).
  */
 export function compact(turn: Turn, index: Index, data: string, options: Options): void {
   const { persistent, volatile } = turn.server;

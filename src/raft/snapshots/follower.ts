@@ -1,4 +1,4 @@
-/** InstallSnapshot at the receiver (Figure 13): gathers the parts, and begins anew from what they say. */
+/** The InstallSnapshot handler (Figure 13): collects the chunks and installs the snapshot. */
 import { acceptLeader } from '../replication/follower.ts';
 import { commitTo } from '../replication/commitment.ts';
 import { changeLog, sendAcknowledgment, sendAfterTermWrite } from '../core/durability.ts';
@@ -10,8 +10,8 @@ import { followerOf } from '../core/state.ts';
 import { changeCommitment, changeRole, emit, report, type Turn } from '../core/turn.ts';
 import type { Options, Receiving, ServerId } from '../core/types.ts';
 
-const SIGN_OF_LIFE = actedReport('SN-4');
-const PART_TAKEN = actedReport('SN-5');
+const LEADER_ACCEPTED = actedReport('SN-4');
+const CHUNK_ACCEPTED = actedReport('SN-5');
 
 export function handleInstallSnapshotRequest(
   turn: Turn,
@@ -28,71 +28,80 @@ export function handleInstallSnapshotRequest(
     return;
   }
   if (!acceptLeader(turn, request, options)) return;
-  report(turn, SIGN_OF_LIFE);
+  report(turn, LEADER_ACCEPTED);
   restartElectionTimer(turn, options);
   const { commitIndex } = turn.server.volatile;
   if (!rules.installs(lastIncludedIndex, commitIndex)) {
     report(turn, rejectedReport('SN-6', { lastIncludedIndex, commitIndex }));
     acknowledge(turn, from, request, options);
   } else if (rules.keepsLog(turn.server.persistent.log, lastIncludedIndex, lastIncludedTerm)) {
-    // What the snapshot covers is committed and lies in this log: it is applied from there.
+    // The covered entries are committed and already in this log, so apply them from the log.
     report(turn, actedReportWithFacts('SN-7', { lastIncludedIndex }));
     commitTo(turn, Math.max(commitIndex, lastIncludedIndex), options);
     acknowledge(turn, from, request, options);
   } else {
-    gather(turn, from, request, options);
+    receiveChunk(turn, from, request, options);
   }
 }
 
 /**
- * SN-5: only the part that comes next is taken; the first of another snapshot begins anew. One that comes twice, or too
- * early, changes nothing, and the answer says how much is here.
+ * SN-5: accepts only the next chunk in order. The first chunk of a different snapshot starts over. A duplicate or early
+ * chunk changes nothing, and the reply says how much data has been received.
  */
-function gather(turn: Turn, from: ServerId, request: InstallSnapshotRequest, options: Options): void {
+function receiveChunk(turn: Turn, from: ServerId, request: InstallSnapshotRequest, options: Options): void {
   const { lastIncludedIndex, lastIncludedTerm, lastConfig, offset, done } = request;
   const { role } = turn.server.volatile;
   if (role.name !== 'follower') return;
-  const before = partsOf(role.receiving ?? null, request);
+  const before = receivedData(role.receiving ?? null, request);
   if (!options.rules.takesPart(offset, before.length)) {
     report(turn, rejectedReport('SN-5', { offset, received: before.length }));
-    ask(turn, from, request, before.length, options);
+    requestNextChunk(turn, from, request, before.length, options);
     return;
   }
-  report(turn, PART_TAKEN);
+  report(turn, CHUNK_ACCEPTED);
   const data = before + request.data;
   if (done) {
     install(turn, { index: lastIncludedIndex, term: lastIncludedTerm, lastConfig, data }, options);
     acknowledge(turn, from, request, options);
   } else {
     changeRole(turn, followerOf(role.hearsLeader === true, { lastIncludedIndex, lastIncludedTerm, data }));
-    ask(turn, from, request, data.length, options);
+    requestNextChunk(turn, from, request, data.length, options);
   }
 }
 
-/** What has arrived of this very snapshot. */
-function partsOf(receiving: Receiving | null, { lastIncludedIndex, lastIncludedTerm }: InstallSnapshotRequest): string {
+/** Returns the data received so far for the request's snapshot. */
+function receivedData(
+  receiving: Receiving | null,
+  { lastIncludedIndex, lastIncludedTerm }: InstallSnapshotRequest,
+): string {
   const same = receiving?.lastIncludedIndex === lastIncludedIndex && receiving.lastIncludedTerm === lastIncludedTerm;
   return same ? receiving.data : '';
 }
 
-/** SN-8: the log conflicts with the snapshot or ends before it, so all of it goes. */
+/** SN-8: the log conflicts with the snapshot or ends before it, so discard the whole log. */
 function install(turn: Turn, snapshot: Snapshot, options: Options): void {
   report(turn, actedReportWithFacts('SN-8', { lastIncludedIndex: snapshot.index }));
-  const stood = canCampaign(turn.server, options);
+  const couldCampaign = canCampaign(turn.server, options);
   changeLog(turn, logAfter(snapshot));
   changeCommitment(turn, snapshot.index, snapshot.index);
   emit(turn, { type: 'restore', snapshot });
-  // The timer of who stood before runs already (SN-4).
-  if (canCampaign(turn.server, options) !== stood) syncElectionTimer(turn, options);
+  // If the server could already start elections, this request has reset its timer (SN-4).
+  if (canCampaign(turn.server, options) !== couldCampaign) syncElectionTimer(turn, options);
 }
 
-/** So much is here, and the rest is missing. */
-function ask(turn: Turn, to: ServerId, request: InstallSnapshotRequest, received: number, options: Options): void {
+/** Replies that the snapshot is incomplete, with the amount received so far. */
+function requestNextChunk(
+  turn: Turn,
+  to: ServerId,
+  request: InstallSnapshotRequest,
+  received: number,
+  options: Options,
+): void {
   const { currentTerm } = turn.server.persistent;
   sendAfterTermWrite(turn, to, installSnapshotResponse(currentTerm, request, received, false), options);
 }
 
-/** PS-3: "all up to lastIncludedIndex is here" is said when the disk has it. Parts of it are needed no more. */
+/** PS-3: once the state is on disk, replies that the follower covers lastIncludedIndex. Drops obsolete chunks. */
 function acknowledge(turn: Turn, to: ServerId, request: InstallSnapshotRequest, options: Options): void {
   const { persistent, volatile } = turn.server;
   const { lastIncludedIndex, offset, data } = request;

@@ -1,4 +1,4 @@
-/** What the answers to InstallSnapshot teach the leader (§7). */
+/** Handles the replies to InstallSnapshot (§7). */
 import { snapshotInFlightTo, sendSnapshotChunk, withSnapshotInFlight } from '../replication/snapshot-chunks.ts';
 import { rejectedReport } from '../core/reports.ts';
 import { recordMatch, acceptResponse } from '../replication/leader.ts';
@@ -8,8 +8,8 @@ import type { InstallSnapshotResponse } from '../core/messages.ts';
 import type { Options, ServerId } from '../core/types.ts';
 
 /**
- * SN-5: the next part goes when the one before it has arrived; after the last, entries follow (LR-4). A follower that has
- * lost the parts, as in a crash, says so by `received`, and is sent them again from there.
+ * SN-5: sends the next chunk once the previous one is acknowledged, and resumes AppendEntries after the last (LR-4). If
+ * a follower has lost chunks in a crash, its `received` count makes the leader resend from that offset.
  */
 export function handleInstallSnapshotResponse(
   turn: Turn,

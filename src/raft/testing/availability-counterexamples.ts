@@ -1,6 +1,6 @@
 /**
- * For each rule that keeps a cluster available a short run in which something comes about that never does when the rule is
- * off. Nothing becomes unsafe without these rules: the cluster just has no leader, or one that is of no use.
+ * For each availability rule, a short run that reaches its goal only if the rule is on. Without these rules, the
+ * cluster stays safe but has no leader, or a leader that can't make progress.
  */
 import { timeoutNowRequest } from '../core/messages.ts';
 import type { MutantId } from '../mutants/index.ts';
@@ -11,13 +11,13 @@ export interface AvailabilityCounterexample {
   readonly off: MutantId;
   readonly setup: ClusterSetup;
   readonly run: (cluster: Cluster) => void;
-  /** What Raft as published comes to by the end of the run. */
-  readonly comesAbout: (cluster: Cluster) => boolean;
+  /** Whether the run reached its goal, as it does with the correct rules. */
+  readonly reachesGoal: (cluster: Cluster) => boolean;
 }
 
 export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[] = [
   {
-    // Trap 40: S2 has applied more than its leader knows, and taken a snapshot of it.
+    // S2's snapshot extends past the leader's matchIndex for S2.
     off: 'refusesBelowSnapshot',
     setup: { servers: 3 },
     run: (c) => {
@@ -31,10 +31,10 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
       c.crash(3);
       write(c, 1, 2);
     },
-    comesAbout: (c) => c.answers.get(3)?.status === 'applied',
+    reachesGoal: (c) => c.answers.get(3)?.status === 'applied',
   },
   {
-    // Trap 41: S2 has missed term 1, and its yes is needed.
+    // S2 has missed term 1, and S3 needs its pre-vote.
     off: 'preVoteNamesOwnTerm',
     setup: { servers: 3, options: { preVote: true } },
     run: (c) => {
@@ -45,40 +45,40 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
       c.timeout(3);
       c.settle();
     },
-    comesAbout: (c) => c.isLeader(3),
+    reachesGoal: (c) => c.isLeader(3),
   },
   {
-    // Trap 42: S1 lacks an entry and asks all the same; S2 is to go on waiting for its own turn.
+    // S1 is missing an entry and can't win, so its PreVote must not reset S2's election timer.
     off: 'timerHearsPreVotes',
     setup: { servers: 3, logs: ['', '1', '1'], options: { preVote: true } },
     run: (c) => {
       c.timeout(1);
       c.deliver(1, 2);
     },
-    comesAbout: (c) => !c.history.at(-1)!.effects.some(({ type }) => type === 'setTimer'),
+    reachesGoal: (c) => !c.history.at(-1)!.effects.some(({ type }) => type === 'setTimer'),
   },
   {
-    // S1 is heard by all and hears nobody (diss. §6.2).
+    // S1 can send messages but receives none (diss. §6.2).
     off: 'leadsUnheard',
     setup: { servers: 3, options: { preVote: true, checkQuorum: true } },
     run: (c) => {
       c.elect(1, 2);
-      const beat = () => {
+      const heartbeatWithoutReplies = () => {
         c.heartbeat(1);
         for (const id of [2, 3]) c.deliver(1, id);
         c.take((sent) => sent.to === 1);
       };
-      beat();
+      heartbeatWithoutReplies();
       c.timeout(1);
       for (const id of [2, 3]) c.silence(id);
-      beat();
+      heartbeatWithoutReplies();
       c.timeout(3);
       c.talk(3, 2);
     },
-    comesAbout: (c) => c.isLeader(3),
+    reachesGoal: (c) => c.isLeader(3),
   },
   {
-    // Trap 43: the voters hear S1, which wants S2 to lead.
+    // S1 transfers leadership to S2 while the voters are still hearing from S1.
     off: 'ignoresSuccessor',
     setup: { servers: 3, options: { stickiness: true } },
     run: (c) => {
@@ -87,10 +87,10 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
       c.transfer(1, 2);
       c.settle();
     },
-    comesAbout: (c) => c.isLeader(2),
+    reachesGoal: (c) => c.isLeader(2),
   },
   {
-    // Trap 49: only S1 knows that it is to go, so only S1 can be elected; and each time it steps down before S2 knows.
+    // Only S1 has the entry that removes it, so only S1 can win. Each time, it steps down before S2 gets the entry.
     off: 'resignsEarly',
     setup: { servers: 2 },
     run: (c) => {
@@ -107,12 +107,12 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
         c.settle();
       }
     },
-    comesAbout: (c) => c.isLeader(2),
+    reachesGoal: (c) => c.isLeader(2),
   },
   {
-    // S3 is down, and nobody answers at the address of the new server: two of three may go on, two of four may not.
+    // S3 and the new server S4 are down. S1 and S2 are a majority of three voters, but not of four.
     off: 'addsBehind',
-    setup: { servers: 3, newcomers: 1 },
+    setup: { servers: 3, newServers: 1 },
     run: (c) => {
       c.elect(1, 2);
       write(c, 1, 2);
@@ -121,6 +121,6 @@ export const AVAILABILITY_COUNTEREXAMPLES: readonly AvailabilityCounterexample[]
       c.changeMembers(1, [1, 2, 3, 4]);
       write(c, 1, 2);
     },
-    comesAbout: (c) => c.answers.get(2)?.status === 'applied',
+    reachesGoal: (c) => c.answers.get(2)?.status === 'applied',
   },
 ];

@@ -1,7 +1,4 @@
-/**
- * Servers and the messages between them without time: nothing arrives, and no timer runs out, unless the test says
- * so. The verbs are those in which the scenarios of Raft are usually told.
- */
+/** A test cluster without simulated time: messages arrive and timers expire only when the test says so. */
 import { configurationOf } from '../core/configuration.ts';
 import { defaultOptions } from '../options.ts';
 import { bootNewServer, bootServer } from '../persistence/recovery.ts';
@@ -30,7 +27,7 @@ export interface SentMessage {
   readonly to: ServerId;
   readonly message: Message;
 }
-/** One input at one server, the rules that it met, and what the server asked for. */
+/** One step of one server: its input, effects and rule reports, and the states before and after. */
 export interface ClusterEvent {
   readonly server: ServerId;
   readonly input: Input;
@@ -51,15 +48,15 @@ interface Disk {
 
 export interface ClusterSetup {
   readonly servers: number;
-  /** By server id - 1; servers start with an empty log where none is drawn. */
+  /** The initial logs in the notation of `logOf`, starting with S1. Missing logs are empty. */
   readonly logs?: readonly string[];
-  /** currentTerm of every server; the highest term in the logs unless said. */
+  /** The currentTerm of every server. Defaults to the highest term in the logs. */
   readonly term?: number;
   readonly options?: Partial<Options>;
-  /** Disks write only on `flush`; otherwise at once. */
+  /** If true, writes complete only on `flush`. Otherwise, they complete immediately. */
   readonly slowDisks?: boolean;
-  /** How many more are there from the start, for a leader to add: they belong to no cluster. */
-  readonly newcomers?: number;
+  /** The number of extra servers that are running but are not members yet. */
+  readonly newServers?: number;
 }
 
 export const LEASE = 100;
@@ -67,34 +64,34 @@ export const LEASE = 100;
 export class Cluster {
   readonly options: Options;
   readonly oracle = new Oracle();
-  /** In the order of sending. */
+  /** The undelivered messages, in the order in which they were sent. */
   inFlight: SentMessage[] = [];
   readonly answers = new Map<RequestId, Answer>();
   readonly history: ClusterEvent[] = [];
-  /** By server id; what each has applied since it started. */
+  /** By server id: the entries that the server has applied since it last started. */
   readonly applied: Entry[][] = [];
   readonly slowDisks: boolean;
-  /** What every server's clock shows: only leases look at it. */
+  /** The time on every server's clock. Only leases use it. */
   now = 0;
   private readonly nodes: Server[] = [];
   private readonly disks: Disk[] = [];
   private readonly up: boolean[] = [];
-  /** Those whose election timer runs. */
+  /** The servers whose election timer is running. */
   private readonly waiting = new Set<ServerId>();
   private lastRequest = 0;
 
-  constructor({ servers, logs = [], term = 0, options = {}, slowDisks = false, newcomers = 0 }: ClusterSetup) {
+  constructor({ servers, logs = [], term = 0, options = {}, slowDisks = false, newServers = 0 }: ClusterSetup) {
     this.options = { ...defaultOptions(servers), noop: false, ...options };
     this.slowDisks = slowDisks;
     for (const id of this.options.voters) {
       const log = logOf(logs[id - 1] ?? '');
-      const currentTerm = Math.max(term, ...logs.flatMap((drawn) => drawn.split(' ').map(Number)));
+      const currentTerm = Math.max(term, ...logs.flatMap((notation) => notation.split(' ').map(Number)));
       this.insert(id, persistentOf(currentTerm, 0, log));
     }
-    for (let i = 1; i <= newcomers; i++) this.join(servers + i);
+    for (let i = 1; i <= newServers; i++) this.join(servers + i);
   }
 
-  /** One that comes later, with an empty disk. */
+  /** Starts a new server with an empty disk and no configuration. */
   join(id: ServerId): void {
     this.insert(id, bootNewServer(id).persistent);
   }
@@ -108,7 +105,7 @@ export class Cluster {
     return this.nodes[id]!;
   }
 
-  /** Members or not. */
+  /** All servers, including those that are not members. */
   get all(): Server[] {
     return this.nodes.filter(Boolean);
   }
@@ -121,12 +118,12 @@ export class Cluster {
     return termsOf(this.server(id).persistent.log);
   }
 
-  /** Whom a server takes for the members: '1 2 3', '1 2 3 -> 3 4 5' while both decide, '1 2 3 + 4' with a learner. */
+  /** Formats a server's configuration: '1 2 3', '1 2 3 -> 3 4 5' in joint consensus, or '1 2 3 + 4' with a learner. */
   members(id: ServerId): string {
     return formatTestConfiguration(configurationOf(this.server(id), this.options));
   }
 
-  /** Whether any disk has work. */
+  /** Whether any disk has unfinished writes. */
   get writing(): boolean {
     return this.disks.some((disk) => disk.writes.length > 0);
   }
@@ -135,7 +132,7 @@ export class Cluster {
     return this.up[id]! && this.server(id).volatile.role.name === 'leader';
   }
 
-  /** Whether its election timer runs: `timeout` lets it run out in any case. */
+  /** Whether the server's election timer is running. `timeout` fires the timer even if it is not. */
   waits(id: ServerId): boolean {
     return this.waiting.has(id);
   }
@@ -155,12 +152,14 @@ export class Cluster {
     return this.lastRequest;
   }
 
-  read(id: ServerId, way: ReadMode, seen = 0): RequestId {
-    this.feed(id, { type: 'read', request: ++this.lastRequest, way, seen });
+  read(id: ServerId, mode: ReadMode, seen = 0): RequestId {
+    this.feed(id, { type: 'read', request: ++this.lastRequest, way: mode, seen });
     return this.lastRequest;
   }
 
-  /** A minimum election timeout has passed since the server heard its leader. */
+  /**
+   * Fires the `silence` timer: the minimum election timeout has passed without leader contact, or in a catch-up round.
+   */
   silence(id: ServerId): void {
     this.feed(id, { type: 'timeout', timer: 'silence' });
   }
@@ -169,12 +168,11 @@ export class Cluster {
     this.feed(id, { type: 'transfer', to });
   }
 
-  /** MC-6: the leader is to make these the members. */
   changeMembers(id: ServerId, voters: readonly ServerId[], learners: readonly ServerId[] = []): void {
     this.feed(id, { type: 'changeMembers', voters, learners });
   }
 
-  /** The state machine here is the list of what it has applied, so a snapshot is that list as text. */
+  /** Takes a snapshot. The state machine is just the list of applied entries, so the snapshot is that list as JSON. */
   compact(id: ServerId, index = this.applied[id]!.length): void {
     this.feed(id, { type: 'compact', index, data: JSON.stringify(this.applied[id]!.slice(0, index)) });
   }
@@ -195,7 +193,7 @@ export class Cluster {
     this.feed(id, { type: 'restart' });
   }
 
-  /** The disk completes what it was given, and what waited for it leaves. */
+  /** Completes up to `count` pending disk writes, and sends the messages that were waiting for them. */
   flush(id: ServerId, count = Infinity): void {
     const disk = this.disks[id]!;
     for (const { write, persistent, lastIndex } of disk.writes.splice(0, count)) {
@@ -208,7 +206,7 @@ export class Cluster {
     }
   }
 
-  /** Takes matching messages off the network: to lose them, or to deliver them later with `arrive`. */
+  /** Removes matching messages from the network, to drop them or to deliver them later with `arrive`. */
   take(matches: (sent: SentMessage) => boolean): SentMessage[] {
     const taken = this.inFlight.filter(matches);
     this.inFlight = this.inFlight.filter((sent) => !taken.includes(sent));
@@ -219,23 +217,25 @@ export class Cluster {
     for (const { from, to, message } of sent) if (this.up[to]) this.feed(to, { type: 'message', from, message });
   }
 
-  /** Delivers what is on its way from one server to another now. */
+  /** Delivers the messages that are currently in flight from one server to another. */
   deliver(from: ServerId, to: ServerId): void {
     this.arrive(this.take((sent) => sent.from === from && sent.to === to));
   }
 
-  /** Lets two servers talk until both are silent. */
+  /** Delivers messages between two servers until none are left. */
   talk(a: ServerId, b: ServerId): void {
     const between = (sent: SentMessage) => (sent.from === a && sent.to === b) || (sent.from === b && sent.to === a);
     while (this.inFlight.some(between)) this.arrive(this.take(between));
   }
 
-  /** Delivers everything until nothing is on its way. */
+  /** Delivers messages until none are left. */
   settle(): void {
     while (this.inFlight.length > 0) this.arrive(this.take(() => true));
   }
 
-  /** Campaigns until elected, with the votes of those named; what it sends to others, heartbeats too, stays away. */
+  /**
+   * Runs elections until `id` wins with the given voters. All other messages, including heartbeats, stay in flight.
+   */
   elect(id: ServerId, ...voters: ServerId[]): void {
     for (let tries = 0; tries < 5 && !this.isLeader(id); tries++) {
       this.timeout(id);
@@ -249,7 +249,7 @@ export class Cluster {
     if (!this.isLeader(id)) throw new Error(`S${id} was not elected by ${voters.join(', ')}`);
   }
 
-  /** The leader brings one follower up to date: AppendEntries and its answers, again after every refusal. */
+  /** Brings one follower up to date, retrying after each rejection. Drops the leader's earlier messages first. */
   replicate(leader: ServerId, follower: ServerId): void {
     this.take((sent) => sent.from === leader);
     this.heartbeat(leader);
@@ -270,7 +270,7 @@ export class Cluster {
     const disk = this.disks[id]!;
     switch (effect.type) {
       case 'send':
-        // A fast disk has the write of this very step before anything leaves.
+        // Without slow disks, the step's write completes before any message can be delivered.
         if (!this.slowDisks || effect.after <= disk.written) {
           this.inFlight.push({ from: id, to: effect.to, message: effect.message });
         } else disk.held.push(effect);

@@ -1,14 +1,14 @@
 /**
- * Logs drawn as small strings: '1 1 4' is three entries of terms 1, 1 and 4; '[2:1] 4' is a snapshot whose last included entry
- * has index 2 and term 1, and an entry of term 4 behind it.
+ * Parses a log from a short notation. '1 1 4' is three entries with terms 1, 1 and 4. '[2:1] 4' is a snapshot through
+ * index 2 with term 1, followed by an entry with term 4.
  */
 import { logFromSpec } from '../server-spec.ts';
 import { compacted, type Log, type Snapshot } from '../core/log.ts';
 import type { Configuration } from '../core/types.ts';
 
-export function logOf(drawn: string): Log {
-  const [, index = 0, term = 0, behind = drawn] = /^\[(\d+):(\d+)\](.*)$/.exec(drawn) ?? [];
-  const terms = behind.split(' ').filter(Boolean).map(Number);
+export function logOf(notation: string): Log {
+  const [, index = 0, term = 0, suffix = notation] = /^\[(\d+):(\d+)\](.*)$/.exec(notation) ?? [];
+  const terms = suffix.split(' ').filter(Boolean).map(Number);
   const whole = logFromSpec([...Array<number>(Number(index)).fill(Number(term)), ...terms]);
   return index === 0 ? whole : compacted(whole, snapshotAt(Number(index), Number(term)));
 }

@@ -1,19 +1,19 @@
-/** What falls when a rule for changing the members is off: the smallest runs that are known. */
+/** For each membership rule, the shortest known run that violates a safety property when the rule is off. */
 import type { Cluster } from './cluster.ts';
-import { bounce, type SafetyCounterexample, tryElect, write } from './safety-counterexamples.ts';
+import { crashAndRestart, type SafetyCounterexample, tryElect, write } from './safety-counterexamples.ts';
 
 /**
- * Figure 10: three servers become five, and one of the new ones has heard of it, but not S2 and S3. {S2, S3} is a majority of
- * three, {S1, S4, S5} one of five, and no server is in both.
+ * Figure 10: the cluster grows from three servers to five, and S2 and S3 have not received the change. {S2, S3} is a
+ * majority of C_old and {S1, S4, S5} is a majority of C_new, and the two are disjoint.
  */
-const growsByTwo: Pick<SafetyCounterexample, 'falls' | 'setup' | 'run'> = {
-  falls: 'Election Safety',
-  setup: { servers: 3, newcomers: 2 },
+const growsByTwo: Pick<SafetyCounterexample, 'violates' | 'setup' | 'run'> = {
+  violates: 'Election Safety',
+  setup: { servers: 3, newServers: 2 },
   run: (c: Cluster) => {
     c.elect(1, 2);
     write(c, 1, 2);
     c.changeMembers(1, [1, 2, 3, 4, 5]);
-    for (const newcomer of [4, 5, 4]) c.talk(1, newcomer);
+    for (const newServer of [4, 5, 4]) c.talk(1, newServer);
     c.take(() => true);
     tryElect(c, 2, 3);
     tryElect(c, 4, 1, 5);
@@ -25,9 +25,9 @@ export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   { off: 'countsUnion', ...growsByTwo },
   { off: 'newMembersDecide', ...growsByTwo },
   {
-    // Trap 46: S1 removes S3, and at once S2 as well. It then commits alone, while the other two are still a majority.
+    // S1 removes S3 and then immediately S2. S1 then commits by itself, while S2 and S3 are still a majority of C_old.
     off: 'changesAgainAtOnce',
-    falls: 'Leader Completeness',
+    violates: 'Leader Completeness',
     setup: { servers: 3 },
     run: (c) => {
       c.elect(1, 2);
@@ -39,9 +39,9 @@ export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
     },
   },
   {
-    // Trap 47, the bug of 2015: two leaders each remove one of four, and neither change knows of the other.
+    // The bug that Ongaro reported in 2015: two leaders each remove a different one of four servers.
     off: 'changesBeforeCommit',
-    falls: 'Leader Completeness',
+    violates: 'Leader Completeness',
     setup: { servers: 4 },
     run: (c) => {
       c.elect(1, 2, 3);
@@ -50,15 +50,15 @@ export const MEMBERSHIP_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
       tryElect(c, 2, 3, 4);
       c.changeMembers(2, [2, 3, 4]);
       c.replicate(2, 4);
-      // The majority of {S1, S3, S4} that S1 finds holds nothing of what {S2, S4} have committed.
-      bounce(c, 1);
+      // S1 wins with {S1, S3}, a majority of {S1, S3, S4}. Neither server has the entry that {S2, S4} committed.
+      crashAndRestart(c, 1);
       for (let tries = 0; tries < 2; tries++) tryElect(c, 1, 3);
     },
   },
   {
-    // Trap 48: of {S2, S3, S4} only S2 has the last entry, but S1, which is to go, has it, too.
+    // In C_new = {S2, S3, S4}, only S2 has the last entry. The removed leader S1 commits it by counting itself.
     off: 'countsRemovedLeader',
-    falls: 'Leader Completeness',
+    violates: 'Leader Completeness',
     setup: { servers: 4 },
     run: (c) => {
       c.elect(1, 2, 3);

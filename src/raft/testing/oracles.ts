@@ -1,4 +1,4 @@
-/** The five safety properties of Figure 3 in their naive form: slow, short, and easy to believe. */
+/** Naive checks of the five safety properties in Figure 3. They are slow, but short and easy to verify. */
 import { type Entry, entryAt, lastIndex, type Log, termAt } from '../core/log.ts';
 import type { Index, Server, ServerId, Term } from '../core/types.ts';
 
@@ -9,14 +9,14 @@ export type SafetyProperty =
   | 'Leader Completeness'
   | 'State Machine Safety';
 
-/** What a snapshot covers counts as present: it is committed, and the state machine holds what became of it. */
+/** Entries covered by a snapshot count as present, because they are committed and reflected in the state machine. */
 export class Oracle {
   readonly broken = new Set<SafetyProperty>();
   private readonly leaderOf = new Map<Term, ServerId>();
   private readonly committed = new Map<Index, { entry: Entry; term: Term }>();
   private readonly applied = new Map<Index, Entry>();
 
-  /** Looks at one server before and after an event, and at the logs of all. */
+  /** Checks one server's step, and compares its log with the logs of all servers. */
   observe(before: Server, after: Server, all: readonly Server[]): void {
     const { currentTerm, log } = after.persistent;
     const leads = after.volatile.role.name === 'leader';
@@ -30,7 +30,7 @@ export class Oracle {
     for (const other of all) if (!match(log, other.persistent.log)) this.broken.add('Log Matching');
   }
 
-  /** One entry more at a state machine that has taken in `before`: nothing is left out, or applied twice. */
+  /** Checks an applied entry, given the entries applied `before` it. No entry may be skipped or applied twice. */
   apply(index: Index, entry: Entry, before: readonly Entry[]): void {
     const first = this.applied.get(index);
     if (first === undefined) this.applied.set(index, entry);
@@ -38,7 +38,9 @@ export class Oracle {
     if (index !== before.length + 1) this.broken.add('State Machine Safety');
   }
 
-  /** A state machine becomes that of a snapshot: what all others were at that index, and never an earlier one. */
+  /**
+   * Checks a restored snapshot. It must match what other servers applied, and must not roll the state machine back.
+   */
   restore(state: readonly Entry[], before: readonly Entry[]): void {
     const isKnown = state.every((entry, i) => same(this.applied.get(i + 1), entry));
     if (!isKnown || state.length < before.length) this.broken.add('State Machine Safety');
@@ -67,7 +69,9 @@ function isPrefix(short: Log, long: Log): boolean {
   return true;
 }
 
-/** Where two logs hold an entry with the same index and term, they are the same up to there, as far as both reach back. */
+/**
+ * Log Matching: if two logs have an entry with the same index and term, all earlier uncompacted entries are identical.
+ */
 function match(a: Log, b: Log): boolean {
   const start = Math.max(a.base.index, b.base.index);
   let agree = termAt(a, start) === termAt(b, start);

@@ -1,4 +1,4 @@
-/** For each rule a short run that is harmless in Raft as published and breaks a safety property when that rule is off. */
+/** For each safety rule, a short run that is harmless with the rule on and violates a safety property with it off. */
 import { appendEntriesRequest } from '../core/messages.ts';
 import type { MutantId } from '../mutants/index.ts';
 import type { Cluster, ClusterSetup } from './cluster.ts';
@@ -6,12 +6,12 @@ import type { SafetyProperty } from './oracles.ts';
 
 export interface SafetyCounterexample {
   readonly off: MutantId;
-  readonly falls: SafetyProperty;
+  readonly violates: SafetyProperty;
   readonly setup: ClusterSetup;
   readonly run: (cluster: Cluster) => void;
 }
 
-/** Campaigns, talks with those named, and accepts defeat. */
+/** Runs one election with only the given voters. Unlike `Cluster.elect`, it does not retry or throw if it fails. */
 export function tryElect(cluster: Cluster, id: number, ...voters: number[]): void {
   cluster.timeout(id);
   cluster.take((sent) => sent.from === id && !voters.includes(sent.to));
@@ -23,7 +23,7 @@ export function write(cluster: Cluster, leader: number, ...followers: number[]):
   for (const follower of followers) cluster.replicate(leader, follower);
 }
 
-export function bounce(cluster: Cluster, id: number): void {
+export function crashAndRestart(cluster: Cluster, id: number): void {
   cluster.crash(id);
   cluster.restart(id);
 }
@@ -33,17 +33,17 @@ const THREE: ClusterSetup = { servers: 3 };
 export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   {
     off: 'forgetsVote',
-    falls: 'Election Safety',
+    violates: 'Election Safety',
     setup: THREE,
     run: (c) => {
       tryElect(c, 1, 2);
-      bounce(c, 2);
+      crashAndRestart(c, 2);
       tryElect(c, 3, 2);
     },
   },
   {
     off: 'votesTwice',
-    falls: 'Election Safety',
+    violates: 'Election Safety',
     setup: THREE,
     run: (c) => {
       tryElect(c, 1, 2);
@@ -52,7 +52,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     off: 'halfIsEnough',
-    falls: 'Election Safety',
+    violates: 'Election Safety',
     setup: { servers: 4 },
     run: (c) => {
       tryElect(c, 1, 2);
@@ -61,7 +61,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     off: 'votesForAnyLog',
-    falls: 'Leader Completeness',
+    violates: 'Leader Completeness',
     setup: THREE,
     run: (c) => {
       tryElect(c, 1, 2);
@@ -72,7 +72,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     off: 'comparesLength',
-    falls: 'Leader Completeness',
+    violates: 'Leader Completeness',
     setup: THREE,
     run: (c) => {
       tryElect(c, 1, 2);
@@ -80,14 +80,14 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
       c.take(() => true);
       tryElect(c, 2, 3);
       write(c, 2, 3);
-      bounce(c, 1);
+      crashAndRestart(c, 1);
       tryElect(c, 1, 3);
       tryElect(c, 1, 3);
     },
   },
   {
     off: 'comparesTerm',
-    falls: 'Leader Completeness',
+    violates: 'Leader Completeness',
     setup: THREE,
     run: (c) => {
       tryElect(c, 1, 2);
@@ -99,35 +99,35 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     off: 'forgetsTerm',
-    falls: 'Election Safety',
+    violates: 'Election Safety',
     setup: THREE,
     run: (c) => {
       tryElect(c, 1, 2);
-      bounce(c, 2);
+      crashAndRestart(c, 2);
       tryElect(c, 3, 2);
     },
   },
   {
     off: 'losesTail',
-    falls: 'Leader Completeness',
+    violates: 'Leader Completeness',
     setup: THREE,
     run: (c) => {
       tryElect(c, 1, 2);
       write(c, 1, 2);
-      bounce(c, 2);
+      crashAndRestart(c, 2);
       tryElect(c, 3, 2);
       tryElect(c, 3, 2);
     },
   },
   {
     off: 'skipsCheckOnHeartbeat',
-    falls: 'State Machine Safety',
+    violates: 'State Machine Safety',
     setup: { servers: 3, logs: ['1', '1', '1 2'] },
     run: (c) => {
       tryElect(c, 1, 2);
       write(c, 1, 2);
       c.take(() => true);
-      // S3 campaigns in vain; S1 leads again, and its first heartbeat says that index 2 is committed.
+      // S3 loses two elections. S1 is reelected, and its first heartbeat says that index 2 is committed.
       tryElect(c, 3, 1);
       tryElect(c, 3, 1);
       c.elect(1, 2);
@@ -136,7 +136,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     off: 'appendsUnchecked',
-    falls: 'Log Matching',
+    violates: 'Log Matching',
     setup: { servers: 3, logs: ['1 2', '1 2', '1 1'] },
     run: (c) => {
       c.elect(1, 2);
@@ -145,18 +145,18 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     off: 'commitsOwnEnd',
-    falls: 'State Machine Safety',
+    violates: 'State Machine Safety',
     setup: { servers: 3, logs: ['1 2', '1', '1'] },
     run: (c) => {
       c.elect(2, 3);
       write(c, 2, 3);
-      // A leader that looks for the place where the logs part may ask without entries (diss. §3.5).
+      // A leader that is searching for the last matching entry may send AppendEntries without entries (diss. §3.5).
       c.arrive([{ from: 2, to: 1, message: appendEntriesRequest(3, 2, 1, 1, [], 2) }]);
     },
   },
   {
     off: 'keepsConflicts',
-    falls: 'State Machine Safety',
+    violates: 'State Machine Safety',
     setup: THREE,
     run: (c) => {
       tryElect(c, 1, 2);
@@ -170,7 +170,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     off: 'acceptsOldLeader',
-    falls: 'State Machine Safety',
+    violates: 'State Machine Safety',
     setup: THREE,
     run: (c) => {
       tryElect(c, 1, 2);
@@ -180,14 +180,14 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
       write(c, 2, 3);
       c.arrive(late);
       c.crash(2);
-      bounce(c, 1);
+      crashAndRestart(c, 1);
       c.elect(3, 1);
       write(c, 3, 1);
     },
   },
   {
     off: 'truncatesAlways',
-    falls: 'Leader Completeness',
+    violates: 'Leader Completeness',
     setup: THREE,
     run: (c) => {
       tryElect(c, 1, 2);
@@ -202,14 +202,14 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     off: 'countsLateReplies',
-    falls: 'Leader Completeness',
+    violates: 'Leader Completeness',
     setup: { servers: 5 },
     run: (c) => {
       c.elect(1, 2, 3);
       for (let i = 0; i < 2; i++) c.client(1);
       c.deliver(1, 3);
       const late = c.take((sent) => sent.from === 3);
-      // S1's two entries are replaced by one of S2; S3 keeps them, and its answer to term 1 is still on its way.
+      // S2 overwrites S1's two entries. S3 still has them, and its acknowledgment from term 1 is still in flight.
       c.elect(2, 4, 5);
       c.client(2);
       c.replicate(2, 1);
@@ -218,13 +218,13 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
       c.arrive(late);
       c.replicate(1, 4);
       c.crash(1);
-      bounce(c, 2);
+      crashAndRestart(c, 2);
       c.elect(2, 3, 5);
     },
   },
   {
     off: 'countsLateVotes',
-    falls: 'Election Safety',
+    violates: 'Election Safety',
     setup: THREE,
     run: (c) => {
       c.timeout(1);
@@ -238,7 +238,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     off: 'countsUnwrittenCopy',
-    falls: 'Leader Completeness',
+    violates: 'Leader Completeness',
     setup: { servers: 3, slowDisks: true },
     run: (c) => {
       c.timeout(1);
@@ -250,7 +250,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
       c.deliver(1, 2);
       c.flush(2);
       c.deliver(2, 1);
-      bounce(c, 1);
+      crashAndRestart(c, 1);
       for (let tries = 0; tries < 2; tries++) c.timeout(3);
       c.flush(3);
       c.deliver(3, 1);
@@ -260,7 +260,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     off: 'installsOlder',
-    falls: 'State Machine Safety',
+    violates: 'State Machine Safety',
     setup: { servers: 3, options: { snapshotParts: 1 } },
     run: (c) => {
       c.elect(1, 2);
@@ -268,7 +268,7 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
       c.compact(1);
       c.heartbeat(1);
       const late = c.take((sent) => sent.to === 3);
-      // S3 is sent the snapshot once more, takes a write, and then one of its own.
+      // S3 installs a second copy of the snapshot, receives another write, and takes its own snapshot.
       c.replicate(1, 3);
       write(c, 1, 3, 3);
       c.compact(3);
@@ -277,20 +277,20 @@ export const SAFETY_COUNTEREXAMPLES: readonly SafetyCounterexample[] = [
   },
   {
     off: 'dropsLogForSnapshot',
-    falls: 'Leader Completeness',
+    violates: 'Leader Completeness',
     setup: { servers: 3, options: { snapshotParts: 1 } },
     run: (c) => {
       c.elect(1, 3);
       c.take(() => true);
       for (let i = 0; i < 2; i++) c.client(1);
-      // S3 takes the first entry and not the second, S2 neither yet.
+      // S3 receives only the first entry, and S2 receives neither yet.
       c.arrive(c.take((sent) => sent.to === 3).slice(0, 1));
       c.deliver(3, 1);
       const entries = c.take((sent) => sent.to === 2);
       c.compact(1);
       c.heartbeat(1);
       const snapshot = c.take((sent) => sent.to === 2);
-      // With S2's acknowledgement both are committed; then it hears of the snapshot of the first.
+      // S2's acknowledgment commits both entries. Then S2 receives the snapshot that covers only the first.
       c.arrive(entries);
       c.deliver(2, 1);
       c.arrive(snapshot);

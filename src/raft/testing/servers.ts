@@ -1,4 +1,4 @@
-/** Servers drawn in the middle of a run, and what one step did to them. */
+/** Test helpers that build servers and inputs, and inspect the result of a step. Logs use the notation of `logOf`. */
 import { type ServerSpec, serverFromSpec } from '../server-spec.ts';
 import { lastIndex, lastTerm } from '../core/log.ts';
 import {
@@ -22,27 +22,30 @@ export interface TestServerSpec {
   readonly hearsLeader?: boolean;
 }
 
-/** A follower, S1 unless said, all of whose state is on disk and applied up to commitIndex. */
-export function follower(drawn: TestServerSpec = {}): Server {
-  return serverFromSpec(givenBy(drawn), defaultOptions(1));
+/** Returns a follower, S1 by default, with its state on disk and its log applied up to commitIndex. */
+export function follower(spec: TestServerSpec = {}): Server {
+  return serverFromSpec(toServerSpec(spec), defaultOptions(1));
 }
 
-/** A candidate of its term with its own vote counted. */
-export function candidate(options: Options, drawn: TestServerSpec = {}): Server {
-  const { id = 1 } = drawn;
-  return serverFromSpec({ ...givenBy({ votedFor: id, ...drawn }), role: 'candidate' }, options);
+/** Returns a candidate that has counted its own vote. */
+export function candidate(options: Options, spec: TestServerSpec = {}): Server {
+  const { id = 1 } = spec;
+  return serverFromSpec({ ...toServerSpec({ votedFor: id, ...spec }), role: 'candidate' }, options);
 }
 
-/** A leader that knows the copies given in `matchIndex` by server id, and its own log to be on disk. */
+/** Returns a leader with its whole log on disk. `matchIndex` is keyed by server id. */
 export function leader(
   options: Options,
-  drawn: TestServerSpec & { readonly matchIndex?: Record<ServerId, Index> } = {},
+  spec: TestServerSpec & { readonly matchIndex?: Record<ServerId, Index> } = {},
 ): Server {
-  const { id = 1, matchIndex = {} } = drawn;
-  return serverFromSpec({ ...givenBy({ votedFor: id, leaderId: id, ...drawn }), role: 'leader', matchIndex }, options);
+  const { id = 1, matchIndex = {} } = spec;
+  return serverFromSpec(
+    { ...toServerSpec({ votedFor: id, leaderId: id, ...spec }), role: 'leader', matchIndex },
+    options,
+  );
 }
 
-function givenBy({ id = 1, term: currentTerm = 1, log = '', ...rest }: TestServerSpec): ServerSpec {
+function toServerSpec({ id = 1, term: currentTerm = 1, log = '', ...rest }: TestServerSpec): ServerSpec {
   return { id, currentTerm, log: logOf(log), ...rest };
 }
 
@@ -51,19 +54,19 @@ export const ELECTION_TIMEOUT: Input = { type: 'timeout', timer: 'election' };
 export const HEARTBEAT_TIMEOUT: Input = { type: 'timeout', timer: 'heartbeat' };
 export const SILENCE_TIMEOUT: Input = { type: 'timeout', timer: 'silence' };
 
-/** RequestVote of a candidate whose log is drawn. */
+/** Returns a RequestVote from a candidate that has the given log. */
 export function requestVoteInput(candidateId: ServerId, term: Term, log = ''): Input {
-  const drawn = logOf(log);
-  return from(candidateId, requestVoteRequest(term, candidateId, lastIndex(drawn), lastTerm(drawn)));
+  const candidateLog = logOf(log);
+  return from(candidateId, requestVoteRequest(term, candidateId, lastIndex(candidateLog), lastTerm(candidateLog)));
 }
 
-/** PreVote likewise: `term` is the one that is asked about. */
+/** Returns a PreVote request from a server that has the given log. `term` is the proposed term. */
 export function preVoteInput(candidateId: ServerId, term: Term, log = ''): Input {
-  const drawn = logOf(log);
-  return from(candidateId, preVoteRequest(term, candidateId, lastIndex(drawn), lastTerm(drawn)));
+  const candidateLog = logOf(log);
+  return from(candidateId, preVoteRequest(term, candidateId, lastIndex(candidateLog), lastTerm(candidateLog)));
 }
 
-/** A part of the snapshot that ends at `index`:`last`, from `offset` on; the whole of it unless said. */
+/** Returns the chunk from `offset` to `end` of a snapshot through `index` with term `last`. Defaults to all of it. */
 export function installSnapshotInput(
   leaderId: ServerId,
   term: Term,
@@ -71,12 +74,12 @@ export function installSnapshotInput(
   [offset, end]: readonly [number, number] = [0, Infinity],
 ): Input {
   const snapshot = snapshotAt(index, last);
-  const part = snapshot.data.slice(offset, end);
+  const chunk = snapshot.data.slice(offset, end);
   const done = end >= snapshot.data.length;
-  return from(leaderId, installSnapshotRequest(term, leaderId, snapshot, offset, part, done));
+  return from(leaderId, installSnapshotRequest(term, leaderId, snapshot, offset, chunk, done));
 }
 
-/** AppendEntries of a leader whose log is drawn, carrying its entries `first` to `last`. */
+/** Returns an AppendEntries with entries `first` to `last` of the leader's `log`. */
 export function appendEntriesInput(
   leaderId: ServerId,
   term: Term,
@@ -100,7 +103,7 @@ export const effectsOf = <T extends Effect['type']>(step: Step, type: T): Extrac
 export const setsTimer = (step: Step, timer: TimerKind): boolean =>
   effectsOf(step, 'setTimer').some((effect) => effect.timer === timer);
 
-/** Rules as the screen names them: 'RV-2' acted, 'RV-2!' refused. */
+/** Returns the step's reports: 'RV-2' if the rule acted, and 'RV-2!' if it rejected something. */
 export const firedOf = (step: Step): string[] =>
   step.fired.map(({ rule, verdict }) => (verdict === 'acted' ? rule : `${rule}!`));
 

@@ -1,11 +1,11 @@
-/** What happened in a cluster as lines of text, for the golden files. */
+/** Formats a cluster's history as lines of text for the golden files. */
 import type { Fired } from '../core/reports.ts';
 import type { Entry } from '../core/log.ts';
 import type { Message } from '../core/messages.ts';
 import type { ServerId } from '../core/types.ts';
 import type { ClusterEvent } from './cluster.ts';
 
-/** `names` are by server id. */
+/** `names` is indexed by server id. */
 export const transcript = (history: readonly ClusterEvent[], names: readonly string[]): string[] =>
   history.flatMap(({ server, input, fired }) => {
     const rules = fired.map(describeFired).join(', ');

@@ -54,17 +54,17 @@ export async function checkCommand(args: readonly string[], terminal: Terminal):
   const { names, values } = readOptions(args, ['expect'], terminal);
   if (names.length === 0) throw new UsageError('The check command requires at least one file, link or scenario name.');
   const task = values['expect'] === undefined ? undefined : await readTask(values['expect']);
-  const works =
+  const submissions =
     task === undefined
       ? names.map((name): Submission => ({ name, read: () => readSource(name) }))
       : names.flatMap(findSubmissions);
-  let worst = 0;
-  for (const [i, work] of works.entries()) {
-    terminal.progress(`Checking ${i + 1} of ${works.length}: ${work.name}`);
-    worst = Math.max(worst, await checkOne(work, task, terminal));
+  let exitCode = 0;
+  for (const [i, submission] of submissions.entries()) {
+    terminal.progress(`Checking ${i + 1} of ${submissions.length}: ${submission.name}`);
+    exitCode = Math.max(exitCode, await checkOne(submission, task, terminal));
   }
   terminal.progress('');
-  return worst;
+  return exitCode;
 }
 
 async function checkOne(
@@ -82,19 +82,19 @@ async function checkOne(
     return 2;
   }
   const { history, failures, notice } = playInput(source, { task: task?.scenario });
-  const told = [
-    ...failures.map((failure) => lineOf(source, name, failure)),
-    ...(task === undefined ? [] : grade(history, task).map((failure) => lineOf(task, task.name, failure))),
+  const failureLines = [
+    ...failures.map((failure) => formatFailure(source, name, failure)),
+    ...(task === undefined ? [] : grade(history, task).map((failure) => formatFailure(task, task.name, failure))),
   ];
-  const lines = [...told, notice].filter((line) => line !== '').map((line) => `  ${line}`);
-  if (told.length > 0) {
+  const lines = [...failureLines, notice].filter((line) => line !== '').map((line) => `  ${line}`);
+  if (failureLines.length > 0) {
     for (const line of [`FAILED ${name}`, ...lines]) terminal.err(line);
     return 1;
   }
   const verdict = task !== undefined || expectsSomething(source) ? 'ok' : 'no expectations in';
   const clients = checkClients(history.end);
-  const seen = clients === null ? '' : `, ${VERDICT_LABELS[clients.verdict.kind]}`;
-  const result = `${verdict} ${name} (${history.end.events} events, state hash ${stateHashText(history)}${seen})`;
+  const clientVerdict = clients === null ? '' : `, ${VERDICT_LABELS[clients.verdict.kind]}`;
+  const result = `${verdict} ${name} (${history.end.events} events, state hash ${stateHashText(history)}${clientVerdict})`;
   for (const line of [result, ...lines]) terminal.out(line);
   return 0;
 }
@@ -108,9 +108,9 @@ function grade(history: History, task: HomeworkTask): TaskFailure[] {
 const expectsSomething = (source: CliInput): boolean =>
   source.kind === 'scenario' && [source.scenario, ...source.scenario.steps].some(({ expect }) => expect.length > 0);
 
-/** With its place in the file, as compilers write it; without one where it is about no part of it. */
-function lineOf(source: CliInput, name: string, failure: TaskFailure): string {
-  const [place] = source.kind === 'scenario' ? locateFailure(source.text, [failure]) : [];
-  if (place === undefined || place.line === 0) return `${name}: ${failure.problem}`;
-  return `${name}:${place.line}:${place.column}: ${place.path}: ${failure.problem}`;
+/** Formats a failure as `file:line:column: ...`, like a compiler error. Omits the position if there is none. */
+function formatFailure(source: CliInput, name: string, failure: TaskFailure): string {
+  const [position] = source.kind === 'scenario' ? locateFailure(source.text, [failure]) : [];
+  if (position === undefined || position.line === 0) return `${name}: ${failure.problem}`;
+  return `${name}:${position.line}:${position.column}: ${position.path}: ${failure.problem}`;
 }

@@ -11,8 +11,8 @@ afterAll(() => {
   files.remove();
 });
 
-/** A run in which the first leader is down; `early` is a link to the moment before. */
-async function handedIn(seed: number) {
+/** Creates a run in which the first leader crashes. `link` opens after the crash, and `early` opens before it. */
+async function createSubmission(seed: number) {
   const history = createHistory(defaultRun(seed));
   advance(history, 1_000_000);
   const before = currentMoment(history);
@@ -30,24 +30,24 @@ async function handedIn(seed: number) {
 /** A task that accepts any cluster. */
 const openTask = (expect: object): string => JSON.stringify({ raftarium: 1, title: 'A task', steps: [], expect });
 
-let work: Awaited<ReturnType<typeof handedIn>>;
+let submission: Awaited<ReturnType<typeof createSubmission>>;
 let task = '';
 beforeAll(async () => {
-  work = await handedIn(7);
-  task = files.file('task.json', openTask({ role: { [`S${work.leader}`]: 'down' } }));
+  submission = await createSubmission(7);
+  task = files.file('task.json', openTask({ role: { [`S${submission.leader}`]: 'down' } }));
 });
 
 describe('--expect', () => {
-  test('a link is held to what the teacher expects, as it opens', async () => {
-    expect(await callCli('check', work.link, '--expect', task)).toMatchObject({ code: 0, err: '' });
-    const { code, out, err } = await callCli('check', work.early, '--expect', task);
+  test('grades a link at the point in the run where it opens', async () => {
+    expect(await callCli('check', submission.link, '--expect', task)).toMatchObject({ code: 0, err: '' });
+    const { code, out, err } = await callCli('check', submission.early, '--expect', task);
     expect([code, out]).toEqual([1, '']);
     expect(err).toMatch(/^FAILED #1/);
     expect(err).toMatch(/task\.json:\d+:\d+: expect\.role: At 0\.9\d+ s: S\d’s role: expected down, got leader\./);
   });
 
-  test('a folder of what students hand in: lists, pages, notes of PowerShell, traces', async () => {
-    const { link, early, history } = work;
+  test('grades a directory of HTML pages, CSV files, UTF-16 text files and traces, and skips hidden files', async () => {
+    const { link, early, history } = submission;
     mkdirSync(files.path('in/anna'), { recursive: true });
     files.file('in/anna/page.html', `<p>\n<a href="${link}">${link}</a></p>`);
     files.file('in/list.csv', `name;link\r\nBen;${link}\r\nCleo;"${early}"\r\n`);
@@ -65,15 +65,22 @@ describe('--expect', () => {
     expect(err.match(/^[A-Z]+ .*/gm)).toEqual([`FAILED ${files.path('in/list.csv')}:3`]);
   });
 
-  test('what holds no run is told, and the others are still checked', async () => {
+  test('reports a submission that contains no run, and still grades the others', async () => {
     const empty = files.file('empty.txt', 'I am number #1.');
-    const { code, out, err } = await callCli('check', empty, work.link.slice(0, -5), work.link, '--expect', task);
+    const { code, out, err } = await callCli(
+      'check',
+      empty,
+      submission.link.slice(0, -5),
+      submission.link,
+      '--expect',
+      task,
+    );
     expect([code, out.split('\n').length]).toEqual([2, 1]);
     expect(err).toContain('The file does not contain a link to a run.');
     expect(err).toContain('truncated');
   });
 
-  test('what the teacher expects to break may break', async () => {
+  test('allows a safety violation only if the task expects it', async () => {
     const bare = files.file('bare.json', openTask({ leader: 'S5' }));
     const breaks = files.file('breaks.json', openTask({ breaks: ['leaderCompleteness', 'stateMachineSafety'] }));
     expect((await callCli('check', 'figure-8', '--expect', bare)).err).toContain('Unexpected violation');
@@ -83,17 +90,17 @@ describe('--expect', () => {
   test.each([
     ['a scenario that expects nothing', scenario({}), 'has no final expectations'],
     ['a run', JSON.stringify(defaultRun(1)), 'requires a scenario file'],
-    ['what is no scenario', '{', 'task-2.json:1'],
-  ])('of %s is refused', async (_, text, part) => {
-    const { code, err } = await callCli('check', work.link, '--expect', files.file('task-2.json', text));
+    ['invalid JSON', '{', 'task-2.json:1'],
+  ])('rejects %s as a task', async (_, text, part) => {
+    const { code, err } = await callCli('check', submission.link, '--expect', files.file('task-2.json', text));
     expect(code).toBe(2);
     expect(err).toContain(part);
   });
 });
 
-test('a run of which nothing was expected is not called ok', async () => {
-  const silent = files.file('silent.json', scenario({}));
-  const { code, out } = await callCli('check', work.link, silent, 'figure-8');
+test('does not print "ok" for a run that has no expectations', async () => {
+  const noExpectations = files.file('silent.json', scenario({}));
+  const { code, out } = await callCli('check', submission.link, noExpectations, 'figure-8');
   expect(code).toBe(0);
   expect(out.split('\n').map((line) => line.split(' ', 1)[0])).toEqual(['no', 'no', 'ok']);
 });

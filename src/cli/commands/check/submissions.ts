@@ -6,14 +6,13 @@ import { detectEncoding } from '../../../formats/scenario/file/encoding.ts';
 import { UsageError } from '../../options.ts';
 import { statUserPath, resolveUserPath, readSource, type CliInput } from '../../input.ts';
 
-/** Something to check. */
 export interface Submission {
   readonly name: string;
-  /** Throws `UsageError`. */
+  /** Throws `UsageError` if the submission cannot be read. */
   read(): Promise<CliInput>;
 }
 
-/** `name`: a link, a file with links in it, a scenario, a trace, or a folder of such files. */
+/** `name` can be a link, a file that contains links, a scenario, a trace, or a directory of such files. */
 export function findSubmissions(name: string): readonly Submission[] {
   const found = name === '' ? undefined : statUserPath(resolveUserPath(name));
   if (found === undefined) return [{ name, read: () => readSubmittedLink(name) }];
@@ -25,26 +24,26 @@ export function findSubmissions(name: string): readonly Submission[] {
   return files.flatMap((path) => submissionsInFile(join(name, path)));
 }
 
-/** Whatever surrounds it: a list, a table, a page of a course system. */
+/** Finds the links to runs in a line of any text format, such as CSV or HTML. */
 const linksIn = (line: string): readonly string[] =>
   (line.match(/[^\s"'<>]+/g) ?? []).filter((word) => /(#|%23)1.{9}/.test(word));
 
-/** Each link once, by its line. */
+/** Returns one submission per distinct link, named after its line. A JSON file is a single submission. */
 function submissionsInFile(name: string): readonly Submission[] {
-  const text = textOf(name);
+  const text = readTextOrEmpty(name);
   if (/^\s*(\{|\/[/*])/.test(text)) return [{ name, read: () => readSource(name) }];
   const seen = new Set<string>();
-  const works = text.split('\n').flatMap((line, i) =>
+  const submissions = text.split('\n').flatMap((line, i) =>
     linksIn(line)
       .filter((link) => !seen.has(link) && seen.add(link))
       .map((link): Submission => ({ name: `${name}:${i + 1}`, read: () => readSubmittedLink(link) })),
   );
-  if (works.length > 0) return works;
+  if (submissions.length > 0) return submissions;
   return [{ name, read: () => Promise.reject(new UsageError('The file does not contain a link to a run.')) }];
 }
 
-/** What cannot be read has no links. */
-function textOf(name: string): string {
+/** Returns '' if the file cannot be read. */
+function readTextOrEmpty(name: string): string {
   try {
     const bytes = readFileSync(resolveUserPath(name));
     return new TextDecoder(detectEncoding(bytes)).decode(bytes);
@@ -53,10 +52,10 @@ function textOf(name: string): string {
   }
 }
 
-/** What a link shows when it is opened has been handed in, not what was tried after it. */
+/** Reads a link only up to the point where it opens. Later actions in the link are not part of the submission. */
 export async function readSubmittedLink(link: string): Promise<CliInput> {
-  const address = await readLink(link);
-  if (address.kind !== 'run') return readSource(link);
-  const { run, title, moment } = address.shared;
+  const parsed = await readLink(link);
+  if (parsed.kind !== 'run') return readSource(link);
+  const { run, title, moment } = parsed.shared;
   return { kind: 'run', title, run, end: moment };
 }

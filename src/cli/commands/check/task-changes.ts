@@ -22,7 +22,7 @@ import {
 import { timeText } from '../../summary.ts';
 import type { HomeworkTask, TaskFailure } from './task.ts';
 
-/** The submission must start as the task does: see `startDifferences`. Each change is reported once. */
+/** Reports each forbidden change once. Assumes that the submission starts like the task (see `startDifferences`). */
 export function forbiddenChanges(history: History, task: HomeworkTask): TaskFailure[] {
   const given = task.opening ?? createWorld(task.scenario.start);
   const firstTimes = new Map<string, string>();
@@ -41,7 +41,10 @@ export function forbiddenChanges(history: History, task: HomeworkTask): TaskFail
   }));
 }
 
-/** Continues "The submission ..."; null for an action that is allowed. `given` is the world that the task hands out. */
+/**
+ * Completes the sentence "The submission ...", or returns null if the action is allowed. `given` is the world after the
+ * task's opening steps.
+ */
 function describeChange({ name, args }: RunCommand, task: HomeworkTask, given: World): string | null {
   switch (name) {
     case 'setRule':
@@ -68,7 +71,7 @@ function describeChange({ name, args }: RunCommand, task: HomeworkTask, given: W
   }
 }
 
-/** A task that expects a safety violation with every rule on cannot be solved by safe actions. */
+/** A task that expects a safety violation with every rule on can be solved only with an unsafe action. */
 const needsUnsafeAction = ({ scenario }: HomeworkTask, given: World): boolean =>
   given.unsafe.length === 0 && scenario.expect.some(({ name }) => name === 'breaks');
 
@@ -78,9 +81,11 @@ function ruleChange(rule: MutantId, state: string, task: HomeworkTask, given: Wo
   return isAsGiven || isFreeChoice ? null : `turns ${state} the rule ${standardName(rule)}`;
 }
 
-function readChange(way: ReadModeId, { stated }: HomeworkTask, { run, clients }: World): string | null {
+function readChange(readMode: ReadModeId, { stated }: HomeworkTask, { run, clients }: World): string | null {
   const isFixed = stated.has('reads') || run.commands.some(({ name }) => name === 'setReads');
-  return isFixed && way !== clients.reads ? `uses the read mode “${way}” instead of “${clients.reads}”` : null;
+  return isFixed && readMode !== clients.reads
+    ? `uses the read mode “${readMode}” instead of “${clients.reads}”`
+    : null;
 }
 
 /** A student may switch the options that the task's cluster and opening steps don't set. */
@@ -102,8 +107,8 @@ function optionChange(
 }
 
 function settingChange(id: string, value: number, { stated }: HomeworkTask, { run, dials }: World): string | null {
-  const dial = findSetting(id)!;
-  // Any request can bring in a new client, so their number is never fixed.
+  const setting = findSetting(id)!;
+  // Any request can add a new client, so the number of clients is never fixed.
   const isFixed = id !== 'clients' && (stated.has(id) || run.commands.some(({ args }) => args['dial'] === id));
-  return isFixed && value !== dials[dial.id] ? `changes the setting “${dial.label}”` : null;
+  return isFixed && value !== dials[setting.id] ? `changes the setting “${setting.label}”` : null;
 }

@@ -32,7 +32,7 @@ function clusterDifferences(run: Run, { scenario: { start }, stated, opening }: 
 }
 
 interface Setting {
-  /** Within `cluster`. */
+  /** The path of the field within `cluster`. */
   readonly path: readonly string[];
   readonly label: string;
   readonly value: string;
@@ -69,10 +69,10 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, count: number):
       label: `the rule ${standardName(id)}`,
       value: onOff(!unsafe.includes(id)),
     })),
-    ...SETTINGS.map((dial) => ({
-      path: ['dials', dial.id],
-      label: `the setting “${dial.label}”`,
-      value: formatSetting(dial, dials[dial.id] ?? dial.default),
+    ...SETTINGS.map((setting) => ({
+      path: ['dials', setting.id],
+      label: `the setting “${setting.label}”`,
+      value: formatSetting(setting, dials[setting.id] ?? setting.default),
     })),
     ...Array.from({ length: count }, (_, i) => {
       const name = `S${i + 1}`;
@@ -84,20 +84,20 @@ function settingsOf({ seed, clock, options, initial = [] }: Run, count: number):
   ];
 }
 
-/** Null if the submission plays all the opening steps before the student's first action. */
+/** Returns null if the submission plays all the opening steps before the student's first action. */
 function openingDifference(end: World, opening: World): string | null {
   const expected = opening.run.commands;
-  // A link also holds the commands that come after the moment at which it opens.
-  const taken = end.run.commands.slice(0, end.nextCommand);
-  const index = expected.findIndex((command, i) => !isDeepStrictEqual(command, taken[i]));
-  const own = taken[index < 0 ? expected.length : index];
+  // A link also contains the commands after the point where it opens, and those don't count.
+  const executed = end.run.commands.slice(0, end.nextCommand);
+  const index = expected.findIndex((command, i) => !isDeepStrictEqual(command, executed[i]));
+  const actual = executed[index < 0 ? expected.length : index];
   if (index >= 0) {
-    const instead = own === undefined ? 'no further actions' : actionText(own);
+    const instead = actual === undefined ? 'no further actions' : actionText(actual);
     return `expected ${actionText(expected[index]!)}, got ${instead}`;
   }
   const lastUntil = `the task’s steps run until ${timeText(opening.now)} (${opening.events} events)`;
-  if (own !== undefined && (own.at - opening.now || own.after - opening.takenNow) < 0) {
-    return `${lastUntil}, but the submission takes an action earlier: ${actionText(own)}`;
+  if (actual !== undefined && (actual.at - opening.now || actual.after - opening.takenNow) < 0) {
+    return `${lastUntil}, but the submission takes an action earlier: ${actionText(actual)}`;
   }
   if (end.now < opening.now || end.events < opening.events) {
     return `${lastUntil}, but the submission ends at ${timeText(end.now)} (${end.events} events)`;
@@ -105,7 +105,7 @@ function openingDifference(end: World, opening: World): string | null {
   return null;
 }
 
-/** With the exact position, because two actions may differ in nothing else. */
+/** Describes an action with its exact time, because two actions may differ only in that. */
 function actionText({ name, args, at, after }: RunCommand): string {
   return `${standardName(name)} ${JSON.stringify(withStandardKeys(args))} at ${at / 1000} ms${after === 0 ? '' : ` (after ${pluralize(after, 'event', 'events')} at that time)`}`;
 }

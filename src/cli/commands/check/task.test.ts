@@ -12,7 +12,7 @@ afterAll(() => {
 
 const textOf = (parts: object): string => JSON.stringify({ raftarium: 1, title: 'A task', steps: [], ...parts });
 
-/** The link to the run of a scenario. It opens at the end, or at `moment`. */
+/** Returns a link to the run of a scenario. The link opens at `moment`, or at the end by default. */
 function linkTo(parts: object, moment?: Moment): Promise<string> {
   const read = readScenario(textOf(parts));
   if (!read.ok) throw new Error(read.problems[0]!.problem);
@@ -21,7 +21,7 @@ function linkTo(parts: object, moment?: Moment): Promise<string> {
   return writeRunLink({ run: history.end.run, branches: null, moment: moment ?? end, end, look: {}, title: '' });
 }
 
-/** Unless the task says otherwise, it expects only what every run here meets. */
+/** Grades a submission. By default, the task has an expectation that every run in this file meets. */
 function check(task: object, submission: string): ReturnType<typeof callCli> {
   const path = files.file('task.json', textOf({ expect: { holds: ['electionSafety'] }, ...task }));
   return callCli('check', submission, '--expect', path);
@@ -67,7 +67,9 @@ describe('the starting state', () => {
     [{ initial: { ...initial, S2: { currentTerm: 3, log: '1' } } }, 'S2: expected'],
     [{ initial: { ...initial, S2: { currentTerm: 2, votedFor: 'S1', log: '1' } } }, 'S2: expected'],
     [{ initial: { ...initial, S3: { currentTerm: 1 } } }, 'S3: expected'],
-  ])('fails with %j', (change, reason) => expectFailure({ cluster }, { cluster: { ...cluster, ...change } }, reason));
+  ])('fails if the submission starts with %j', (change, reason) =>
+    expectFailure({ cluster }, { cluster: { ...cluster, ...change } }, reason),
+  );
 
   test('passes when the same state is written differently', () =>
     expectPass(
@@ -111,14 +113,14 @@ describe('the opening steps', () => {
       'earlier: timeout {"server":2} at 10 ms (after 1 event at that time)',
     ],
     ['is not waited for', [crash], 'but the submission ends at 0.010 s'],
-  ])('fail when one %s', (_, steps, reason) => expectFailure(task, { cluster, steps }, reason));
+  ])('fail when a step %s', (_, steps, reason) => expectFailure(task, { cluster, steps }, reason));
 
-  test('fail when the link holds them but opens before them', async () => {
+  test('fail when the link contains them but opens before them', async () => {
     const { code, err } = await check(task, await linkTo(task, { events: 3, now: 0 }));
     expect([code, err]).toEqual([1, expect.stringContaining('got no further actions')]);
   });
 
-  test('fix the default cluster if the task states none', async () => {
+  test('require the default cluster if the task specifies no cluster', async () => {
     await expectPass({ steps: [crash] }, { steps: [crash] });
     await expectFailure({ steps: [crash] }, { cluster: { seed: 2 }, steps: [crash] }, '“seed”: expected 1');
   });
@@ -138,7 +140,7 @@ describe('the opening steps', () => {
     return expectPass(opening, opening);
   });
 
-  test('of every library scenario survive the trip through a link', async () => {
+  test('of every built-in scenario match those in a link to its run', async () => {
     for (const { name, text } of SCENARIO_LIBRARY) {
       const file = JSON.parse(text) as { readonly expect?: object };
       if (file.expect === undefined) continue;
@@ -168,9 +170,11 @@ describe('changes during the run', () => {
     [[{ do: 'read', key: 'x', way: 'any' }], 'uses the read mode “any” instead of “log”'],
     [[{ do: 'setDial', dial: 'loss', value: 0 }], 'changes the setting “Loss rate”'],
     [[{ do: 'setClientDial', dial: 'retries', value: 0 }], 'changes the setting “Retry limit”'],
-  ])('%j fails', (steps, reason) => expectFailure({ cluster: fixed }, { cluster: fixed, steps }, reason));
+  ])('fails a submission with the steps %j', (steps, reason) =>
+    expectFailure({ cluster: fixed }, { cluster: fixed, steps }, reason),
+  );
 
-  test('ordinary faults, refused actions and settings that the task does not set pass', () => {
+  test('allows ordinary faults, rejected actions and changes to settings that the task does not specify', () => {
     const steps = [
       crash,
       { do: 'restart', server: 'S3' },
@@ -188,23 +192,23 @@ describe('changes during the run', () => {
     [{ dials: { latency: 5 } }, { do: 'changeSetting', setting: 'latency', value: 9 }],
     [{ configurationAtApply: false }, { do: 'setOption', option: 'configurationAtApply', state: 'on' }],
     [{ membersAtApply: false }, { do: 'setOption', option: 'configurationAtApply', state: 'on' }],
-  ])('%j is fixed under its standard and its former name', (stated, step) =>
+  ])('forbids changing %j, whether the task uses the standard or the former name', (stated, step) =>
     expectFailure({ cluster: stated }, { cluster: stated, steps: [step] }, 'which the task does not allow'),
   );
 
-  test('a setting from the opening steps is fixed', () => {
+  test('forbids changing a setting that an opening step sets', () => {
     const lossy = { do: 'setDial', dial: 'loss', value: 100 };
     return expectFailure({ steps: [lossy] }, { steps: [lossy, { ...lossy, value: 0 }] }, 'changes the setting');
   });
 
-  test('the read mode is free if the task states none, unless it switches an option that the task sets', async () => {
+  test('allows any read mode if the task specifies none, unless the mode changes an option that the task sets', async () => {
     await expectPass({ cluster }, { cluster, steps: [{ do: 'setReads', way: 'any' }] });
     const paper = { ...cluster, preset: 'paper' };
     const steps = [{ do: 'setReads', way: 'lease' }];
     await expectFailure({ cluster: paper }, { cluster: paper, steps }, 'turns on the option “CheckQuorum”');
   });
 
-  test('an option is free unless the cluster or an opening step sets it', async () => {
+  test('allows changing an option unless the cluster or an opening step sets it', async () => {
     const preVote = { do: 'setOption', option: 'preVote', state: 'on' };
     await expectPass({ cluster }, { cluster, steps: [preVote, { do: 'setPreset', preset: 'etcd' }] });
     await expectFailure(

@@ -10,7 +10,7 @@ import { readSource, type CliInput } from '../../input.ts';
 import { timeText } from '../../summary.ts';
 
 export type HomeworkTask = Extract<CliInput, { kind: 'scenario' }> & {
-  /** The fields of `cluster` and `cluster.settings` that the file states, under their ids in the code. */
+  /** The fields of `cluster` and `cluster.settings` that the file specifies, by their internal ids. */
   readonly stated: ReadonlySet<string>;
   /** False if the task has no cluster and no opening steps: then a submission may use any cluster. */
   readonly definesStart: boolean;
@@ -18,10 +18,10 @@ export type HomeworkTask = Extract<CliInput, { kind: 'scenario' }> & {
   readonly opening: World | null;
 };
 
-/** One way in which a submission falls short. `path` is a place in the task's file, or empty. */
+/** One reason why a submission fails. `path` is the related JSON path in the task's file, or empty. */
 export type TaskFailure = Pick<ScenarioFailure, 'path' | 'problem'>;
 
-/** Throws `UsageError`. */
+/** Throws `UsageError` if the file is not a valid task. */
 export async function readTask(name: string): Promise<HomeworkTask> {
   const source = await readSource(name);
   if (source.kind !== 'scenario')
@@ -51,14 +51,14 @@ function statedCluster(text: string): WrittenCluster | undefined {
 
 /** The steps that every submission must play before the student acts. */
 function openingSteps(steps: readonly ScenarioStep[]): readonly ScenarioStep[] {
-  // The link for students ends at a question. The steps after the last one show the solution.
+  // The link for students ends at a question. The steps after the last question show the solution.
   const question = steps.findLastIndex((step) => step.question !== null);
   const given = question >= 0 ? steps.slice(0, question + 1) : steps;
   const opening = given.slice(0, given.findLastIndex((step) => !isEndMarker(step)) + 1);
   return opening.some(({ wait, action }) => wait !== null || action !== null) ? opening : [];
 }
 
-/** The page ends a saved scenario with a bare time, which only records how far the run had been played. */
+/** The web app ends a saved scenario with a step that has only a time, which records how far the run was played. */
 const isEndMarker = ({ wait, action, note, question, expect }: ScenarioStep): boolean =>
   wait?.kind === 'at' && action === null && note === '' && question === null && expect.length === 0;
 

@@ -1,4 +1,4 @@
-/** One search of the command line, with its counts on the terminal while it runs. */
+/** Runs the model checker to completion and shows its progress on the terminal. */
 import {
   type ModelCheckBounds,
   startModelCheck,
@@ -13,11 +13,11 @@ import type { Terminal } from '../../terminal.ts';
 
 export interface CompletedSearch extends Omit<ModelCheck, 'advance'> {
   readonly progress: ModelCheckProgress;
-  /** Of the processor. */
+  /** CPU time, not wall-clock time. */
   readonly seconds: number;
 }
 
-const SLICE = 10_000;
+const STATES_PER_PROGRESS_REPORT = 10_000;
 
 export function searchToEnd(
   world: World,
@@ -26,14 +26,14 @@ export function searchToEnd(
   terminal: Terminal,
   maxStates = Infinity,
 ): CompletedSearch {
-  const began = process.cpuUsage();
+  const cpuAtStart = process.cpuUsage();
   const opened = startModelCheck(world, query, bounds, { maxStates });
   if (!opened.ok) throw new UsageError(opened.problem);
-  const { advance, ...about } = opened.search;
-  let progress = advance(SLICE);
-  for (; progress.result === null; progress = advance(SLICE)) {
+  const { advance, ...details } = opened.search;
+  let progress = advance(STATES_PER_PROGRESS_REPORT);
+  for (; progress.result === null; progress = advance(STATES_PER_PROGRESS_REPORT)) {
     terminal.progress(`Searching: step ${progress.depth + 1}, ${statesText(progress.states)}`);
   }
   terminal.progress('');
-  return { ...about, progress, seconds: process.cpuUsage(began).user / 1e6 };
+  return { ...details, progress, seconds: process.cpuUsage(cpuAtStart).user / 1e6 };
 }

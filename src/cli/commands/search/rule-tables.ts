@@ -1,4 +1,4 @@
-/** `search --rule all`: what each rule is needed for, as the tables of `docs/model-checker.md`. */
+/** `search --rule all`: prints the Markdown tables in `docs/model-checker.md` that show why each rule is needed. */
 import { standardName } from '../../../formats/former-names.ts';
 import { boundsText } from '../../../model-checker/bounds.ts';
 import { type RuleNecessity, getRuleNecessity, worldAfter } from '../../../model-checker/index.ts';
@@ -11,7 +11,7 @@ export const describeEvidence = ({ scenario, file }: Exclude<RuleNecessity, { ki
   scenario === null ? `\`src/${file}\`` : `the scenario \`${scenario}\``;
 
 const row = (...cells: readonly (string | number)[]): string => `| ${cells.join(' | ')} |`;
-const head = (title: string, ...cells: readonly string[]): string[] => [
+const tableHeader = (title: string, ...cells: readonly string[]): string[] => [
   `## ${title}`,
   '',
   row(...cells),
@@ -24,11 +24,11 @@ const TITLES = {
 } as const;
 
 export function* printRuleTables(terminal: Terminal): Generator<string> {
-  const needs = MUTANT_IDS.map((id) => ({
+  const necessities = MUTANT_IDS.map((id) => ({
     rule: `${RULES[MUTANT_RULES[id]].name} (${MUTANT_RULES[id]}): \`${standardName(id)}\``,
     need: getRuleNecessity(id),
   }));
-  yield* head(
+  yield* tableHeader(
     'Violations found by the model checker',
     'Disabled rule',
     'Violates',
@@ -38,9 +38,9 @@ export function* printRuleTables(terminal: Terminal): Generator<string> {
     'Starting state',
     'Bounds',
   );
-  for (const { rule, need } of needs) {
-    if (need.kind !== 'search') continue;
-    const { run, query, bounds } = need.problem;
+  for (const { rule, need: necessity } of necessities) {
+    if (necessity.kind !== 'search') continue;
+    const { run, query, bounds } = necessity.problem;
     const {
       progress: { result, states },
       seconds,
@@ -48,16 +48,17 @@ export function* printRuleTables(terminal: Terminal): Generator<string> {
     const steps = result?.kind === 'found' ? result.witness.steps.length : 'none found';
     yield row(
       rule,
-      need.property,
+      necessity.property,
       steps,
       states.toLocaleString('en-US'),
       seconds.toFixed(1),
-      need.from,
+      necessity.from,
       boundsText(bounds),
     );
   }
   for (const kind of ['beyond', 'progress'] as const) {
-    yield* ['', ...head(TITLES[kind], 'Disabled rule', 'Effect', 'Example')];
-    for (const { rule, need } of needs) if (need.kind === kind) yield row(rule, need.why, describeEvidence(need));
+    yield* ['', ...tableHeader(TITLES[kind], 'Disabled rule', 'Effect', 'Example')];
+    for (const { rule, need: necessity } of necessities)
+      if (necessity.kind === kind) yield row(rule, necessity.why, describeEvidence(necessity));
   }
 }

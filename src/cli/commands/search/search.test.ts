@@ -5,7 +5,7 @@ import { searchHelp } from './search.ts';
 
 const FIGURE_8 = ['search', '--logs', '1 2, 1 2, 1 3'];
 
-test('a run that is found is printed step by step, and its link opens where it is so', async () => {
+test('prints a found run step by step, with a link that opens at its final state', async () => {
   const { code, out } = await callCli(...FIGURE_8, '--can', '{"leader": "S3"}');
   expect([code, out]).toEqual([
     0,
@@ -31,7 +31,7 @@ test.each([
   [['search', '--logs', '2 1, 1, 1'], 1, 'Terms in a log never decrease'],
   [['search', '--rule', 'forgetsVote'], 0, 'crashes and restarts'],
   [['search', '--rule', 'addsBehind'], 0, 'added-behind'],
-])('%j ends with %i', async (args, code, text) => {
+])('%j exits with code %i', async (args, code, text) => {
   expect(await callCli(...args)).toEqual({ code, out: expect.stringContaining(text), err: '' });
 });
 
@@ -54,7 +54,7 @@ test.each([
 test.each([
   ['skipsCatchUp', 'addsBehind'],
   ['leasesWithoutStickiness', 'leasesWithoutLoyalty'],
-])('the rule %s is still accepted as %s', async (standard, former) => {
+])('accepts the rule %s under its former name, %s', async (standard, former) => {
   const result = await callCli('search', '--rule', standard);
   expect(result.code).toBe(0);
   expect(await callCli('search', '--rule', former)).toEqual(result);
@@ -79,7 +79,7 @@ test.each([
   [['figure-8', '--can', 'the network is partitioned'], 'does not model partitions'],
   [['figure-8', '--rule', 'votesTwice'], 'defines its own starting state'],
   [['--logs', '1, 1 x'], 'S2’s entry 2, “x”, is not a valid term'],
-])('%j is refused', async (args, text) => {
+])('rejects %j', async (args, text) => {
   expect(await callCli('search', ...args)).toEqual({ code: 2, out: '', err: expect.stringContaining(text) });
 });
 

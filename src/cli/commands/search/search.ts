@@ -127,19 +127,19 @@ const OPTIONS = [
 ];
 
 export async function searchCommand(args: readonly string[], terminal: Terminal): Promise<number> {
-  const given = readOptions(args.map(withStandardFlag), OPTIONS, terminal);
-  const { can, cannot, rule, logs } = given.values;
+  const parsedArgs = readOptions(args.map(withStandardFlag), OPTIONS, terminal);
+  const { can, cannot, rule, logs } = parsedArgs.values;
   if (can !== undefined && cannot !== undefined) throw new UsageError('Use either --can or --cannot, not both.');
-  if (rule !== undefined) return checkRuleNecessity(rule, given, terminal);
+  if (rule !== undefined) return checkRuleNecessity(rule, parsedArgs, terminal);
   const text = can ?? cannot;
-  if (text === undefined && logs !== undefined) return searchForLogs(logs, given, terminal);
+  if (text === undefined && logs !== undefined) return searchForLogs(logs, parsedArgs, terminal);
   if (text === undefined)
     throw new UsageError(
       'The search command requires a question, such as --can "Can entry 2 be lost?". Run “raftarium search --help” for more examples.',
     );
-  const world = await readSearchStart(given, terminal);
+  const world = await readSearchStart(parsedArgs, terminal);
   const query = readQuery(text);
-  return runModelCheck(world, query, defaultBoundsFor(world, query), given, terminal);
+  return runModelCheck(world, query, defaultBoundsFor(world, query), parsedArgs, terminal);
 }
 
 function readQuery(text: string): ModelCheckQuery {
@@ -151,10 +151,10 @@ function readQuery(text: string): ModelCheckQuery {
   throw new UsageError([problem, heading, ...suggestions.map((suggestion) => `  ${suggestion}`)]);
 }
 
-function checkRuleNecessity(name: string, given: ParsedArguments, terminal: Terminal): number | Promise<number> {
+function checkRuleNecessity(name: string, parsedArgs: ParsedArguments, terminal: Terminal): number | Promise<number> {
   rejectOtherOptions(
     '--rule',
-    given,
+    parsedArgs,
     name === 'all' ? OPTIONS.filter((option) => option !== 'rule') : ['can', 'cannot', 'logs'],
   );
   if (name === 'all') {
@@ -163,20 +163,20 @@ function checkRuleNecessity(name: string, given: ParsedArguments, terminal: Term
   }
   const [rule, ...more] = readRules('--rule', name);
   if (rule === undefined || more.length > 0) throw new UsageError('--rule requires exactly one rule, or “all”.');
-  const need = getRuleNecessity(rule);
+  const necessity = getRuleNecessity(rule);
   const { short, rule: id, label } = MUTANTS[rule];
   terminal.out(`The ${short} (${id}) is disabled. ${label}.`);
-  if (need.kind !== 'search') {
-    terminal.out(`${need.why} For an example, see ${describeEvidence(need)}.`);
+  if (necessity.kind !== 'search') {
+    terminal.out(`${necessity.why} For an example, see ${describeEvidence(necessity)}.`);
     return 0;
   }
-  terminal.out(`Starting state: ${need.from}.`);
-  const { run, query, bounds } = need.problem;
-  return runModelCheck(worldAfter(run), query, bounds, given, terminal);
+  terminal.out(`Starting state: ${necessity.from}.`);
+  const { run, query, bounds } = necessity.problem;
+  return runModelCheck(worldAfter(run), query, bounds, parsedArgs, terminal);
 }
 
-function searchForLogs(text: string, given: ParsedArguments, terminal: Terminal): number | Promise<number> {
-  rejectOtherOptions('--logs without a question', given, []);
+function searchForLogs(text: string, parsedArgs: ParsedArguments, terminal: Terminal): number | Promise<number> {
+  rejectOtherOptions('--logs without a question', parsedArgs, []);
   const logs = readLogs(text, terminal);
   printTargetLogs(logs, terminal);
   const reasons = impossibleReasons(logs);
@@ -185,26 +185,32 @@ function searchForLogs(text: string, given: ParsedArguments, terminal: Terminal)
     return 1;
   }
   const { run, query, bounds } = problemForLogs(logs);
-  return runModelCheck(worldAfter(run), query, bounds, given, terminal);
+  return runModelCheck(worldAfter(run), query, bounds, parsedArgs, terminal);
 }
 
-function rejectOtherOptions(what: string, { names, values }: ParsedArguments, others: readonly string[]): void {
+function rejectOtherOptions(mode: string, { names, values }: ParsedArguments, others: readonly string[]): void {
   const options = ['at', 'servers', 'unsafe', ...others].filter((option) => option in values);
   const [extra] = [...names.map((name) => `“${name}”`), ...options.map((option) => `--${option}`)];
   if (extra !== undefined)
-    throw new UsageError(`${what} defines its own starting state and goal, so it cannot be combined with ${extra}.`);
+    throw new UsageError(`${mode} defines its own starting state and goal, so it cannot be combined with ${extra}.`);
 }
 
 async function runModelCheck(
   world: World,
-  asked: ModelCheckQuery,
-  usual: ModelCheckBounds,
+  requestedQuery: ModelCheckQuery,
+  defaultBounds: ModelCheckBounds,
   { values }: ParsedArguments,
   terminal: Terminal,
 ): Promise<number> {
-  const bounds = { ...usual, ...readBounds(values) };
+  const bounds = { ...defaultBounds, ...readBounds(values) };
   const maxStates = values['states'] === undefined ? Infinity : readNumber('--states', values['states'], 1, 1e9);
-  const { query, notes, progress, assumptions, seconds } = searchToEnd(world, asked, bounds, terminal, maxStates);
+  const { query, notes, progress, assumptions, seconds } = searchToEnd(
+    world,
+    requestedQuery,
+    bounds,
+    terminal,
+    maxStates,
+  );
   const { result, states } = progress;
   printStartingLogs(world, terminal);
   terminal.out(queryText(query));
@@ -222,16 +228,16 @@ async function runModelCheck(
 }
 
 function readBounds(values: ParsedArguments['values']): Partial<ModelCheckBounds> {
-  const said = BOUNDS.flatMap(({ id, min, max, allowsInfinity }) => {
+  const entries = BOUNDS.flatMap(({ id, min, max, allowsInfinity }) => {
     const text = values[flagFor(id)]?.trim().toLowerCase();
     return text === undefined
       ? []
       : [[id, allowsInfinity && text === 'any' ? Infinity : readNumber(`--${flagFor(id)}`, text, min, max)]];
   });
-  return Object.fromEntries(said);
+  return Object.fromEntries(entries);
 }
 
-/** The link opens at the end of the run, so that `check` and another search go on from there. */
+/** The link opens at the end of the run, so that `check` or another search can continue from there. */
 async function printResult(
   { run, start, steps }: WitnessRun,
   query: ModelCheckQuery,
@@ -239,8 +245,8 @@ async function printResult(
   terminal: Terminal,
 ): Promise<void> {
   steps.forEach(({ description }, i) => terminal.out(`${String(i + 1).padStart(3)}  ${description}.`));
-  const broken = toArray(worldAfter(run).violations).filter(({ event }) => event >= start.events);
-  for (const sentence of new Set(broken.map(namedViolationSentence))) terminal.out(sentence);
+  const violations = toArray(worldAfter(run).violations).filter(({ event }) => event >= start.events);
+  for (const sentence of new Set(violations.map(namedViolationSentence))) terminal.out(sentence);
   const end = steps.at(-1)?.end ?? start;
   const title = query.kind === 'expect' ? '' : queryText(query);
   terminal.out(`${page}${await writeRunLink({ run, branches: null, moment: end, end, look: {}, title })}`);

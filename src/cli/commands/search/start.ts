@@ -1,4 +1,4 @@
-/** Where a search of the command line begins: a moment of a run, or given logs. */
+/** Builds the starting state of a search from a point in a run or from `--logs` or `--servers`. */
 import {
   impossibleLogsWarning,
   impossibleStartWarning,
@@ -32,10 +32,10 @@ export async function readSearchStart(
     throw new UsageError('--at can be used only with a file, a link or a scenario name.');
   const world = name === undefined ? worldFromLogs(logs, servers, terminal) : await worldAtMoment(name, at, terminal);
   for (const rule of unsafe === undefined ? [] : readRules('--unsafe', unsafe)) {
-    const refusal = world.unsafe.includes(rule)
+    const rejection = world.unsafe.includes(rule)
       ? null
       : executeCommand(world, 'setRule', { rule, state: 'off' }).refusal;
-    if (refusal !== null) throw new UsageError(`--unsafe: ${commandRejectionText(refusal)}`);
+    if (rejection !== null) throw new UsageError(`--unsafe: ${commandRejectionText(rejection)}`);
   }
   return world;
 }
@@ -49,7 +49,7 @@ async function worldAtMoment(name: string, at: string | undefined, terminal: Ter
   }
   const { history, failures, notice } = playInput(source, { until });
   if (notice !== '') terminal.out(notice);
-  // From another state than its author meant, any answer would mislead.
+  // If a step failed, the state is not the one that the author intended, so any answer would be misleading.
   const failed = failures.find(({ path }) => path[0] === 'steps');
   if (failed !== undefined)
     throw new UsageError(`Cannot start from ${name}, because one of its steps failed: ${failed.problem}`);
@@ -62,7 +62,7 @@ function worldFromLogs(text: string | undefined, servers: string | undefined, te
     return worldAfter(runFrom({ servers: readNumber('--servers', servers ?? '', 1, MAX_SEARCH_SERVERS) }));
   const logs = readLogs(text, terminal);
   const parsed = parseRun(runFrom({ servers: logs.length, logs: logs.map((log) => log.join(' ')) }));
-  // The simulator can't start from decreasing terms or from a Log Matching violation. Other problems are a warning.
+  // The simulator can't start from decreasing terms or a Log Matching violation. Other problems only cause a warning.
   if (!parsed.ok) throw logsError(impossibleReasons(logs));
   warn(impossibleLogsWarning(withCurrentTerms(logs)), terminal);
   return worldAfter(parsed.run);
@@ -72,6 +72,6 @@ function warn(text: string, terminal: Terminal): void {
   if (text !== '') terminal.out(asWarning(text));
 }
 
-/** Why no run leads to these logs, whatever the current terms are. Empty if no reason is known. */
+/** Returns the reasons why Raft cannot produce these logs with any current terms. Empty if no reason is known. */
 export const impossibleReasons = (logs: readonly (readonly Term[])[]): readonly string[] =>
   findLogProblems(withCurrentTerms(logs)).map(impossibleLogsText);
