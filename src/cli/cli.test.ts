@@ -196,7 +196,7 @@ describe('swarm', () => {
   test('finds no failures with all rules on', async () => {
     expect(await callCli('swarm', '--seeds', '1-20')).toMatchObject({ code: 0, err: '' });
     expect((await callCli('swarm', '--seeds', '3', '--servers', '9')).out).toMatch(
-      /^1 random run with \d+ events: no failures/,
+      /^Simulated 1 random run \(\d+ events in total\): no failures/,
     );
   });
 

@@ -44,7 +44,7 @@ Exit codes:
   0   Success
   1   An expectation failed or a property was violated
   2   Invalid input
-  3   The result is inconclusive
+  3   A search or a check reached its limit without a result
 
 Run "raftarium <command> --help" for more information on a command.`;
 

@@ -60,7 +60,7 @@ export function readOptions(
   };
 }
 
-/** Options that say what to check. If one of two values were dropped, the exit code would answer only half of the request. */
+/** These options say what to check. Dropping a repeated value would make the exit code cover only part of a request. */
 const CHECK_OPTIONS: readonly string[] = ['can', 'cannot', 'rule', 'expect'];
 
 /** Combines the values of a repeated list option. For any other option, the last value wins, with a warning. */

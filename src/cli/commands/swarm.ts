@@ -45,24 +45,29 @@ event. When the faults stop, the cluster must elect a stable leader, commit a wr
 finish or abort every membership change. Each failure is printed with its seed and a link.
 The command stops after five failures.
 
-Every seed gets a basic run. Every tenth seed also gets a combined run, which adds nonempty
-starting logs, several new servers at the same time, and concurrent clients whose history
-must be linearizable. Basic runs also have concurrent clients if you use --reads, --retries
-or --clocks, or if you disable a client rule.
+There are two kinds of run. By default, the command simulates a basic run for every seed,
+and also a combined run, which is much slower, for every tenth seed.
+
+  basic      Tests the faults listed above. If you use --reads, --retries or --clocks, or
+             disable a rule for reads or sessions, the run also has concurrent clients.
+  combined   Tests all features together. The run always has concurrent clients, and it
+             can start with nonempty logs and add several servers at the same time.
+
+If a run has concurrent clients, their history must also be linearizable.
 
 Options:
   --seeds <from-to>     Use this range of seeds (default: 1-1000)
   --minutes <n>         Stop after this many minutes instead of after 1000 seeds
-  --only <kind>         Simulate only one kind of run for each seed: basic or combined
+  --only <kind>         Simulate only this kind of run, for every seed: basic or combined
   --servers <n>         Set the cluster size, from 1 to 51 (default: random, from 1 to 7)
 ${optionsFlagHelp(90, 'Turn on these protocol options and turn off all others (default: random for each run).')}
-  --unsafe <list>       Disable these rules, to confirm that the checks catch the bug
+  --unsafe <list>       Disable these rules, to see whether the random runs then fail
   --reads <list>        Use these read modes: any, leader, log, readIndex, lease or
                         follower. "safe" selects the last four.
   --retries <mode>      Set how clients retry writes: none, sessions, or blind (retry
                         without a session)
-  --clocks <mode>       Set the clock quality: good or bad. Bad clocks drift, stop and
-                        jump even when leader leases are on.
+  --clocks <mode>       Set the servers' clocks to good or bad. With "bad", clocks can
+                        drift, stop or jump even in runs that use lease reads.
   --page <url>          Set the base URL of links (default: ${DEFAULT_PAGE_URL})
   -h, --help            Print help
 
@@ -123,7 +128,7 @@ export async function swarmCommand(args: readonly string[], terminal: Terminal):
   }
   terminal.progress('');
   terminal.out(
-    `${pluralize(runs, 'random run', 'random runs')} with ${events} events: ${failures === 0 ? 'no failures' : `${failures} failed`}.`,
+    `Simulated ${pluralize(runs, 'random run', 'random runs')} (${events} events in total): ${failures === 0 ? 'no failures' : pluralize(failures, 'failure', 'failures')}.`,
   );
   return failures === 0 ? 0 : 1;
 }
@@ -189,7 +194,7 @@ const RECOVERY_FAILURES: Readonly<Record<RandomRunResult['missing'], string>> = 
   '': 'the cluster recovered',
   leader: 'no leader was elected',
   commit: 'no write was committed',
-  stability: 'the leadership did not stabilize',
+  stability: 'the leader kept changing',
   copies: 'a server did not catch up with the leader',
   members: 'a membership change neither finished nor was aborted',
   read: 'a read received no response',

@@ -15,8 +15,8 @@ export const AVAILABILITY_RULES = {
   'PV-3': defineAvailabilityRule(
     'No term change on PreVote',
     'diss. §9.6',
-    'Neither a PreVote request nor a granted pre-vote changes any server’s currentTerm.',
-    'Both messages carry the proposed term, which the receiver never adopts.',
+    'A server does not adopt the proposed term when it receives a PreVote request or a granted pre-vote.',
+    'Both messages carry the proposed term and are exempt from Term update (TM-1), as in etcd.',
   ),
   'PV-4': defineAvailabilityRule(
     'Pre-vote majority',
@@ -33,7 +33,7 @@ export const AVAILABILITY_RULES = {
     'No PreVote after TimeoutNow',
     'diss. §3.10',
     'The target of a leadership transfer skips the PreVote phase.',
-    'The TimeoutNow handler starts the election directly.',
+    'The TimeoutNow handler starts the election directly, as in etcd. The dissertation does not discuss TimeoutNow together with PreVote.',
   ),
   'PV-7': defineAvailabilityRule(
     'Reply to a stale leader',
@@ -76,7 +76,7 @@ export const AVAILABILITY_RULES = {
   'LT-3': defineAvailabilityRule(
     'TimeoutNow',
     'diss. §3.10',
-    'A server that receives TimeoutNow starts an election immediately, and leader stickiness does not apply to that election.',
+    'A follower that receives TimeoutNow starts an election immediately, and leader stickiness does not apply to that election.',
   ),
   'LT-4': defineAvailabilityRule(
     'Transfer timeout',

@@ -54,7 +54,7 @@ export const FIGURE_2_RULES = {
   ),
   'TM-3': defineServerRule(
     'Stale reply',
-    '§5.1, diss. §3.3',
+    '§5.1, diss. §B.2',
     'A server ignores a reply from an earlier term, or a reply to a request that it sent in a role it no longer has.',
   ),
   'TM-4': defineServerRule(

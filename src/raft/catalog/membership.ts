@@ -57,14 +57,14 @@ export const MEMBERSHIP_RULES = {
   ),
   'MC-11': defineMembershipRule(
     'RPCs from non-members',
-    '§6, diss. §4.1',
+    'diss. §4.1',
     'A server handles an RPC normally even if the sender is not in its configuration.',
     'No request handler checks whether the sender is a member.',
   ),
   'MC-12': defineMembershipRule(
     'Disruptive servers',
     'diss. §4.2.3',
-    'A removed server no longer receives heartbeats, so it may time out and disrupt the cluster unless leader stickiness is on.',
+    'A removed server no longer receives heartbeats, so it may time out and disrupt the cluster. Leader stickiness prevents the disruption.',
     'The server may never learn that it was removed. Leader stickiness or PreVote keeps it from deposing a leader that the other servers still hear from.',
   ),
   'MC-13': defineMembershipRule(
@@ -114,7 +114,7 @@ export const MEMBERSHIP_RULES = {
   ),
   'LN-2': defineMembershipRule(
     'RequestVote at a learner',
-    'diss. §4.2.1',
+    'diss. §4.1',
     'A learner handles RequestVote like any other server.',
     'The learner may already have been promoted to voter without knowing it.',
   ),

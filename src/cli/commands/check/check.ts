@@ -25,7 +25,7 @@ history, add "linearizable": true to the scenario's expectations.
 Arguments:
   <scenario>        A scenario file, a link, or the name of a built-in scenario
   <submission>      A link, a file that contains links, or a directory of such files.
-                    Each link is graded at the point in the run where it opens.
+                    Only the part of the run up to where the link opens is graded.
 
   Put links in quotes, because the shell treats # as the start of a comment.
 
