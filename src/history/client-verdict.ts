@@ -1,31 +1,34 @@
-/** What is told of the clients' history: its operations, and whether one order explains all their answers. */
+/** The types that report client operations and the result of the linearizability check to the UI. */
 import type { MutantId } from '../raft/mutants/index.ts';
 import type { Index, ServerId } from '../raft/core/types.ts';
 import type { OperationOutcome } from '../sim/state/operation.ts';
 import type { ReadModeId } from '../sim/settings/read-modes.ts';
 import type { EventId, Micros, RunCommand } from '../sim/state/types.ts';
 
-/** An operation from its call to its end, as it stands at the present. */
+/** A client operation as of the present, drawn as a bar from its request to its response. */
 export interface OperationBar {
   readonly id: number;
   readonly client: number;
   readonly op: 'set' | 'get' | 'delete' | 'increment';
   readonly key: string;
-  /** What a `set` writes, and what the others were told; null for no value or no answer. */
+  /** The value that a `set` writes or that another operation returned; null if there is no value or no response. */
   readonly value: string | null;
   readonly outcome: OperationOutcome;
-  /** How often it was sent again; absent for never. */
+  /** The number of retries; absent if there were none. */
   readonly retries?: number;
-  /** CL-4: it ended because its session was gone. */
+  /** Set if the operation ended because its session had expired (CL-4). */
   readonly expired?: true;
-  /** A read that missed what a client knew already. In the picture only after the conflict, which speaks for itself. */
+  /**
+   * Set for a read that missed a value that some client had already seen. The history chart sets it only for reads
+   * after the first conflict, because the conflict has its own marking.
+   */
   readonly stale?: true;
   readonly from: Micros;
-  /** Infinity while the client waits. */
+  /** Infinity while the operation is pending. */
   readonly to: Micros;
-  /** Its end; its call while the client waits. */
+  /** The event that ended the operation, or the event that started it while it is pending. */
   readonly event: EventId;
-  /** When it can have taken effect; absent if the order has no place for it. */
+  /** A possible linearization point; absent if the operation is not part of the linearization. */
   readonly point?: Micros;
 }
 
@@ -36,8 +39,9 @@ export type LinearizabilityResult =
   | { readonly kind: 'notLinearizable'; readonly conflict: LinearizabilityConflict };
 
 /**
- * About the history up to the present. unchecked: one client only writes, and repeats nothing. checking: the checker is
- * not loaded yet. `clients`: how many take part in the line at any time; 0 if it is unchecked.
+ * The result of checking the history up to the present. `unchecked` means that a single client only writes and never
+ * retries, so there is nothing to check. `checking` means that the checker has not loaded yet. `clients` counts the
+ * clients in the whole branch, and is 0 if unchecked.
  */
 export type ClientVerdict = { readonly clients: number } & (
   | LinearizabilityResult
@@ -45,33 +49,33 @@ export type ClientVerdict = { readonly clients: number } & (
 );
 
 export interface LinearizabilityConflict {
-  /** The answer with which the history went wrong. */
+  /** The response that made the history non-linearizable. */
   readonly event: EventId;
-  /** Those that no order explains, by their answers; the last few of `size`. */
+  /** The last few of the `size` operations that cannot be linearized together, ordered by response time. */
   readonly operations: readonly OperationBar[];
   readonly size: number;
-  /** Whether it is proved that none of them can be left out. */
+  /** Whether the checker proved that the conflict needs every one of its operations. */
   readonly minimal: boolean;
-  /** A write in the logs that the run began with belongs to it too. It has no client, and so no bar. */
+  /** Whether the conflict also involves a write from the starting logs, which has no client and therefore no bar. */
   readonly withInitial: boolean;
-  /** The stale read if there is one, else the last answer. */
+  /** The stale read if there is one, and otherwise the operation that completed last. */
   readonly wrong: OperationBar;
-  /** The one that was answered before `wrong` was called, with a newer value. */
+  /** An operation with a newer value that completed before `wrong` started. */
   readonly missed: OperationBar | null;
-  /** The value of `missed`, as long as the key still has it. */
+  /** The value of `missed`, if the key still has that value. */
   readonly newer: string | null;
-  /** Null if none was found, as where Raft itself has lost an entry. */
+  /** Null if no cause was found, for example when a broken rule made Raft lose an entry. */
   readonly cause: AnomalyCause | null;
 }
 
-/** What happened in Raft. */
+/** The event in the cluster that caused the violation: a stale read, or a write that was applied twice. */
 export type AnomalyCause = { readonly event: EventId; readonly at: Micros; readonly server: ServerId } & (
   | {
       readonly kind: 'stale';
-      /** Its store ended at `applied`, and entry `missingIndex` had changed the key. */
+      /** The server had applied entries up to `applied`, but entry `missingIndex` had already changed the key. */
       readonly applied: Index;
       readonly missingIndex: Index;
-      /** If it took itself for the leader: who had been elected since. Else 0. */
+      /** The newer leader, if the server still believed that it was the leader; otherwise 0. */
       readonly successor: ServerId;
       readonly reason: AnomalyReason | null;
     }
@@ -83,11 +87,11 @@ export type AnomalyCause = { readonly event: EventId; readonly at: Micros; reado
     }
 );
 
-/** Why it could happen. */
+/** The read mode (`way`), broken rule, broken lease assumption or missing session that allowed the anomaly. */
 export type AnomalyReason =
   | { readonly kind: 'way'; readonly way: ReadModeId }
   | { readonly kind: 'rule'; readonly rule: MutantId }
-  /** `command` broke what a lease assumes. */
+  /** `command` broke a timing assumption that the lease depends on. */
   | { readonly kind: 'lease'; readonly command: RunCommand | null }
   | { readonly kind: 'noSession' };
 
@@ -96,34 +100,34 @@ export interface CheckedTimeRange {
   readonly to: Micros;
 }
 
-/** The end of the order that explains the answers up to the present. */
+/** The last operations of the linearization of the history up to the present. */
 export interface LinearizationTail {
   readonly last: readonly OperationBar[];
   readonly length: number;
-  /** The oldest of those that wait and have no place in it. */
+  /** The oldest pending operations that are not part of the linearization. */
   readonly waiting: readonly OperationBar[];
-  /** The first wrong answer, if the line is known to have one after the present. */
+  /** The first non-linearizable response, if the branch is known to have one after the present. */
   readonly nextViolation: EventId | null;
 }
 
-/** One line with each way of reading, up to `until`. */
+/** The results of replaying one branch with each read mode (`ways`), up to the time `until`. */
 export interface ReadModeComparison {
   readonly until: Micros;
-  /** The read that is compared; null where it does not come about with every way. */
+  /** The read to compare; null if it does not occur in every replay. */
   readonly read: OperationBar | null;
   readonly ways: readonly ReadModeOutcome[];
 }
 
 export interface ReadModeOutcome {
   readonly way: ReadModeId;
-  /** The line that is shown reads so throughout. */
+  /** Whether the shown branch uses this read mode throughout. */
   readonly isShown: boolean;
-  /** What becomes of the read that is compared. */
+  /** The outcome of the compared read in this mode. */
   readonly read: OperationBar | null;
   readonly reads: number;
   readonly answered: number;
   readonly stale: number;
-  /** The median, from call to answer; null without any. */
+  /** The median read latency; null if no read completed. */
   readonly wait: Micros | null;
   readonly verdict: LinearizabilityResult['kind'];
 }

@@ -1,4 +1,4 @@
-/** What is told of the branches. */
+/** Summarizes each branch for the UI. */
 import { endMoment } from '../record/navigation.ts';
 import { eventById } from '../record/replay.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
@@ -6,7 +6,10 @@ import { messageOfCommand } from '../record/timeline-record.ts';
 import type { Branch, Branches } from './branch.ts';
 import type { BranchInfo } from './types.ts';
 
-/** The same list while no branch came, went, or changed in more than the end of the one that is shown. */
+/**
+ * Returns a summary of every branch. The same array is returned until a branch is added, removed or changed, so the
+ * `end` of the shown branch may be out of date.
+ */
 export function branchInfos(branches: Branches): readonly BranchInfo[] {
   const { list, shown, infoCache } = branches;
   if (infoCache !== null && infoCache.list === list && infoCache.shown === shown) {
@@ -24,7 +27,7 @@ function infoOf(branch: Branch): BranchInfo {
   return { id, name, parent, fork, firstCommand, ...message, end: endMoment(history), leader: leaderOf(branch) };
 }
 
-/** The first leader that was elected after the fork. */
+/** Returns the first leader elected after the fork, or null if there is none. */
 function leaderOf({ history, fork }: Branch): BranchInfo['leader'] {
   const { timeline } = history;
   const { items } = timeline.marks.leader;
@@ -32,7 +35,8 @@ function leaderOf({ history, fork }: Branch): BranchInfo['leader'] {
   if (elected === undefined) return null;
   const { server, at, event } = elected;
   const points = timeline.tracks[server - 1]!.items;
-  // In a long run the track of a busy server has let its beginning go.
+  // In a long run, the oldest points of a server's track have been dropped, so the term may have to come from the
+  // event.
   const point = points[countWhile(points, (other) => other.event <= event) - 1];
   const term = point?.term ?? eventById(history, event)!.after!.persistent.currentTerm;
   return { server, term, at };

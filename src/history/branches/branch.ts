@@ -1,4 +1,4 @@
-/** The lines of a run that exist side by side, and which of them is shown. */
+/** The tree of branches of one run, and which branch is shown. */
 import { thinSharedCheckpoints } from '../record/checkpoint.ts';
 import { dropCaches } from '../record/fork.ts';
 import type { History } from '../record/history.ts';
@@ -6,7 +6,7 @@ import { isBefore, type Moment } from '../record/moment.ts';
 import type { RunCommand } from '../../sim/state/types.ts';
 import { type BranchId, type BranchInfo, NO_BRANCH, type WhatIfSwitch } from './types.ts';
 
-/** One line. A value: whatever changes makes a new one, so that what was can be had again. Its history lives on. */
+/** One branch. Every change creates a new object, so that undo can restore the old one. Only `history` is mutated. */
 export interface Branch {
   readonly id: BranchId;
   readonly name: string;
@@ -14,30 +14,32 @@ export interface Branch {
   readonly fork: Moment;
   readonly firstCommand: RunCommand | null;
   readonly history: History;
-  /** Of a line whose many commands were one act: which act, and where one was before. */
+  /**
+   * Set if the branch was created by a what-if replay or from a counterexample, which undo reverts as a single step.
+   */
   readonly replay?: BranchReplay;
 }
 
 export interface BranchReplay {
-  /** The rule or option with which a line was lived again; null for a run that a search has found. */
+  /** The rule, option or read mode that the replay turned on; null for a counterexample from the model checker. */
   readonly turnedOn: WhatIfSwitch | null;
-  /** The branch that was shown, and where in it. */
+  /** The branch that was shown before the replay, and the position in it. Undo returns there. */
   readonly from: BranchId;
   readonly at: Moment;
-  /** As many commands of the line belong to the replay; what was done in it since comes after them. */
+  /** The number of commands that belong to the replay. Commands that the user issued later come after them. */
   readonly commands: number;
 }
 
 export interface Branches {
-  /** Those that are listed, by number. */
+  /** The branches that the user sees, sorted by id. */
   list: readonly Branch[];
   shown: BranchId;
   nextId: BranchId;
-  /** What `redo` brings back, the next one last; emptied by the next act. */
+  /** The redo stack, with the next entry last. A new command clears it. */
   undone: readonly RedoEntry[];
-  /** Branches that were removed since the last act: `undo` brings them back, the last one first. */
+  /** The branches removed since the last command. `undo` restores the most recent removal first. */
   removed: readonly RemovedBranch[];
-  /** What was told last, while it holds. */
+  /** The last result of `branchInfos`, and the state it was computed from. */
   infoCache: {
     readonly list: readonly Branch[];
     readonly shown: BranchId;
@@ -45,33 +47,40 @@ export interface Branches {
   } | null;
 }
 
-/** An act that was taken back, a removal, or a replay. */
+/** An undone branch removal, replay or command. */
 export type RedoEntry =
   | { readonly kind: 'removal'; readonly branch: BranchId }
   | {
       readonly kind: 'replay';
       readonly turnedOn: BranchReplay['turnedOn'];
       readonly undoneBranch: Branch;
-      /** Where in it one was. */
+      /** The position in the undone branch at the time of the undo. */
       readonly at: Moment;
     }
   | {
       readonly kind: 'command';
       readonly command: RunCommand;
-      /** What was shown, and the moment just after the act. */
+      /** The branch that was shown, and the moment just after the command. */
       readonly shown: BranchId;
       readonly after: Moment;
-      /** The line that has the act; without a number where nothing happened in it afterwards, so that it is not listed. */
+      /**
+       * The branch that contains the command. If nothing happened after the command, it is not listed and may have no
+       * id.
+       */
       readonly undoneBranch: Branch;
-      /** The branch that goes on without it under its own number, when the act had not made it; else NO_BRANCH. */
+      /**
+       * The branch that kept its id and continues without the command; NO_BRANCH if the command had created its branch.
+       */
       readonly continuedAs: BranchId;
-      /** The branch that had been listed as the one that goes on without the act; null when there was none. */
+      /**
+       * A listed branch that already continued without the command and was merged by the undo; null if there was none.
+       */
       readonly replaced: Branch | null;
     };
 
 interface RemovedBranch {
   readonly branch: BranchId;
-  /** It and those that forked from it. */
+  /** The removed branch and its descendants. */
   readonly subtree: readonly Branch[];
   readonly shown: BranchId;
   readonly undone: readonly RedoEntry[];
@@ -88,34 +97,32 @@ export const branchById = ({ list }: Branches, id: BranchId): Branch | undefined
 
 export const shownBranch = (branches: Branches): Branch => branchById(branches, branches.shown)!;
 
-/** The line that is shown. */
 export const shownHistory = (branches: Branches): History => shownBranch(branches).history;
 
-/**
- * The branch whose own part of the line of `branch` holds this moment: itself, or one that it comes from. The moment at
- * which it parts from its parent is still the parent's.
- */
+/** Returns `branch` or the ancestor in which this moment was first recorded. A fork point belongs to the parent. */
 export function owningBranch(branches: Branches, branch: Branch, moment: Moment): Branch {
   const parent = branchById(branches, branch.parent);
   return parent !== undefined && !isBefore(branch.fork, moment) ? owningBranch(branches, parent, moment) : branch;
 }
 
-/** It and all that it comes from, the first branch last. */
+/** Returns the branch and its ancestors, with the root last. */
 export function lineageOf(branches: Branches, branch: Branch): readonly Branch[] {
   const parent = branchById(branches, branch.parent);
   return parent === undefined ? [branch] : [branch, ...lineageOf(branches, parent)];
 }
 
-/** The last moment that two branches share; null for one and the same. */
+/** Returns the last moment that two branches share, or null if they are the same branch. */
 export function divergenceOf(branches: Branches, a: Branch, b: Branch): Moment | null {
-  const ofA = lineageOf(branches, a);
-  const ofB = lineageOf(branches, b);
-  const common = ofA.findIndex((branch) => ofB.includes(branch));
-  const forks = [ofA[common - 1], ofB[ofB.indexOf(ofA[common]!) - 1]].flatMap((branch) => branch?.fork ?? []);
+  const lineageA = lineageOf(branches, a);
+  const lineageB = lineageOf(branches, b);
+  const common = lineageA.findIndex((branch) => lineageB.includes(branch));
+  const forks = [lineageA[common - 1], lineageB[lineageB.indexOf(lineageA[common]!) - 1]].flatMap(
+    (branch) => branch?.fork ?? [],
+  );
   return forks.reduce<Moment | null>((first, fork) => (first === null || isBefore(fork, first) ? fork : first), null);
 }
 
-/** A line that is not looked at any more keeps only what cannot be made again at once. */
+/** Frees the caches and surplus checkpoints of a branch that is no longer shown. Both can be recomputed. */
 export function releaseBranch({ list }: Branches, branch: Branch): void {
   dropCaches(branch.history);
   thinSharedCheckpoints(list.map(({ history }) => history));
@@ -123,15 +130,15 @@ export function releaseBranch({ list }: Branches, branch: Branch): void {
 
 export const sortById = (list: readonly Branch[]): readonly Branch[] => [...list].sort((a, b) => a.id - b.id);
 
-/** Lists and shows a line that parts from the shown one. Like any act, it ends what could be redone. */
-export function openBranch(branches: Branches, line: Omit<Branch, 'id' | 'name' | 'parent'>): void {
+/** Adds a branch that forks from the shown branch, and shows it. Like any command, this clears the redo stack. */
+export function openBranch(branches: Branches, fields: Omit<Branch, 'id' | 'name' | 'parent'>): void {
   const shown = shownBranch(branches);
   releaseBranch(branches, shown);
   const child: Branch = {
     id: branches.nextId++,
     name: '',
-    parent: owningBranch(branches, shown, line.fork).id,
-    ...line,
+    parent: owningBranch(branches, shown, fields.fork).id,
+    ...fields,
   };
   branches.undone = [];
   branches.removed = [];

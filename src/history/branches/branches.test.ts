@@ -30,14 +30,14 @@ import { compareBranches } from './comparison.ts';
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 
-/** A leader has been elected, and a second has passed. */
-function settled(): Branches {
+/** Returns a run at 1 s, by which time a leader has been elected. */
+function settledBranches(): Branches {
   const branches = createBranches(createHistory(defaultRun(1)));
-  live(branches, 1000);
+  runFor(branches, 1000);
   return branches;
 }
 
-function live(branches: Branches, ms: number): void {
+function runFor(branches: Branches, ms: number): void {
   advance(shownHistory(branches), shownHistory(branches).world.now + ms * MS);
 }
 
@@ -48,33 +48,33 @@ function crash(branches: Branches, server: number): void {
 const shape = (branches: Branches) =>
   branchInfos(branches).map(({ id, parent, firstCommand }) => [id, parent, firstCommand?.name ?? '']);
 const state = (branches: Branches) => [stateHash(shownHistory(branches).world), currentMoment(shownHistory(branches))];
-const names = (branches: Branches) => shownHistory(branches).world.run.commands.map(({ name }) => name);
+const commandNames = (branches: Branches) => shownHistory(branches).world.run.commands.map(({ name }) => name);
 
-describe('acting', () => {
-  test('at the end of what is known goes on', () => {
-    const branches = settled();
+describe('issuing a command', () => {
+  test('at the end of the record extends the current branch', () => {
+    const branches = settledBranches();
     crash(branches, 1);
-    live(branches, 500);
+    runFor(branches, 500);
     issueOnBranch(branches, 'restart', { server: 1 });
     expect(shape(branches)).toEqual([[1, 0, '']]);
   });
 
-  test('before it opens a branch, and the old future stays as it was', () => {
-    const branches = settled();
-    live(branches, 1000);
+  test('in the past creates a branch and leaves the old branch unchanged', () => {
+    const branches = settledBranches();
+    runFor(branches, 1000);
     crash(branches, 2);
-    live(branches, 1000);
+    runFor(branches, 1000);
     const old = state(branches);
     seekTime(shownHistory(branches), 1500 * MS);
     const fork = currentMoment(shownHistory(branches));
     crash(branches, 1);
-    live(branches, 500);
+    runFor(branches, 500);
     expect(shape(branches)).toEqual([
       [1, 0, ''],
       [2, 1, 'crash'],
     ]);
     expect(branchInfos(branches)[1]!.fork).toEqual(fork);
-    expect(names(branches)).toEqual(['crash']);
+    expect(commandNames(branches)).toEqual(['crash']);
     expect(shownHistory(branches).world.nodes.map(({ status }) => status)).toEqual(['down', 'up', 'up', 'up', 'up']);
     showBranch(branches, 1);
     expect(currentMoment(shownHistory(branches)).now).toBe(2000 * MS);
@@ -82,8 +82,8 @@ describe('acting', () => {
     expect(state(branches)).toEqual(old);
   });
 
-  test('where only time without events is lost, goes on all the same', () => {
-    const branches = settled();
+  test('after the last event extends the current branch, even if idle time is discarded', () => {
+    const branches = settledBranches();
     const { events: count } = endMoment(shownHistory(branches));
     seek(shownHistory(branches), { events: count, now: 0 });
     expect(currentMoment(shownHistory(branches)).now).toBeLessThan(1000 * MS);
@@ -92,35 +92,35 @@ describe('acting', () => {
     expect(isAtEnd(shownHistory(branches))).toBe(true);
   });
 
-  test('before a command that the run was opened with opens a branch without it', () => {
+  test('before a command that came with the run creates a branch without that command', () => {
     const run = {
       ...defaultRun(1),
       commands: [{ at: 900 * MS, after: 0, name: 'crash', args: { server: 1 } } as const],
     };
     const branches = createBranches(createHistory(run));
-    live(branches, 500);
+    runFor(branches, 500);
     crash(branches, 2);
-    live(branches, 1000);
-    expect(names(branches)).toEqual(['crash']);
+    runFor(branches, 1000);
+    expect(commandNames(branches)).toEqual(['crash']);
     expect(shownHistory(branches).world.nodes[0]!.status).toBe('up');
     showBranch(branches, 1);
-    live(branches, 1000);
+    runFor(branches, 1000);
     expect(shownHistory(branches).world.nodes.map(({ status }) => status)).toEqual(['down', 'up', 'up', 'up', 'up']);
   });
 
-  test('in the shared past opens a branch of whoever lived it', () => {
-    const branches = settled();
-    live(branches, 1000);
+  test('before the fork point creates a child of the ancestor that recorded that moment', () => {
+    const branches = settledBranches();
+    runFor(branches, 1000);
     seekTime(shownHistory(branches), 1500 * MS);
     crash(branches, 1);
-    live(branches, 1000);
+    runFor(branches, 1000);
     seekTime(shownHistory(branches), 1200 * MS);
     crash(branches, 2);
     expect(shape(branches)[2]).toEqual([3, 1, 'crash']);
   });
 
-  test(`of ${MAX_BRANCHES} branches none is given up for another`, () => {
-    const branches = settled();
+  test(`is rejected if it would exceed the limit of ${MAX_BRANCHES} branches`, () => {
+    const branches = settledBranches();
     for (let i = 1; i < MAX_BRANCHES; i++) {
       showBranch(branches, 1);
       seekTime(shownHistory(branches), 500 * MS);
@@ -132,14 +132,14 @@ describe('acting', () => {
     expect([branchInfos(branches).length, state(branches)]).toEqual([MAX_BRANCHES, before]);
   });
 
-  test('under the manual clock every act takes a millisecond, also in the past', () => {
+  test('advances the manual clock by 1 ms, even in the past', () => {
     const branches = createBranches(createHistory({ ...defaultRun(1), clock: 'manual' }));
     for (const server of [1, 2]) issueOnBranch(branches, 'timeout', { server });
     const [first] = listEvents(shownHistory(branches), { filter: 'key', limit: 1 }).rows;
     expect(first!.at).toBe(2 * MS);
     seek(shownHistory(branches), { events: first!.id, now: 0 });
     issueOnBranch(branches, 'timeout', { server: 3 });
-    expect(names(branches)).toEqual(['timeout', 'timeout']);
+    expect(commandNames(branches)).toEqual(['timeout', 'timeout']);
     expect(currentMoment(shownHistory(branches)).now).toBe(2 * MS);
     undo(branches);
     expect(currentMoment(shownHistory(branches)).now).toBe(1 * MS);
@@ -147,8 +147,8 @@ describe('acting', () => {
 });
 
 describe('undo and redo', () => {
-  test('an act at the end: back to just before it, and forth', () => {
-    const branches = settled();
+  test('undo returns to just before the last command, and redo to just after it', () => {
+    const branches = settledBranches();
     const before = state(branches);
     issueOnBranch(branches, 'write', WRITE);
     const after = state(branches);
@@ -163,11 +163,11 @@ describe('undo and redo', () => {
     expect([canRedo(branches), redo(branches)]).toEqual([null, false]);
   });
 
-  test('what happened after the act stays as a branch; redo makes it the branch it was', () => {
-    const branches = settled();
+  test('undo keeps the events after the command as a branch, and redo merges that branch back', () => {
+    const branches = settledBranches();
     crash(branches, 1);
     const after = state(branches);
-    live(branches, 1000);
+    runFor(branches, 1000);
     const end = endMoment(shownHistory(branches));
     undo(branches);
     expect(shape(branches)).toEqual([
@@ -180,11 +180,11 @@ describe('undo and redo', () => {
     expect(endMoment(shownHistory(branches))).toEqual(end);
   });
 
-  test('what happened without the act is not lost by the redo, nor by another undo', () => {
-    const branches = settled();
+  test('events recorded after an undo survive a redo and a second undo', () => {
+    const branches = settledBranches();
     crash(branches, 1);
     undo(branches);
-    live(branches, 700);
+    runFor(branches, 700);
     const without = endMoment(shownHistory(branches));
     redo(branches);
     expect(shape(branches)).toEqual([
@@ -196,8 +196,8 @@ describe('undo and redo', () => {
     expect(endMoment(shownHistory(branches))).toEqual(without);
   });
 
-  test('the act that made a branch leads back to the one it parted from', () => {
-    const branches = settled();
+  test('undoing the command that created a branch returns to its parent', () => {
+    const branches = settledBranches();
     seekTime(shownHistory(branches), 700 * MS);
     const before = state(branches);
     crash(branches, 1);
@@ -206,18 +206,18 @@ describe('undo and redo', () => {
     expect([branches.shown, shape(branches), state(branches)]).toEqual([1, [[1, 0, '']], before]);
     redo(branches);
     expect([branches.shown, state(branches)]).toEqual([2, after]);
-    live(branches, 500);
+    runFor(branches, 500);
     undo(branches);
     expect([branches.shown, shape(branches).length, state(branches)]).toEqual([1, 2, before]);
   });
 
-  test('in the past takes back the act before, and branches of its future go with it', () => {
-    const branches = settled();
+  test('undo in the past reverts the preceding command, and later branches move with that command', () => {
+    const branches = settledBranches();
     crash(branches, 1);
-    live(branches, 1000);
+    runFor(branches, 1000);
     seekTime(shownHistory(branches), 1500 * MS);
     crash(branches, 2);
-    live(branches, 1000);
+    runFor(branches, 1000);
     seekTime(shownHistory(branches), 1200 * MS);
     const before = shape(branches);
     undo(branches);
@@ -232,19 +232,19 @@ describe('undo and redo', () => {
     expect(shape(branches)).toEqual(before);
   });
 
-  test('a new act ends what could be redone', () => {
-    const branches = settled();
+  test('a new command clears the redo stack', () => {
+    const branches = settledBranches();
     crash(branches, 1);
     undo(branches);
     crash(branches, 2);
-    expect([canRedo(branches), redo(branches), names(branches)]).toEqual([null, false, ['crash']]);
+    expect([canRedo(branches), redo(branches), commandNames(branches)]).toEqual([null, false, ['crash']]);
   });
 
-  test(`makes no more than ${MAX_BRANCHES} branches: there is room again when one is removed`, () => {
-    const branches = settled();
+  test(`undo fails at the limit of ${MAX_BRANCHES} branches, and works again after a branch is removed`, () => {
+    const branches = settledBranches();
     for (let i = 1; i <= MAX_BRANCHES; i++) {
       issueOnBranch(branches, 'write', WRITE);
-      live(branches, 10);
+      runFor(branches, 10);
       expect(undo(branches)).toBe(i < MAX_BRANCHES);
     }
     expect([branchInfos(branches).length, canUndo(branches)?.kind]).toEqual([MAX_BRANCHES, 'command']);
@@ -253,9 +253,9 @@ describe('undo and redo', () => {
     expect([undo(branches), branchInfos(branches).length]).toEqual([true, MAX_BRANCHES]);
   });
 
-  test('a cut takes its messages along, there and back', () => {
+  test('redoing a partition also drops the messages that the partition dropped', () => {
     const branches = createBranches(createHistory(defaultRun(1)));
-    live(branches, 168);
+    runFor(branches, 168);
     issueOnBranch(branches, 'partition', { sides: [[1], [2], [3], [4], [5]] });
     const after = state(branches);
     undo(branches);
@@ -263,20 +263,20 @@ describe('undo and redo', () => {
     expect(state(branches)).toEqual(after);
   });
 
-  test.each([1, 2, 3])('all the way back through a busy life, every state is the one it was (seed %i)', (seed) => {
+  test.each([1, 2, 3])('undoing every command of a random run restores each earlier state (seed %i)', (seed) => {
     const branches = createBranches(busyHistory(seed, 25));
     const { commands } = shownHistory(branches).world.run;
     const end = state(branches);
     for (let kept = commands.length - 1; kept >= 0; kept--) {
       undo(branches);
       const { at, after } = commands[kept]!;
-      const again = createWorld({ ...shownHistory(branches).world.run, commands: commands.slice(0, kept) });
-      advanceTo(again, at - 1);
-      while (again.now < at || again.takenNow < after) if (advanceTo(again, at, 1) === 0) break;
+      const replayed = createWorld({ ...shownHistory(branches).world.run, commands: commands.slice(0, kept) });
+      advanceTo(replayed, at - 1);
+      while (replayed.now < at || replayed.takenNow < after) if (advanceTo(replayed, at, 1) === 0) break;
       const { world } = shownHistory(branches);
-      expect(world.events).toBe(again.events);
-      // Under the manual clock the time that an act took is taken back with it.
-      if (!world.manual) expect(stateHash(world)).toBe(stateHash(again));
+      expect(world.events).toBe(replayed.events);
+      // With the manual clock, undo also reverts the time that the command took, so the hashes differ.
+      if (!world.manual) expect(stateHash(world)).toBe(stateHash(replayed));
     }
     expect(shownHistory(branches).world.run.commands).toEqual([]);
     while (redo(branches));
@@ -286,21 +286,21 @@ describe('undo and redo', () => {
 });
 
 describe('branches', () => {
-  /** 1, 2 from 1, 3 from 2. */
-  function three(): Branches {
-    const branches = settled();
-    live(branches, 1000);
+  /** Returns three branches: 2 forks from 1, and 3 forks from 2. */
+  function threeBranches(): Branches {
+    const branches = settledBranches();
+    runFor(branches, 1000);
     seekTime(shownHistory(branches), 1200 * MS);
     crash(branches, 1);
-    live(branches, 1000);
+    runFor(branches, 1000);
     seekTime(shownHistory(branches), 1600 * MS);
     crash(branches, 2);
-    live(branches, 1000);
+    runFor(branches, 1000);
     return branches;
   }
 
-  test('are told: name, parent, fork, end, first leader; the same list while nothing changed', () => {
-    const branches = three();
+  test('are listed with their name, parent and first leader, in an array that is reused until they change', () => {
+    const branches = threeBranches();
     expect(shape(branches)).toEqual([
       [1, 0, ''],
       [2, 1, 'crash'],
@@ -312,7 +312,7 @@ describe('branches', () => {
         happenings.some(({ what }) => what === 'becomesLeader'),
       )!.server,
     );
-    live(branches, 10);
+    runFor(branches, 10);
     expect(branchInfos(branches)).toBe(infos);
     renameBranch(branches, 3, `  ${'long '.repeat(20)}`);
     expect(branchInfos(branches)[2]!.name).toHaveLength(60);
@@ -323,8 +323,8 @@ describe('branches', () => {
     ]);
   });
 
-  test('are shown at the same time, or at their end', () => {
-    const branches = three();
+  test('open at the current time, or at their end if that is earlier', () => {
+    const branches = threeBranches();
     const { now } = currentMoment(shownHistory(branches));
     showBranch(branches, 1);
     expect(currentMoment(shownHistory(branches))).toEqual(endMoment(shownHistory(branches)));
@@ -334,8 +334,8 @@ describe('branches', () => {
     expect([branches.shown, currentMoment(shownHistory(branches)).now]).toEqual([3, 1300 * MS]);
   });
 
-  test('are removed with those that come from them, and brought back', () => {
-    const branches = three();
+  test('are removed together with their descendants, and restored by undo', () => {
+    const branches = threeBranches();
     renameBranch(branches, 3, 'late');
     const before = [shape(branches), state(branches)];
     expect(removeBranch(branches, 2)).toBe(true);
@@ -349,8 +349,8 @@ describe('branches', () => {
     expect(removeBranch(branches, 1)).toBe(false);
   });
 
-  test('are compared at the present time and at their ends, and neither is harmed', () => {
-    const branches = three();
+  test('are compared at the current time without changing the shown state', () => {
+    const branches = threeBranches();
     seekTime(shownHistory(branches), 2100 * MS);
     const before = state(branches);
     const compared = compareBranches(branches, 1)!;
@@ -369,19 +369,19 @@ describe('branches', () => {
     expect(state(branches)).toEqual(before);
   });
 
-  test('that have not parted yet differ in nothing, also between two events of one instant', () => {
-    const branches = settled();
+  test('have no differences before their fork point, even between two events with the same timestamp', () => {
+    const branches = settledBranches();
     const { events: first } = currentMoment(shownHistory(branches));
     for (const server of [1, 2]) crash(branches, server);
-    live(branches, 1000);
+    runFor(branches, 1000);
     seekTime(shownHistory(branches), 1500 * MS);
     crash(branches, 3);
     seek(shownHistory(branches), { events: first + 1, now: 0 });
     expect(compareBranches(branches, 1)).toMatchObject({ at: 1000 * MS, differences: [] });
   });
 
-  test('tell the first leader also when the track of its server has let its beginning go', () => {
-    const branches = three();
+  test('report their first leader even after the oldest points of its track were dropped', () => {
+    const branches = threeBranches();
     const { history } = branches.list[0]!;
     const before = branchInfos(branches)[0]!.leader!;
     history.timeline.tracks[before.server - 1]!.items = [];
@@ -389,9 +389,9 @@ describe('branches', () => {
     expect(branchInfos(branches)[0]!.leader).toEqual(before);
   });
 
-  test('that are the same in all but time differ in nothing', () => {
-    const branches = settled();
-    live(branches, 1000);
+  test('differ only in messages after a link is cut and immediately healed', () => {
+    const branches = settledBranches();
+    runFor(branches, 1000);
     seekTime(shownHistory(branches), 1500 * MS);
     const args = { a: 1, b: 2 };
     issueOnBranch(branches, 'cut', args);

@@ -1,4 +1,4 @@
-/** Two futures beside each other: at the same time, and at their ends. */
+/** Compares two branches, both at the current time and at their ends. */
 import { diffWorlds } from './differences.ts';
 import { isBefore } from '../record/moment.ts';
 import { endMoment, currentMoment } from '../record/navigation.ts';
@@ -6,7 +6,7 @@ import { worldAt, worldAtTime } from '../record/replay.ts';
 import { branchById, type Branches, divergenceOf, shownBranch } from './branch.ts';
 import type { BranchId, BranchComparisonResult, BranchDifference } from './types.ts';
 
-/** What can be the same in both; that nobody has a snapshot would only be noise. */
+/** The fields that can be reported as equal. Snapshots and the like are left out, because most runs never use them. */
 const COMPARED_FIELDS = [
   'status',
   'role',
@@ -22,7 +22,7 @@ const COMPARED_FIELDS = [
   'violations',
 ] as const satisfies readonly BranchDifference['what'][];
 
-/** The branch that is shown beside another, at the present time; null when there is no such other. */
+/** Compares the shown branch with `other`. Returns null if `other` does not exist or is the shown branch. */
 export function compareBranches(branches: Branches, other: BranchId): BranchComparisonResult | null {
   const a = shownBranch(branches);
   const b = branchById(branches, other);
@@ -30,10 +30,10 @@ export function compareBranches(branches: Branches, other: BranchId): BranchComp
   const { world } = a.history;
   const at = world.now;
   const moment = currentMoment(a.history);
-  const parting = divergenceOf(branches, a, b);
-  // Time does not tell where between the events of one instant; as long as both have the same events, their number does.
-  const apart = parting === null || isBefore(parting, moment);
-  const found = diffWorlds(world, apart ? worldAtTime(b.history, at) : worldAt(b.history, moment));
+  const divergence = divergenceOf(branches, a, b);
+  // Several events can share a timestamp. Before the branches diverge, the event count identifies the exact position.
+  const hasDiverged = divergence === null || isBefore(divergence, moment);
+  const found = diffWorlds(world, hasDiverged ? worldAtTime(b.history, at) : worldAt(b.history, moment));
   const end = endMoment(b.history).now;
   return {
     a: a.id,
@@ -41,7 +41,7 @@ export function compareBranches(branches: Branches, other: BranchId): BranchComp
     at,
     differences: found,
     same: COMPARED_FIELDS.filter((what) => found.every((difference) => difference.what !== what)),
-    divergesAt: parting?.now ?? 0,
+    divergesAt: divergence?.now ?? 0,
     aEndsAt: null,
     bEndsAt: end < at ? end : null,
     atEnds: diffWorlds(a.history.end, b.history.end),

@@ -24,29 +24,29 @@ const COMMANDS = [
   { name: 'restart', args: { server: 1 } },
 ] as const;
 
-function running() {
+function runningBranches() {
   const history = createHistory(defaultRun(1, 3));
   advance(history, 400 * MS);
   return createBranches(history);
 }
 
-const byHand = running();
-for (const { name, args } of COMMANDS) issueOnBranch(byHand, name, args);
-const { commands } = shownHistory(byHand).end.run;
-const end = endMoment(shownHistory(byHand));
+const issuedOneByOne = runningBranches();
+for (const { name, args } of COMMANDS) issueOnBranch(issuedOneByOne, name, args);
+const { commands } = shownHistory(issuedOneByOne).end.run;
+const end = endMoment(shownHistory(issuedOneByOne));
 
-test('the commands lie ahead in a new branch, and end as if they had been done one by one', () => {
-  const branches = running();
+test('opens a branch at the present that ends in the same state as issuing the commands one by one', () => {
+  const branches = runningBranches();
   const { events } = shownHistory(branches).world;
   openCounterexample(branches, commands, end);
   expect([branches.shown, shownHistory(branches).world.events]).toEqual([2, events]);
-  expect(stateHash(shownHistory(branches).end)).toBe(stateHash(shownHistory(byHand).end));
+  expect(stateHash(shownHistory(branches).end)).toBe(stateHash(shownHistory(issuedOneByOne).end));
   const restored = restoreBranches(defaultRun(1, 3), serializeBranches(branches), () => false)!;
-  expect(stateHash(shownHistory(restored.branches).end)).toBe(stateHash(shownHistory(byHand).end));
+  expect(stateHash(shownHistory(restored.branches).end)).toBe(stateHash(shownHistory(issuedOneByOne).end));
 });
 
-test('one undo takes all of it back, and one redo brings it again', () => {
-  const branches = running();
+test('is reverted by a single undo and restored by a single redo', () => {
+  const branches = runningBranches();
   const before = stateHash(shownHistory(branches).world);
   openCounterexample(branches, commands, end);
   seek(shownHistory(branches), endMoment(shownHistory(branches)));
@@ -57,8 +57,8 @@ test('one undo takes all of it back, and one redo brings it again', () => {
   expect(shownHistory(branches).world.nextCommand).toBe(COMMANDS.length);
 });
 
-test('it is refused where no branch fits', () => {
-  const branches = running();
+test('fails when the branch limit is reached', () => {
+  const branches = runningBranches();
   for (let i = 1; i < MAX_BRANCHES; i++) openCounterexample(branches, commands, end);
   expect(openCounterexample(branches, commands, end)).toBe(false);
   expect(branches.list).toHaveLength(MAX_BRANCHES);

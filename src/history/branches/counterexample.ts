@@ -1,4 +1,4 @@
-/** Many acts as one: a run that a search has found becomes a branch, and one undo takes all of it back. */
+/** Opens a counterexample from the model checker as a branch. A single undo reverts all of its commands. */
 import { catchUp } from '../record/catch-up.ts';
 import { forkHistory } from '../record/fork.ts';
 import type { Moment } from '../record/moment.ts';
@@ -7,7 +7,7 @@ import type { RunCommand } from '../../sim/state/types.ts';
 import { MAX_BRANCHES } from './issue-command.ts';
 import { type Branches, openBranch, shownBranch } from './branch.ts';
 
-/** Shows the new branch at the present, known up to `end`. False when there is no room for a branch. */
+/** Records the new branch up to `end` and shows it at the fork point. Returns false if the branch limit is reached. */
 export function openCounterexample(branches: Branches, commands: readonly RunCommand[], end: Moment): boolean {
   if (branches.list.length >= MAX_BRANCHES) return false;
   const shown = shownBranch(branches);

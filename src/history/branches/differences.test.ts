@@ -6,14 +6,14 @@ import { leaderOf, settledWorld, write } from '../../sim/testing/fixtures.ts';
 import { MS } from '../../sim/util/time.ts';
 import { diffWorlds } from './differences.ts';
 
-function two(): { a: World; b: World; leader: number; others: number[] } {
+function twoWorlds(): { a: World; b: World; leader: number; others: number[] } {
   const a = settledWorld();
   const leader = leaderOf(a);
   return { a, b: forkWorld(a), leader, others: [1, 2, 3, 4, 5].filter((id) => id !== leader) };
 }
 
-test('of broken properties each counts once, however often it is broken', () => {
-  const { a, b } = two();
+test('counts each violated safety property once, however often it is violated', () => {
+  const { a, b } = twoWorlds();
   const violation = { against: -1, servers: [1], term: 2, facts: {} } as const;
   const broken = [
     { ...violation, check: 'leaderCompleteness', event: 8, index: 1 },
@@ -26,13 +26,13 @@ test('of broken properties each counts once, however often it is broken', () => 
   expect(diffWorlds(a, b)).toEqual([]);
 });
 
-test('a world does not differ from itself', () => {
-  const { a, b } = two();
+test('finds no differences between a world and its copy', () => {
+  const { a, b } = twoWorlds();
   expect(diffWorlds(a, b)).toEqual([]);
 });
 
-test('where the leader crashed, another leads: roles first, equal differences of several servers told once', () => {
-  const { a, b, leader } = two();
+test('lists role differences first, and groups servers that differ in the same way', () => {
+  const { a, b, leader } = twoWorlds();
   executeCommand(b, 'crash', { server: leader });
   for (const world of [a, b]) advanceTo(world, 2000 * MS);
   const found = diffWorlds(a, b);
@@ -45,21 +45,21 @@ test('where the leader crashed, another leads: roles first, equal differences of
   const order = ['role', 'currentTerm', 'votedFor', 'leaderId', 'status', 'log', 'commitIndex', 'lastApplied'];
   const kinds = [...new Set(found.map(({ what }) => what))].filter((what) => order.includes(what));
   expect(kinds).toEqual(order);
-  // What a server that is down believed is nothing to compare.
+  // The volatile state of a crashed server is not compared.
   expect(found.filter(({ what, servers }) => what === 'commitIndex' && servers.includes(leader))).toEqual([]);
 });
 
-test('the other way round it is the same, turned round', () => {
-  const { a, b, leader } = two();
+test('gives the same differences with the values swapped when the worlds are swapped', () => {
+  const { a, b, leader } = twoWorlds();
   executeCommand(b, 'crash', { server: leader });
   advanceTo(b, 2000 * MS);
   write(a, 'x', '1');
-  const turned = diffWorlds(b, a).map((found) => ({ ...found, a: found.b, b: found.a }));
-  expect(turned).toEqual(diffWorlds(a, b));
+  const swapped = diffWorlds(b, a).map((found) => ({ ...found, a: found.b, b: found.a }));
+  expect(swapped).toEqual(diffWorlds(a, b));
 });
 
-test('votes of a candidate', () => {
-  const { a, b, others } = two();
+test('reports the vote count of a candidate', () => {
+  const { a, b, others } = twoWorlds();
   const [candidate] = others as [number];
   executeCommand(b, 'timeout', { server: candidate });
   const votes = diffWorlds(a, b).find(({ what }) => what === 'votes');
@@ -67,16 +67,16 @@ test('votes of a candidate', () => {
 });
 
 describe('messages', () => {
-  test('are told by their number, which the numbering does not touch', () => {
-    const { a, b, leader } = two();
+  test('are reported by count when the counts differ', () => {
+    const { a, b, leader } = twoWorlds();
     write(b, 'x', '1', leader);
     expect(diffWorlds(a, b)).toEqual([
       { what: 'messages', servers: [], a: messagesInFlight(a).length, b: messagesInFlight(b).length },
     ]);
   });
 
-  test('as many in both, but others', () => {
-    const { a, b, leader } = two();
+  test('are reported by kind, sender and receiver when the counts are equal', () => {
+    const { a, b, leader } = twoWorlds();
     const other = leader === 1 ? 2 : 1;
     write(a, 'x', '1', leader);
     write(b, 'x', '1', other);
@@ -92,25 +92,25 @@ describe('messages', () => {
   });
 });
 
-describe('cuts', () => {
+describe('cut links', () => {
   const cutsOf = (a: World, b: World) => diffWorlds(a, b).find(({ what }) => what === 'cuts');
 
-  test('a partition is told by its sides, nothing by 0', () => {
-    const { a, b } = two();
+  test('reports a partition by its sides, and a healthy network as 0', () => {
+    const { a, b } = twoWorlds();
     executeCommand(b, 'partition', { sides: [[1, 2]] });
     expect(cutsOf(a, b)).toEqual({ what: 'cuts', servers: [], a: 0, b: '1 2 | 3 4 5' });
   });
 
-  test('single links, both ways and one way', () => {
-    const { a, b } = two();
+  test('reports two-way and one-way cuts of single links', () => {
+    const { a, b } = twoWorlds();
     executeCommand(a, 'cut', { a: 1, b: 2 });
     executeCommand(b, 'cutOneWay', { from: 3, to: 1 });
     expect(cutsOf(a, b)).toMatchObject({ a: 'S1-S2', b: 'S3 to S1' });
   });
 });
 
-test('a snapshot is a difference of its own: what it covers is still in the log', () => {
-  const { a, b, leader } = two();
+test('reports a snapshot as its own difference, not as a shorter log', () => {
+  const { a, b, leader } = twoWorlds();
   for (const world of [a, b]) {
     for (const value of ['1', '2', '3']) write(world, 'x', value);
     advanceTo(world, 2000 * MS);

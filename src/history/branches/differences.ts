@@ -1,4 +1,4 @@
-/** What differs between two worlds, most telling first: how two futures of one run are compared. */
+/** Lists the differences between two worlds, most important first, for comparing two branches of a run. */
 import { lastIndex, type Log } from '../../raft/core/log.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { FIRST_CLIENT } from '../../sim/commands/params.ts';
@@ -16,8 +16,8 @@ import { isCut, linkIndex, type World } from '../../sim/state/world.ts';
 
 type Value = string | number;
 
-/** What a server is asked for, in the order in which it is told. A server that is down has nothing volatile to tell. */
-const OF_SERVERS: readonly {
+/** The server fields to compare, in display order. Volatile fields are skipped for a crashed server. */
+const SERVER_FIELDS: readonly {
   what: BranchDifference['what'];
   volatile: boolean;
   value(node: SimNode, world: World): Value;
@@ -34,10 +34,10 @@ const OF_SERVERS: readonly {
   { what: 'snapshot', volatile: false, value: ({ server }) => server.persistent.log.base.index },
 ];
 
-/** Equal differences of several servers are told once. */
+/** Servers that differ in the same way are grouped into one difference. */
 export function diffWorlds(a: World, b: World): readonly BranchDifference[] {
-  const found = OF_SERVERS.flatMap(({ what, volatile, value }) =>
-    folded(
+  const found = SERVER_FIELDS.flatMap(({ what, volatile, value }) =>
+    groupByValues(
       what,
       a.nodes.flatMap((node, i) => {
         const other = b.nodes[i];
@@ -48,53 +48,60 @@ export function diffWorlds(a: World, b: World): readonly BranchDifference[] {
     ),
   );
   return [
-    ...ofAnswers(a, b),
-    ...ofMembers(a, b),
+    ...diffResponses(a, b),
+    ...diffMembership(a, b),
     ...found,
-    ...ofLists('messages', messagesOf(a), messagesOf(b)),
-    ...ofCuts(a, b),
-    ...ofLists('violations', violationsOf(a), violationsOf(b)),
+    ...diffLists('messages', messagesOf(a), messagesOf(b)),
+    ...diffCuts(a, b),
+    ...diffLists('violations', violationsOf(a), violationsOf(b)),
   ];
 }
 
-/** The last operations of which one future has told its clients something else. A lone writer's show in the logs. */
-function ofAnswers(a: World, b: World): BranchDifference[] {
+/**
+ * Lists the most recent client operations whose outcomes differ. Runs with only plain writes from one client are
+ * skipped, because their logs already show the difference.
+ */
+function diffResponses(a: World, b: World): BranchDifference[] {
   const [inA, inB] = [operationsOf(a), operationsOf(b)];
   const isPlain = ({ client, way, retries }: SimOperation) => client === FIRST_CLIENT && way === null && retries === 0;
   if (inA.every(isPlain) && inB.every(isPlain)) return [];
-  const [toldA, toldB] = [inA.map(answerText), inB.map(answerText)];
-  const [onlyA, onlyB] = [without(toldA, toldB), without(toldB, toldA)];
+  const [textsA, textsB] = [inA.map(responseText), inB.map(responseText)];
+  const [onlyA, onlyB] = [without(textsA, textsB), without(textsB, textsA)];
   if (onlyA.length === 0 && onlyB.length === 0) return [];
   return [{ what: 'answers', servers: [], a: shortened(onlyA.reverse()), b: shortened(onlyB.reverse()) }];
 }
 
 const operationsOf = ({ clients }: World): SimOperation[] => [...toArray(clients.closed), ...clients.open];
 
-/** "C2 get x: 1". */
-function answerText({ client, command, outcome, result, remark }: SimOperation): string {
+/** Formats an operation and its outcome, such as "C2 get x: 1". */
+function responseText({ client, command, outcome, result, remark }: SimOperation): string {
   const value = remark === 'noValue' ? 'no value' : result || 'empty';
   const done = command['op'] === 'get' || command['op'] === 'increment' ? value : 'done';
   return `C${client} ${clientCommandText(command)}: ${{ done, pending: 'pending', unknown: 'unknown', gaveUp: 'not executed' }[outcome]}`;
 }
 
-/** Who belongs to the cluster, and who has been started in one of them alone. */
-function ofMembers(a: World, b: World): BranchDifference[] {
+/** Compares the configurations, and lists the servers that exist in only one of the worlds. */
+function diffMembership(a: World, b: World): BranchDifference[] {
   const [inA, inB] = [a, b].map((world) => configurationText(currentConfiguration(world)));
   const changed = inA === inB ? [] : [{ what: 'members', servers: [], a: inA!, b: inB! } as const];
-  const more = a.nodes.length > b.nodes.length ? a : b;
-  const each = more.nodes
+  const larger = a.nodes.length > b.nodes.length ? a : b;
+  const extraServers = larger.nodes
     .slice(Math.min(a.nodes.length, b.nodes.length))
-    .map(({ id, status }) => ({ server: id, a: more === a ? status : NOT_THERE, b: more === b ? status : NOT_THERE }));
-  return [...changed, ...folded('status', each)];
+    .map(({ id, status }) => ({
+      server: id,
+      a: larger === a ? status : NOT_ADDED,
+      b: larger === b ? status : NOT_ADDED,
+    }));
+  return [...changed, ...groupByValues('status', extraServers)];
 }
-const NOT_THERE = 'not added';
+const NOT_ADDED = 'not added';
 
-function folded(
+function groupByValues(
   what: BranchDifference['what'],
-  each: readonly { readonly server: ServerId; readonly a: Value; readonly b: Value }[],
+  perServer: readonly { readonly server: ServerId; readonly a: Value; readonly b: Value }[],
 ): BranchDifference[] {
   const found: BranchDifference[] = [];
-  for (const { server, a, b } of each) {
+  for (const { server, a, b } of perServer) {
     const position = found.findIndex((other) => other.a === a && other.b === b);
     if (position < 0) found.push({ what, servers: [server], a, b });
     else found[position] = { what, servers: [...found[position]!.servers, server], a, b };
@@ -102,7 +109,7 @@ function folded(
   return found;
 }
 
-/** Only a candidate counts votes. */
+/** Returns 0 for a server that is not a candidate. */
 function votesFor({ server }: SimNode): number {
   const { role } = server.volatile;
   return role.name === 'candidate' ? role.votes.filter((vote) => vote === 1).length : 0;
@@ -114,15 +121,15 @@ function termsOf(world: World, log: Log): string {
   return terms.join(' ');
 }
 
-/** Lists are told by their lengths; as long as each other, by what only one of them has. */
-function ofLists(what: BranchDifference['what'], a: readonly string[], b: readonly string[]): BranchDifference[] {
+/** Reports the lengths of the lists if they differ, and otherwise the items that only one list has. */
+function diffLists(what: BranchDifference['what'], a: readonly string[], b: readonly string[]): BranchDifference[] {
   const [onlyA, onlyB] = [without(a, b), without(b, a)];
   if (onlyA.length === 0 && onlyB.length === 0) return [];
   if (a.length !== b.length) return [{ what, servers: [], a: a.length, b: b.length }];
   return [{ what, servers: [], a: shortened(onlyA), b: shortened(onlyB) }];
 }
 
-/** What is left of `list` when one of each of `taken` is taken out. */
+/** Multiset difference: each item of `taken` removes one equal item from `list`. */
 function without(list: readonly string[], taken: readonly string[]): string[] {
   const counts = new Map<string, number>();
   for (const item of taken) counts.set(item, (counts.get(item) ?? 0) + 1);
@@ -137,21 +144,26 @@ const MAX_NAMED = 3;
 const shortened = (list: readonly string[]): string =>
   list.length > MAX_NAMED ? `${list.slice(0, MAX_NAMED).join(', ')}, ...` : list.join(', ');
 
-/** Two futures number their messages differently, so one is known by what it is: kind, ends, term. */
+/**
+ * Describes each message in flight by kind, sender, receiver and term, because message ids differ between branches.
+ */
 function messagesOf(world: World): string[] {
   return messagesInFlight(world).map((envelope) => {
     const term = messageTerm(envelope);
-    return `${messageKind(envelope)} ${end(envelope.from)}-${end(envelope.to)}${term === 0 ? '' : ` t${term}`}`;
+    return `${messageKind(envelope)} ${endpointName(envelope.from)}-${endpointName(envelope.to)}${term === 0 ? '' : ` t${term}`}`;
   });
 }
 
-const end = (server: ServerId): string => (server === 0 ? 'client' : `S${server}`);
+const endpointName = (server: ServerId): string => (server === 0 ? 'client' : `S${server}`);
 
-/** The properties that are broken, each once however often. */
+/** The violated safety properties, without duplicates. */
 const violationsOf = ({ violations }: World): string[] => [...new Set(toArray(violations).map(({ check }) => check))];
 
-/** The sides of a partition, `1 2 | 3 4 5`; the single links where that says nothing; 0 where nothing is cut. */
-function ofCuts(a: World, b: World): BranchDifference[] {
+/**
+ * Describes each network by the sides of its partition (`1 2 | 3 4 5`), or by its cut links if the sides do not show
+ * the difference. A network without cuts is 0.
+ */
+function diffCuts(a: World, b: World): BranchDifference[] {
   const ids = [CLIENT, ...(a.nodes.length < b.nodes.length ? a : b).nodes.map(({ id }) => id)];
   const isAlike = (from: ServerId, to: ServerId) => a.cut[linkIndex(a, from, to)] === b.cut[linkIndex(b, from, to)];
   if (ids.every((from) => ids.every((to) => isAlike(from, to)))) return [];

@@ -1,4 +1,4 @@
-/** Doing something new: at the end of what is known a line goes on, before it a new one begins and the old one stays. */
+/** Issues a command. At the end of the record it extends the shown branch, and in the past it creates a new branch. */
 import type { CommandInput, CommandName } from '../../sim/index.ts';
 import { MANUAL_STEP_TIME } from '../../sim/util/time.ts';
 import { forkHistory } from '../record/fork.ts';
@@ -13,28 +13,33 @@ export type IssueResult =
   | { readonly ok: true; readonly event: SimEvent }
   | { readonly ok: false; readonly problem: 'tooManyBranches' };
 
-/** Does something now; under the manual clock, where time does not pass by itself, a little later than the last act. */
+/**
+ * Issues a command at the present. The manual clock does not advance by itself, so it is first moved on by one step.
+ */
 export function issueOnBranch<Name extends CommandName>(
   branches: Branches,
   name: Name,
   args: CommandInput<Name>,
 ): IssueResult {
   const branch = shownBranch(branches);
-  const goesOn = isAtEnd(branch.history);
-  if (!goesOn && branches.list.length >= MAX_BRANCHES) return { ok: false, problem: 'tooManyBranches' };
+  const extendsBranch = isAtEnd(branch.history);
+  if (!extendsBranch && branches.list.length >= MAX_BRANCHES) return { ok: false, problem: 'tooManyBranches' };
   const fork = currentMoment(branch.history);
-  const history = goesOn ? branch.history : forkHistory(branch.history);
-  awaitStart(history);
+  const history = extendsBranch ? branch.history : forkHistory(branch.history);
+  bootServers(history);
   if (history.world.manual) advance(history, history.world.now + MANUAL_STEP_TIME);
   const event = issueCommand(history, name, args);
   branches.undone = [];
   branches.removed = [];
-  if (!goesOn) openBranch(branches, { fork, firstCommand: event.command, history });
+  if (!extendsBranch) openBranch(branches, { fork, firstCommand: event.command, history });
   return { ok: true, event };
 }
 
-/** Nothing is done before the servers have started, which they do at time 0 by themselves: a manual clock begins there. */
-function awaitStart(history: History): void {
+/**
+ * Runs the boot events at time 0, which must precede any command. Otherwise a manual clock would have no timers to
+ * offer.
+ */
+function bootServers(history: History): void {
   const { events, nodes } = history.world;
   if (events < nodes.length) advance(history, 0, { maxEvents: nodes.length - events });
 }

@@ -1,5 +1,5 @@
 /** @module-tag slow */
-/** However branches are made, taken back and exchanged, each comes from one that is listed and that has its past. */
+/** Checks that after any mix of commands, undo and redo, every branch has a listed parent that shares its past. */
 import { describe, expect, test } from 'vitest';
 import { randomArgs, randomCommand } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource, type RandomSource } from '../../sim/random-runs/random-source.ts';
@@ -33,7 +33,7 @@ import { cases } from '../../dev/testing/cases.ts';
 
 const shape = (branches: Branches) => branchInfos(branches).map(({ id, parent, name }) => [id, parent, name]);
 
-function expectToHangTogether(branches: Branches): void {
+function expectConsistentLineage(branches: Branches): void {
   const infos = branchInfos(branches);
   expect(infos.map(({ id }) => id)).toContain(branches.shown);
   for (const { id, parent, fork } of infos) {
@@ -49,52 +49,52 @@ function expectToHangTogether(branches: Branches): void {
   }
 }
 
-function move(branches: Branches, dice: RandomSource): void {
+function applyRandomOperation(branches: Branches, random: RandomSource): void {
   const history = shownHistory(branches);
   const { world } = history;
-  const any = 1 + dice(branches.nextId - 1);
-  const definition = randomCommand(dice);
+  const anyId = 1 + random(branches.nextId - 1);
+  const definition = randomCommand(random);
   const choice = world.manual ? randomChoice(world) : null;
-  const moves = [
+  const operations = [
     () => undo(branches),
     () => undo(branches),
     () => redo(branches),
     () => redo(branches),
-    () => showBranch(branches, any),
-    () => dice(3) === 0 && removeBranch(branches, any),
-    () => renameBranch(branches, any, `named ${any}`),
-    () => issueOnBranch(branches, definition.id, randomArgs(world, definition, dice)),
-    () => issueOnBranch(branches, definition.id, randomArgs(world, definition, dice)),
+    () => showBranch(branches, anyId),
+    () => random(3) === 0 && removeBranch(branches, anyId),
+    () => renameBranch(branches, anyId, `named ${anyId}`),
+    () => issueOnBranch(branches, definition.id, randomArgs(world, definition, random)),
+    () => issueOnBranch(branches, definition.id, randomArgs(world, definition, random)),
     () => choice !== null && issueOnBranch(branches, choice.name, choice.args),
-    () => advance(history, world.now + dice(300 * MS)),
+    () => advance(history, world.now + random(300 * MS)),
     () => stepEvent(history),
     () => stepBack(history),
-    () => seekTime(history, dice(endMoment(history).now)),
-    () => seek(history, { events: dice(endMoment(history).events), now: dice(1) * dice(endMoment(history).now) }),
+    () => seekTime(history, random(endMoment(history).now)),
+    () => seek(history, { events: random(endMoment(history).events), now: random(1) * random(endMoment(history).now) }),
   ];
-  moves[dice(moves.length - 1)]!();
+  operations[random(operations.length - 1)]!();
 }
 
 test.each(Array.from({ length: cases(4) }, (_, i) => 1 + i))(
-  'after any moves, and a redo undoes an undo (seed %i)',
+  'branches stay consistent under random operations, and redo reverses undo (seed %i)',
   (seed) => {
-    const dice = createRandomSource(seed * 7919);
-    const run = runWith({ jitter: dice(1) * 3 * MS, diskLatency: dice(1) * 3 * MS }, 1 + dice(4), seed);
-    const branches = createBranches(createHistory({ ...run, clock: dice(2) === 0 ? 'manual' : 'auto' }));
+    const random = createRandomSource(seed * 7919);
+    const run = runWith({ jitter: random(1) * 3 * MS, diskLatency: random(1) * 3 * MS }, 1 + random(4), seed);
+    const branches = createBranches(createHistory({ ...run, clock: random(2) === 0 ? 'manual' : 'auto' }));
     for (let i = 0; i < 300; i++) {
-      move(branches, dice);
+      applyRandomOperation(branches, random);
       const before = shape(branches);
-      if (dice(5) === 0 && branches.removed.length === 0 && undo(branches)) {
+      if (random(5) === 0 && branches.removed.length === 0 && undo(branches)) {
         redo(branches);
         expect(shape(branches)).toEqual(before);
       }
-      expectToHangTogether(branches);
+      expectConsistentLineage(branches);
     }
   },
 );
 
-describe('what came from a line that goes', () => {
-  /** Crashed at one second, known for two, shown where the crash is the next event. */
+describe('parents, ids and names of branches', () => {
+  /** Returns a run of 2 s in which S1 crashes at 1 s. */
   function crashed(): Branches {
     const branches = createBranches(createHistory(defaultRun(1)));
     advance(shownHistory(branches), 1000 * MS);
@@ -103,7 +103,7 @@ describe('what came from a line that goes', () => {
     return branches;
   }
 
-  test('an act between a cut and the messages it stopped keeps the line with the cut listed', () => {
+  test('undoing a partition keeps its branch if a child forks between the partition and the messages it drops', () => {
     const branches = createBranches(createHistory(defaultRun(1)));
     advance(shownHistory(branches), 168 * MS);
     issueOnBranch(branches, 'partition', { sides: [[1], [2], [3], [4], [5]] });
@@ -118,7 +118,7 @@ describe('what came from a line that goes', () => {
     ]);
   });
 
-  test('a branch that parts where another does comes from the same parent', () => {
+  test('two branches with the same fork point have the same parent', () => {
     const branches = crashed();
     seekTime(shownHistory(branches), 1500 * MS);
     const fork = currentMoment(shownHistory(branches));
@@ -133,7 +133,7 @@ describe('what came from a line that goes', () => {
     ]);
   });
 
-  test('a name and a number that were given are had again', () => {
+  test('a branch keeps its name and id across undo and redo', () => {
     const branches = crashed();
     undo(branches);
     advance(shownHistory(branches), 3000 * MS);
@@ -149,7 +149,7 @@ describe('what came from a line that goes', () => {
     ]);
   });
 
-  test('what could be redone about removed branches waits until they are back', () => {
+  test('redo entries for a removed branch become available again when the branch is restored', () => {
     const branches = crashed();
     seekTime(shownHistory(branches), 1500 * MS);
     issueOnBranch(branches, 'crash', { server: 2 });
@@ -165,7 +165,7 @@ describe('what came from a line that goes', () => {
   });
 });
 
-test('under the manual clock, what happened in the millisecond of an act is taken back with it', () => {
+test('with the manual clock, undoing a command at the very start returns to time 0', () => {
   const branches = createBranches(createHistory({ ...defaultRun(1), clock: 'manual' }));
   issueOnBranch(branches, 'timeout', { server: 1 });
   seek(shownHistory(branches), { events: 0, now: 0 });

@@ -1,4 +1,4 @@
-/** Looking at another branch, naming one, and giving one up. */
+/** Shows, renames and removes branches. */
 import { isBefore } from '../record/moment.ts';
 import { currentMoment, seek, seekTime } from '../record/navigation.ts';
 import {
@@ -12,10 +12,13 @@ import {
 } from './branch.ts';
 import type { BranchId } from './types.ts';
 
-/** In letters. */
+/** Measured in Unicode code points. */
 export const MAX_BRANCH_NAME_LENGTH = 60;
 
-/** At the present time where it has one, else at its end; where both are still the same, at the very same moment. */
+/**
+ * Shows a branch at the current time, or at its end if that is earlier. Before the two branches diverge, the exact
+ * event position is kept. Returns false if there is no such branch.
+ */
 export function showBranch(branches: Branches, id: BranchId): boolean {
   const next = branchById(branches, id);
   if (next === undefined) return false;
@@ -25,16 +28,18 @@ export function showBranch(branches: Branches, id: BranchId): boolean {
 
 export function renameBranch(branches: Branches, id: BranchId, name: string): boolean {
   if (branchById(branches, id) === undefined) return false;
-  const given = [...name.trim()].slice(0, MAX_BRANCH_NAME_LENGTH).join('');
-  branches.list = branches.list.map((branch) => (branch.id === id ? { ...branch, name: given } : branch));
+  const trimmedName = [...name.trim()].slice(0, MAX_BRANCH_NAME_LENGTH).join('');
+  branches.list = branches.list.map((branch) => (branch.id === id ? { ...branch, name: trimmedName } : branch));
   return true;
 }
 
-/** With every branch that comes from it; `undo` brings them back. False when none would be left. */
+/**
+ * Removes a branch and its descendants, which `undo` can restore. Returns false for an unknown id or the root branch.
+ */
 export function removeBranch(branches: Branches, id: BranchId): boolean {
   const branch = branchById(branches, id);
-  const isGone = (other: Branch) => lineageOf(branches, other).some((one) => one.id === id);
-  const subtree = branches.list.filter(isGone);
+  const isInSubtree = (other: Branch) => lineageOf(branches, other).some((ancestor) => ancestor.id === id);
+  const subtree = branches.list.filter(isInSubtree);
   if (branch === undefined || subtree.length === branches.list.length) return false;
   const shown = shownBranch(branches);
   const { undone } = branches;
@@ -48,8 +53,8 @@ export function removeBranch(branches: Branches, id: BranchId): boolean {
 function show(branches: Branches, from: Branch, to: Branch): void {
   if (from.id === to.id) return;
   const moment = currentMoment(from.history);
-  const parting = divergenceOf(branches, from, to);
-  if (parting === null || isBefore(parting, moment)) seekTime(to.history, moment.now);
+  const divergence = divergenceOf(branches, from, to);
+  if (divergence === null || isBefore(divergence, moment)) seekTime(to.history, moment.now);
   else seek(to.history, moment);
   releaseBranch(branches, from);
   branches.shown = to.id;

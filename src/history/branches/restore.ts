@@ -1,4 +1,4 @@
-/** Makes branches again from what was kept of them. */
+/** Rebuilds branches from their stored form by replaying them. */
 import { catchUp } from '../record/catch-up.ts';
 import { thinSharedCheckpoints } from '../record/checkpoint.ts';
 import { forkHistory, dropCaches } from '../record/fork.ts';
@@ -10,15 +10,16 @@ import { type BranchId, type StoredBranch, type StoredBranches, NO_BRANCH } from
 
 export interface RestoredBranches {
   readonly branches: Branches;
-  /** Branches that could not be had again: their fork was not reached. */
+  /** The branches that could not be restored because the replay did not reach their fork point. */
   readonly lost: readonly BranchId[];
-  /** Those that are known less far than before, because `exhausted` said so. */
+  /** The branches that end earlier than before because the time budget (`exhausted`) ran out. */
   readonly shortened: readonly BranchId[];
 }
 
 /**
- * Lives the branches again, the one that is shown first: each begins as a fork of its parent, so nothing is taken twice.
- * They have been parsed; `run` says everything but the commands. Null when the one that is shown could not be had.
+ * Replays validated branches, starting with the shown branch and its ancestors. Each branch is forked from its parent,
+ * so no event is simulated twice. The commands of `run` are ignored. Returns null if the shown branch could not be
+ * restored.
  */
 export function restoreBranches(
   run: Run,
@@ -26,11 +27,11 @@ export function restoreBranches(
   exhausted: () => boolean,
   options: HistoryOptions = {},
 ): RestoredBranches | null {
-  const lines = new Map<BranchId, Branch>();
+  const restored = new Map<BranchId, Branch>();
   const lost: BranchId[] = [];
   const shortened: BranchId[] = [];
-  for (const branch of inOrder(all, shown)) {
-    const history = historyAtFork(run, lines.get(branch.parent), branch, options);
+  for (const branch of inReplayOrder(all, shown)) {
+    const history = historyAtFork(run, restored.get(branch.parent), branch, options);
     if (history === null) {
       lost.push(branch.id);
       continue;
@@ -38,20 +39,20 @@ export function restoreBranches(
     const { id, name, parent, fork, commands } = branch;
     if (!catchUp(history, branch.end, exhausted)) shortened.push(id);
     if (id !== shown) dropCaches(history);
-    lines.set(id, { id, name, parent, fork, firstCommand: branch.acted ? commands[0]! : null, history });
+    restored.set(id, { id, name, parent, fork, firstCommand: branch.acted ? commands[0]! : null, history });
   }
-  if (!lines.has(shown)) return null;
-  const list = sortById([...lines.values()]);
+  if (!restored.has(shown)) return null;
+  const list = sortById([...restored.values()]);
   thinSharedCheckpoints(list.map(({ history }) => history));
   const branches: Branches = { list, shown, nextId: next, undone: [], removed: [], infoCache: null };
   return { branches, lost, shortened };
 }
 
-/** Parents before those that fork from them; before all others what the one that is shown comes from. */
-function inOrder(all: readonly StoredBranch[], shown: BranchId): readonly StoredBranch[] {
+/** Sorts parents before their children, with the shown branch and its ancestors first. */
+function inReplayOrder(all: readonly StoredBranch[], shown: BranchId): readonly StoredBranch[] {
   const ordered: StoredBranch[] = [];
   function add(id: BranchId): void {
-    const branch = all.find((one) => one.id === id);
+    const branch = all.find((candidate) => candidate.id === id);
     if (branch === undefined || ordered.includes(branch)) return;
     add(branch.parent);
     ordered.push(branch);
@@ -60,7 +61,10 @@ function inOrder(all: readonly StoredBranch[], shown: BranchId): readonly Stored
   return ordered;
 }
 
-/** The line of a branch up to its fork; null when its parent is not known so far, or is another there. */
+/**
+ * Returns the branch's history up to its fork point, or null if the parent ends earlier or does not match at that
+ * point.
+ */
 function historyAtFork(
   run: Run,
   parent: Branch | undefined,

@@ -24,7 +24,7 @@ import { COMMANDS, messagesInFlight, nextEventTime, stateHash, toArray, type Wor
 import { runWith } from '../../sim/testing/fixtures.ts';
 import { cases } from '../../dev/testing/cases.ts';
 
-/** All that a picture of the world is made of, part by part. */
+/** Returns everything that the UI displays of a world, as named parts. */
 function partsOf(world: World): Record<string, unknown> {
   const servers = world.nodes.map(
     ({ id, server: { persistent, volatile }, durable, status, since, machine, previous }) => [
@@ -44,7 +44,7 @@ function partsOf(world: World): Record<string, unknown> {
   return {
     digest: stateHash(world),
     ...Object.fromEntries(servers),
-    // What comes by itself: a command that is known to come had not been given when this was first seen.
+    // Commands are left out, because on the first visit to this moment the later commands had not been issued yet.
     due: nextEventTime({ ...world, run: { ...world.run, commands: [] }, nextCommand: 0 }),
     flights: messagesInFlight(world).map(({ id, deliverAt, fate, body }) => [id, deliverAt, fate, body.type]),
     clients: [open, closed.length],
@@ -56,22 +56,25 @@ function partsOf(world: World): Record<string, unknown> {
   };
 }
 
-/** One hash for each part, so that a difference can be named. */
-function pictureOf(world: World): string {
+/** Hashes each part separately, so that a failure can name the part that differs. */
+function fingerprintOf(world: World): string {
   return Object.values(partsOf(world))
     .map((part) => hash(JSON.stringify(part)))
     .join(' ');
 }
 
-/** The parts of a world that are not as they were. */
+/** Returns the parts of a world that differ from the fingerprint `before`. */
 function differences(world: World, before: string): Record<string, unknown> {
-  const then = before.split(' ').map(Number);
+  const expectedHashes = before.split(' ').map(Number);
   const parts = Object.entries(partsOf(world));
-  return Object.fromEntries(parts.filter(([, part], i) => hash(JSON.stringify(part)) !== then[i]));
+  return Object.fromEntries(parts.filter(([, part], i) => hash(JSON.stringify(part)) !== expectedHashes[i]));
 }
 
-/** Where it is: a world is what its run has made of it so far. */
-function placeOf({ events, now, run, nextCommand }: World): string {
+/**
+ * Identifies a position by its event count, its time and the commands executed so far, which together determine the
+ * world.
+ */
+function positionOf({ events, now, run, nextCommand }: World): string {
   return `${events} ${now} ${hash(JSON.stringify(run.commands.slice(0, nextCommand)))}`;
 }
 
@@ -81,46 +84,46 @@ function hash(text: string): number {
   return h;
 }
 
-/** A life of so many events with an act every now and then, seen event by event. */
-function livedThrough(seed: number, events: number, dice: RandomSource, see: (world: World) => void): Branches {
-  const run = runWith({ loss: 20, jitter: 3 * MS, diskLatency: dice(1) * 3 * MS }, 3 + 2 * dice(1), seed);
+/** Runs `events` events with occasional random commands, and calls `visit` after each event. */
+function recordRandomRun(seed: number, events: number, random: RandomSource, visit: (world: World) => void): Branches {
+  const run = runWith({ loss: 20, jitter: 3 * MS, diskLatency: random(1) * 3 * MS }, 3 + 2 * random(1), seed);
   const branches = createBranches(createHistory(run));
-  see(shownHistory(branches).world);
+  visit(shownHistory(branches).world);
   while (shownHistory(branches).world.events < events) {
-    if (dice(150) === 0) actRandomly(branches, dice);
-    else if (stepEvent(shownHistory(branches)) === null) actRandomly(branches, dice);
-    see(shownHistory(branches).world);
+    if (random(150) === 0) issueRandomCommand(branches, random);
+    else if (stepEvent(shownHistory(branches)) === null) issueRandomCommand(branches, random);
+    visit(shownHistory(branches).world);
   }
   return branches;
 }
 
-function actRandomly(branches: Branches, dice: RandomSource): void {
-  // Half are writes, so that there is something to lose.
-  const definition = dice(1) === 0 ? COMMANDS.find(({ id }) => id === 'write')! : randomCommand(dice);
-  issueOnBranch(branches, definition.id, randomArgs(shownHistory(branches).world, definition, dice));
+function issueRandomCommand(branches: Branches, random: RandomSource): void {
+  // Half of the commands are writes, so that the logs have entries that a faulty seek could lose.
+  const definition = random(1) === 0 ? COMMANDS.find(({ id }) => id === 'write')! : randomCommand(random);
+  issueOnBranch(branches, definition.id, randomArgs(shownHistory(branches).world, definition, random));
 }
 
-describe('wherever one goes, everything is as it was when it was first seen', () => {
+describe('revisiting a moment gives the same state as the first visit', () => {
   const seeds = Array.from({ length: cases(2) }, (_, i) => 1 + i);
-  test.each(seeds)('seeks, steps, acts in the past, undo, redo, other branches (seed %i)', (seed) => {
+  test.each(seeds)('across seeks, steps, commands in the past, undo, redo and branch switches (seed %i)', (seed) => {
     const [events, moves] = seed % 2 === 1 ? [2000, 1500] : [1000, 1500];
-    const dice = createRandomSource(seed);
+    const random = createRandomSource(seed);
     const seen = new Map<string, string>();
     let compared = 0;
-    const see = (world: World) => {
-      const place = placeOf(world);
-      const before = seen.get(place);
-      const picture = pictureOf(world);
-      if (before === undefined) seen.set(place, picture);
-      else if (before !== picture) expect(differences(world, before), `differs at ${place}`).toEqual({});
+    const visit = (world: World) => {
+      const position = positionOf(world);
+      const before = seen.get(position);
+      const fingerprint = fingerprintOf(world);
+      if (before === undefined) seen.set(position, fingerprint);
+      else if (before !== fingerprint) expect(differences(world, before), `differs at ${position}`).toEqual({});
       else compared++;
     };
-    const branches = livedThrough(seed, events, dice, see);
-    let most = 1;
+    const branches = recordRandomRun(seed, events, random, visit);
+    let maxBranches = 1;
     for (let i = 0; i < moves; i++) {
       const history = shownHistory(branches);
       const end = endMoment(history);
-      switch (dice(19)) {
+      switch (random(19)) {
         case 0:
           undo(branches);
           break;
@@ -128,10 +131,10 @@ describe('wherever one goes, everything is as it was when it was first seen', ()
           redo(branches);
           break;
         case 2:
-          showBranch(branches, 1 + dice(branches.nextId - 1));
+          showBranch(branches, 1 + random(branches.nextId - 1));
           break;
         case 3:
-          if (dice(3) === 0) actRandomly(branches, dice);
+          if (random(3) === 0) issueRandomCommand(branches, random);
           break;
         case 4:
         case 5:
@@ -146,17 +149,17 @@ describe('wherever one goes, everything is as it was when it was first seen', ()
           break;
         case 11:
         case 12:
-          seekTime(history, dice(end.now));
+          seekTime(history, random(end.now));
           break;
         case 13:
           seek(history, end);
           break;
         default:
-          seek(history, { events: dice(end.events), now: 0 });
+          seek(history, { events: random(end.events), now: 0 });
       }
-      see(shownHistory(branches).world);
+      visit(shownHistory(branches).world);
       const infos = branchInfos(branches);
-      most = Math.max(most, infos.length);
+      maxBranches = Math.max(maxBranches, infos.length);
       const ids = infos.map(({ id }) => id);
       expect(ids).toContain(branches.shown);
       for (const { id, parent } of infos) expect(id === 1 ? [0] : ids).toContain(parent);
@@ -165,6 +168,6 @@ describe('wherever one goes, everything is as it was when it was first seen', ()
       );
     }
     expect(compared).toBeGreaterThan(moves / 2);
-    expect(most).toBeGreaterThan(3);
+    expect(maxBranches).toBeGreaterThan(3);
   });
 });

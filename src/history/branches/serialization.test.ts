@@ -29,7 +29,7 @@ import { restoreBranches } from './restore.ts';
 
 const never = () => false;
 const runOf = (branches: Branches): Run => ({ ...shownHistory(branches).end.run, commands: [] });
-/** Through the browser's storage. */
+/** Serializes through JSON, as the browser's storage does. */
 const stored = (branches: Branches): unknown => JSON.parse(JSON.stringify(serializeBranches(branches)));
 
 function restored(branches: Branches, exhausted = never) {
@@ -39,30 +39,30 @@ function restored(branches: Branches, exhausted = never) {
   return restoreBranches(run, kept!, exhausted)!;
 }
 
-/** Acts, undone acts, futures of futures, stopped anywhere. */
+/** Returns a tree of branches built by random commands, seeks, undos and redos. */
 function busyBranches(seed: number): Branches {
-  const dice = createRandomSource(seed);
-  const run = runWith({ loss: 10, jitter: 2 * MS, diskLatency: dice(1) * 3 * MS }, 3 + dice(2), seed);
+  const random = createRandomSource(seed);
+  const run = runWith({ loss: 10, jitter: 2 * MS, diskLatency: random(1) * 3 * MS }, 3 + random(2), seed);
   const branches = createBranches(createHistory({ ...run, clock: seed % 4 === 0 ? 'manual' : 'auto' }));
   for (let i = 0; i < 120; i++) {
     const history = shownHistory(branches);
-    const definition = randomCommand(dice);
-    const move = dice(9);
-    if (move < 3) advance(history, history.world.now + dice(200 * MS));
-    else if (move < 5) issueOnBranch(branches, definition.id, randomArgs(history.world, definition, dice));
-    else if (move === 5) seek(history, { events: dice(endMoment(history).events), now: 0 });
+    const definition = randomCommand(random);
+    const move = random(9);
+    if (move < 3) advance(history, history.world.now + random(200 * MS));
+    else if (move < 5) issueOnBranch(branches, definition.id, randomArgs(history.world, definition, random));
+    else if (move === 5) seek(history, { events: random(endMoment(history).events), now: 0 });
     else if (move === 6) undo(branches);
     else if (move === 7) redo(branches);
-    else if (move === 8) showBranch(branches, 1 + dice(branches.nextId - 1));
-    else for (let steps = dice(20); steps > 0; steps--) stepEvent(history);
+    else if (move === 8) showBranch(branches, 1 + random(branches.nextId - 1));
+    else for (let steps = random(20); steps > 0; steps--) stepEvent(history);
   }
   branches.removed = [];
   return branches;
 }
 
-describe('branches that are kept and made again', () => {
+describe('saving and restoring branches', () => {
   test.each(Array.from({ length: 24 }, (_, seed) => seed))(
-    'are the same, their ends and every undo among them (seed %i)',
+    'preserves every branch, its final state and the result of each undo (seed %i)',
     (seed) => {
       const before = busyBranches(seed);
       const { branches: after, lost, shortened } = restored(before);
@@ -91,7 +91,7 @@ describe('branches that are kept and made again', () => {
     },
   );
 
-  test('keep what they are known less far of as commands still to come', () => {
+  test('keeps the remaining commands as pending when the time budget shortens a branch', () => {
     const before = createBranches(createHistory(defaultRun(1)));
     advance(shownHistory(before), 60_000 * MS);
     seekTime(shownHistory(before), 1000 * MS);
@@ -106,7 +106,7 @@ describe('branches that are kept and made again', () => {
     expect(stateHash(shownHistory(after).world)).toBe(stateHash(shownHistory(before).world));
   });
 
-  test('whose fork is not reached in time are named, and so are theirs', () => {
+  test('reports a branch and its descendants as lost if the time budget ends before the fork point', () => {
     const before = createBranches(createHistory(defaultRun(1)));
     advance(shownHistory(before), 60_000 * MS);
     seekTime(shownHistory(before), 50_000 * MS);
@@ -123,8 +123,8 @@ describe('branches that are kept and made again', () => {
   });
 });
 
-describe('stored branches that are none', () => {
-  function two(): StoredBranches {
+describe('invalid stored branches', () => {
+  function twoBranches(): StoredBranches {
     const branches = createBranches(createHistory(defaultRun(1)));
     advance(shownHistory(branches), 1000 * MS);
     seekTime(shownHistory(branches), 500 * MS);
@@ -133,7 +133,7 @@ describe('stored branches that are none', () => {
     return serializeBranches(branches);
   }
   const changed = (changes: object): unknown => {
-    const { list, ...rest } = two();
+    const { list, ...rest } = twoBranches();
     return { ...rest, list: [list[0], { ...list[1], ...changes }] };
   };
 
@@ -159,8 +159,8 @@ describe('stored branches that are none', () => {
     expect(problems[0]).toMatch(problem);
   });
 
-  test.each([null, 7, [], {}, { list: {} }, { list: [] }, { list: [null] }, { ...two(), shown: 3 }])(
-    '%j is no list with a branch to show',
+  test.each([null, 7, [], {}, { list: {} }, { list: [] }, { list: [null] }, { ...twoBranches(), shown: 3 }])(
+    'rejects %j, which has no branch to show',
     (raw) => {
       const { kept, problems } = parseBranches(raw, defaultRun(1));
       expect(kept).toBeNull();
@@ -169,7 +169,7 @@ describe('stored branches that are none', () => {
     },
   );
 
-  test('a branch that was another up to its fork is not put where it does not belong', () => {
+  test('a branch whose shared commands do not match its parent is reported as lost', () => {
     const run = defaultRun(1);
     const { kept } = parseBranches(changed({ shared: 3 }), run);
     expect(restoreBranches(run, kept!, never)!.lost).toEqual([2]);

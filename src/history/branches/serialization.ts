@@ -1,10 +1,10 @@
-/** Branches as data: all that has to be kept of them, so that they can be made again. */
+/** Converts branches to plain data from which `restoreBranches` can rebuild them. */
 import { endMoment } from '../record/navigation.ts';
 import { countWhile } from '../../sim/util/binary-search.ts';
 import type { Branch, Branches } from './branch.ts';
 import { type StoredBranch, type StoredBranches, NO_BRANCH } from './types.ts';
 
-/** What was undone or removed is not among it. */
+/** The redo stack and removed branches are not saved. */
 export function serializeBranches({ list, shown, nextId }: Branches): StoredBranches {
   return { list: list.map(serializeBranch), shown, next: nextId };
 }

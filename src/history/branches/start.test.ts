@@ -13,10 +13,11 @@ import {
 } from '../index.ts';
 import { defaultRun } from '../../sim/index.ts';
 
-// Servers start at time 0 by themselves. A manual clock that is taken before has nothing to choose from but them.
+// Servers boot at time 0. Switching to the manual clock must boot them first, or there would be no timers to choose
+// from.
 
 test.each([0, 3, 5])(
-  'who takes the clock into his hands after %i servers have started finds all timers to choose',
+  'switching to the manual clock after %i servers have booted offers all five election timers',
   (n) => {
     const branches = createBranches(createHistory(defaultRun(1)));
     advance(shownHistory(branches), 1000 * MS);

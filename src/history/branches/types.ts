@@ -1,4 +1,4 @@
-/** What is told about the futures of a run that exist side by side. */
+/** The types that describe branches to the UI and to storage. */
 import type { MutantId } from '../../raft/mutants/index.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { ReadModeId } from '../../sim/settings/read-modes.ts';
@@ -6,54 +6,59 @@ import type { Moment } from '../record/moment.ts';
 import type { OptionId } from '../../sim/settings/options.ts';
 import type { MessageSummary, Micros, RunCommand } from '../../sim/state/types.ts';
 
-/** Branches are numbered from 1; a number is never given twice, so "branch 2" means the same for ever. */
+/** Branches are numbered from 1. Ids are never reused, so "branch 2" always means the same branch. */
 export type BranchId = number;
 export const NO_BRANCH: BranchId = 0;
 
-/** What a line can be lived again with: a rule or an option on, or a way of reading. No two share a name. */
+/** A rule, option or read mode that a what-if replay can turn on. The three kinds of id never collide. */
 export type WhatIfSwitch = MutantId | OptionId | ReadModeId;
 
-/** One future: a run of its own that shares everything before `fork` with its parent. */
+/** A summary of one branch: a run that shares everything before `fork` with its parent. */
 export interface BranchInfo {
   readonly id: BranchId;
-  /** Given by the user; '' while it has none, then its label is derived from `firstCommand`. */
+  /** The name that the user gave the branch. If it is '', the label is derived from `firstCommand`. */
   readonly name: string;
-  /** NO_BRANCH for one that forks from nobody. */
+  /** NO_BRANCH for the root branch. */
   readonly parent: BranchId;
-  /** Where it parts from its parent; the start of the run without a parent. */
+  /** The moment at which the branch diverges from its parent. For the root, this is the start of the run. */
   readonly fork: Moment;
-  /** What made it; null for the first, and for the one that goes on as if nothing had been done. */
+  /**
+   * The command that created the branch; null for the root and for a branch that only omits a command of its parent.
+   */
   readonly firstCommand: RunCommand | null;
-  /** What that was done to, where it is a message. */
+  /** The message that `firstCommand` acted on, if any. */
   readonly message?: MessageSummary;
-  /** How far it is known. */
+  /** The latest recorded moment. */
   readonly end: Moment;
-  /** The first leader that was elected after the fork; null when none was. */
+  /** The first leader elected after the fork; null if there is none. */
   readonly leader: { readonly server: ServerId; readonly term: Term; readonly at: Micros } | null;
 }
 
-/** A branch as it is kept: what its parent was up to the fork, and these commands, are all there is to know. */
+/** A branch in stored form. Its parent's history up to the fork and its own commands fully determine it. */
 export interface StoredBranch {
   readonly id: BranchId;
   readonly name: string;
   readonly parent: BranchId;
   readonly fork: Moment;
-  /** Whether the first of its commands made it. */
+  /** Whether the first of `commands` created the branch. */
   readonly acted: boolean;
   readonly end: Moment;
-  /** How many commands it shares with its parent. */
+  /** The number of commands that the branch shares with its parent. */
   readonly shared: number;
-  /** Those that follow. */
+  /** The commands after the shared ones. */
   readonly commands: readonly RunCommand[];
 }
 export interface StoredBranches {
   readonly list: readonly StoredBranch[];
   readonly shown: BranchId;
-  /** The number of the next branch. */
+  /** The id that the next branch will get. */
   readonly next: BranchId;
 }
 
-/** What differs between two branches at the same time, most telling first. Values are as Figure 2 names them. */
+/**
+ * One difference between two branches at the same time. Server fields are named as in Figure 2. `members` is the
+ * configuration, and `answers` is the responses that clients received.
+ */
 export interface BranchDifference {
   readonly what:
     | 'status'
@@ -71,9 +76,9 @@ export interface BranchDifference {
     | 'cuts'
     | 'answers'
     | 'violations';
-  /** Servers with this very difference; empty where it is about none (members, messages, cuts, answers, violations). */
+  /** The servers that differ in this way; empty for members, messages, cuts, answers and violations. */
   readonly servers: readonly ServerId[];
-  /** Numbers and role names; a log as the terms of its entries, "1 1 2", be they in a snapshot or not. */
+  /** The value in each branch. A log is given as the terms of its entries ("1 1 2"), including compacted entries. */
   readonly a: string | number;
   readonly b: string | number;
 }
@@ -81,16 +86,16 @@ export interface BranchDifference {
 export interface BranchComparisonResult {
   readonly a: BranchId;
   readonly b: BranchId;
-  /** The time of both; a branch that ends earlier is compared as it ends, see `endsAt`. */
+  /** The time of the comparison. A branch that ends earlier is compared in its final state; see `bEndsAt`. */
   readonly at: Micros;
   readonly differences: readonly BranchDifference[];
-  /** Of the kinds of difference those that are equal in both everywhere. */
+  /** The fields that are equal in both branches on every server. */
   readonly same: readonly BranchDifference['what'][];
-  /** Where the two part. */
+  /** The time at which the branches diverge. */
   readonly divergesAt: Micros;
-  /** Of a branch that ends before `at`: its end; else null. */
+  /** The end time of the branch if it ends before `at`; otherwise null. */
   readonly aEndsAt: Micros | null;
   readonly bEndsAt: Micros | null;
-  /** The same list at the ends of both. */
+  /** The differences between the final states of the two branches. */
   readonly atEnds: readonly BranchDifference[];
 }

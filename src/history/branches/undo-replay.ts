@@ -1,4 +1,4 @@
-/** Taking a replay back: it was one act, however many it has done again. */
+/** Undo and redo for replays. A replay counts as one step, however many commands it contains. */
 import { dropCaches } from '../record/fork.ts';
 import { isBefore, type Moment } from '../record/moment.ts';
 import { endMoment, currentMoment, seek } from '../record/navigation.ts';
@@ -12,14 +12,16 @@ import {
   type RedoEntry,
 } from './branch.ts';
 
-/** The replay that an undo would take back: the shown line is one, and nothing was done in it since. */
+/**
+ * Returns the replay that created the shown branch, or null if there is none or the user has issued a command since.
+ */
 export function undoableReplay(branches: Branches): BranchReplay | null {
   const { replay, history } = shownBranch(branches);
   if (replay === undefined || history.world.nextCommand > replay.commands) return null;
   return branchById(branches, replay.from) === undefined ? null : replay;
 }
 
-/** Back to where one was. Its branch goes, unless others have come from it. */
+/** Returns to the position before the replay. The replay's branch is removed unless it has children. */
 export function undoReplay(branches: Branches, { turnedOn, from, at }: BranchReplay): void {
   const undoneBranch = shownBranch(branches);
   const undone: RedoEntry = { kind: 'replay', turnedOn, undoneBranch, at: currentMoment(undoneBranch.history) };
@@ -36,7 +38,7 @@ export function redoReplay(branches: Branches, { undoneBranch, at }: Extract<Red
   show(branches, undoneBranch, at);
 }
 
-/** The line may have become shorter since. */
+/** Shows the branch at `at`, or at its end if the branch has become shorter since. */
 function show(branches: Branches, { id, history }: Branch, at: Moment): void {
   const end = endMoment(history);
   branches.shown = id;

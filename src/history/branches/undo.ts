@@ -1,6 +1,6 @@
 /**
- * Taking acts back and doing them again. What an undo leaves behind is a line like any other: it is listed as a branch
- * when anything happened in it after the act. A redo exchanges the two lines again, so neither loses anything.
+ * Undo and redo. If anything happened after an undone command, that part of the run stays as a branch. Redo swaps the
+ * two branches back, so neither operation loses recorded events.
  */
 import { forkHistory, dropCaches } from '../record/fork.ts';
 import type { History } from '../record/history.ts';
@@ -15,7 +15,7 @@ import { removeBranch } from './management.ts';
 import { type BranchId, NO_BRANCH, type WhatIfSwitch } from './types.ts';
 import { redoReplay, undoableReplay, undoReplay } from './undo-replay.ts';
 
-/** What an undo or a redo would be about, so that its button can say so. */
+/** The subject of the next undo or redo, for the label of its button. */
 export type Undoable =
   | { readonly kind: 'command'; readonly command: RunCommand; readonly message?: MessageSummary }
   | { readonly kind: 'removal'; readonly branch: BranchId }
@@ -45,7 +45,10 @@ export function canRedo({ undone }: Branches): Undoable | null {
   };
 }
 
-/** Returns to just before the last act at or before the present, or a replay; false when there is none, or no room for its line. */
+/**
+ * Reverts the last branch removal, the shown replay, or the last command at or before the present. Returns false if
+ * there is nothing to undo or the branch limit would be exceeded.
+ */
 export function undo(branches: Branches): boolean {
   if (undoRemoval(branches)) return true;
   const replay = undoableReplay(branches);
@@ -63,14 +66,14 @@ export function undo(branches: Branches): boolean {
   const entry = { kind: 'command', command, shown: shown.id, after } as const;
   const undone =
     owner.firstCommand === command
-      ? depart(branches, owner, { ...entry, undoneBranch: owner, continuedAs: NO_BRANCH, replaced: null })
-      : exchange(branches, owner, entry, id);
+      ? returnToParent(branches, owner, { ...entry, undoneBranch: owner, continuedAs: NO_BRANCH, replaced: null })
+      : splitOffCommand(branches, owner, entry, id);
   if (undone === null) return false;
   branches.undone = [...branches.undone, undone];
   return true;
 }
 
-/** Does again what was undone last; false when there is nothing, or no room for what has become without it. */
+/** Reverses the last undo. Returns false if there is nothing to redo or the branch limit would be exceeded. */
 export function redo(branches: Branches): boolean {
   const last = branches.undone.at(-1);
   if (last === undefined) return false;
@@ -78,20 +81,20 @@ export function redo(branches: Branches): boolean {
   if (last.kind === 'replay' && isFull(branches) && branchById(branches, last.undoneBranch.id) === undefined)
     return false;
   branches.undone = branches.undone.slice(0, -1);
-  // What is left to be redone may be about branches that go with it: it comes back together with them.
+  // The remaining redo entries may refer to the removed branches, so `removeBranch` saves and restores them together.
   if (last.kind === 'removal') return removeBranch(branches, last.branch);
   if (last.kind === 'replay') {
     redoReplay(branches, last);
     return true;
   }
-  if (last.continuedAs === NO_BRANCH) list(branches, last.undoneBranch);
-  else exchangeBack(branches, last);
+  if (last.continuedAs === NO_BRANCH) addToList(branches, last.undoneBranch);
+  else rejoinCommand(branches, last);
   branches.shown = (branchById(branches, last.shown) ?? shownBranch(branches)).id;
   seek(shownBranch(branches).history, last.after);
   return true;
 }
 
-/** A removal since the last act is taken back first. */
+/** Restores the branches that were removed last. Returns false if none were removed since the last command. */
 function undoRemoval(branches: Branches): boolean {
   const last = branches.removed.at(-1);
   if (last === undefined) return false;
@@ -102,9 +105,9 @@ function undoRemoval(branches: Branches): boolean {
   return true;
 }
 
-/** The act made its branch: back to where that parted from its parent. */
-function depart(branches: Branches, branch: Branch, undone: UndoneCommand): UndoneCommand {
-  if (!isWanted(branches, branch, undone.after, branch.fork))
+/** Undoes a command that created its branch, by returning to the fork point in the parent. */
+function returnToParent(branches: Branches, branch: Branch, undone: UndoneCommand): UndoneCommand {
+  if (!isWorthKeeping(branches, branch, undone.after, branch.fork))
     branches.list = branches.list.filter(({ id }) => id !== branch.id);
   dropCaches(branch.history);
   branches.shown = branch.parent;
@@ -112,20 +115,23 @@ function depart(branches: Branches, branch: Branch, undone: UndoneCommand): Undo
   return undone;
 }
 
-/** The branch keeps its number and goes on without the act; the line that has it becomes a branch of its own. */
-function exchange(
+/**
+ * Undoes a command in the middle of a branch. The branch keeps its id and continues without the command, and the
+ * history that contains the command becomes a child branch.
+ */
+function splitOffCommand(
   branches: Branches,
   branch: Branch,
   entry: Omit<UndoneCommand, 'undoneBranch' | 'continuedAs' | 'replaced'>,
   id: EventId,
 ): UndoneCommand | null {
   const before = momentBeforeCommand(branch.history, id);
-  const known = branches.list.find(
+  const existing = branches.list.find(
     ({ parent, firstCommand, fork }) => parent === branch.id && firstCommand === null && fork.events === id,
   );
-  const isListed = isWanted(branches, branch, entry.after, before);
-  if (isListed && known === undefined && isFull(branches)) return null;
-  const history = known?.history ?? forkWithoutCommand(branch.history, id);
+  const isListed = isWorthKeeping(branches, branch, entry.after, before);
+  if (isListed && existing === undefined && isFull(branches)) return null;
+  const history = existing?.history ?? forkWithoutCommand(branch.history, id);
   const undoneBranch: Branch = {
     id: isListed ? branches.nextId++ : NO_BRANCH,
     name: '',
@@ -134,26 +140,28 @@ function exchange(
     firstCommand: entry.command,
     history: branch.history,
   };
-  if (isListed) adopt(branches, branch.id, undoneBranch.id, before);
-  if (known !== undefined) dissolve(branches, known.id, branch.id);
+  if (isListed) reparentChildren(branches, branch.id, undoneBranch.id, before);
+  if (existing !== undefined) mergeBranch(branches, existing.id, branch.id);
   replace(branches, { ...branch, history });
   dropCaches(undoneBranch.history);
-  if (isListed) list(branches, undoneBranch);
+  if (isListed) addToList(branches, undoneBranch);
   branches.shown = branch.id;
   seek(history, before);
-  return { ...entry, undoneBranch, continuedAs: branch.id, replaced: known ?? null };
+  return { ...entry, undoneBranch, continuedAs: branch.id, replaced: existing ?? null };
 }
 
-/** The inverse: the branch has its act again. What has become of it without the act stays as a branch of its own. */
-function exchangeBack(branches: Branches, { undoneBranch, continuedAs, replaced }: UndoneCommand): void {
+/**
+ * Reverses `splitOffCommand`. Events that were recorded without the command in the meantime stay as a child branch.
+ */
+function rejoinCommand(branches: Branches, { undoneBranch, continuedAs, replaced }: UndoneCommand): void {
   const branch = branchById(branches, continuedAs)!;
   const { history } = branch;
-  if (isWanted(branches, branch, undoneBranch.fork)) {
+  if (isWorthKeeping(branches, branch, undoneBranch.fork)) {
     const { id, name } = replaced ?? { id: branches.nextId++, name: '' };
-    adopt(branches, branch.id, id, undoneBranch.fork);
-    list(branches, { ...undoneBranch, id, name, parent: branch.id, firstCommand: null, history });
+    reparentChildren(branches, branch.id, id, undoneBranch.fork);
+    addToList(branches, { ...undoneBranch, id, name, parent: branch.id, firstCommand: null, history });
   }
-  if (undoneBranch.id !== NO_BRANCH) dissolve(branches, undoneBranch.id, branch.id);
+  if (undoneBranch.id !== NO_BRANCH) mergeBranch(branches, undoneBranch.id, branch.id);
   replace(branches, { ...branch, history: undoneBranch.history });
   dropCaches(history);
 }
@@ -162,18 +170,18 @@ const isFull = ({ list }: Branches): boolean => list.length >= MAX_BRANCHES;
 
 function hasRoomToRedo(branches: Branches, { undoneBranch, continuedAs }: UndoneCommand): boolean {
   if (!isFull(branches) || branchById(branches, undoneBranch.id) !== undefined) return true;
-  return continuedAs !== NO_BRANCH && !isWanted(branches, branchById(branches, continuedAs)!, undoneBranch.fork);
+  return continuedAs !== NO_BRANCH && !isWorthKeeping(branches, branchById(branches, continuedAs)!, undoneBranch.fork);
 }
 
-/** Gives a branch's children that part from it after `moment` to another. */
-function adopt(branches: Branches, from: BranchId, to: BranchId, moment: Moment): void {
+/** Moves the children of `from` that fork after `moment` to the parent `to`. */
+function reparentChildren(branches: Branches, from: BranchId, to: BranchId, moment: Moment): void {
   branches.list = branches.list.map((branch) =>
     branch.parent === from && branch.id !== to && isBefore(moment, branch.fork) ? { ...branch, parent: to } : branch,
   );
 }
 
-/** The line of branch `id` goes on as that of `into`, and what came from it comes from there. */
-function dissolve(branches: Branches, id: BranchId, into: BranchId): void {
+/** Removes branch `id`, whose history continues as `into`, and moves its children to `into`. */
+function mergeBranch(branches: Branches, id: BranchId, into: BranchId): void {
   branches.list = branches.list
     .filter((branch) => branch.id !== id)
     .map((branch) => (branch.parent === id ? { ...branch, parent: into } : branch));
@@ -183,28 +191,31 @@ function replace(branches: Branches, branch: Branch): void {
   branches.list = branches.list.map((other) => (other.id === branch.id ? branch : other));
 }
 
-function list(branches: Branches, branch: Branch): void {
+function addToList(branches: Branches, branch: Branch): void {
   if (branchById(branches, branch.id) === undefined) branches.list = sortById([...branches.list, branch]);
 }
 
-/** The branch in whose own part of the line the event lies. */
+/** Returns `branch` or the ancestor in which the event was first recorded. */
 function branchOfEvent(branches: Branches, branch: Branch, id: EventId): Branch {
   const parent = branchById(branches, branch.parent);
   return parent !== undefined && id < branch.fork.events ? branchOfEvent(branches, parent, id) : branch;
 }
 
-/** Under the manual clock time passes for the sake of an act alone, so it is taken back with it. */
+/** The manual clock advances only for commands, so undoing a command also reverts that time step. */
 function momentBeforeCommand(history: History, id: EventId): Moment {
   const { manual, now } = worldAt(history, { events: id, now: 0 });
   return { events: id, now: manual ? now : eventById(history, id)!.at };
 }
 
-/** All that is the same without the act, and under the manual clock the time that it took, where others may fork. */
+/**
+ * Forks just before the command. The fork keeps the manual clock's time step, because other branches may fork within
+ * it.
+ */
 function forkWithoutCommand(history: History, id: EventId): History {
   return forkHistory(history, { events: id, now: eventById(history, id)!.at });
 }
 
-/** With the messages that a cut stopped. */
+/** Returns the moment after the command and after the drop events of any messages on the links that it cut. */
 function momentAfterCommand(history: History, id: EventId): Moment {
   const { at } = eventById(history, id)!;
   let events = id + 1;
@@ -216,11 +227,11 @@ function momentAfterCommand(history: History, id: EventId): Moment {
 }
 
 /**
- * Whether anything is known of the branch beyond `moment`, an event that was taken or a command of the run, or others
- * part from it after `before`.
+ * Whether the branch is worth keeping: it has events after `moment`, pending commands, or children that fork after
+ * `before`.
  */
-function isWanted({ list }: Branches, { id, history }: Branch, moment: Moment, before = moment): boolean {
+function isWorthKeeping({ list }: Branches, { id, history }: Branch, moment: Moment, before = moment): boolean {
   const { end } = history;
-  const happened = end.events > moment.events || end.nextCommand < end.run.commands.length;
-  return happened || list.some(({ parent, fork }) => parent === id && isBefore(before, fork));
+  const hasLaterContent = end.events > moment.events || end.nextCommand < end.run.commands.length;
+  return hasLaterContent || list.some(({ parent, fork }) => parent === id && isBefore(before, fork));
 }

@@ -24,29 +24,38 @@ import { replayWith } from './what-if.ts';
 import { restoreBranches } from './restore.ts';
 
 const never = () => false;
-const handRun: Run = { ...defaultRun(1, 3), clock: 'manual' };
-const offRun: Run = { ...handRun, options: { ...handRun.options, unsafe: ['votesTwice', 'commitsByCount'] } };
+const manualRun: Run = { ...defaultRun(1, 3), clock: 'manual' };
+const brokenRulesRun: Run = {
+  ...manualRun,
+  options: { ...manualRun.options, unsafe: ['votesTwice', 'commitsByCount'] },
+};
 
-function hand(run: Run) {
+function manualDriver(run: Run) {
   const history = createHistory(run);
   advance(history, 0);
-  const act: typeof issueCommand = (_, name, args) => {
+  const issue: typeof issueCommand = (_, name, args) => {
     advance(history, history.world.now + MS);
     return issueCommand(history, name, args);
   };
   const deliver = (from: number, to: number) => {
-    const message = messagesInFlight(history.world).find((one) => one.from === from && one.to === to)!;
-    act(history, 'deliver', { message: message.id });
+    const message = messagesInFlight(history.world).find((envelope) => envelope.from === from && envelope.to === to)!;
+    issue(history, 'deliver', { message: message.id });
   };
-  return { history, act, deliver };
+  return { history, issue, deliver };
 }
 
-/** S2 votes for both candidates of term 1, so that both lead it. `before`: what is done first. */
-function twoLeaders(run: Run, before: (act: typeof issueCommand, history: History) => void = () => undefined): History {
-  const { history, act, deliver } = hand(run);
+/**
+ * Has S1 and S3 both request S2's vote in term 1, so both win if S2 can vote twice. `before` runs before the
+ * deliveries.
+ */
+function twoLeaders(
+  run: Run,
+  before: (issue: typeof issueCommand, history: History) => void = () => undefined,
+): History {
+  const { history, issue, deliver } = manualDriver(run);
   issueCommand(history, 'timeout', { server: 1 });
   issueCommand(history, 'timeout', { server: 3 });
-  before(act, history);
+  before(issue, history);
   deliver(1, 2);
   deliver(2, 1);
   deliver(3, 2);
@@ -59,19 +68,19 @@ const namesOf = (history: History) =>
     ({ name, args, at, after }) => `${name} ${Object.values(args).join(' ')} ${at}.${after}`,
   );
 
-test('off from the start: the branch switches it on first, then the same is done, and nothing breaks', () => {
-  const history = twoLeaders(offRun);
+test('turns on a rule that was off from the start, repeats the same commands and avoids the violation', () => {
+  const history = twoLeaders(brokenRulesRun);
   expect(history.world.violations.length).toBe(1);
   const branches = createBranches(history);
   seekTime(history, 2 * MS);
   expect(replayWith(branches, 'votesTwice', never)).toEqual({ ok: true });
-  const line = shownHistory(branches);
-  expect(line.world.unsafe).toEqual(['commitsByCount']);
-  expect(line.end.violations.length).toBe(0);
-  expect(line.world.now).toBe(2 * MS);
-  expect(endMoment(line).now).toBe(endMoment(history).now);
-  // What was done in the instant of the switch comes one event later; all else stands where it stood.
-  const [first, second, third, ...others] = namesOf(line);
+  const replayed = shownHistory(branches);
+  expect(replayed.world.unsafe).toEqual(['commitsByCount']);
+  expect(replayed.end.violations.length).toBe(0);
+  expect(replayed.world.now).toBe(2 * MS);
+  expect(endMoment(replayed).now).toBe(endMoment(history).now);
+  // Commands at the same time as the added setRule move one event later. All other commands keep their positions.
+  const [first, second, third, ...others] = namesOf(replayed);
   expect([first, second, third]).toEqual(['setRule votesTwice on 0.3', 'timeout 1 0.4', 'timeout 3 0.5']);
   expect(others).toEqual(namesOf(history).slice(2));
   expect(branchInfos(branches)[1]).toMatchObject({
@@ -82,19 +91,19 @@ test('off from the start: the branch switches it on first, then the same is done
   });
 });
 
-test('switched off on the way: the branch parts there, and does not', () => {
-  const history = twoLeaders(handRun, (act, line) => {
-    act(line, 'setRule', { rule: 'votesTwice', state: 'off' });
-    // In the very same instant.
-    issueCommand(line, 'crash', { server: 2 });
-    issueCommand(line, 'restart', { server: 2 });
+test('forks where the rule was turned off, and omits that command', () => {
+  const history = twoLeaders(manualRun, (issue, target) => {
+    issue(target, 'setRule', { rule: 'votesTwice', state: 'off' });
+    // These commands have the same timestamp as setRule.
+    issueCommand(target, 'crash', { server: 2 });
+    issueCommand(target, 'restart', { server: 2 });
   });
   expect(history.world.violations.length).toBe(1);
   const branches = createBranches(history);
   expect(replayWith(branches, 'votesTwice', never)).toEqual({ ok: true });
-  const line = shownHistory(branches);
-  expect(line.end.violations.length).toBe(0);
-  expect(namesOf(line)).toEqual(
+  const replayed = shownHistory(branches);
+  expect(replayed.end.violations.length).toBe(0);
+  expect(namesOf(replayed)).toEqual(
     namesOf(history)
       .filter((name) => !name.startsWith('setRule'))
       .map((name) =>
@@ -104,15 +113,15 @@ test('switched off on the way: the branch parts there, and does not', () => {
   expect(branchInfos(branches)[1]).toMatchObject({ fork: { events: 5, now: MS }, firstCommand: null });
 });
 
-/** S3 is cut off for two seconds. */
-function awayAndBack(change: readonly (readonly [ms: number, state: 'on' | 'off'])[]): History {
+/** Isolates S3 for two seconds, and turns PreVote on or off at the given times. */
+function isolateAndHeal(change: readonly (readonly [ms: number, state: 'on' | 'off'])[]): History {
   const history = createHistory(defaultRun(2, 3));
-  const acts = [
+  const commands = [
     [400, 'partition', { sides: [[1, 2], [3]] }],
     [2400, 'healAll', {}],
     ...change.map(([ms, state]) => [ms, 'setOption', { option: 'preVote', state }] as const),
   ] as const;
-  for (const [ms, name, args] of [...acts].sort((a, b) => a[0] - b[0])) {
+  for (const [ms, name, args] of [...commands].sort((a, b) => a[0] - b[0])) {
     advance(history, ms * MS);
     issueCommand(history, name, args);
   }
@@ -121,8 +130,8 @@ function awayAndBack(change: readonly (readonly [ms: number, state: 'on' | 'off'
 }
 const termsAtEnd = (history: History) => history.end.nodes.map(({ server }) => server.persistent.currentTerm);
 
-test('an option: the same is done with it on, from the start, or from where it was switched off', () => {
-  const history = awayAndBack([]);
+test('replays with an option on, from the start or from where the option was turned off', () => {
+  const history = isolateAndHeal([]);
   expect(Math.min(...termsAtEnd(history))).toBeGreaterThan(5);
   const branches = createBranches(history);
   expect(replayWith(branches, 'preVote', never)).toEqual({ ok: true });
@@ -133,52 +142,55 @@ test('an option: the same is done with it on, from the start, or from where it w
   });
   expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: 'preVote' });
 
-  const left = createBranches(
-    awayAndBack([
+  const turnedOffLater = createBranches(
+    isolateAndHeal([
       [100, 'on'],
       [300, 'off'],
     ]),
   );
-  expect(replayWith(left, 'preVote', never)).toEqual({ ok: true });
-  expect(branchInfos(left)[1]).toMatchObject({ fork: { now: 300 * MS }, firstCommand: null });
-  expect(termsAtEnd(shownHistory(left))).toEqual([1, 1, 1]);
-  expect(replayWith(left, 'preVote', never)).toEqual({ ok: false, problem: 'isOn' });
+  expect(replayWith(turnedOffLater, 'preVote', never)).toEqual({ ok: true });
+  expect(branchInfos(turnedOffLater)[1]).toMatchObject({ fork: { now: 300 * MS }, firstCommand: null });
+  expect(termsAtEnd(shownHistory(turnedOffLater))).toEqual([1, 1, 1]);
+  expect(replayWith(turnedOffLater, 'preVote', never)).toEqual({ ok: false, problem: 'isOn' });
 });
 
-test('such a branch can be kept and had again', () => {
-  const branches = createBranches(twoLeaders(offRun));
+test('a replayed branch can be saved and restored', () => {
+  const branches = createBranches(twoLeaders(brokenRulesRun));
   replayWith(branches, 'votesTwice', never);
-  const again = restoreBranches(offRun, serializeBranches(branches), never)!.branches;
-  expect(stateHash(shownHistory(again).end)).toBe(stateHash(shownHistory(branches).end));
+  const restored = restoreBranches(brokenRulesRun, serializeBranches(branches), never)!.branches;
+  expect(stateHash(shownHistory(restored).end)).toBe(stateHash(shownHistory(branches).end));
 });
 
-test.each(['manual', 'auto'] as const)('undo takes the whole replay back, redo has it again: %s clock', (clock) => {
-  const history = clock === 'manual' ? twoLeaders(offRun) : createHistory({ ...offRun, clock });
-  if (clock === 'auto') {
-    advance(history, 900 * MS);
-    issueCommand(history, 'crash', { server: 2 });
-    advance(history, 1500 * MS);
-  }
-  const branches = createBranches(history);
-  seekTime(history, clock === 'manual' ? 3 * MS : 1000 * MS);
-  const told = () => [
-    stateHash(shownHistory(branches).world),
-    branches.shown,
-    branchInfos(branches).map(({ id }) => id),
-  ];
-  const before = told();
-  replayWith(branches, 'votesTwice', never);
-  seekTime(shownHistory(branches), 2 * MS);
-  const replayed = told();
-  expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: 'votesTwice' });
-  expect([undo(branches), told()]).toEqual([true, before]);
-  expect(canRedo(branches)).toEqual({ kind: 'replay', turnedOn: 'votesTwice' });
-  expect([redo(branches), told()]).toEqual([true, replayed]);
-  expect(canRedo(branches)).toBe(null);
-});
+test.each(['manual', 'auto'] as const)(
+  'a single undo reverts the whole replay, and redo restores it (%s clock)',
+  (clock) => {
+    const history = clock === 'manual' ? twoLeaders(brokenRulesRun) : createHistory({ ...brokenRulesRun, clock });
+    if (clock === 'auto') {
+      advance(history, 900 * MS);
+      issueCommand(history, 'crash', { server: 2 });
+      advance(history, 1500 * MS);
+    }
+    const branches = createBranches(history);
+    seekTime(history, clock === 'manual' ? 3 * MS : 1000 * MS);
+    const snapshot = () => [
+      stateHash(shownHistory(branches).world),
+      branches.shown,
+      branchInfos(branches).map(({ id }) => id),
+    ];
+    const before = snapshot();
+    replayWith(branches, 'votesTwice', never);
+    seekTime(shownHistory(branches), 2 * MS);
+    const replayed = snapshot();
+    expect(canUndo(branches)).toEqual({ kind: 'replay', turnedOn: 'votesTwice' });
+    expect([undo(branches), snapshot()]).toEqual([true, before]);
+    expect(canRedo(branches)).toEqual({ kind: 'replay', turnedOn: 'votesTwice' });
+    expect([redo(branches), snapshot()]).toEqual([true, replayed]);
+    expect(canRedo(branches)).toBe(null);
+  },
+);
 
-test('what was done in a replay is taken back before it, and a branch that came from it stays', () => {
-  const branches = createBranches(twoLeaders(offRun));
+test('undo reverts later commands before the replay itself, and keeps a replay that has children', () => {
+  const branches = createBranches(twoLeaders(brokenRulesRun));
   replayWith(branches, 'votesTwice', never);
   issueOnBranch(branches, 'crash', { server: 2 });
   expect(canUndo(branches)).toMatchObject({ kind: 'command', command: { name: 'crash' } });
@@ -198,10 +210,10 @@ test('what was done in a replay is taken back before it, and a branch that came 
   ]);
 });
 
-test('where the rule is on, or there are too many branches, it says so', () => {
-  const branches = createBranches(twoLeaders(handRun, () => undefined));
+test('fails if the rule is already on or the branch limit is reached', () => {
+  const branches = createBranches(twoLeaders(manualRun, () => undefined));
   expect(replayWith(branches, 'votesTwice', never)).toEqual({ ok: false, problem: 'isOn' });
-  const many = createBranches(twoLeaders(offRun));
+  const many = createBranches(twoLeaders(brokenRulesRun));
   many.list = Array.from({ length: MAX_BRANCHES }, (_, i) => ({ ...many.list[0]!, id: i + 1 }));
   expect(replayWith(many, 'votesTwice', never)).toEqual({ ok: false, problem: 'tooManyBranches' });
 });

@@ -1,4 +1,4 @@
-/** What would have become of a line, with a rule or an option on, or another way of reading: the same start, the same acts. */
+/** What-if replays: the same start and the same commands, but with a rule or option turned on or another read mode. */
 import { isMutantId } from '../../raft/mutants/index.ts';
 import { commandDefinition } from '../../sim/index.ts';
 import { isReadModeId } from '../../sim/settings/read-modes.ts';
@@ -17,60 +17,63 @@ import type { WhatIfSwitch } from './types.ts';
 export type ReplayResult = { readonly ok: true } | { readonly ok: false; readonly problem: 'tooManyBranches' | 'isOn' };
 
 /**
- * Lives the shown line again as a branch of its own, up to the end of what is known or until `exhausted`, and shows it
- * at the same time. Where it was off from the start, the branch begins by switching it on; else it parts where it was
- * switched off, and does not.
+ * Replays the shown branch as a new branch, up to its end or until `exhausted`, and shows the result at the current
+ * time. If the switch was off from the start, the new branch begins by turning it on. Otherwise it forks where the
+ * switch was turned off, and omits that command.
  */
 export function replayWith(branches: Branches, id: WhatIfSwitch, exhausted: () => boolean): ReplayResult {
   if (branches.list.length >= MAX_BRANCHES) return { ok: false, problem: 'tooManyBranches' };
   const shown = shownBranch(branches);
   const { history } = shown;
   const at = currentMoment(history);
-  const other = forkWithSwitch(history, id);
-  if (other === null) return { ok: false, problem: 'isOn' };
-  const { fork, firstCommand, history: line } = other;
-  catchUp(line, { events: Infinity, now: endMoment(history).now }, exhausted);
-  seekTime(line, history.world.now);
-  const replay = { turnedOn: id, from: shown.id, at, commands: line.end.run.commands.length };
-  openBranch(branches, { fork, firstCommand, history: line, replay });
-  // Without an act of its own it would be called “As it was”.
+  const whatIf = forkWithSwitch(history, id);
+  if (whatIf === null) return { ok: false, problem: 'isOn' };
+  const { fork, firstCommand, history: forked } = whatIf;
+  catchUp(forked, { events: Infinity, now: endMoment(history).now }, exhausted);
+  seekTime(forked, history.world.now);
+  const replay = { turnedOn: id, from: shown.id, at, commands: forked.end.run.commands.length };
+  openBranch(branches, { fork, firstCommand, history: forked, replay });
+  // A branch without a first command would get a default label that does not mention the read mode.
   const { name, args } = switchOn(id);
   if (firstCommand === null && isReadModeId(id))
     renameBranch(branches, branches.shown, commandDefinition(name).summary(args, ''));
   return { ok: true };
 }
 
-/** That line, standing where it parts, with all its acts ahead; null when it is on throughout. */
+/** Returns the what-if history at its fork point, with the later commands pending; null if the switch is always on. */
 export function forkWithSwitch(
   history: History,
   id: WhatIfSwitch,
 ): { fork: Moment; firstCommand: RunCommand | null; history: History } | null {
   const fork = forkPointOf(history, id);
   if (fork === null) return null;
-  const line = forkHistory(history, fork);
-  const isOff = isOffIn(line.world, id);
+  const forked = forkHistory(history, fork);
+  const isOff = isOffIn(forked.world, id);
   const { name, args } = switchOn(id);
-  const firstCommand = isOff ? issueCommand(line, name, args).command : null;
-  const { world } = line;
+  const firstCommand = isOff ? issueCommand(forked, name, args).command : null;
+  const { world } = forked;
   const rest = history.end.run.commands.slice(world.nextCommand - (isOff ? 1 : 0));
-  world.run = { ...world.run, commands: [...world.run.commands, ...without(id, rest, isOff ? fork.now : -1)] };
-  return { fork, firstCommand, history: line };
+  world.run = { ...world.run, commands: [...world.run.commands, ...withoutSwitches(id, rest, isOff ? fork.now : -1)] };
+  return { fork, firstCommand, history: forked };
 }
 
-/** Once all servers have started, or just before it is switched off; null when it is on throughout. */
+/**
+ * Returns the moment after all servers have booted if the switch starts off, and otherwise the moment before it is
+ * turned off. Returns null if it is always on.
+ */
 function forkPointOf(history: History, id: WhatIfSwitch): Moment | null {
   const { checkpoints, commandEvents, end } = history;
   const { world } = checkpoints[0]!;
   const start = { events: Math.min(world.nodes.length, end.events), now: 0 };
-  const switches = commandEvents.flatMap((event, place) => {
-    const command = end.run.commands[place]!;
+  const switches = commandEvents.flatMap((event, position) => {
+    const command = end.run.commands[position]!;
     const off = isReadModeId(id)
       ? namesOtherReadMode(command, id)
       : isSwitch(command, id) && command.args['state'] === 'off';
     return off || isSwitch(command, id) ? [{ event, off }] : [];
   });
   if (isOffIn(world, id) && switches[0]?.event !== start.events) return start;
-  const off = switches.find((one) => one.off);
+  const off = switches.find((candidate) => candidate.off);
   return off === undefined ? null : momentBefore(history, off.event);
 }
 
@@ -89,12 +92,15 @@ function switchOn(id: WhatIfSwitch): Pick<RunCommand, 'name' | 'args'> {
 const isSwitch = ({ name, args }: RunCommand, id: WhatIfSwitch): boolean =>
   name === switchOn(id).name && (isReadModeId(id) || (args['rule'] ?? args['option']) === id);
 
-/** For all clients, or for a single read. */
+/** Whether the command selects a different read mode, either for all clients or for a single read. */
 const namesOtherReadMode = ({ args: { way } }: RunCommand, id: WhatIfSwitch): boolean =>
   isReadModeId(id) && isReadModeId(way) && way !== id;
 
-/** All but the switches of this one, each at its place: what went before it at its instant is one more or fewer. */
-function without(id: WhatIfSwitch, commands: readonly RunCommand[], addedAt: number): RunCommand[] {
+/**
+ * Removes the commands that set this switch, and makes every read use the new read mode. `after` is adjusted for the
+ * commands that were added (at `addedAt`) or removed at the same timestamp.
+ */
+function withoutSwitches(id: WhatIfSwitch, commands: readonly RunCommand[], addedAt: number): RunCommand[] {
   const kept: RunCommand[] = [];
   let shift = 1;
   let instant = addedAt;

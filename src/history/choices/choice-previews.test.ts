@@ -18,41 +18,44 @@ import { leaderOf, runWith, settledWorld, write } from '../../sim/testing/fixtur
 import { busyHistory } from '../testing/random-histories.ts';
 import { MAX_CHOICES } from '../../sim/choices/choices.ts';
 
-const named = ({ what }: NextEventChoice): string =>
+const labelOf = ({ what }: NextEventChoice): string =>
   what.kind === 'message'
     ? `m${what.message}`
     : what.kind === 'write'
       ? `write ${what.server}`
       : `timer ${what.server}`;
 
-describe.each([1, 2, 3, 4, 5, 6, 7, 8])('in any world, seed %i', (seed) => {
+describe.each([1, 2, 3, 4, 5, 6, 7, 8])('in a random run with seed %i', (seed) => {
   const { world } = busyHistory(seed, 40);
   const manual = forkWorld(world);
   executeCommand(manual, 'setClock', { clock: 'manual' });
-  // What had arrived at a server that was paused happens still.
+  // Messages that queued up at a paused server are still processed after the switch to the manual clock.
   advanceTo(manual, manual.now);
 
   test.each([
     ['auto', world],
     ['manual', manual],
-  ] as const)('each act is possible, and does what it says; nothing is changed by asking (%s)', (_, asked) => {
-    const before = stateHash(asked);
-    const found = listChoices(asked);
-    expect(stateHash(asked)).toBe(before);
-    expect(listChoices(asked)).toEqual(found);
-    expect(found.length).toBeGreaterThan(0);
-    for (const { acts, then } of found) {
-      for (const { name, args } of acts) expect(commandRejection(asked, name, args)).toBeNull();
-      const trial = forkWorld(asked);
-      if (trial.manual) advanceTo(trial, trial.now + MANUAL_STEP_TIME);
-      const event = executeCommand(trial, acts[0]!.name, acts[0]!.args);
-      expect({ ...describeEvent(event), happenings: then.happenings }).toEqual(then);
-      expect(then.id).toBe(asked.events);
-    }
-  });
+  ] as const)(
+    'every choice is valid and matches its preview, and listing choices does not change the world (%s)',
+    (_, subject) => {
+      const before = stateHash(subject);
+      const found = listChoices(subject);
+      expect(stateHash(subject)).toBe(before);
+      expect(listChoices(subject)).toEqual(found);
+      expect(found.length).toBeGreaterThan(0);
+      for (const { acts, then } of found) {
+        for (const { name, args } of acts) expect(commandRejection(subject, name, args)).toBeNull();
+        const trial = forkWorld(subject);
+        if (trial.manual) advanceTo(trial, trial.now + MANUAL_STEP_TIME);
+        const event = executeCommand(trial, acts[0]!.name, acts[0]!.args);
+        expect({ ...describeEvent(event), happenings: then.happenings }).toEqual(then);
+        expect(then.id).toBe(subject.events);
+      }
+    },
+  );
 });
 
-test('messages by arrival, then timers by the time at which they run out', () => {
+test('lists messages by arrival time, then timers by deadline', () => {
   const world = settledWorld();
   executeCommand(world, 'heartbeat', { server: leaderOf(world) });
   const found = listChoices(world);
@@ -65,17 +68,19 @@ test('messages by arrival, then timers by the time at which they run out', () =>
       .filter((deadline) => deadline !== Infinity)
       .sort((a, b) => a - b),
   ]);
-  // The first of all is what happens next, when nobody chooses.
+  // The earliest choice is the event that the automatic clock would run next.
   const first = found.reduce((a, b) => (b.dueAt < a.dueAt ? b : a));
   expect(takeEvent(forkWorld(world))).toMatchObject({ at: first.dueAt, server: first.then.server });
 });
 
-test('a leader has a heartbeat to send, the others an election to start; a timer says what is left of it', () => {
+test('offers a heartbeat for the leader and a timeout for the others, with the remaining share of each timer', () => {
   const world = settledWorld();
   const leader = leaderOf(world);
-  for (const { what, acts, then } of listChoices(world)) {
+  for (const { what, acts: commands, then } of listChoices(world)) {
     if (what.kind !== 'timer') continue;
-    expect(acts).toEqual([{ name: what.server === leader ? 'heartbeat' : 'timeout', args: { server: what.server } }]);
+    expect(commands).toEqual([
+      { name: what.server === leader ? 'heartbeat' : 'timeout', args: { server: what.server } },
+    ]);
     expect(then.happenings.map((happening) => happening.what)).toContain(
       what.server === leader ? 'sendsHeartbeats' : 'startsElection',
     );
@@ -84,16 +89,16 @@ test('a leader has a heartbeat to send, the others an election to start; a timer
   }
 });
 
-test('a disk write can complete, or fail with its server', () => {
+test('offers to complete a disk write or to crash its server', () => {
   const world = settledWorld(
     runWith({ diskLatency: 50 * MS, electionTimeoutMin: 300 * MS, electionTimeoutMax: 600 * MS }),
   );
   advanceTo(world, 5000 * MS);
   write(world, 'x', '1', leaderOf(world));
   while (!listChoices(world).some(({ what }) => what.kind === 'write')) takeEvent(world);
-  const write_ = listChoices(world).find(({ what }) => what.kind === 'write')!;
+  const writeChoice = listChoices(world).find(({ what }) => what.kind === 'write')!;
   const server = leaderOf(world);
-  expect(write_).toMatchObject({
+  expect(writeChoice).toMatchObject({
     what: { kind: 'write', server, lastIndex: world.nodes[server - 1]!.server.persistent.log.length },
     acts: [
       { name: 'completeWrite', args: { server } },
@@ -103,18 +108,18 @@ test('a disk write can complete, or fail with its server', () => {
   });
 });
 
-test('what is down or paused has no timer to fire', () => {
+test('offers no timers for crashed or paused servers', () => {
   const world = settledWorld();
   executeCommand(world, 'crash', { server: 1 });
   executeCommand(world, 'pause', { server: 2 });
-  expect(listChoices(world).map(named)).not.toEqual(expect.arrayContaining(['timer 1']));
-  expect(listChoices(world).map(named)).not.toEqual(expect.arrayContaining(['timer 2']));
+  expect(listChoices(world).map(labelOf)).not.toEqual(expect.arrayContaining(['timer 1']));
+  expect(listChoices(world).map(labelOf)).not.toEqual(expect.arrayContaining(['timer 2']));
   for (const server of [2, 3, 4, 5]) executeCommand(world, 'crash', { server });
   for (const { id } of messagesInFlight(world)) executeCommand(world, 'drop', { message: id });
   expect([listChoices(world), randomChoice(world)]).toEqual([[], null]);
 });
 
-test('in the past of what is known, what the user did later is not what happens next', () => {
+test('ignores later commands of the run when listing choices in the past', () => {
   const world = settledWorld();
   const later = { at: world.now, after: world.takenNow, name: 'crash', args: { server: 1 } } as const;
   const fork = forkWorld(world);
@@ -122,7 +127,7 @@ test('in the past of what is known, what the user did later is not what happens 
   expect(listChoices(fork)).toEqual(listChoices(world));
 });
 
-test('of very many the late messages give way', () => {
+test('omits messages rather than timers when there are too many choices', () => {
   const world = settledWorld(runWith({}, 51));
   executeCommand(world, 'heartbeat', { server: leaderOf(world) });
   for (let i = 0; i < 100; i++) write(world, 'x', String(i), leaderOf(world));
@@ -133,11 +138,11 @@ test('of very many the late messages give way', () => {
   expect(found.filter(({ what }) => what.kind === 'timer').length).toBe(50);
 });
 
-test('the dice give the same act at the same moment, one that is possible and drops nothing', () => {
+test('a random choice is deterministic, is one of the listed choices and never drops a message', () => {
   const world = createWorld({ ...defaultRun(4), clock: 'manual' });
   advanceTo(world, 0);
   const done = new Set<string>();
-  let led = 0;
+  let stepsWithLeader = 0;
   for (let i = 0; i < 300; i++) {
     const drawn = randomChoice(world)!;
     expect(randomChoice(forkWorld(world))).toEqual(drawn);
@@ -145,10 +150,10 @@ test('the dice give the same act at the same moment, one that is possible and dr
     done.add(drawn.name);
     advanceTo(world, world.now + MANUAL_STEP_TIME);
     expect(executeCommand(world, drawn.name, drawn.args).refusal).toBeNull();
-    if (leaderOf(world) > 0) led++;
+    if (leaderOf(world) > 0) stepsWithLeader++;
   }
   expect([...done].sort()).toEqual(['deliver', 'heartbeat', 'timeout']);
-  // Most of the time somebody leads.
-  expect(led).toBeGreaterThan(150);
+  // The cluster has a leader for most of the run.
+  expect(stepsWithLeader).toBeGreaterThan(150);
   expect(world.violations.length).toBe(0);
 });

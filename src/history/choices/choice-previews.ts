@@ -22,10 +22,10 @@ export function listChoices(world: World): readonly NextEventChoice[] {
 }
 
 /** Executes the default command on a copy of the world. */
-function outcomeOf(trial: World, { acts: [usual] }: EnabledChoice): EventRow {
+function outcomeOf(trial: World, { acts: [defaultCommand] }: EnabledChoice): EventRow {
   const world = forkWorld(trial);
   if (world.manual) advanceTo(world, world.now + MANUAL_STEP_TIME);
-  const event = executeCommand(world, usual!.name, usual!.args);
+  const event = executeCommand(world, defaultCommand!.name, defaultCommand!.args);
   return describeEvent(
     event,
     toArray(world.violations).filter((violation) => violation.event === event.id),

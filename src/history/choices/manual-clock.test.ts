@@ -1,4 +1,4 @@
-/** Going through Raft without a clock: every event is one of the choices, as the reader of the page makes them. */
+/** Steps through Raft with the manual clock, picking every event from the list of choices as a user would. */
 import { describe, expect, test } from 'vitest';
 import { type NextEventChoice, listChoices } from '../index.ts';
 import {
@@ -19,16 +19,16 @@ import type { TimerKind } from '../../raft/core/types.ts';
 import { toRunOptions } from '../../sim/settings/options.ts';
 import { leaderOf } from '../../sim/testing/fixtures.ts';
 
-function byHand(servers: number, diskLatency = 0, on: readonly OptionId[] = ['noop', 'fastBacktrack']): World {
+function manualWorld(servers: number, diskLatency = 0, on: readonly OptionId[] = ['noop', 'fastBacktrack']): World {
   const run = defaultRun(1, servers);
-  const dials = { ...run.options.dials, diskLatency };
-  const options = { ...run.options, ...toRunOptions(on), dials };
+  const settings = { ...run.options.dials, diskLatency };
+  const options = { ...run.options, ...toRunOptions(on), dials: settings };
   const world = createWorld({ ...run, options, clock: 'manual' });
   advanceTo(world, 0);
   return world;
 }
 
-/** Chooses the one choice that `wanted` means. */
+/** Executes the choice that matches `wanted`, and throws unless exactly one matches. */
 function choose(world: World, wanted: (choice: NextEventChoice) => boolean): NextEventChoice {
   const [found, ...others] = listChoices(world).filter(wanted);
   if (found === undefined || others.length > 0) throw new Error(`${others.length + 1} choices instead of one`);
@@ -54,52 +54,52 @@ function complete(world: World, server: number): NextEventChoice {
   return choose(world, ({ what }) => what.kind === 'write' && what.server === server);
 }
 
-const told = ({ then }: NextEventChoice): readonly string[] => then.happenings.map(({ what }) => what);
+const happeningsOf = ({ then }: NextEventChoice): readonly string[] => then.happenings.map(({ what }) => what);
 const kinds = (world: World): string[] =>
   listChoices(world).map(({ what }) =>
     what.kind === 'message' ? messageKind(messageInFlight(world, what.message)!) : what.kind,
   );
 
-test('servers start by themselves, then only their timers can run out', () => {
-  const world = byHand(5);
+test('offers only timers once the servers have booted', () => {
+  const world = manualWorld(5);
   expect(world.events).toBe(5);
   expect(kinds(world)).toEqual(Array(5).fill('timer'));
   expect(listChoices(world).every(({ dueAt }) => dueAt === Infinity)).toBe(true);
 });
 
-test('an election', () => {
-  const world = byHand(5);
-  expect(told(fire(world, 1))).toContain('startsElection');
+test('elects a leader when the user delivers a majority of votes', () => {
+  const world = manualWorld(5);
+  expect(happeningsOf(fire(world, 1))).toContain('startsElection');
   expect(kinds(world)).toEqual([...Array<string>(4).fill('voteRequest'), ...Array<string>(5).fill('timer')]);
-  for (const voter of [2, 3, 4, 5]) expect(told(deliver(world, 'voteRequest', 1, voter))).toContain('votes');
-  expect(told(deliver(world, 'voteGranted', 2, 1))).toContain('countsVote');
+  for (const voter of [2, 3, 4, 5]) expect(happeningsOf(deliver(world, 'voteRequest', 1, voter))).toContain('votes');
+  expect(happeningsOf(deliver(world, 'voteGranted', 2, 1))).toContain('countsVote');
   expect(leaderOf(world)).toBe(0);
-  expect(told(deliver(world, 'voteGranted', 4, 1))).toContain('becomesLeader');
+  expect(happeningsOf(deliver(world, 'voteGranted', 4, 1))).toContain('becomesLeader');
   expect(leaderOf(world)).toBe(1);
 });
 
-test('a split vote: two candidates with two votes each, and a server that hears of neither', () => {
-  const world = byHand(5);
+test('produces a split vote when two candidates get two votes each and the fifth server receives no request', () => {
+  const world = manualWorld(5);
   fire(world, 1);
   fire(world, 5);
   deliver(world, 'voteRequest', 1, 2);
   deliver(world, 'voteRequest', 5, 4);
   deliver(world, 'voteGranted', 2, 1);
   deliver(world, 'voteGranted', 4, 5);
-  expect(told(deliver(world, 'voteRequest', 1, 4))).toContain('refusesVote');
-  expect(told(deliver(world, 'voteRequest', 5, 2))).toContain('refusesVote');
-  expect(told(deliver(world, 'voteRequest', 5, 1))).toContain('refusesVote');
-  expect(told(deliver(world, 'voteRequest', 1, 5))).toContain('refusesVote');
+  expect(happeningsOf(deliver(world, 'voteRequest', 1, 4))).toContain('refusesVote');
+  expect(happeningsOf(deliver(world, 'voteRequest', 5, 2))).toContain('refusesVote');
+  expect(happeningsOf(deliver(world, 'voteRequest', 5, 1))).toContain('refusesVote');
+  expect(happeningsOf(deliver(world, 'voteRequest', 1, 5))).toContain('refusesVote');
   const [s1, , s3, , s5] = world.nodes.map(({ server }) => server);
   expect([s1, s5].map((server) => server!.volatile.role)).toMatchObject([
     { name: 'candidate', votes: [0, 1, 1, 0, 0, 0] },
     { name: 'candidate', votes: [0, 0, 0, 0, 1, 1] },
   ]);
-  // S3 is the one that could still decide; it crashes, so nobody wins term 1 and the next one must.
+  // Only S3 could still break the tie. After it crashes, no candidate can win term 1.
   expect(s3!.persistent.currentTerm).toBe(0);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   executeCommand(world, 'crash', { server: 3 });
-  expect(told(fire(world, 5))).toContain('startsElection');
+  expect(happeningsOf(fire(world, 5))).toContain('startsElection');
   for (const voter of [2, 4]) {
     choose(world, ({ what }) => {
       const envelope = what.kind === 'message' ? messageInFlight(world, what.message)! : null;
@@ -114,12 +114,12 @@ test('a split vote: two candidates with two votes each, and a server that hears 
   expect(world.violations.length).toBe(0);
 });
 
-describe('a commit, with disks that write only when told to', () => {
-  const world = byHand(3, 10_000);
+describe('committing an entry when disk writes are completed manually', () => {
+  const world = manualWorld(3, 10_000);
 
-  test('a vote leaves its voter when it is on disk', () => {
+  test('a vote is sent only after it is persisted', () => {
     fire(world, 1);
-    // The candidate's own term and vote come first (PS-1).
+    // The candidate must persist its own term and vote before it sends RequestVote (PS-1).
     expect(kinds(world)).toEqual(['write', 'timer', 'timer', 'timer']);
     complete(world, 1);
     deliver(world, 'voteRequest', 1, 2);
@@ -129,7 +129,7 @@ describe('a commit, with disks that write only when told to', () => {
     expect(leaderOf(world)).toBe(1);
   });
 
-  test('an entry is committed when two disks have it, and the leader hears', () => {
+  test('the leader advances commitIndex once it knows that two disks have the entry', () => {
     advanceTo(world, world.now + MANUAL_STEP_TIME);
     executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
     deliver(world, 'clientRequest', 0, 1);
@@ -146,30 +146,29 @@ describe('a commit, with disks that write only when told to', () => {
     expect(kinds(world)).not.toContain('stored');
     while (world.nodes[1]!.writes.length > 0) complete(world, 2);
     while (kinds(world).includes('stored')) {
-      const answer = listChoices(world)[kinds(world).indexOf('stored')]!;
-      choose(world, ({ what }) => sameMessage(what, answer.what));
+      const response = listChoices(world)[kinds(world).indexOf('stored')]!;
+      choose(world, ({ what }) => sameMessage(what, response.what));
     }
     expect(world.nodes[0]!.server.volatile.commitIndex).toBe(index);
-    expect(told(deliver(world, 'clientAnswer', 1, 0))).toContain('clientEnds');
+    expect(happeningsOf(deliver(world, 'clientAnswer', 1, 0))).toContain('clientEnds');
   });
 
-  test('what was chosen is a run like any other', () => {
-    const again = createWorld(world.run);
-    advanceTo(again, world.now);
-    while (again.events < world.events) takeEvent(again);
-    expect(stateHash(again)).toBe(stateHash(world));
+  test('replaying the recorded choices gives the same state', () => {
+    const replayed = createWorld(world.run);
+    advanceTo(replayed, world.now);
+    while (replayed.events < world.events) takeEvent(replayed);
+    expect(stateHash(replayed)).toBe(stateHash(world));
   });
 });
 
-/** Beyond Figure 2. */
-describe('staying available', () => {
-  /** S1 leads three servers, and both others have heard its first heartbeat. */
-  function led(on: readonly OptionId[]): World {
-    const world = byHand(3, 0, on);
+describe('availability extensions', () => {
+  /** Returns three servers with S1 as the leader, after both followers have received its first heartbeat. */
+  function worldWithLeader(on: readonly OptionId[]): World {
+    const world = manualWorld(3, 0, on);
     fire(world, 1);
     if (on.includes('preVote')) {
       deliver(world, 'preVoteRequest', 1, 2);
-      expect(told(deliver(world, 'preVoteGranted', 2, 1))).toContain('startsElection');
+      expect(happeningsOf(deliver(world, 'preVoteGranted', 2, 1))).toContain('startsElection');
     }
     deliver(world, 'voteRequest', 1, 2);
     deliver(world, 'voteGranted', 2, 1);
@@ -178,58 +177,61 @@ describe('staying available', () => {
     return world;
   }
 
-  test('with PreVote nobody would vote for another until it misses its leader, and each silence is a choice', () => {
-    const world = led(['preVote']);
-    expect(told(fire(world, 3))).toContain('asksFirst');
-    expect(told(deliver(world, 'preVoteRequest', 3, 2))).toContain('refusesPreVote');
-    expect(told(fire(world, 2, 'silence'))).toContain('missesLeader');
+  test('with PreVote, a server denies pre-votes until the user expires its leader-contact timer', () => {
+    const world = worldWithLeader(['preVote']);
+    expect(happeningsOf(fire(world, 3))).toContain('asksFirst');
+    expect(happeningsOf(deliver(world, 'preVoteRequest', 3, 2))).toContain('refusesPreVote');
+    expect(happeningsOf(fire(world, 2, 'silence'))).toContain('missesLeader');
     fire(world, 3);
-    const again = listChoices(world).filter(({ then }) => then.happenings.some(({ what }) => what === 'wouldVote'));
-    expect(again.length).toBeGreaterThan(0);
+    const granted = listChoices(world).filter(({ then }) => then.happenings.some(({ what }) => what === 'wouldVote'));
+    expect(granted.length).toBeGreaterThan(0);
   });
 
-  test('a leader that nobody answers checks its quorum twice, and resigns', () => {
-    const world = led(['checkQuorum']);
+  test('with CheckQuorum, a leader that gets no more responses steps down at its second check', () => {
+    const world = worldWithLeader(['checkQuorum']);
     deliver(world, 'stored', 2, 1);
-    expect(told(fire(world, 1))).toContain('checksQuorum');
-    expect(told(fire(world, 1))).toContain('resigns');
+    expect(happeningsOf(fire(world, 1))).toContain('checksQuorum');
+    expect(happeningsOf(fire(world, 1))).toContain('resigns');
     expect(leaderOf(world)).toBe(0);
   });
 
-  test.each([[[]], [['checkQuorum']]] as const)('a transfer that is not done is given up, with %j', (on) => {
-    const world = led(on);
-    deliver(world, 'stored', 2, 1);
-    advanceTo(world, world.now + MANUAL_STEP_TIME);
-    executeCommand(world, 'transfer', { server: 1, to: 3 });
-    expect(told(fire(world, 1))).toContain('leadsOn');
-    expect(leaderOf(world)).toBe(1);
-  });
+  test.each([[[]], [['checkQuorum']]] as const)(
+    'the leader aborts a transfer that times out, with options %j',
+    (on) => {
+      const world = worldWithLeader(on);
+      deliver(world, 'stored', 2, 1);
+      advanceTo(world, world.now + MANUAL_STEP_TIME);
+      executeCommand(world, 'transfer', { server: 1, to: 3 });
+      expect(happeningsOf(fire(world, 1))).toContain('leadsOn');
+      expect(leaderOf(world)).toBe(1);
+    },
+  );
 
-  test('a transfer that is done', () => {
-    const world = led([]);
+  test('a leadership transfer makes the target the leader', () => {
+    const world = worldWithLeader([]);
     deliver(world, 'stored', 3, 1);
     advanceTo(world, world.now + MANUAL_STEP_TIME);
     executeCommand(world, 'transfer', { server: 1, to: 3 });
-    expect(told(deliver(world, 'timeoutNow', 1, 3))).toContain('startsElection');
+    expect(happeningsOf(deliver(world, 'timeoutNow', 1, 3))).toContain('startsElection');
     deliver(world, 'voteRequest', 3, 1);
-    expect(told(deliver(world, 'voteGranted', 1, 3))).toContain('becomesLeader');
+    expect(happeningsOf(deliver(world, 'voteGranted', 1, 3))).toContain('becomesLeader');
   });
 });
 
-test('a new server catches up by hand: each round is a choice, and so is that it takes too long', () => {
-  const world = byHand(1);
+test('the user can time out a new server’s catch-up, or complete it by delivering messages', () => {
+  const world = manualWorld(1);
   fire(world, 1);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   expect(executeCommand(world, 'addServer', { as: 'voter', leader: 0 }).refusal).toBeNull();
-  // It starts by itself, with nothing that it waits for.
+  // The new server boots by itself, so booting is not offered as a choice.
   expect(kinds(world)).toEqual(['heartbeat', 'timer', 'timer']);
   expect(world.nodes[1]!.booted).toBe(false);
   deliver(world, 'heartbeat', 1, 2);
   expect(world.nodes[1]!.booted).toBe(true);
-  const rounds = () => world.nodes[0]!.server.volatile.role;
-  // Nothing has arrived since the round began, so the leader gives the new server up.
+  const leaderRole = () => world.nodes[0]!.server.volatile.role;
+  // No response has arrived since the catch-up round began, so the leader aborts the change.
   fire(world, 1, 'silence');
-  expect(rounds()).toMatchObject({ name: 'leader', extras: { changes: [], catchUp: null } });
+  expect(leaderRole()).toMatchObject({ name: 'leader', extras: { changes: [], catchUp: null } });
   expect(kinds(world)).not.toContain('silence');
   advanceTo(world, world.now + MANUAL_STEP_TIME);
   executeCommand(world, 'promote', { server: 2, leader: 0 });
@@ -248,12 +250,12 @@ test('a new server catches up by hand: each round is a choice, and so is that it
   expect(world.nodes[0]!.server.persistent.log.change?.payload).toMatchObject({ configuration: { voters: [1, 2] } });
 });
 
-test('a snapshot, part by part', () => {
-  const world = byHand(3);
+test('transfers a snapshot chunk by chunk', () => {
+  const world = manualWorld(3);
   fire(world, 1);
   deliver(world, 'voteRequest', 1, 2);
   deliver(world, 'voteGranted', 2, 1);
-  // The first heartbeat carries the no-op.
+  // The first AppendEntries carries the no-op entry.
   deliver(world, 'append', 1, 2);
   deliver(world, 'stored', 2, 1);
   advanceTo(world, world.now + MANUAL_STEP_TIME);
@@ -261,10 +263,10 @@ test('a snapshot, part by part', () => {
   const lost = world.held.find(({ to, body }) => to === 3 && body.type === 'AppendEntriesRequest')!;
   executeCommand(world, 'drop', { message: lost.id });
   fire(world, 1, 'heartbeat');
-  // An empty store is two signs long, and travels in as many parts.
-  expect(told(deliver(world, 'snapshot', 1, 3))).toContain('takesPart');
-  expect(told(deliver(world, 'snapshotPart', 3, 1))).toContain('sendsPart');
-  expect(told(deliver(world, 'snapshot', 1, 3))).toContain('installs');
+  // An empty state machine serializes to two characters, so the snapshot has two chunks.
+  expect(happeningsOf(deliver(world, 'snapshot', 1, 3))).toContain('takesPart');
+  expect(happeningsOf(deliver(world, 'snapshotPart', 3, 1))).toContain('sendsPart');
+  expect(happeningsOf(deliver(world, 'snapshot', 1, 3))).toContain('installs');
   deliver(world, 'stored', 3, 1);
   expect(world.nodes.map(({ server }) => server.persistent.log.base.index)).toEqual([1, 0, 1]);
 });

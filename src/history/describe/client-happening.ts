@@ -1,4 +1,7 @@
-/** What an event can mean to a client, and to the server that serves it. A `value` of null: the key has none. */
+/**
+ * The happenings of clients and of the servers that respond to them. A `value` of null means that the key has no value,
+ * and `way` is the read mode.
+ */
 import type { SkipRule } from '../../raft/clients/sessions.ts';
 import type { Index, ServerId, WaitingRead } from '../../raft/core/types.ts';
 import type { ReadModeId } from '../../sim/settings/read-modes.ts';
@@ -13,11 +16,14 @@ export type ClientHappening = { readonly client: number } & (
       readonly way: ReadModeId;
       readonly attempt: number;
     }
-  /** CL-2: it asks for a session, in which it will send `command`. */
+  /** The client requests a session, in which it will then send `command` (CL-2). */
   | { readonly what: 'clientRegisters'; readonly to: ServerId; readonly command: string }
-  /** It keeps a write back until the session is there that it has asked for already. */
+  /** The client queues a write until the session that it has already requested is open. */
   | { readonly what: 'clientQueues'; readonly command: string }
-  /** It cannot know what became of its last request. `waited` is 0 where a server has said so. */
+  /**
+   * The client resends a request whose outcome is unknown. `waited` is 0 if a response, not a timeout, caused the
+   * retry.
+   */
   | {
       readonly what: 'clientRetries';
       readonly to: ServerId;
@@ -25,14 +31,14 @@ export type ClientHappening = { readonly client: number } & (
       readonly waited: Micros;
       readonly as: 'read' | 'numbered' | 'unnumbered';
     }
-  /** An answer that is not the result of its operation. */
+  /** The client receives a response that does not carry the result of a pending operation. */
   | {
       readonly what: 'clientHears';
       readonly from: ServerId;
       readonly command: string;
       readonly answer: 'notLeader' | 'tooLate' | 'unknown' | 'registered' | 'expired';
     }
-  /** Its last word on a write. */
+  /** The final outcome of a write. */
   | {
       readonly what: 'clientEnds';
       readonly command: string;
@@ -40,7 +46,7 @@ export type ClientHappening = { readonly client: number } & (
       readonly result: string;
       readonly session?: 'repeated' | 'expired' | 'none';
     }
-  /** Its last word on a read: `from` had applied the log up to `index`. */
+  /** The result of a read. Server `from` had applied its log up to `index`. */
   | {
       readonly what: 'clientSees';
       readonly from: ServerId;
@@ -57,7 +63,7 @@ export type ServingHappening =
       readonly client: number;
       readonly leader: ServerId;
       readonly command: string;
-      /** LT-1: it leads, and is handing over to this server. */
+      /** Set if the server is the leader but is transferring leadership to this target (LT-1). */
       readonly transferee?: ServerId;
     }
   | {
@@ -67,7 +73,9 @@ export type ServingHappening =
       readonly status: 'applied' | 'unknown' | 'registered' | 'repeated' | 'expired';
       readonly result: string;
     }
-  /** `by`: what lets it answer now, which need not be the way that the client has asked for. */
+  /**
+   * `by` is the mechanism that allowed the response, which may differ from the read mode that the client requested.
+   */
   | {
       readonly what: 'answersRead';
       readonly client: number;
@@ -82,15 +90,19 @@ export type ServingHappening =
       readonly leader: ServerId;
       readonly because: 'notLeader' | 'noReadIndex' | 'tooMany';
     }
-  /** A read begins to wait, or waits for the next thing. `client`: whose request has just brought it, else 0. */
+  /**
+   * A read starts waiting or moves to its next phase. `client` is 0 unless the client's request arrived in this event.
+   */
   | ({
       readonly what: 'holdsRead';
       readonly client: number;
       readonly leader: ServerId;
-      /** It was to go by lease. */
+      /** The reason why a lease read could not use the lease; null for other reads. */
       readonly noLease: NoLeaseReason | null;
     } & Omit<WaitingRead, 'request'>)
-  /** RI-3: an answer that does not suffice for the oldest read. `isOld`: it is of an earlier round. */
+  /**
+   * A response leaves the oldest read short of a majority (RI-3). `isOld` means that it belongs to an earlier round.
+   */
   | {
       readonly what: 'countsRound';
       readonly from: ServerId;
@@ -98,16 +110,16 @@ export type ServingHappening =
       readonly lacking: number;
       readonly isOld: boolean;
     }
-  /** RI-5; `readIndex` is null where it refuses. */
+  /** The leader replies to a follower's ReadIndex request (RI-5). `readIndex` is null for a rejection. */
   | { readonly what: 'answersFollower'; readonly follower: ServerId; readonly readIndex: Index | null }
-  /** LL-1: `until` goes by its own clock. */
+  /** The leader extends its lease (LL-1). `until` is a time on the leader's own clock. */
   | { readonly what: 'renewsLease'; readonly round: number; readonly until: Micros }
-  /** LL-2: it stays loyal, though it knows no leader. */
+  /** The server ignores candidates although it knows no leader, because a lease may still depend on it (LL-2). */
   | { readonly what: 'honoursLease' }
-  /** CL-2, CL-5. A session has the number of the entry that opened it. */
+  /** A session opens (CL-2) or expires (CL-5). Its id is the index of the entry that opened it. */
   | { readonly what: 'opensSession'; readonly session: Index }
   | { readonly what: 'expiresSession'; readonly session: Index }
-  /** It applies entry `index` without executing the command. */
+  /** The server applies entry `index` without executing its command. */
   | {
       readonly what: 'skipsCommand';
       readonly index: Index;
@@ -116,7 +128,7 @@ export type ServingHappening =
       readonly rule: SkipRule;
     };
 
-/** Why a leader could not answer a read from its lease. */
+/** Why a leader could not serve a read from its lease. */
 export type NoLeaseReason =
   | 'leasesOff'
   | 'stickinessOff'

@@ -1,4 +1,4 @@
-/** What followed from the input in the same event, read from the states before and after it. */
+/** Describes the state changes that an event's input caused, by comparing the server before and after the event. */
 import type { SimEvent } from '../../sim/state/types.ts';
 import { delayedChangeHappenings, transferStartHappenings } from './availability/transfer.ts';
 import { termAndRoleHappenings } from './elections/elections.ts';
@@ -8,18 +8,18 @@ import { applyHappenings, commitHappenings } from './replication/commitment.ts';
 import { compactionHappenings } from './snapshots/snapshots.ts';
 
 export function consequenceHappenings(event: SimEvent): Happening[] {
-  const { before, uncompacted, after, refusal, command } = event;
-  // A restart is told as such: that it has forgotten what it knew is no step of the protocol.
-  if (before === null || after === null || refusal !== null || command?.name === 'restart') return [];
-  // What it did with entries that a snapshot then took away.
-  const handled = uncompacted ?? after;
+  const { before, uncompacted, after, refusal: rejection, command } = event;
+  // A restart has its own description. The loss of volatile state is not a protocol step.
+  if (before === null || after === null || rejection !== null || command?.name === 'restart') return [];
+  // Use the state before compaction, which still has the entries that this event handled.
+  const beforeCompaction = uncompacted ?? after;
   return [
-    ...membershipHappenings(event, before, handled),
-    ...delayedChangeHappenings(event, handled),
-    ...termAndRoleHappenings(event, before, handled),
+    ...membershipHappenings(event, before, beforeCompaction),
+    ...delayedChangeHappenings(event, beforeCompaction),
+    ...termAndRoleHappenings(event, before, beforeCompaction),
     ...transferStartHappenings(event),
-    ...commitHappenings(event, before, handled),
+    ...commitHappenings(event, before, beforeCompaction),
     ...compactionHappenings(event, after),
-    ...applyHappenings(event, before, handled),
+    ...applyHappenings(event, before, beforeCompaction),
   ];
 }

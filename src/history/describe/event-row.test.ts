@@ -13,16 +13,16 @@ import {
   type World,
 } from '../../sim/index.ts';
 
-/** A manual clock: every event here is chosen. */
-function chosen(initial: { id: number; currentTerm: number; votedFor: number; log: number[] }[] = []): World {
+/** Returns a world with the manual clock, so that the test chooses every event. */
+function manualWorld(initial: { id: number; currentTerm: number; votedFor: number; log: number[] }[] = []): World {
   const run = defaultRun(1, 3);
   const world = createWorld({ ...run, clock: 'manual', options: { ...run.options, noop: false }, initial });
   advanceTo(world, MS);
   return world;
 }
 
-function tell(world: World, name: CommandName, args: Record<string, number | string>): readonly Happening[] {
-  // The command itself is always among them; what it brought about is what is looked at.
+function execute(world: World, name: CommandName, args: Record<string, number | string>): readonly Happening[] {
+  // Every command event has a `commanded` happening. These tests check only its consequences.
   return describeEvent(executeCommand(world, name, args)).happenings.filter(({ what }) => what !== 'commanded');
 }
 
@@ -30,19 +30,19 @@ function deliver(world: World, kind: MessageKind, from: number, to: number): rea
   const found = messagesInFlight(world).find(
     (message) => messageKind(message) === kind && message.from === from && message.to === to,
   );
-  return tell(world, 'deliver', { message: found!.id });
+  return execute(world, 'deliver', { message: found!.id });
 }
 
-test('an election, told event by event', () => {
-  const world = chosen();
-  expect(tell(world, 'timeout', { server: 1 })).toEqual([
+test('describes each event of an election', () => {
+  const world = manualWorld();
+  expect(execute(world, 'timeout', { server: 1 })).toEqual([
     { what: 'startsElection', term: 1, waited: MS, again: false },
   ]);
   expect(deliver(world, 'voteRequest', 1, 2)).toEqual([
     { what: 'votes', candidate: 1, term: 1, again: false },
     { what: 'adoptsTerm', term: 1, from: 1, was: 'follower' },
   ]);
-  expect(tell(world, 'timeout', { server: 3 })[0]).toMatchObject({ what: 'startsElection', term: 1 });
+  expect(execute(world, 'timeout', { server: 3 })[0]).toMatchObject({ what: 'startsElection', term: 1 });
   expect(deliver(world, 'voteRequest', 3, 2)).toEqual([
     { what: 'refusesVote', candidate: 3, term: 1, rule: 'RV-2', facts: { votedFor: 1, term: 1 } },
   ]);
@@ -56,12 +56,12 @@ test('an election, told event by event', () => {
   ]);
 });
 
-test('a write, told event by event', () => {
-  const world = chosen();
-  tell(world, 'timeout', { server: 1 });
+test('describes each event of a write', () => {
+  const world = manualWorld();
+  execute(world, 'timeout', { server: 1 });
   deliver(world, 'voteRequest', 1, 2);
   deliver(world, 'voteGranted', 2, 1);
-  expect(tell(world, 'write', { op: 'set', key: 'x', value: '1', target: 2 })).toEqual([
+  expect(execute(world, 'write', { op: 'set', key: 'x', value: '1', target: 2 })).toEqual([
     { what: 'clientSends', client: 1, to: 2, command: 'x=1', attempt: 1 },
   ]);
   deliver(world, 'heartbeat', 1, 2);
@@ -88,13 +88,13 @@ test('a write, told event by event', () => {
   ]);
 });
 
-test('a conflict: the refusal, the step back, and the entries that go', () => {
-  const world = chosen([
+test('describes a log conflict: the rejection, the lower nextIndex and the deleted entries', () => {
+  const world = manualWorld([
     { id: 1, currentTerm: 3, votedFor: 0, log: [1, 3] },
     { id: 2, currentTerm: 2, votedFor: 0, log: [1, 2, 2] },
     { id: 3, currentTerm: 3, votedFor: 0, log: [1, 3] },
   ]);
-  tell(world, 'timeout', { server: 1 });
+  execute(world, 'timeout', { server: 1 });
   deliver(world, 'voteRequest', 1, 3);
   deliver(world, 'voteGranted', 3, 1);
   expect(deliver(world, 'heartbeat', 1, 2)).toEqual([
@@ -112,34 +112,34 @@ test('a conflict: the refusal, the step back, and the entries that go', () => {
     { what: 'removes', first: 2, last: 3, terms: [2, 2] },
     { what: 'stores', leader: 1, first: 2, last: 2 },
   ]);
-  // Entry 2 is on two of three servers now, but it is of term 3, and this is term 4.
+  // Entry 2 is now on two of three servers, but it is from term 3 and the current term is 4.
   expect(deliver(world, 'stored', 2, 1)).toEqual([
     { what: 'mustNotCommit', index: 2, term: 3, copies: 2 },
     { what: 'countsCopy', from: 2, index: 2, copies: 2, needed: 2 },
   ]);
 });
 
-test('MC-9: a removed leader answers what it commits as its last, before it steps down', () => {
-  const world = chosen();
-  tell(world, 'timeout', { server: 1 });
+test('MC-9: a removed leader responds to the last command it commits before stepping down', () => {
+  const world = manualWorld();
+  execute(world, 'timeout', { server: 1 });
   deliver(world, 'voteRequest', 1, 2);
   deliver(world, 'voteGranted', 2, 1);
-  const copy = (to: number) => {
+  const replicateTo = (to: number) => {
     deliver(world, 'append', 1, to);
     return deliver(world, 'stored', to, 1);
   };
-  tell(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
+  execute(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
   deliver(world, 'clientRequest', 0, 1);
-  copy(2);
-  tell(world, 'removeServer', { server: 1, leader: 1 });
-  tell(world, 'write', { op: 'set', key: 'x', value: '2', target: 1 });
+  replicateTo(2);
+  execute(world, 'removeServer', { server: 1, leader: 1 });
+  execute(world, 'write', { op: 'set', key: 'x', value: '2', target: 1 });
   deliver(world, 'clientRequest', 0, 1);
-  copy(2);
-  copy(2);
-  // S3 acknowledges all at once.
+  replicateTo(2);
+  replicateTo(2);
+  // S3 acknowledges all three entries with one response.
   for (let i = 0; i < 3; i++) deliver(world, 'append', 1, 3);
   const last = messagesInFlight(world).findLast((message) => messageKind(message) === 'stored' && message.from === 3);
-  expect(tell(world, 'deliver', { message: last!.id })).toEqual(
+  expect(execute(world, 'deliver', { message: last!.id })).toEqual(
     expect.arrayContaining([
       { what: 'leavesOffice', index: 2 },
       { what: 'answersClient', client: 1, command: 'x=2', status: 'applied', result: '2' },
@@ -148,20 +148,20 @@ test('MC-9: a removed leader answers what it commits as its last, before it step
   );
 });
 
-test('LN-1: a learner hears heartbeats, and has no timer that could start anew', () => {
-  const world = chosen();
-  tell(world, 'timeout', { server: 1 });
+test('LN-1: describes a heartbeat at a learner without an election timer reset', () => {
+  const world = manualWorld();
+  execute(world, 'timeout', { server: 1 });
   deliver(world, 'voteRequest', 1, 2);
   deliver(world, 'voteGranted', 2, 1);
-  tell(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
+  execute(world, 'write', { op: 'set', key: 'x', value: '1', target: 1 });
   deliver(world, 'clientRequest', 0, 1);
   deliver(world, 'append', 1, 2);
   deliver(world, 'stored', 2, 1);
-  tell(world, 'addServer', { as: 'learner', leader: 1 });
+  execute(world, 'addServer', { as: 'learner', leader: 1 });
   deliver(world, 'append', 1, 4);
   deliver(world, 'mismatch', 4, 1);
   deliver(world, 'append', 1, 4);
   deliver(world, 'stored', 4, 1);
-  tell(world, 'heartbeat', { server: 1 });
+  execute(world, 'heartbeat', { server: 1 });
   expect(deliver(world, 'heartbeat', 1, 4)).toEqual([{ what: 'hearsHeartbeat', leader: 1, term: 1, untimed: true }]);
 });

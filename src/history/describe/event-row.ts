@@ -1,4 +1,4 @@
-/** What an event meant: made on demand from the states before and after it, the message and the rules that fired. */
+/** Describes an event on demand, from the states before and after it, its message and the rules that fired. */
 import { bySeverity } from '../../sim/checks/severity.ts';
 import { clientOfMessage, messageKind, summarizeMessage } from '../../sim/network/message-kind.ts';
 import type { Happening } from './happening.ts';
@@ -11,7 +11,7 @@ import { inputHappenings } from './input.ts';
 import { readHappenings } from './clients/reads.ts';
 import { chunkHappenings } from './snapshots/snapshots.ts';
 
-/** One line of the Events list. `violations` are those of this event. */
+/** Returns one row of the Events list. `violations` are the safety violations that this event caused. */
 export function describeEvent(event: SimEvent, violations: readonly Violation[] = []): EventRow {
   const { id, at, kind, server, cause, previous, envelope, marks } = event;
   const violated = bySeverity(violations).map((violation): Happening => ({ what: 'violates', violation }));
@@ -20,20 +20,20 @@ export function describeEvent(event: SimEvent, violations: readonly Violation[] 
   return { id, at, kind, server, cause, previous, message: envelope?.id ?? 0, marks, happenings, fired };
 }
 
-/** What happened in an event, most telling first; at least one thing did. */
+/** Returns the event's happenings, most important first. There is always at least one. */
 function happeningsOf(event: SimEvent): readonly Happening[] {
   const found = [
-    ...ofCommand(event),
-    ...ofLoss(event),
+    ...commandHappenings(event),
+    ...lossHappenings(event),
     ...inputHappenings(event),
     ...chunkHappenings(event),
     ...consequenceHappenings(event),
-    ...ofServing(event),
+    ...servingHappenings(event),
   ];
   return found.sort((a, b) => RANK.indexOf(a.what) - RANK.indexOf(b.what));
 }
 
-/** From what everybody wants to know to what only explains the rest. */
+/** The display order of happenings, from most to least important. */
 const RANK: readonly Happening['what'][] = [
   'violates',
   'commanded',
@@ -109,21 +109,21 @@ const RANK: readonly Happening['what'][] = [
   'boots',
 ];
 
-function ofCommand({ command, refusal, envelope }: SimEvent): Happening[] {
+function commandHappenings({ command, refusal: rejection, envelope }: SimEvent): Happening[] {
   if (command === null) return [];
   const { name, args } = command;
   const message = 'message' in args && envelope !== null ? { message: summarizeMessage(envelope) } : {};
-  return [{ what: 'commanded', name, args, refusal, ...message }];
+  return [{ what: 'commanded', name, args, refusal: rejection, ...message }];
 }
 
-function ofServing(event: SimEvent): Happening[] {
+function servingHappenings(event: SimEvent): Happening[] {
   const { before, after, marks, command } = event;
   if (before === null || after === null || (marks & EventMark.waits) !== 0) return [];
-  // Reads that waited at a crash are forgotten, not answered.
+  // Reads that were waiting when the server crashed are lost, so a restart must not describe them as served.
   return [...responseHappenings(event), ...readHappenings(event, command?.name === 'restart' ? after : before, after)];
 }
 
-function ofLoss({ lost, envelope }: SimEvent): Happening[] {
+function lossHappenings({ lost, envelope }: SimEvent): Happening[] {
   if (lost === null || envelope === null) return [];
   return [
     {

@@ -16,26 +16,26 @@ import {
 } from '../../sim/index.ts';
 import { followerOf, leaderOf, runWith, settledWorld } from '../../sim/testing/fixtures.ts';
 
-// The core reports next to nothing about what acts all the time; what is told of it is read off the event here.
+// The Raft core reports few values for rules that fire often. These tests check the values recovered from the event.
 
-function byHand(): World {
+function manualWorld(): World {
   const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' });
   advanceTo(world, 0);
   return world;
 }
 
-type Told = Readonly<Record<string, unknown>>;
-const told = (world: World, name: CommandName, args: Record<string, number | string>): Told =>
+type FactsByRule = Readonly<Record<string, unknown>>;
+const factsOf = (world: World, name: CommandName, args: Record<string, number | string>): FactsByRule =>
   Object.fromEntries(describeEvent(executeCommand(world, name, args)).fired.map(({ rule, facts }) => [rule, facts]));
 
-function deliver(world: World, kind: MessageKind, from: number, to: number): Told {
+function deliver(world: World, kind: MessageKind, from: number, to: number): FactsByRule {
   const found = messagesInFlight(world).find((m) => messageKind(m) === kind && m.from === from && m.to === to);
-  return told(world, 'deliver', { message: found!.id });
+  return factsOf(world, 'deliver', { message: found!.id });
 }
 
-test('an election, a copy and a commit are told with the values that decided them', () => {
-  const world = byHand();
-  expect(told(world, 'timeout', { server: 1 })).toMatchObject({ 'EL-1': { currentTerm: 1 } });
+test('reports the deciding values for an election, replication and commitment', () => {
+  const world = manualWorld();
+  expect(factsOf(world, 'timeout', { server: 1 })).toMatchObject({ 'EL-1': { currentTerm: 1 } });
   expect(deliver(world, 'voteRequest', 1, 2)).toMatchObject({
     'TM-1': { term: 1, currentTerm: 0, sender: 1 },
     'RV-2': { candidateId: 1, term: 1 },
@@ -59,23 +59,23 @@ test('an election, a copy and a commit are told with the values that decided the
   });
 });
 
-test('a refusal is told with whom it refused', () => {
-  const world = byHand();
-  for (const server of [1, 2]) told(world, 'timeout', { server });
+test('reports the candidate that was denied a vote', () => {
+  const world = manualWorld();
+  for (const server of [1, 2]) factsOf(world, 'timeout', { server });
   expect(deliver(world, 'voteRequest', 1, 2)).toEqual({
     'RV-2': { votedFor: 2, term: 1, candidateId: 1 },
     'RV-5': { candidateId: 1 },
   });
 });
 
-test('what happened stays as the core has reported it', () => {
-  const world = byHand();
+test('leaves the original rule reports of the event unchanged', () => {
+  const world = manualWorld();
   const event = executeCommand(world, 'timeout', { server: 1 });
   describeEvent(event);
   expect(event.fired.find(({ rule }) => rule === 'EL-1')!.facts).toEqual({});
 });
 
-test('a leader that writes a snapshot counts no copy before its disk has it', () => {
+test('a leader that writes a snapshot does not count its own replica before it is on disk', () => {
   const world = createWorld(runWith({ diskLatency: 10 * MS, writeRate: 50, compactAfter: 1 }, 3));
   let counted = 0;
   while (world.now < 2000 * MS) {
@@ -86,19 +86,24 @@ test('a leader that writes a snapshot counts no copy before its disk has it', ()
   expect(counted).toBeGreaterThan(20);
 });
 
-test('a transfer that another replaces is not told as one that took too long', () => {
+test('reports the new target, not a timeout, when one transfer replaces another', () => {
   const world = settledWorld(runWith({}, 3));
   const server = leaderOf(world);
   const [first, second] = [1, 2, 3].filter((id) => id !== server);
-  told(world, 'transfer', { server, to: first! });
-  expect(told(world, 'transfer', { server, to: second! })['LT-4']).toEqual({ transferee: first, successor: second });
+  factsOf(world, 'transfer', { server, to: first! });
+  expect(factsOf(world, 'transfer', { server, to: second! })['LT-4']).toEqual({ transferee: first, successor: second });
 });
 
-test('who misses its leader is told with the time since it heard it, also where the reader cuts that short', () => {
+test('reports the actual time since the last leader contact when the user expires that timer early', () => {
   const run = runWith({}, 3);
   const world = settledWorld({ ...run, options: { ...run.options, stickiness: true } });
   const { happenings } = describeEvent(executeCommand(world, 'silence', { server: followerOf(world) }));
-  const heard = world.now - nodeOf(world, followerOf(world)).silence.setAt;
-  expect(heard).toBeLessThan(world.dials.electionTimeoutMin);
-  expect(happenings).toContainEqual({ what: 'missesLeader', leader: leaderOf(world), waited: heard, rule: 'CQ-3' });
+  const sinceContact = world.now - nodeOf(world, followerOf(world)).silence.setAt;
+  expect(sinceContact).toBeLessThan(world.dials.electionTimeoutMin);
+  expect(happenings).toContainEqual({
+    what: 'missesLeader',
+    leader: leaderOf(world),
+    waited: sinceContact,
+    rule: 'CQ-3',
+  });
 });

@@ -48,19 +48,22 @@ export const RULE_READERS: RuleReaders = {
   ...LEASE_READERS,
 };
 
-/** The event's reports with their values, under the names of Figure 2. Rules that were broken come first. */
+/** Returns the event's rule reports with their values, named as in Figure 2. Broken rules come first. */
 export function firedWithFacts(event: SimEvent, happenings: readonly Happening[]): readonly RuleReport[] {
   const { fired, before, uncompacted, after, envelope, command, written, options } = event;
   if (before === null || after === null || fired.length === 0) return fired;
   const scene = { before, after, uncompacted, envelope, command, written, fired, happenings, options };
-  const off = brokenRulesIn(scene);
+  const brokenRules = brokenRulesIn(scene);
   const obeyed = fired
-    .filter(({ rule }) => !off.some((broken) => broken.rule === rule || RULE_READERS[broken.rule]!.reportedAs === rule))
+    .filter(
+      ({ rule }) =>
+        !brokenRules.some((broken) => broken.rule === rule || RULE_READERS[broken.rule]!.reportedAs === rule),
+    )
     .map((report): Fired => {
       const facts = RULE_READERS[report.rule]?.[report.verdict]?.(scene, report.facts);
       return facts === undefined ? report : { ...report, facts: { ...report.facts, ...facts } };
     });
-  return [...off, ...obeyed];
+  return [...brokenRules, ...obeyed];
 }
 
 /**

@@ -1,4 +1,4 @@
-/** What an event can mean: the sentences of a run, before they are words. */
+/** Happenings: structured descriptions of what an event did. `narration` turns them into sentences. */
 import type { Facts } from '../../raft/core/reports.ts';
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
@@ -9,32 +9,37 @@ import type { CommandName } from '../../sim/index.ts';
 import type { ClientHappening, ServingHappening } from './client-happening.ts';
 import type { LossReason, MessageKind, MessageSummary, Micros, Violation } from '../../sim/state/types.ts';
 
-/** JC-1: while old and new members must both agree, whose majority is meant; absent at all other times. */
+/**
+ * During joint consensus, `group` says whether a count refers to C_old or C_new (JC-1). It is absent at other times.
+ */
 export interface CountedGroup {
   readonly group?: 'old' | 'new';
 }
-/** `without`: the leader does not count itself, since it is no voter any more (MC-9). */
+/** `without` is set if the leader does not count itself, because it is no longer a voter (MC-9). */
 export interface QuorumCheck extends CountedGroup {
   readonly heard: number;
   readonly needed: number;
   readonly without?: true;
 }
 
-/** What an event meant, as plain data; words are made from it elsewhere. An event has one or more, most telling first. */
+/** One thing that happened in an event, as plain data. Every event has one or more, most important first. */
 export type Happening =
   | { readonly what: 'boots' }
-  /** Waited so long without a heartbeat, then started `term` and voted for itself. `again`: it was a candidate already. */
+  /**
+   * After `waited` without a heartbeat, the server started `term` and voted for itself. `again` means that it was
+   * already a candidate.
+   */
   | {
       readonly what: 'startsElection';
       readonly term: Term;
       readonly waited: Micros;
       readonly again: boolean;
-      /** LT-3: the leader that has asked for it. */
+      /** The leader whose TimeoutNow started the election (LT-3). */
       readonly asked?: ServerId;
-      /** PV-4: a majority has said that it would vote for it. */
+      /** Set if the election follows a majority of pre-votes (PV-4). */
       readonly preVoted?: true;
     }
-  /** `alone`: it is the only server. */
+  /** `alone` is set if the leader has no other servers to send to. */
   | { readonly what: 'sendsHeartbeats'; readonly term: Term; readonly entries: number; readonly alone?: true }
   | { readonly what: 'votes'; readonly candidate: ServerId; readonly term: Term; readonly again: boolean }
   | {
@@ -53,7 +58,7 @@ export type Happening =
       readonly of: number;
       readonly term: Term;
     } & CountedGroup)
-  /** `both`: majorities of the old and of the new members have voted for it. */
+  /** `both` is set if the winner has majorities in both C_old and C_new. */
   | {
       readonly what: 'becomesLeader';
       readonly term: Term;
@@ -61,7 +66,7 @@ export type Happening =
       readonly of: number;
       readonly both?: true;
     }
-  /** A higher term was seen: adopted, vote cleared; `was` is the role it gave up (TM-1). */
+  /** The server saw a higher term, adopted it and cleared its vote (TM-1). `was` is its previous role. */
   | {
       readonly what: 'adoptsTerm';
       readonly term: Term;
@@ -78,11 +83,11 @@ export type Happening =
       readonly what: 'hearsHeartbeat';
       readonly leader: ServerId;
       readonly term: Term;
-      /** LN-1: it stands for no election, so no timer runs that could start anew. */
+      /** Set if the server never starts elections, and so has no election timer to reset (LN-1). */
       readonly untimed?: true;
     }
   | { readonly what: 'stores'; readonly leader: ServerId; readonly first: Index; readonly last: Index }
-  /** Re-delivery or overlap: nothing was missing (AE-8). */
+  /** The follower already had every entry in the request, because of a duplicate or an overlap (AE-8). */
   | { readonly what: 'hasAlready'; readonly leader: ServerId; readonly last: Index }
   | { readonly what: 'refusesEntries'; readonly leader: ServerId; readonly rule: RuleId; readonly facts: Facts }
   | { readonly what: 'removes'; readonly first: Index; readonly last: Index; readonly terms: readonly Term[] }
@@ -92,7 +97,7 @@ export type Happening =
       readonly index: Index;
       readonly copies: number;
       readonly needed: number;
-      /** Why this copy does not count: its server is a learner (LN-1), or no member. */
+      /** Set if this replica does not count, because its server is a learner (LN-1) or is not a member. */
       readonly as?: 'learner' | 'none';
     } & CountedGroup)
   | { readonly what: 'stepsBack'; readonly follower: ServerId; readonly nextIndex: Index; readonly was: Index }
@@ -102,17 +107,23 @@ export type Happening =
       readonly last: Index;
       readonly copies: number;
       readonly of: number;
-      /** Of entry `last`: the leader's own, unless the rule that asks for it is off. */
+      /** The term of entry `last`. It is the leader's current term unless that commit rule is off. */
       readonly term: Term;
-      /** Majorities of the old and of the new members hold it. */
+      /** Set if majorities of both C_old and C_new store the entry. */
       readonly both?: true;
     }
   | { readonly what: 'learnsCommit'; readonly first: Index; readonly last: Index; readonly leader: ServerId }
-  /** On a majority but of an older term (Figure 8): CM-1 refuses. */
+  /**
+   * The entry is on a majority but is from an earlier term, so the leader cannot commit it by counting (Figure 8,
+   * CM-1).
+   */
   | { readonly what: 'mustNotCommit'; readonly index: Index; readonly term: Term; readonly copies: number }
-  /** `members`: the entry says who they are, and no command. */
+  /** `members` is set for a configuration entry, which has no command. */
   | { readonly what: 'applies'; readonly index: Index; readonly command: string; readonly members?: Configuration }
-  /** PV-1: its timer ended after so long, and it asks whether it would be elected in `term`. `was`: until then. */
+  /**
+   * The election timer expired after `waited`, and the server starts a pre-vote for `term` (PV-1). `was` is its
+   * previous role.
+   */
   | {
       readonly what: 'asksFirst';
       readonly term: Term;
@@ -136,55 +147,81 @@ export type Happening =
       readonly of: number;
       readonly term: Term;
     } & CountedGroup)
-  /** CQ-3: it hears a leader, so it does not answer `candidate`, and does not take over its term. `leader` 0: LL-2. */
+  /**
+   * Leader stickiness (CQ-3): the server ignores `candidate` and its term. `leader` is 0 if the reason is a lease that
+   * may still be valid (LL-2).
+   */
   | { readonly what: 'staysLoyal'; readonly candidate: ServerId; readonly term: Term; readonly leader: ServerId }
-  /** It has not heard its leader for so long, which is the shortest election timeout unless the reader has cut it short. */
+  /**
+   * The server has not heard from its leader for `waited`. That is the minimum election timeout, unless the user
+   * expired the timer early.
+   */
   | { readonly what: 'missesLeader'; readonly leader: ServerId; readonly waited: Micros; readonly rule: RuleId }
-  /** CQ-1: so many have answered since the last check, itself included. */
+  /**
+   * The result of CheckQuorum (CQ-1). `heard` counts the servers that responded since the last check, including the
+   * leader.
+   */
   | ({ readonly what: 'checksQuorum' } & QuorumCheck)
   | ({ readonly what: 'resigns'; readonly term: Term } & QuorumCheck)
-  /** LT-1 to LT-4: a leader begins to hand over; tells its successor to go ahead; is not relieved in time. */
+  /**
+   * The three steps of a leadership transfer, in order: it starts, the leader sends TimeoutNow, or it times out (LT-1
+   * to LT-4).
+   */
   | { readonly what: 'handsOver'; readonly to: ServerId }
   | { readonly what: 'letsLead'; readonly to: ServerId }
   | { readonly what: 'leadsOn'; readonly to: ServerId }
-  /** MC-4, MC-5, LT-1: a leader that was asked to change the members does not begin yet. `index`: the last change. */
+  /** The leader delays a membership change (MC-4, MC-5, LT-1). `index` is the latest configuration entry. */
   | { readonly what: 'waitsToChange'; readonly rule: ChangeBlocker; readonly index: Index }
-  /** MC-7: future voters are to get all up to entry `upTo`; they have got it in time; they never did. */
+  /** New servers start a round of catching up to entry `upTo`, or finish the last round in time (MC-7). */
   | {
       readonly what: 'beginsRound' | 'endsRounds';
       readonly servers: readonly ServerId[];
       readonly round: number;
       readonly upTo: Index;
     }
-  /** `silent`: nothing was heard of them; else they were too slow. */
+  /**
+   * The leader aborts the change. `silent` is true if the new servers stopped responding, and false if they were too
+   * slow.
+   */
   | {
       readonly what: 'givesUpChange';
       readonly servers: readonly ServerId[];
       readonly round: number;
       readonly silent: boolean;
     }
-  /** A leader changes the members with entry `index`. `step`: at once; with old and new deciding together; the new alone. */
+  /**
+   * The leader appends configuration entry `index`. `step` says whether it is a single-server change, C_old,new or
+   * C_new.
+   */
   | {
       readonly what: 'changesMembers';
       readonly index: Index;
       readonly configuration: Configuration;
       readonly step: ConfigurationStep;
     }
-  /** MC-2: who the members are by the log of another server than the leader; `index` 0: as before an entry that has gone. */
+  /**
+   * The latest configuration in a follower's log changed (MC-2). `index` is 0 if it reverted because an entry was
+   * deleted.
+   */
   | { readonly what: 'learnsMembers'; readonly index: Index; readonly configuration: Configuration }
-  /** MC-9: a leader that is no voter any more steps down, since entry `index` says so and is committed. */
+  /** The leader steps down because entry `index`, which removes it from the voters, is committed (MC-9). */
   | { readonly what: 'leavesOffice'; readonly index: Index }
-  /** LN-1: its election timer was made to end, and it starts no election. */
+  /**
+   * The election timer was forced to expire, but the server is not a voter and starts no election (LN-1). `newcomer` is
+   * a new server that has no configuration yet.
+   */
   | { readonly what: 'doesNotStand'; readonly because: 'learner' | 'removed' | 'newcomer' }
-  /** SN-1: a snapshot has taken the place of all entries up to `last`. */
+  /** A snapshot replaced all entries up to `last` (SN-1). */
   | { readonly what: 'compacts'; readonly last: Index }
-  /** SN-5: one of the parts has arrived, counted from 1, and more are to come. */
+  /** The follower received a snapshot chunk that is not the last (SN-5). `part` counts from 1. */
   | { readonly what: 'takesPart'; readonly leader: ServerId; readonly last: Index; readonly part: number }
-  /** SN-8: it begins anew behind entry `last`; so many entries of its own went. */
+  /** The follower installed a snapshot that ends at `last` and discarded `removed` entries from its log (SN-8). */
   | { readonly what: 'installs'; readonly leader: ServerId; readonly last: Index; readonly removed: number }
-  /** SN-6, SN-7: it has all that the snapshot covers. */
+  /** The follower already has every entry that the snapshot covers (SN-6, SN-7). */
   | { readonly what: 'needsNoSnapshot'; readonly leader: ServerId; readonly last: Index; readonly rule: RuleId }
-  /** SN-3, SN-5: the leader sends a part, because it has dropped entry `next`, which the follower needs. */
+  /**
+   * The leader sends a snapshot chunk because it has compacted entry `next`, which the follower needs (SN-3, SN-5).
+   */
   | {
       readonly what: 'sendsPart';
       readonly to: ServerId;
@@ -192,7 +229,7 @@ export type Happening =
       readonly last: Index;
       readonly part: number;
       readonly of: number;
-      /** The same part as before: nobody has confirmed it. */
+      /** Whether the leader is resending a chunk that was not acknowledged. */
       readonly again: boolean;
     }
   | {
@@ -214,7 +251,7 @@ export type Happening =
       readonly why: LossReason;
       readonly client?: number;
     }
-  /** It reached a server that is paused, which will handle it on resume. */
+  /** A message or a completed disk write reached a paused server, which will handle it when it resumes. */
   | {
       readonly what: 'waits';
       readonly from: ServerId;
@@ -226,7 +263,7 @@ export type Happening =
       readonly name: CommandName;
       readonly args: CommandArgs;
       readonly refusal: CommandRejection | null;
-      /** What it was done to, where that is a message. */
+      /** The message that the command acted on, if any. */
       readonly message?: MessageSummary;
     }
   | { readonly what: 'violates'; readonly violation: Violation };

@@ -1,4 +1,4 @@
-/** Describes an event's input, before anything that follows from it, by passing it to the feature that it concerns. */
+/** Describes an event's input, but not its consequences, by dispatching to the protocol feature that handles it. */
 import type { Server, TimerKind } from '../../raft/core/types.ts';
 import { clientOfMessage, messageKind } from '../../sim/network/message-kind.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
@@ -30,9 +30,12 @@ export function inputHappenings(event: SimEvent): Happening[] {
   return envelope === null ? [] : messageHappenings(event, envelope, before, after);
 }
 
-/** By itself or by hand; a write of term and vote alone may leave an empty log behind it. */
-function finishesWrite({ kind, written, command, refusal }: SimEvent): boolean {
-  return kind === 'written' || written > 0 || (command?.name === 'completeWrite' && refusal === null);
+/**
+ * Whether a disk write completed, automatically or by command. `written` is not enough, because it is 0 for an empty
+ * log.
+ */
+function finishesWrite({ kind, written, command, refusal: rejection }: SimEvent): boolean {
+  return kind === 'written' || written > 0 || (command?.name === 'completeWrite' && rejection === null);
 }
 
 function timerHappenings(event: SimEvent, timer: TimerKind, before: Server): Happening[] {
@@ -50,30 +53,30 @@ function messageHappenings(
   before: Server,
   after: Server,
 ): Happening[] {
-  const here = { from, before, after, fired, options };
+  const delivery = { from, before, after, fired, options };
   switch (body.type) {
     case 'RequestVoteRequest':
-      return stickinessHappenings(here, body.candidateId, body.term) ?? voteRequestHappenings(here, body);
+      return stickinessHappenings(delivery, body.candidateId, body.term) ?? voteRequestHappenings(delivery, body);
     case 'RequestVoteResponse':
-      return voteResponseHappenings(here, body);
+      return voteResponseHappenings(delivery, body);
     case 'AppendEntriesRequest':
-      return appendRequestHappenings(here, body);
+      return appendRequestHappenings(delivery, body);
     case 'AppendEntriesResponse':
-      return appendResponseHappenings(here, body);
+      return appendResponseHappenings(delivery, body);
     case 'InstallSnapshotRequest':
-      return snapshotRequestHappenings(here, body);
+      return snapshotRequestHappenings(delivery, body);
     case 'InstallSnapshotResponse':
-      return snapshotResponseHappenings(here, body);
+      return snapshotResponseHappenings(delivery, body);
     case 'PreVoteRequest':
-      return stickinessHappenings(here, body.candidateId, body.term) ?? preVoteRequestHappenings(here, body);
+      return stickinessHappenings(delivery, body.candidateId, body.term) ?? preVoteRequestHappenings(delivery, body);
     case 'PreVoteResponse':
-      return preVoteResponseHappenings(here, body);
+      return preVoteResponseHappenings(delivery, body);
     case 'TimeoutNowRequest':
-      return timeoutNowHappenings(here);
+      return timeoutNowHappenings(delivery);
     case 'ClientRequest':
-      return clientRequestHappenings(here, body);
+      return clientRequestHappenings(delivery, body);
     case 'ReadIndexResponse':
-      return readIndexResponseHappenings(here, body);
+      return readIndexResponseHappenings(delivery, body);
     // The read or the client's operation describes these.
     case 'ReadIndexRequest':
     case 'ClientAnswer':

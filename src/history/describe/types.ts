@@ -6,7 +6,9 @@ import type { Happening } from './happening.ts';
 
 /** A rule that fired in an event, as it is shown to the user. */
 export interface RuleReport extends Fired {
-  /** The published rule would have decided otherwise: it is off, and the facts are those that speak against this. */
+  /**
+   * Set if the rule is off and the published rule would have decided differently. The facts then show the deviation.
+   */
   readonly off?: true;
 }
 

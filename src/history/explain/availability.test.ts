@@ -1,4 +1,4 @@
-/** Why somebody is elected, resigns or is ignored, with PreVote, CheckQuorum, loyal voters and transfers. */
+/** Tests explanations that involve PreVote, CheckQuorum, leader stickiness and leadership transfer. */
 import { describe, expect, test } from 'vitest';
 import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
@@ -10,7 +10,7 @@ import type { Diagnosis } from './types.ts';
 
 const ETCD = { preVote: true, checkQuorum: true, stickiness: true };
 
-function settled(options: Partial<RunOptions>) {
+function settledCluster(options: Partial<RunOptions>) {
   const run = defaultRun(1);
   const history = createHistory({ ...run, options: { ...run.options, ...options } });
   advance(history, 1000 * MS);
@@ -18,35 +18,35 @@ function settled(options: Partial<RunOptions>) {
   return { history, leader, others: [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number, number, number] };
 }
 
-const story = (history: History, event: number): string[] =>
+const chainOf = (history: History, event: number): string[] =>
   summarizeCauses(explain(history, { about: 'event', event }));
 const wait = (history: History, time: number) => advance(history, history.world.now + time);
 
-describe('the story', () => {
-  test('of an election that is asked about first', () => {
-    const { history, leader } = settled(ETCD);
+describe('the causal chain', () => {
+  test('of an election includes its pre-vote', () => {
+    const { history, leader } = settledCluster(ETCD);
     issueCommand(history, 'partition', { sides: [[leader]] });
-    const asks = stepUntil(history, 'asksFirst', ({ server }) => server !== leader);
-    const s = asks.server;
-    expect(story(history, asks.id)).toEqual(['partition: silence', `S${s} asksFirst: self`]);
-    const starts = stepUntil(history, 'startsElection');
-    expect(story(history, starts.id)).toEqual([
+    const preVote = stepUntil(history, 'asksFirst', ({ server }) => server !== leader);
+    const s = preVote.server;
+    expect(chainOf(history, preVote.id)).toEqual(['partition: silence', `S${s} asksFirst: self`]);
+    const election = stepUntil(history, 'startsElection');
+    expect(chainOf(history, election.id)).toEqual([
       'partition: silence',
       `S${s} asksFirst: message`,
-      `S${starts.envelope!.from} wouldVote: message`,
+      `S${election.envelope!.from} wouldVote: message`,
       `S${s} startsElection: self`,
     ]);
   });
 
-  test('of a leader that steps down because answers stay away: all that keeps them away', () => {
-    const { history, leader, others } = settled({ preVote: true, checkQuorum: true });
-    const [down, cut, ...near] = others;
+  test('of a leader that steps down includes every fault that blocked a response', () => {
+    const { history, leader, others } = settledCluster({ preVote: true, checkQuorum: true });
+    const [down, cut, ...connected] = others;
     issueCommand(history, 'crash', { server: down });
     issueCommand(history, 'cut', { a: leader, b: cut });
     wait(history, 400 * MS);
-    issueCommand(history, 'cutOneWay', { from: near[0], to: leader });
+    issueCommand(history, 'cutOneWay', { from: connected[0], to: leader });
     const { id } = stepUntil(history, 'resigns');
-    expect(story(history, id)).toEqual([
+    expect(chainOf(history, id)).toEqual([
       `S${down} crash: state`,
       'cut: state',
       'cutOneWay: silence',
@@ -54,129 +54,137 @@ describe('the story', () => {
     ]);
   });
 
-  test('of a resignation leaves out what was healed before the last check', () => {
-    const { history, leader, others } = settled({ preVote: true, checkQuorum: true });
+  test('of a leader that steps down omits faults that were healed before the last quorum check', () => {
+    const { history, leader, others } = settledCluster({ preVote: true, checkQuorum: true });
     issueCommand(history, 'partition', { sides: [[leader]] });
     wait(history, 20 * MS);
     issueCommand(history, 'healAll', {});
     wait(history, 400 * MS);
     for (const server of others.slice(0, 3)) issueCommand(history, 'pause', { server });
     const { id } = stepUntil(history, 'resigns');
-    expect(story(history, id)).toEqual([
+    expect(chainOf(history, id)).toEqual([
       ...others.slice(0, 2).map((server) => `S${server} pause: state`),
       `S${others[2]} pause: silence`,
       `S${leader} resigns: self`,
     ]);
   });
 
-  test('of a voter that does not answer: it has just heard its leader', () => {
-    const { history, leader, others } = settled(ETCD);
-    const [deaf] = others;
-    issueCommand(history, 'cutOneWay', { from: leader, to: deaf });
+  test('of an ignored pre-vote includes the heartbeat that the voter just received', () => {
+    const { history, leader, others } = settledCluster(ETCD);
+    const [unreachable] = others;
+    issueCommand(history, 'cutOneWay', { from: leader, to: unreachable });
     const { id, server } = stepUntil(history, 'staysLoyal', (event) => event.server !== leader);
-    expect(story(history, id)).toEqual([
+    expect(chainOf(history, id)).toEqual([
       `S${leader} sendsHeartbeats: message`,
       `S${server} hearsHeartbeat: state`,
-      `S${deaf} asksFirst: message`,
+      `S${unreachable} asksFirst: message`,
       `S${server} staysLoyal: self`,
     ]);
   });
 
-  test('of an election that the leader has asked for, and of a client that it turns away meanwhile', () => {
-    const { history, leader, others } = settled(ETCD);
+  test('of a transfer’s election, and of a client redirected during it, starts at the transfer', () => {
+    const { history, leader, others } = settledCluster(ETCD);
     const [to] = others;
     issueCommand(history, 'transfer', { server: leader, to });
     issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
-    const away = stepUntil(history, 'redirectsClient');
-    expect(story(history, away.id)).toEqual([
+    const redirect = stepUntil(history, 'redirectsClient');
+    expect(chainOf(history, redirect.id)).toEqual([
       `S${leader} transfer: state`,
       'write: act',
       `S${leader} redirectsClient: self`,
     ]);
     const { id } = stepUntil(history, 'becomesLeader');
-    expect(story(history, id).slice(0, 2)).toEqual([`S${leader} transfer: message`, `S${to} startsElection: message`]);
+    expect(chainOf(history, id).slice(0, 2)).toEqual([
+      `S${leader} transfer: message`,
+      `S${to} startsElection: message`,
+    ]);
   });
 
-  test('of a transfer that comes to nothing', () => {
-    const { history, leader, others } = settled({});
+  test('of a transfer that times out starts at the transfer', () => {
+    const { history, leader, others } = settledCluster({});
     const [to] = others;
     issueCommand(history, 'pause', { server: to });
     issueCommand(history, 'transfer', { server: leader, to });
     const { id } = stepUntil(history, 'leadsOn');
-    expect(story(history, id)).toEqual([`S${leader} transfer: timer`, `S${leader} leadsOn: self`]);
+    expect(chainOf(history, id)).toEqual([`S${leader} transfer: timer`, `S${leader} leadsOn: self`]);
   });
 });
 
-describe('what is missing', () => {
-  test('where a leader takes no commands: its successor’s log, then its election', () => {
-    const { history, leader, others } = settled(ETCD);
+describe('the diagnosis', () => {
+  test('of a leader in a transfer names the lagging target, until the target is elected', () => {
+    const { history, leader, others } = settledCluster(ETCD);
     const [to] = others;
     issueCommand(history, 'cut', { a: leader, b: to });
     issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
     wait(history, 40 * MS);
     issueCommand(history, 'transfer', { server: leader, to });
-    const absence = () => explain(history, { about: 'role', server: leader }).diagnosis;
-    const handsOver = { kind: 'handsOver', leader, to, at: history.world.nodes[leader - 1]!.election.deadline };
-    expect(absence()).toEqual({ ...handsOver, missing: { server: to, because: 'cut', at: Infinity } });
+    const diagnose = () => explain(history, { about: 'role', server: leader }).diagnosis;
+    const transfer = { kind: 'handsOver', leader, to, at: history.world.nodes[leader - 1]!.election.deadline };
+    expect(diagnose()).toEqual({ ...transfer, missing: { server: to, because: 'cut', at: Infinity } });
     issueCommand(history, 'healAll', {});
     stepUntil(history, 'letsLead');
-    expect(absence()).toEqual({ ...handsOver, missing: null });
+    expect(diagnose()).toEqual({ ...transfer, missing: null });
     stepUntil(history, 'becomesLeader');
-    expect(absence()).toBeNull();
+    expect(diagnose()).toBeNull();
   });
 
-  test('where one that hears no leader is not elected: all others hear theirs', () => {
+  test('of a failed pre-vote says that the other servers still hear from their leader', () => {
     for (const options of [ETCD, { preVote: true }]) {
-      const { history, leader, others } = settled(options);
-      const [deaf, ...near] = others;
-      issueCommand(history, 'cutOneWay', { from: leader, to: deaf });
+      const { history, leader, others } = settledCluster(options);
+      const [unreachable, ...connected] = others;
+      issueCommand(history, 'cutOneWay', { from: leader, to: unreachable });
       stepUntil(history, 'asksFirst');
       wait(history, 30 * MS);
-      const { diagnosis } = explain(history, { about: 'role', server: deaf });
-      const loyal = { because: 'sticky', at: Infinity, votedFor: 0, leader };
+      const { diagnosis } = explain(history, { about: 'role', server: unreachable });
+      const sticky = { because: 'sticky', at: Infinity, votedFor: 0, leader };
       expect(diagnosis).toMatchObject({ kind: 'noLeader', leader, stickyVoters: [] });
       expect((diagnosis as Extract<Diagnosis, { kind: 'noLeader' }>).candidates).toEqual([
         {
-          ...{ server: deaf, isPreVote: true, term: 2, votes: 1, needed: 3, mayWin: false },
-          missing: [leader, ...near].sort((a, b) => a - b).map((server) => ({ server, ...loyal })),
+          ...{ server: unreachable, isPreVote: true, term: 2, votes: 1, needed: 3, mayWin: false },
+          missing: [leader, ...connected].sort((a, b) => a - b).map((server) => ({ server, ...sticky })),
         },
       ]);
       expect(explain(history, { about: 'leader' }).diagnosis).toBeNull();
     }
   });
 
-  /** Scenario 18b: S2 still hears the leader that can commit nothing, and refuses the others. */
-  test('where a leader that nobody answers is in the way, unless it checks for answers', () => {
-    const { history, leader, others } = settled({ preVote: true });
-    const [hears, one, two, down] = others;
+  /** One follower still hears from a leader that cannot commit, so it denies pre-votes to the other servers. */
+  test('names a leader without a majority as blocking elections, until CheckQuorum is turned on', () => {
+    const { history, leader, others } = settledCluster({ preVote: true });
+    const [connectedFollower, first, second, down] = others;
     issueCommand(history, 'crash', { server: down });
-    for (const b of [one, two]) issueCommand(history, 'cut', { a: leader, b });
+    for (const b of [first, second]) issueCommand(history, 'cut', { a: leader, b });
     wait(history, 1500 * MS);
-    const absence = () => explain(history, { about: 'leader' }).diagnosis;
-    expect(absence()).toMatchObject({ kind: 'noLeader', leader, stickyVoters: [hears], checksQuorum: 'off' });
-    const { candidates } = absence() as Extract<Diagnosis, { kind: 'noLeader' }>;
-    expect(candidates.map(({ server, votes }) => [server, votes])).toEqual([one, two].map((id) => [id, 2]));
+    const diagnose = () => explain(history, { about: 'leader' }).diagnosis;
+    expect(diagnose()).toMatchObject({
+      kind: 'noLeader',
+      leader,
+      stickyVoters: [connectedFollower],
+      checksQuorum: 'off',
+    });
+    const { candidates } = diagnose() as Extract<Diagnosis, { kind: 'noLeader' }>;
+    expect(candidates.map(({ server, votes }) => [server, votes])).toEqual([first, second].map((id) => [id, 2]));
     issueCommand(history, 'setOption', { option: 'checkQuorum', state: 'on' });
-    expect(absence()).toMatchObject({ checksQuorum: 'on' });
+    expect(diagnose()).toMatchObject({ checksQuorum: 'on' });
     wait(history, 1000 * MS);
-    expect(absence()).toBeNull();
+    expect(diagnose()).toBeNull();
   });
 
-  test('where such a leader will step down all the same: somebody it reaches is in a newer term', () => {
-    const { history, leader, others } = settled({ stickiness: true });
-    const [one, two, ...down] = others;
+  test('says that a blocking leader will step down if it can reach a server in a newer term', () => {
+    const { history, leader, others } = settledCluster({ stickiness: true });
+    const [first, second, ...down] = others;
     for (const server of down) issueCommand(history, 'crash', { server });
     expect(explain(history, { about: 'leader' }).diagnosis).toBeNull();
-    issueCommand(history, 'cut', { a: leader, b: two! });
+    issueCommand(history, 'cut', { a: leader, b: second! });
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({
       leader,
-      stickyVoters: [one],
+      stickyVoters: [first],
       checksQuorum: 'off',
     });
     issueCommand(history, 'healAll', {});
-    issueCommand(history, 'timeout', { server: two! });
+    issueCommand(history, 'timeout', { server: second! });
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({
-      stickyVoters: [one],
+      stickyVoters: [first],
       checksQuorum: 'newerTerm',
     });
     wait(history, 100 * MS);

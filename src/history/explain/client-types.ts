@@ -1,30 +1,39 @@
-/** Why a client has no answer, or a stale one, as data. */
+/** The types that explain why a client has no response, or got a stale one. */
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { NoLeaseReason } from '../describe/client-happening.ts';
 import type { HappeningOf } from '../describe/happening.ts';
 import type { Micros } from '../../sim/state/types.ts';
 import type { MissingCopy } from './quorum-types.ts';
 
-/** A client waits for `asked`. */
+/** A client is waiting for a response from the server `asked`. */
 export interface PendingOperationDiagnosis {
   readonly kind: 'noAnswer';
   readonly client: number;
   readonly command: string;
   readonly asked: ServerId;
-  /** CL-2: what it has asked for so far is a session. */
+  /** Whether the pending request is for a session rather than for the command itself (CL-2). */
   readonly registers: boolean;
   readonly wait: OperationWait;
   /** For a lease read that waits for a round of heartbeats instead: why it could not use the lease. */
   readonly noLease?: NoLeaseReason;
-  /** When it stops waiting for this request; Infinity where no timeout runs. */
+  /** The time at which the client's request times out; Infinity if no timer is running. */
   readonly until: Micros;
 }
-/** `server`: where it is held up. For a read at a follower that may be the leader. */
+/**
+ * What an operation is waiting for. `server` is where it is held up, which may be the leader for a follower read.
+ * `answer` is the response to the client, and `question` is a follower's ReadIndex request.
+ */
 export type OperationWait = { readonly server: ServerId } & (
   | { readonly for: 'request' | 'answer' | 'question' | 'readIndex'; readonly at: Micros }
-  /** `pause`: the client's own, after a refusal. `crashed`: since it was asked. `cut`: the client's link. */
+  /**
+   * `pause` is the client's delay after a rejection, `crashed` a crash since the request, and `cut` a cut of the
+   * client's link.
+   */
   | { readonly for: 'session' | 'pause' | 'resume' | 'disk' | 'crashed' | 'cut' | 'lost' | 'questionLost' }
-  /** `number`: of the round, or of the entry; 0 while the leader has no entry of its term. `leader` sends what is missing. */
+  /**
+   * `number` is the heartbeat round or the entry index, and 0 while the leader has no entry of its term. `missing`
+   * lists the servers that `leader` is waiting for.
+   */
   | {
       readonly for: 'entry' | 'commit' | 'round' | 'apply';
       readonly number: number;
@@ -33,18 +42,18 @@ export type OperationWait = { readonly server: ServerId } & (
     }
 );
 
-/** A read was answered from an older state than one that a client knew of before it began. */
+/** A read returned an older state than some client had already seen before the read started. */
 export interface StaleReadDiagnosis {
   readonly kind: 'stale';
   readonly server: ServerId;
   readonly answer: HappeningOf<'answersRead'>;
-  /** That client's operation; `index`: the entry that its answer rests on. */
+  /** The operation that saw the newer state. `index` is the entry that its result reflects. */
   readonly newer: {
     readonly client: number;
     readonly isRead: boolean;
     readonly value: string | null;
     readonly index: Index;
   };
-  /** Who had been elected in a later term than the server knew of; 0 for nobody. */
+  /** The leader of a later term than the server knew of; 0 if there is none. */
   readonly successor: ServerId;
 }

@@ -1,4 +1,4 @@
-/** Answers questions about a history, as data. */
+/** Explains why something happened in a history, or why it has not. The result is plain data. */
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { cachedEventRow } from '../record/event-rows.ts';
 import type { History } from '../record/history.ts';
@@ -24,7 +24,7 @@ import { findFaultCausingLag } from './causes/snapshots.ts';
 import { explainStaleRead } from './lookup/reads.ts';
 import type { Diagnosis, Explanation, CausalLink, ExplanationQuery } from './types.ts';
 
-/** Why something is as it is, up to the present. What the question names need not exist: the answer is then empty. */
+/** Explains the query as of the present. If its subject does not exist, the explanation is empty. */
 export function explain(history: History, query: ExplanationQuery): Explanation {
   const { world } = history;
   const event = namesKnownServer(world, query) ? originOf(history, query) : null;
@@ -42,36 +42,38 @@ export function explain(history: History, query: ExplanationQuery): Explanation 
   };
 }
 
-/** A snapshot matters for whoever was left behind, so its story begins there also before anything is sent. */
-function causesOf(history: History, event: SimEvent, absence: Diagnosis | null): readonly CausalLink[] {
+/**
+ * For a compacted entry, the chain also includes the fault that left a follower behind, even before a snapshot is sent.
+ */
+function causesOf(history: History, event: SimEvent, diagnosis: Diagnosis | null): readonly CausalLink[] {
   const causes = causalChainOf(history, event);
-  const apart = absence?.kind === 'compacted' ? findFaultCausingLag(history, event, absence.missing) : null;
-  if (apart === null || causes.some(({ row }) => row.id === apart.event.id)) return causes;
-  return [...causes, toCausalLink(history, apart)].sort((a, b) => a.row.id - b.row.id);
+  const fault = diagnosis?.kind === 'compacted' ? findFaultCausingLag(history, event, diagnosis.missing) : null;
+  if (fault === null || causes.some(({ row }) => row.id === fault.event.id)) return causes;
+  return [...causes, toCausalLink(history, fault)].sort((a, b) => a.row.id - b.row.id);
 }
 
-/** Whether there is such a server. */
-function namesKnownServer({ nodes }: World, question: ExplanationQuery): boolean {
-  return !('server' in question) || nodes[question.server - 1] !== undefined;
+/** Whether the server named in the query exists. True for queries that name none. */
+function namesKnownServer({ nodes }: World, query: ExplanationQuery): boolean {
+  return !('server' in query) || nodes[query.server - 1] !== undefined;
 }
 
-function diagnose(history: History, question: ExplanationQuery, event: SimEvent | null): Diagnosis | null {
+function diagnose(history: History, query: ExplanationQuery, event: SimEvent | null): Diagnosis | null {
   const { world } = history;
-  switch (question.about) {
+  switch (query.about) {
     case 'entry':
-      return diagnoseCommit(history, question.server, question.index, question.term);
+      return diagnoseCommit(history, query.server, query.index, query.term);
     case 'unsent':
-      return diagnoseUnsentEntry(world, question.server, question.index);
+      return diagnoseUnsentEntry(world, query.server, query.index);
     case 'leader':
       return diagnoseLeadership(world);
     case 'change':
       return diagnoseMembershipChange(world);
     case 'voter':
-      return diagnoseNonVoter(world, nodeOf(world, question.server));
+      return diagnoseNonVoter(world, nodeOf(world, query.server));
     case 'members':
-      return diagnoseConfiguration(world, nodeOf(world, question.server));
+      return diagnoseConfiguration(world, nodeOf(world, query.server));
     case 'role': {
-      const node = nodeOf(world, question.server);
+      const node = nodeOf(world, query.server);
       if (node.status !== 'up') return null;
       return /andidate$/.test(node.server.volatile.role.name)
         ? diagnoseElection(world, node)
@@ -79,11 +81,12 @@ function diagnose(history: History, question: ExplanationQuery, event: SimEvent 
     }
     case 'client':
     case 'operation':
-      return diagnoseClient(history, operationOf(world, question), event);
+      return diagnoseClient(history, operationOf(world, query), event);
     case 'event': {
-      // Nothing in a single failed election shows that all later ones will fail too.
+      // A deadlock is added to the explanation, because a single failed election does not show that later ones will
+      // fail too.
       if (event?.operation === null && findElectionDeadlock(world) !== null) return diagnoseElection(world);
-      // A read often waits with nothing to show for it. A write has its entry, which can be asked about.
+      // Only reads are diagnosed here. A pending write has a log entry, which the user can ask about instead.
       const operation = event && operationIn(history, event);
       return diagnoseClient(
         history,
@@ -96,13 +99,13 @@ function diagnose(history: History, question: ExplanationQuery, event: SimEvent 
   }
 }
 
-/** What the answer in `event` should have shown; or why there is none yet. */
+/** Diagnoses a stale response in `event`, or otherwise explains why the operation is still pending. */
 function diagnoseClient(
   history: History,
   operation: SimOperation | undefined,
   event: SimEvent | null,
 ): Diagnosis | null {
-  const answering = event && serverResponseOf(history, event);
-  const stale = answering && explainStaleRead(history, answering);
+  const response = event && serverResponseOf(history, event);
+  const stale = response && explainStaleRead(history, response);
   return stale?.diagnosis ?? (operation?.outcome === 'pending' ? diagnosePendingOperation(history, operation) : null);
 }

@@ -1,4 +1,4 @@
-/** What one server can know of the others: what reached it since it started, and nothing else. */
+/** Computes what one server can know about the others from the messages it has received since it last started. */
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { Envelope } from '../../sim/state/envelope.ts';
 import { findLastEvent } from '../queries/event-search.ts';
@@ -9,54 +9,59 @@ import { isCommand } from './lookup/faults.ts';
 import { eventOf } from './lookup/events.ts';
 import type { LastHeard, ServerKnowledge } from './types.ts';
 
-/** A server that is silent fell silent when roles changed or somebody did something: so many events are read before that. */
-const NEAR = 300;
-const TURNS = EventMark.role | EventMark.act;
-/** What was under way at such a moment arrived this soon. */
-const SOON = 300;
-/** In a very long run somebody may have been heard before all that is read. */
-const MAX_READ = 6000;
+/**
+ * After scanning this many events, the search skips back to the last role change or command, since servers stop talking
+ * to each other only at such points.
+ */
+const SCAN_BATCH = 300;
+const TURNING_POINT_MARKS = EventMark.role | EventMark.act;
+/** Messages that were in flight at a role change or command arrive within this many events. */
+const SETTLING_EVENTS = 300;
+/** The most events that are scanned. In a very long run, an older message may be missed. */
+const MAX_SCANNED = 6000;
 
-/** Of every other server the last it heard from it, up to the present. A server that is down knows nothing. */
+/** Returns the last message that the server received from each other server. A crashed server knows nothing. */
 export function serverKnowledge(history: History, server: ServerId): ServerKnowledge {
   const { nodes } = history.world;
   const node = nodes[server - 1];
   const heard = new Map<ServerId, LastHeard>();
   const others = nodes.filter(({ id }) => id !== server).map(({ id }) => id);
-  if (node !== undefined && node.status !== 'down') listen(history, node.previous, others.length, heard);
+  if (node !== undefined && node.status !== 'down') collectLastMessages(history, node.previous, others.length, heard);
   return { server, others: others.map((id) => heard.get(id) ?? nothingHeard(id)) };
 }
 
-/** From the server's event `last` back to its start, or until all others have been heard. */
-function listen(history: History, last: EventId, others: number, heard: Map<ServerId, LastHeard>): void {
+/** Scans the server's events backward from `last`, until its last start or until every other server has been found. */
+function collectLastMessages(history: History, last: EventId, others: number, heard: Map<ServerId, LastHeard>): void {
   let event = eventOf(history, last);
-  for (let read = 1; event !== null && read <= MAX_READ; read++) {
-    const { envelope, kind, lost, marks, refusal } = event;
+  for (let scanned = 1; event !== null && scanned <= MAX_SCANNED; scanned++) {
+    const { envelope, kind, lost, marks, refusal: rejection } = event;
     if (kind === 'boot' || isCommand(event, 'restart')) return;
-    const reached = envelope !== null && lost === null && refusal === null && (marks & EventMark.waits) === 0;
+    const reached = envelope !== null && lost === null && rejection === null && (marks & EventMark.waits) === 0;
     if (reached && event.before !== null && envelope.from !== 0 && !heard.has(envelope.from)) {
-      heard.set(envelope.from, heardIn(event, envelope));
+      heard.set(envelope.from, toLastHeard(event, envelope));
     }
     if (heard.size === others) return;
-    event = read % NEAR === 0 ? beforeTurn(history, event) : eventOf(history, event.previous);
+    event = scanned % SCAN_BATCH === 0 ? skipToTurningPoint(history, event) : eventOf(history, event.previous);
   }
 }
 
-/** The server's event from which on it is worth reading again: soon after the last turn before `event`. */
-function beforeTurn(history: History, { id, previous, server }: SimEvent): SimEvent | null {
-  const turn = findLastEvent(history, id, TURNS);
-  if (turn === null || turn.id + SOON >= previous) return eventOf(history, previous);
-  let event = eventOf(history, turn.id + SOON);
+/**
+ * Returns the server's event at which to resume scanning: shortly after the last role change or command before `event`.
+ */
+function skipToTurningPoint(history: History, { id, previous, server }: SimEvent): SimEvent | null {
+  const turningPoint = findLastEvent(history, id, TURNING_POINT_MARKS);
+  if (turningPoint === null || turningPoint.id + SETTLING_EVENTS >= previous) return eventOf(history, previous);
+  let event = eventOf(history, turningPoint.id + SETTLING_EVENTS);
   while (event !== null && event.server !== server) event = eventOf(history, event.id - 1);
   return event;
 }
 
-function heardIn({ id, at }: SimEvent, envelope: Envelope): LastHeard {
-  return { server: envelope.from, event: id, at, term: messageTerm(envelope), ...shownBy(envelope) };
+function toLastHeard({ id, at }: SimEvent, envelope: Envelope): LastHeard {
+  return { server: envelope.from, event: id, at, term: messageTerm(envelope), ...senderStateIn(envelope) };
 }
 
-/** What a message says of its sender. A refusal may come from anybody. */
-function shownBy({ body }: Envelope): Pick<LastHeard, 'role' | 'lastIndex'> & { readonly term?: Term } {
+/** Returns what a message reveals about its sender. A rejection can come from a server in any role. */
+function senderStateIn({ body }: Envelope): Pick<LastHeard, 'role' | 'lastIndex'> & { readonly term?: Term } {
   switch (body.type) {
     case 'AppendEntriesRequest':
       return { role: 'leader', lastIndex: body.prevLogIndex + body.entries.length };
@@ -66,7 +71,7 @@ function shownBy({ body }: Envelope): Pick<LastHeard, 'role' | 'lastIndex'> & { 
       return { role: 'leader', lastIndex: 0 };
     case 'RequestVoteRequest':
       return { role: 'candidate', lastIndex: body.lastLogIndex };
-    // PV-1: it asks about the term after its own.
+    // A PreVote request carries the term after its sender's own (PV-1).
     case 'PreVoteRequest':
       return { role: 'preCandidate', lastIndex: body.lastLogIndex, term: body.term - 1 };
     case 'AppendEntriesResponse':
@@ -77,7 +82,7 @@ function shownBy({ body }: Envelope): Pick<LastHeard, 'role' | 'lastIndex'> & { 
         : { role: body.received > 0 ? 'follower' : 'unknown', lastIndex: 0 };
     case 'RequestVoteResponse':
       return { role: body.voteGranted ? 'follower' : 'unknown', lastIndex: 0 };
-    // PV-3: a yes names the term that was asked about, and not the voter's own.
+    // A granted pre-vote carries the requested term, not the voter's own (PV-3).
     case 'PreVoteResponse':
       return { role: body.voteGranted ? 'supporter' : 'unknown', lastIndex: 0 };
     default:

@@ -1,29 +1,29 @@
-/** What is missing of one server, and why: its vote, its copy, its answer. */
+/** The types that explain why a server's vote, replica or response is missing. */
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import type { Micros } from '../../sim/state/types.ts';
 
 export interface Candidacy {
   readonly server: ServerId;
-  /** PV-1: it has not begun the term, and asks who would vote for it. */
+  /** Whether the server is only requesting pre-votes and has not started the term (PV-1). */
   readonly isPreVote: boolean;
   readonly term: Term;
   readonly votes: number;
   readonly needed: number;
   readonly group?: 'old' | 'new';
-  /** MC-10: it has been removed, or is a learner, so its own vote does not count. */
+  /** Set if the candidate is a removed server or a learner, so its own vote does not count (MC-10). */
   readonly isNonVoter?: true;
-  /** With votes that may still come it has enough. */
+  /** Whether the votes that can still arrive would complete a majority. */
   readonly mayWin: boolean;
   readonly missing: readonly MissingVote[];
 }
 export interface MissingVote {
   readonly server: ServerId;
   readonly because: MissingVoteReason;
-  /** As in `MissingCopy`. */
+  /** The time at which the wait ends; Infinity if no end is scheduled. */
   readonly at: Micros;
-  /** To whom its vote went; 0 for nobody. */
+  /** The candidate that this server voted for in the term; 0 if none. */
   readonly votedFor: ServerId;
-  /** Whom it takes for the leader; 0 for nobody. */
+  /** The server that this one believes is the leader; 0 if none. */
   readonly leader: ServerId;
 }
 export type MissingVoteReason =
@@ -44,61 +44,66 @@ export type MissingVoteReason =
     >
   | 'votedFor'
   | 'log'
-  /** By Raft as published it would vote (RV-3). */
+  /** Only a broken election restriction prevents the vote (RV-3). */
   | 'logRuleOff'
-  /** It has voted for the candidate, and its answer cannot get back, or did not. */
+  /** The server voted for the candidate, but its reply cannot get back (`votedUnheard`) or was lost (`voteLost`). */
   | 'votedUnheard'
   | 'voteLost'
-  /** The candidate asks when its own disk has the new term. */
+  /** The candidate sends its requests only after it has persisted the new term. */
   | 'notAsked'
-  /** It hears a leader and wants no other (PV-2, CQ-3), at least until `at`. */
+  /** The server hears from a leader and rejects other candidates, at least until `at` (PV-2, CQ-3). */
   | 'sticky'
-  /** It did so when it was asked, or the question was lost: the next election asks again. */
+  /**
+   * The request was ignored or lost (`unanswered`), or the pre-vote was denied (`saidNo`). The next election asks
+   * again.
+   */
   | 'unanswered'
   | 'saidNo';
 
-/** A server that something is missing of: its copy, its acknowledgement, or the news that an entry is committed. */
+/** A server that is missing an entry or its commitIndex, or whose acknowledgment the leader is missing. */
 export interface MissingCopy {
   readonly server: ServerId;
   readonly because: MissingCopyReason;
-  /** When what is under way ends: the arrival, the write; Infinity when nothing is. */
+  /** The time at which the message arrives or the disk write completes; Infinity if nothing is in progress. */
   readonly at: Micros;
 }
 export type MissingCopyReason =
-  /** LN-1: it has the entry or not, and does not count. */
+  /** The server is a learner, so its replica never counts (LN-1). */
   | 'learner'
   | 'down'
   | 'paused'
-  /** Nothing gets there. */
+  /** The link to the server is cut. */
   | 'cut'
-  /** Its answers do not get back. */
+  /** The link back from the server is cut. */
   | 'unheard'
-  /** The request, or the entry, is on its way there. */
+  /** The request is in flight. */
   | 'onItsWay'
-  /** Its answer is on its way back. */
+  /** The response is in flight. */
   | 'answerOnItsWay'
-  /** It is being written to its disk. */
+  /** The server is writing the entry to its disk. */
   | 'writing'
-  /** The last one was lost; whoever leads sends it again. */
+  /** The last request or response was lost. A leader will send the request again. */
   | 'lost'
-  /** Its log does not match yet, the leader steps back. */
+  /** The consistency check fails, and the leader is still lowering nextIndex. */
   | 'mismatch'
-  /** Its log does not hold what it has confirmed, and no leader steps back behind that. */
+  /** The server lost entries that it had acknowledged, and a leader never resends those. */
   | 'lacksConfirmed'
-  /** The leader has dropped what it needs first, and sends it a snapshot (SN-3). */
+  /** The leader has compacted entries that the server needs, and sends a snapshot first (SN-3). */
   | 'snapshotFirst'
-  /** It is in a newer term, and refuses. */
+  /** The server is in a newer term and rejects the leader's requests. */
   | 'newerTerm'
   | 'notSent'
-  /** It refused the entry, or will; it had the entry, and has it no more. */
+  /**
+   * The server rejected the entry or will reject it (`refused`), or it stored the entry and no longer has it (`gone`).
+   */
   | 'refused'
   | 'gone'
-  /** The next heartbeat tells it. */
+  /** The next heartbeat will carry the new commitIndex. */
   | 'nextRound'
-  /** RI-3: the round that it must answer has not begun. */
+  /** The heartbeat round that the server must respond to has not started (RI-3). */
   | 'laterRound'
-  /** It has the entry; that it is committed was never said to it, or the message was lost. */
+  /** The server has the entry, but the new commitIndex was never sent (`untold`) or was lost (`newsLost`). */
   | 'untold'
   | 'newsLost'
-  /** It knew: commitIndex does not outlast a crash. */
+  /** The server knew of the commit, but commitIndex does not survive a crash. */
   | 'forgotten';

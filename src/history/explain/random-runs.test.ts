@@ -1,5 +1,5 @@
 /** @module-tag slow */
-/** Whatever happens in random lives can be asked for, and every answer is a story: in order, with a beginning. */
+/** Tests that every event of a random run has a well-formed causal chain: ordered, bounded and with a valid start. */
 import { describe, expect, test } from 'vitest';
 import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History } from '../index.ts';
@@ -10,11 +10,11 @@ import { isChainStart } from './causes/chain.ts';
 import { explain, serverKnowledge } from './index.ts';
 import { eventOf } from './lookup/events.ts';
 
-const all = (history: History): SimEvent[] =>
+const allEvents = (history: History): SimEvent[] =>
   Array.from({ length: history.end.events }, (_, id) => eventOf(history, id)!);
 
-function expectStories(history: History): void {
-  for (const { id } of all(history)) {
+function expectValidChains(history: History): void {
+  for (const { id } of allEvents(history)) {
     const { event, causes, effects } = explain(history, { about: 'event', event: id });
     const ids = causes.map(({ row }) => row.id);
     const problems = [
@@ -24,66 +24,74 @@ function expectStories(history: History): void {
       causes.length <= 16 ? '' : 'is too long',
       ids.every((other, i) => i === 0 || other > ids[i - 1]!) ? '' : 'is out of order',
       causes.filter(({ by }) => by === 'self').length === 1 ? '' : 'has two ends',
-      isChainStart(eventOf(history, ids[0]!)!) ? '' : 'begins nowhere',
+      isChainStart(eventOf(history, ids[0]!)!) ? '' : 'has no valid start',
       effects.every((row) => row.id > id) && effects.length <= 8 ? '' : 'has wrong effects',
     ].filter(Boolean);
     expect({ id, problems }).toEqual({ id, problems: [] });
   }
 }
 
-describe('the chain of every event', () => {
-  test.each([1, 2, 3, 4, 5, 6])('of a busy life (seed %i)', { timeout: 60_000 }, (seed) => {
-    expectStories(busyHistory(seed, 40));
+describe('every event has a well-formed causal chain', () => {
+  test.each([1, 2, 3, 4, 5, 6])('in a run with random commands (seed %i)', { timeout: 60_000 }, (seed) => {
+    expectValidChains(busyHistory(seed, 40));
   });
 
-  test.each([1, 2, 3, 4, 5, 6])('of a busy life beyond Figure 2 (seed %i)', { timeout: 60_000 }, (seed) => {
-    const [preVote, checkQuorum, stickiness] = [seed % 2 === 0, seed > 2, seed % 3 === 0];
-    const dials = { ...DEFAULT_SETTINGS, compactAfter: seed % 4 };
-    const history = busyHistory(seed + 100, 40, { preVote, checkQuorum, stickiness, dials });
-    // What was left behind is sent its snapshot now.
-    advance(history, history.world.now + 500 * MS);
-    expectStories(history);
-  });
+  test.each([1, 2, 3, 4, 5, 6])(
+    'in a run with random commands, extensions and snapshots (seed %i)',
+    { timeout: 60_000 },
+    (seed) => {
+      const [preVote, checkQuorum, stickiness] = [seed % 2 === 0, seed > 2, seed % 3 === 0];
+      const settings = { ...DEFAULT_SETTINGS, compactAfter: seed % 4 };
+      const history = busyHistory(seed + 100, 40, { preVote, checkQuorum, stickiness, dials: settings });
+      // Lets lagging followers receive their snapshots.
+      advance(history, history.world.now + 500 * MS);
+      expectValidChains(history);
+    },
+  );
 
-  test.each([1, 2, 3, 4])('of a swarm’s life (seed %i)', { timeout: 60_000 }, (seed) => {
+  test.each([1, 2, 3, 4])('in a run with random faults (seed %i)', { timeout: 60_000 }, (seed) => {
     const history = createHistory(simulateFaultRun(seed, { steps: 30 }).run);
     advance(history, history.end.run.commands.at(-1)!.at + 500 * MS);
-    expectStories(history);
+    expectValidChains(history);
   });
 });
 
-test('every entry, role, message and server can be asked for, also when there is none', { timeout: 60_000 }, () => {
-  for (let seed = 1; seed <= 10; seed++) {
-    const history = busyHistory(seed, 30);
-    const { world } = history;
-    for (const { id, server, previous, booted } of world.nodes) {
-      const role = explain(history, { about: 'role', server: id });
-      expect(role.event?.server).toBe(booted ? id : undefined);
-      for (const entry of server.persistent.log.entries.slice(0, server.persistent.log.length)) {
-        const { index, term } = entry;
-        const answer = explain(history, { about: 'entry', server: id, index, term });
-        expect(answer.event?.server).toBe(id);
-        expect(answer.diagnosis === null).toBe(server.volatile.commitIndex >= index);
+test(
+  'explains every entry, role and message, and returns an empty explanation for nonexistent ones',
+  { timeout: 60_000 },
+  () => {
+    for (let seed = 1; seed <= 10; seed++) {
+      const history = busyHistory(seed, 30);
+      const { world } = history;
+      for (const { id, server, previous, booted } of world.nodes) {
+        const role = explain(history, { about: 'role', server: id });
+        expect(role.event?.server).toBe(booted ? id : undefined);
+        for (const entry of server.persistent.log.entries.slice(0, server.persistent.log.length)) {
+          const { index, term } = entry;
+          const explanation = explain(history, { about: 'entry', server: id, index, term });
+          expect(explanation.event?.server).toBe(id);
+          expect(explanation.diagnosis === null).toBe(server.volatile.commitIndex >= index);
+        }
+        for (const { event, server: other } of serverKnowledge(history, id).others) {
+          expect(event).toBeLessThanOrEqual(previous);
+          if (event >= 0) expect(eventOf(history, event)).toMatchObject({ server: id, envelope: { from: other } });
+        }
       }
-      for (const { event, server: other } of serverKnowledge(history, id).others) {
-        expect(event).toBeLessThanOrEqual(previous);
-        if (event >= 0) expect(eventOf(history, event)).toMatchObject({ server: id, envelope: { from: other } });
+      for (let message = 1; message < world.nextMessage; message++) {
+        const sent = eventOf(history, explain(history, { about: 'message', message }).event!.id)!;
+        expect(message >= sent.firstSent && message < sent.firstSent + sent.sent).toBe(true);
       }
+      const nonexistent = [
+        explain(history, { about: 'event', event: world.events }),
+        explain(history, { about: 'event', event: -1 }),
+        explain(history, { about: 'message', message: world.nextMessage }),
+        explain(history, { about: 'entry', server: 1, index: 9999, term: 1 }),
+        explain(history, { about: 'role', server: 99 }),
+        explain(history, { about: 'entry', server: 0, index: 1, term: 1 }),
+      ];
+      expect(nonexistent.map(({ event, causes, effects }) => [event, causes, effects])).toEqual(
+        nonexistent.map(() => [null, [], []]),
+      );
     }
-    for (let message = 1; message < world.nextMessage; message++) {
-      const sent = eventOf(history, explain(history, { about: 'message', message }).event!.id)!;
-      expect(message >= sent.firstSent && message < sent.firstSent + sent.sent).toBe(true);
-    }
-    const nowhere = [
-      explain(history, { about: 'event', event: world.events }),
-      explain(history, { about: 'event', event: -1 }),
-      explain(history, { about: 'message', message: world.nextMessage }),
-      explain(history, { about: 'entry', server: 1, index: 9999, term: 1 }),
-      explain(history, { about: 'role', server: 99 }),
-      explain(history, { about: 'entry', server: 0, index: 1, term: 1 }),
-    ];
-    expect(nowhere.map(({ event, causes, effects }) => [event, causes, effects])).toEqual(
-      nowhere.map(() => [null, [], []]),
-    );
-  }
-});
+  },
+);

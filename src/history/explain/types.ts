@@ -1,4 +1,6 @@
-/** What can be asked about a history, and the answers as data. Words are made from them elsewhere. */
+/**
+ * The queries that can be asked about a history, and their results as plain data. `narration` turns these into text.
+ */
 import type { Configuration, Index, ServerId, Term } from '../../raft/core/types.ts';
 import type { CatchUpBlocker } from '../../raft/membership/catch-up.ts';
 import type { ChangeBlocker, ChangeCommitRule } from '../../raft/membership/changes.ts';
@@ -17,86 +19,86 @@ export type ExplanationQuery =
   | { readonly about: 'event'; readonly event: EventId }
   /** Why this entry is in this log. */
   | { readonly about: 'entry'; readonly server: ServerId; readonly index: Index; readonly term: Term }
-  /** Why this leader cannot send the entry to whoever lacks it. */
+  /** Why this leader cannot send the entry to followers that are missing it. */
   | { readonly about: 'unsent'; readonly server: ServerId; readonly index: Index }
-  /** Why this server has the role, or the status, that it has now. */
+  /** Why this server has its current role or status. */
   | { readonly about: 'role'; readonly server: ServerId }
-  /** Why this message is on its way: the event that sent it. */
+  /** Why this message was sent. */
   | { readonly about: 'message'; readonly message: MessageId }
   /** Why a client's operation has this outcome, or none yet. */
   | { readonly about: 'operation'; readonly operation: number }
-  /** The same for the last operation of a client. */
+  /** Why a client's latest operation has this outcome, or none yet. */
   | { readonly about: 'client'; readonly client: number }
-  /** Why there is no leader, or who leads. */
+  /** How the current leader was elected, or why there is none. */
   | { readonly about: 'leader' }
-  /** Why the votes and copies of this server do not count. */
+  /** Why this server's votes and replicas do not count. */
   | { readonly about: 'voter'; readonly server: ServerId }
-  /** Why this server goes by other members than the leader (MC-2). */
+  /** Why this server uses a different configuration than the leader (MC-2). */
   | { readonly about: 'members'; readonly server: ServerId }
-  /** Why the members have not changed as they are to, or the event that changed them last, or gave that up. */
+  /** What a pending membership change is waiting for, or how the last change ended. */
   | { readonly about: 'change' };
 
 /** One step of a causal chain. */
 export interface CausalLink {
   readonly row: EventRow;
-  /** How this step led to the next one towards the event in question. */
+  /** How this step led to the next one in the chain. */
   readonly by: CausalLinkKind;
-  /** With `behind`: who was left behind, and where its log ended then. */
+  /** Set for `behind`: the server that fell behind, and its last log index at that time. */
   readonly left?: { readonly server: ServerId; readonly last: Index };
 }
 export type CausalLinkKind =
-  /** It sent the message that arrived, or was lost. */
+  /** The step sent the message that later arrived or was lost. */
   | 'message'
-  /** It set the timer that ran out. */
+  /** The step set the timer that later expired. */
   | 'timer'
-  /** It issued the disk write. */
+  /** The step issued the disk write. */
   | 'write'
-  /** It is an act of the user's, or what the user set off. */
+  /** The step is a user command, or a direct result of one. */
   | 'act'
-  /** Nothing came because of it: a cut, a crash, a loss. */
+  /** The step is a cut, crash or loss that kept a message from arriving. */
   | 'silence'
-  /** It kept entries from a server, which is sent a snapshot now. */
+  /** The step kept entries from a server that now needs a snapshot. */
   | 'behind'
-  /** It set the pace of a clock, or made a link flaky or slow. */
+  /** The step changed a clock's rate, or made a link flaky or slow. */
   | 'setting'
-  /** It belongs to what a client asked for, or was told. */
+  /** The step is part of a client's request or of its response. */
   | 'client'
-  /** Earlier at the same server: it made the state that decided. */
+  /** The step produced the state that a later decision depended on. */
   | 'state'
-  /** The event in question itself. */
+  /** The step is the event being explained. */
   | 'self';
 
 export interface Explanation {
   readonly query: ExplanationQuery;
-  /** The moment that it is true of. */
+  /** The time at which the explanation holds. */
   readonly now: Micros;
-  /** The event that answers the question: it appended the entry, made the leader. Null when nothing did. */
+  /** The event that the query is about, such as the append of the entry or the election; null if there is none. */
   readonly event: EventRow | null;
-  /** Oldest first; the last is the event itself. It begins at a timer, a client, a fault or an act. */
+  /** The causal chain, oldest first and ending with `event`. It starts at a timer, a client, a fault or a command. */
   readonly causes: readonly CausalLink[];
-  /** What it led to so far, in the order of time. */
+  /** The effects of the event so far, oldest first. */
   readonly effects: readonly EventRow[];
-  /** Messages it sent that are still on their way. */
+  /** The messages that the event sent and that are still in flight. */
   readonly inFlight: readonly {
     readonly message: MessageId;
     readonly kind: MessageKind;
     readonly to: ServerId;
     readonly deliverAt: Micros;
   }[];
-  /** About an entry, a role: what is missing. Null when nothing is. */
+  /** What is preventing progress; null if nothing is. */
   readonly diagnosis: Diagnosis | null;
-  /** What the event decided, and who agreed: an election, a commit. Null where it decided nothing. */
+  /** The election or commit that the event decided, with its quorum; null if it decided neither. */
   readonly decision: QuorumDecision | null;
-  /** Of the properties that the event broke, those that stand on decisions: which, and whose majorities should have met. */
+  /** The conflicting decisions behind each safety violation in the event, for those violations that have any. */
   readonly quorumConflicts: readonly QuorumConflict[];
 }
 
-/** The decisions behind a broken property (Figure 10). */
+/** The quorum decisions behind a safety violation (Figure 10). */
 export interface QuorumConflict {
   readonly violation: Violation;
-  /** Two that exclude each other, the earlier one first; or one alone, which no majority has made. */
+  /** Two conflicting decisions, the earlier one first, or a single decision that was made without a majority. */
   readonly decisions: readonly QuorumDecision[];
-  /** Who agreed to both, and why that did not help; nobody where the two quorums do not meet. */
+  /** The servers in both quorums, and why each did not prevent the conflict. Empty if the quorums are disjoint. */
   readonly overlap: readonly QuorumOverlap[];
 }
 export interface QuorumOverlap {
@@ -104,18 +106,24 @@ export interface QuorumOverlap {
   readonly because: OverlapFailure;
 }
 export type OverlapFailure =
-  /** Of two elections: it voted in both. */
+  /** The server voted in both elections. */
   | 'votedTwice'
-  /** It was counted for a vote that it did not give, or for an entry that it never had. */
+  /**
+   * The server was counted for a vote that it did not cast (`notVoted`), or for an entry that it never had
+   * (`neverHad`).
+   */
   | 'notVoted'
   | 'neverHad'
-  /** Of a commit and an election: it had the entry, and voted for a log that is newer and lacks it; or against RV-3. */
+  /**
+   * The server had the committed entry but voted for a candidate without it, whose log was more up-to-date (`newerLog`)
+   * or was not (`olderLog`, which breaks RV-3).
+   */
   | 'newerLog'
   | 'olderLog'
-  /** It had the entry no more when it voted; or not yet. */
+  /** The server voted after losing the entry (`lostEntry`), or before receiving it (`votedBefore`). */
   | 'lostEntry'
   | 'votedBefore'
-  /** Of two commits: it put one entry in the place of the other. */
+  /** The server replaced one committed entry with the other. */
   | 'replacedEntry';
 
 /** `safe`: no future leader can overwrite the entry. `undecided`: the logs by themselves do not settle it. */
@@ -130,34 +138,39 @@ export type Diagnosis =
       readonly kind: 'notCommitted';
       readonly index: Index;
       readonly term: Term;
-      /** How many of the members have stored it, and how many it takes; `group`: of whom, while old and new ones decide. */
+      /**
+       * The number of voters that store the entry, and the number needed. During joint consensus, `group` says whether
+       * these refer to C_old or C_new.
+       */
       readonly copies: number;
       readonly needed: number;
       readonly group?: 'old' | 'new';
-      /** Every server has it and keeps it: it cannot be lost all the same. */
+      /**
+       * Whether every server has the entry and will keep it, so that it cannot be lost although it is not committed.
+       */
       readonly everywhere: boolean;
       /** Only for an entry from the starting logs, which may have been committed before the run began. */
       readonly safety?: EntrySafety;
-      /** Who would have to commit it; 0 when nobody leads. */
+      /** The leader that would have to commit the entry; 0 if there is none. */
       readonly leader: ServerId;
       readonly leaderTerm: Term;
       /**
-       * What stands in the way besides missing copies: nobody leads; the leader does not hold it; it is of an older term,
-       * so it waits for an entry of the leader's own (CM-1), or would if that rule were on; the leader can commit nothing
-       * new.
+       * The obstacle other than missing replicas; '' if there is none. `olderTerm` means that the entry needs a later
+       * entry from the leader's own term (CM-1), and `ruleOff` that it would if that rule were on. A
+       * `LeaderStuckReason` means that the leader cannot commit anything new.
        */
       readonly blocked: 'noLeader' | 'leaderLacksIt' | 'olderTerm' | 'ruleOff' | LeaderStuckReason | '';
-      /** With `olderTerm`: the leader's own entry that it waits for; 0 while there is none. */
+      /** For `olderTerm`, the index of the current-term entry that must be committed first; 0 if there is none yet. */
       readonly own: Index;
       readonly missing: readonly MissingCopy[];
     }
-  /** Another entry is committed in its place, or before it at `other`. */
+  /** A conflicting entry is committed at index `other`, which is this entry's index or an earlier one. */
   | {
       readonly kind: 'superseded';
       readonly index: Index;
       readonly term: Term;
       readonly other: Index;
-      /** It may stay all the same, since Raft's promises do not hold. */
+      /** Whether the entry may survive anyway, because a broken rule or lost disk has voided Raft's guarantees. */
       readonly stays: boolean;
     }
   /** An entry is committed, but this server does not know yet. */
@@ -169,46 +182,55 @@ export type Diagnosis =
       readonly leader: ServerId;
       readonly leaderTerm: Term;
       /**
-       * Nobody tells it, or nobody who has it; the leader waits itself, for answers or for an entry of its own term
-       * (CM-1); the leader knows, and does not reach it; '': it is told next.
+       * Why the server has not been informed. There is no leader, or the leader lacks the entry. The leader is itself
+       * waiting for responses (`answers`) or for an entry of its own term (`olderTerm`, CM-1). The leader cannot reach
+       * the server (`unreached`). '' means that the server is about to be informed.
        */
       readonly blocked: 'noLeader' | 'leaderLacksIt' | 'answers' | 'olderTerm' | 'unreached' | '';
       readonly own: Index;
       readonly missing: readonly MissingCopy[];
     }
-  /** An entry lies in this server's snapshot, so it can be sent to nobody; `last`: the snapshot's last entry. */
+  /** The entry has been compacted at this server and cannot be sent. `last` is the snapshot's last included index. */
   | {
       readonly kind: 'compacted';
       readonly server: ServerId;
       readonly index: Index;
       readonly last: Index;
-      /** It leads, so others may need the entry of it. */
+      /** Whether the server is a leader, so that followers may need the entry from it. */
       readonly leads: boolean;
-      /** Who lacks the entry; nobody where it does not lead. */
+      /** The servers that are missing the entry; empty if this server is not a leader. */
       readonly missing: readonly MissingCopy[];
     }
-  /** LT-1: a leader takes no commands, because it is handing over to `to`; at `at` it gives that up. */
+  /**
+   * The leader accepts no commands because it is transferring leadership to `to` (LT-1). The transfer times out at
+   * `at`.
+   */
   | {
       readonly kind: 'handsOver';
       readonly leader: ServerId;
       readonly to: ServerId;
       readonly at: Micros;
-      /** What its successor lacks of the log; null once it has been sent the call to lead. */
+      /** Why the target's log is not up to date yet; null once TimeoutNow has been sent. */
       readonly missing: MissingCopy | null;
     }
-  /** The members are to change, and have not yet, or not for good. */
+  /** A membership change has been requested but is not committed yet. */
   | { readonly kind: 'changePending'; readonly wait: MembershipChangeWait }
-  /** The votes and copies of a server do not count. */
+  /** A server's votes and replicas do not count. `newcomer` is a new server that has never been a member. */
   | {
       readonly kind: 'noVoter';
       readonly server: ServerId;
       readonly as: 'learner' | 'newcomer' | 'removed';
-      /** It is to become a voter: what that waits for. */
+      /** What the server's promotion to voter is waiting for; null if none was requested. */
       readonly wait: MembershipChangeWait | null;
-      /** MC-12: it goes on standing for election, which may end the term of any leader, or is ignored (PV-2, CQ-3). */
+      /**
+       * Whether a removed server's elections depose leaders (MC-12) or are ignored (PV-2, CQ-3); '' if it starts none.
+       */
       readonly disturbs: 'deposes' | 'ignored' | '';
     }
-  /** A server goes by other members than the leader; `since`: by which entry, 0 for what the run began with. */
+  /**
+   * A server uses the configuration `own`, and the leader uses `now`. `since` and `leaderSince` are the indexes of
+   * their entries, or 0 for the initial configuration.
+   */
   | {
       readonly kind: 'configurationDiffers';
       readonly server: ServerId;
@@ -218,70 +240,79 @@ export type Diagnosis =
       readonly now: Configuration;
       readonly leaderSince: Index;
       /**
-       * It lacks the leader's entry; its own is not in the leader's log; it is sent nothing more; it has the entry, which
-       * counts once applied.
+       * The server is missing the leader's entry (`behind`), has an entry that the leader does not (`diverged`), no
+       * longer gets messages (`removed`), or has the entry but has not applied it (`notApplied`).
        */
       readonly because: 'behind' | 'diverged' | 'removed' | 'notApplied';
       readonly missing: MissingCopy | null;
     }
-  /** Nobody leads, or whoever leads can commit nothing new. */
+  /** There is no leader, or the leader cannot commit anything new. */
   | {
       readonly kind: 'noLeader';
       readonly needed: number;
-      /** Of whom so many are needed, while old and new members both decide. */
+      /** During joint consensus, whether `needed` refers to C_old or C_new. */
       readonly group?: 'old' | 'new';
-      /** Who leads all the same; 0 for nobody. */
+      /** The leader that cannot commit; 0 if there is no leader. */
       readonly leader: ServerId;
       readonly leaderTerm: Term;
-      /** How many members are up, and how many can talk with one of them at most, itself included. */
+      /**
+       * The number of voters that are up, and the largest number that any one server can communicate with, including
+       * itself.
+       */
       readonly up: number;
       readonly most: number;
       readonly candidates: readonly Candidacy[];
-      /** Who hears that leader, which can commit nothing, and so wants no other (PV-2, CQ-3). */
+      /** The servers that still hear from that leader, and therefore reject other candidates (PV-2, CQ-3). */
       readonly stickyVoters: readonly ServerId[];
-      /** CQ-1: that leader will step down for want of answers, or before that for the term that somebody answers with. */
+      /**
+       * Whether CheckQuorum will make that leader step down (CQ-1). `newerTerm` means that a response with a newer term
+       * will do so first.
+       */
       readonly checksQuorum: 'on' | 'off' | 'ruleOff' | 'newerTerm';
-      /** Timers and votes do not go together (EL-7): a round of votes may take longer than a timer; null when not. */
+      /** Set if a vote round can take longer than the shortest election timeout (EL-7); otherwise null. */
       readonly slow: { readonly round: Micros; readonly shortest: Micros; readonly longest: Micros } | null;
       /** Present when no server can ever be elected. */
       readonly deadlock?: ElectionDeadlock;
-      /** Whose election timer ends first, and when; 0 when all hear a leader, or none ends by itself: see `manual`. */
+      /**
+       * The server whose election timer expires first, and when. `next` is 0 if every server hears from a leader or the
+       * clock is `manual`.
+       */
       readonly next: ServerId;
       readonly at: Micros;
       readonly manual: boolean;
     };
 
-/** What a change of the members waits for. */
+/** What a membership change is waiting for. */
 export interface MembershipChangeWait {
-  /** 0 for nobody. */
+  /** 0 if there is no leader. */
   readonly leader: ServerId;
   /**
-   * The rule that lets it not begin; while it is under way, the one by which it is committed: by old and new members (JC-1),
-   * or by the new ones (MC-3).
+   * The rule that keeps the change from starting. Once it has started, the rule by which it commits: majorities of both
+   * C_old and C_new (JC-1), or of C_new only (MC-3).
    */
   readonly rule: ChangeBlocker | CatchUpBlocker | ChangeCommitRule | 'noLeader';
-  /** The entry that must be committed, or that future voters must reach; 0 where there is none yet. */
+  /** The entry that must be committed, or that the new servers must catch up to; 0 if there is none yet. */
   readonly index: Index;
-  /** MC-7: who catches up, and in which round. */
+  /** The current catch-up round, and the servers that are catching up (MC-7). */
   readonly round: number;
   readonly servers: readonly ServerId[];
   readonly missing: readonly MissingCopy[];
 }
 
-/** Why a leader commits nothing, whatever it holds. */
+/** Why a leader cannot commit any entry. */
 export type LeaderStuckReason = Exclude<IsolationReason, ''> | 'paused';
 
-/** What a server can know of another: the last it heard from it. */
+/** What a server knows about another server from the last message it received from it. */
 export interface LastHeard {
   readonly server: ServerId;
-  /** NO_EVENT when it has heard nothing since it started. */
+  /** The event that delivered the message; NO_EVENT if there was none since the receiver started. */
   readonly event: EventId;
   readonly at: Micros;
-  /** Its own; of a supporter the one about which it was asked. */
+  /** The sender's term. For a `supporter`, this is the term that the pre-vote was for. */
   readonly term: Term;
-  /** What the message showed its sender to be; a supporter would vote for the server (PV-2). */
+  /** The sender's role as far as the message shows it. A `supporter` granted this server a pre-vote (PV-2). */
   readonly role: 'leader' | 'candidate' | 'preCandidate' | 'follower' | 'supporter' | 'unknown';
-  /** Last index that it has shown to hold; 0 when none was shown. */
+  /** The last log index that the message shows the sender to have; 0 if it shows none. */
   readonly lastIndex: Index;
 }
 export interface ServerKnowledge {

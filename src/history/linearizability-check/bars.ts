@@ -1,4 +1,4 @@
-/** The operations up to the present as the page draws and lists them, with the order that explains them. */
+/** Prepares client operations for the history chart and the linearization list, up to the present. */
 import type { SimOperation } from '../../sim/state/operation.ts';
 import { isStale } from '../../sim/clients/stale-reads.ts';
 import type { History } from '../record/history.ts';
@@ -11,14 +11,17 @@ import { toOperationBar } from './operation-bar.ts';
 import { type LinearizedCall, countLinearizedBefore } from '../../sim/linearization/record.ts';
 import type { OperationBar, LinearizationTail, CheckedTimeRange } from '../client-verdict.ts';
 
-/** The eye cannot part more bars, and the answer stays about as small as a frame. */
+/** More bars could not be told apart on screen, and would make the worker's reply too large. */
 const MAX_BARS = 200;
-/** In a history this short the operations after a conflict get points too. That takes a check of the whole. */
+/**
+ * Up to this many operations, those after a conflict get linearization points too, which requires checking the whole
+ * history.
+ */
 const SHORT_HISTORY = 150;
 const MAX_LISTED = 8;
 const MAX_WAITING = 3;
 
-/** The bars of `clients` that touch the time range, in the order of their calls; null if there are too many. */
+/** Returns the bars of `clients` that overlap the time range, in order of their start; null if there are too many. */
 export function operationBarsIn(
   history: History,
   { from, to }: CheckedTimeRange,
@@ -30,31 +33,36 @@ export function operationBarsIn(
   const shown = all.filter(({ client }) => clients.includes(client)).sort((a, b) => a.id - b.id);
   if (shown.length > MAX_BARS) return null;
   if (shown.length === 0) return [];
-  const lastEvent = Math.max(...shown.map((one) => (one.outcome === 'done' ? one.returnedBy : world.events - 1)));
+  const lastEvent = Math.max(
+    ...shown.map((operation) => (operation.outcome === 'done' ? operation.returnedBy : world.events - 1)),
+  );
   const points = pointsBetween(history, shown[0]!.invokedBy, lastEvent + 1);
-  const timeOf = clockOf(history, all);
-  const wrongAt = history.conflict?.event ?? Infinity;
+  const timeOf = pointToTimeConverter(history, all);
+  const conflictEvent = history.conflict?.event ?? Infinity;
   return shown.map((operation): OperationBar => {
-    if (operation.returnedBy > wrongAt && isStale(world, operation))
+    if (operation.returnedBy > conflictEvent && isStale(world, operation))
       return { ...toOperationBar(operation), stale: true };
     const point = hasEffect(operation) ? points.get(operation.id) : undefined;
     return { ...toOperationBar(operation), ...(point !== undefined && { point: timeOf(point) }) };
   });
 }
 
-/** A read that still waits may have a place already, because of an answer that lies ahead. */
+/** A pending read is excluded, even if a response after the present has already placed it in the linearization. */
 const hasEffect = (operation: SimOperation): boolean => isWrite(operation) || operation.outcome === 'done';
 
-/** How much of an order the answers up to the present need. Writes behind the last of them owe their place to the future. */
-function neededIn(order: readonly LinearizedCall[], { events, clients }: World): number {
-  const isAnswered = ({ id, recorded }: LinearizedCall): boolean =>
+/**
+ * Returns the length of the prefix of `order` that the responses up to the present require. Pending writes after the
+ * last completed operation were placed only because of later responses.
+ */
+function requiredLength(order: readonly LinearizedCall[], { events, clients }: World): number {
+  const isCompleted = ({ id, recorded }: LinearizedCall): boolean =>
     recorded.return !== undefined && clients.open.every((waiting) => waiting.id !== id);
   let end = countLinearizedBefore(order, events);
-  while (end > 0 && !isAnswered(order[end - 1]!)) end--;
+  while (end > 0 && !isCompleted(order[end - 1]!)) end--;
   return end;
 }
 
-/** By the id of the operation. */
+/** Returns the linearization points in the given range of events, by operation id. */
 function pointsBetween(history: History, first: EventId, before: EventId): Map<number, number> {
   const { world, linearization } = history;
   if (checkLinearizability(history).kind === 'notLinearizable' && world.clients.nextOperation <= SHORT_HISTORY) {
@@ -64,14 +72,17 @@ function pointsBetween(history: History, first: EventId, before: EventId): Map<n
   const placed = [...linearization.keys.values()].flatMap(({ order }) =>
     order.slice(
       countLinearizedBefore(order, first),
-      Math.min(countLinearizedBefore(order, before), neededIn(order, world)),
+      Math.min(countLinearizedBefore(order, before), requiredLength(order, world)),
     ),
   );
   return new Map(placed.map(({ id, point }) => [id, point]));
 }
 
-/** Turns the checker's clock into time, evenly between calls and ends. So a point stays in its bar and in its order. */
-function clockOf({ world }: History, operations: readonly SimOperation[]): (point: number) => Micros {
+/**
+ * Converts the checker's event-based points to times. It interpolates between requests and responses, so each point
+ * stays inside its bar and in order.
+ */
+function pointToTimeConverter({ world }: History, operations: readonly SimOperation[]): (point: number) => Micros {
   const known = operations
     .flatMap(({ invokedBy, invokedAt, returnedBy, returnedAt, outcome }) => [
       { event: invokedBy, at: invokedAt },
@@ -90,7 +101,7 @@ export function linearizationTail(history: History): LinearizationTail {
   updateLinearization(history);
   const { world, linearization, conflict } = history;
   const waiting = new Map(world.clients.open.map((operation) => [operation.id, operation]));
-  const orders = [...linearization.keys.values()].map(({ order }) => ({ order, end: neededIn(order, world) }));
+  const orders = [...linearization.keys.values()].map(({ order }) => ({ order, end: requiredLength(order, world) }));
   const ends = orders.flatMap(({ order, end }) => order.slice(Math.max(0, end - MAX_LISTED - waiting.size), end));
   const listed = ends
     .sort((a, b) => a.point - b.point)
@@ -101,7 +112,7 @@ export function linearizationTail(history: History): LinearizationTail {
     last: listed.slice(-MAX_LISTED).map(toOperationBar),
     length: earlier + listed.length,
     waiting: world.clients.open
-      .filter((one) => !listed.includes(one))
+      .filter((operation) => !listed.includes(operation))
       .slice(0, MAX_WAITING)
       .map(toOperationBar),
     nextViolation: conflict !== null && conflict.event >= world.events ? conflict.event : null,

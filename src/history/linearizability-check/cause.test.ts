@@ -20,8 +20,8 @@ import { checkLinearizability } from './verdict.ts';
 import type { LinearizabilityConflict } from '../client-verdict.ts';
 
 function conflictIn(history: History): LinearizabilityConflict | null {
-  const finding = checkLinearizability(history);
-  return finding.kind === 'notLinearizable' ? finding.conflict : null;
+  const result = checkLinearizability(history);
+  return result.kind === 'notLinearizable' ? result.conflict : null;
 }
 
 const on = (option: OptionId): ScriptStep => ['setOption', { option, state: 'on' }];
@@ -39,8 +39,8 @@ const underLease = (before: ScriptStep, ...after: ScriptStep[]): ScriptStep[] =>
   get('usual', 1),
   30,
 ];
-/** S3 is elected at once, after this was done to each of its voters. */
-const hurried = (
+/** Forces S3's election during the lease, after running the given commands on its voters S4 and S5. */
+const forcedElection = (
   ...names: readonly ('crash' | 'restart' | 'pause' | 'stall' | 'resume' | 'silence')[]
 ): ScriptStep[] => [
   LEASE,
@@ -57,23 +57,23 @@ const hurried = (
 ];
 
 test.each<[string, readonly ScriptStep[], object, WhatIfSwitch]>([
-  ['a read that names an unsafe way', readAtOldLeader('leader'), { way: 'leader' }, 'readIndex'],
-  ['an unsafe way for all', [['setReads', { way: 'any' }], ...readAtOldLeader('usual')], { way: 'any' }, 'log'],
+  ['a single read with an unsafe mode', readAtOldLeader('leader'), { way: 'leader' }, 'readIndex'],
+  ['an unsafe default read mode', [['setReads', { way: 'any' }], ...readAtOldLeader('usual')], { way: 'any' }, 'log'],
   [
-    'RI-3 off',
+    'ReadIndex without a heartbeat round',
     [ruleOff('readsUnconfirmed'), ...readAtOldLeader('usual')],
     { rule: 'readsUnconfirmed' },
     'readsUnconfirmed',
   ],
   [
-    'a lease without loyalty',
-    [on('leases'), ruleOff('leasesWithoutLoyalty'), ...hurried().slice(1, -2), get('lease', 1), 30],
+    'a lease without leader stickiness',
+    [on('leases'), ruleOff('leasesWithoutLoyalty'), ...forcedElection().slice(1, -2), get('lease', 1), 30],
     { rule: 'leasesWithoutLoyalty' },
     'leasesWithoutLoyalty',
   ],
   [
-    'voters that restart',
-    [ruleOff('votesAfterRestart'), ...hurried('crash', 'restart')],
+    'voters that do not wait after a restart',
+    [ruleOff('votesAfterRestart'), ...forcedElection('crash', 'restart')],
     { rule: 'votesAfterRestart' },
     'votesAfterRestart',
   ],
@@ -84,29 +84,29 @@ test.each<[string, readonly ScriptStep[], object, WhatIfSwitch]>([
     { command: { name: 'pause' } },
     'readIndex',
   ],
-  ['timers that jump', hurried('silence'), { command: { name: 'timeout' } }, 'readIndex'],
+  ['timers that expire early', forcedElection('silence'), { command: { name: 'timeout' } }, 'readIndex'],
   ['a retry without a session', INCREMENT_AGAIN, { kind: 'noSession' }, 'sessions'],
   [
-    'CL-3 off',
+    'sessions that execute duplicates',
     [on('sessions'), ruleOff('executesRepeats'), ...INCREMENT_AGAIN],
     { rule: 'executesRepeats' },
     'executesRepeats',
   ],
-])('%s: the reason is found, and a replay with its cure has no conflict', (_, steps, reason, cure) => {
+])('%s: finds the reason, and a replay with the fix has no conflict', (_, steps, reason, fix) => {
   const branches = createBranches(scriptedHistory(steps));
   expect(conflictIn(shownHistory(branches))?.cause).toMatchObject({ server: 1, reason });
 
-  expect(replayWith(branches, cure, () => false).ok).toBe(true);
-  const cured = shownHistory(branches);
-  const restored = restoreBranches(cured.end.run, serializeBranches(branches), () => false)!;
-  expect(stateHash(shownHistory(restored.branches).end)).toBe(stateHash(cured.end));
-  expect(conflictIn(playScript(cured, [300]))).toBeNull();
+  expect(replayWith(branches, fix, () => false).ok).toBe(true);
+  const fixed = shownHistory(branches);
+  const restored = restoreBranches(fixed.end.run, serializeBranches(branches), () => false)!;
+  expect(stateHash(shownHistory(restored.branches).end)).toBe(stateHash(fixed.end));
+  expect(conflictIn(playScript(fixed, [300]))).toBeNull();
 
   undo(branches);
   expect(conflictIn(shownHistory(branches))).not.toBeNull();
 });
 
-test('a stale read comes with the write that it missed, whose value is told only while the key has it', () => {
+test('reports the write that a stale read missed, and its value only while the key still has it', () => {
   const history = scriptedHistory(readAtOldLeader('leader'));
   expect(conflictIn(history)).toMatchObject({
     operations: [
@@ -119,7 +119,7 @@ test('a stale read comes with the write that it missed, whose value is told only
   expect(conflictIn(playScript(history, [set('3', 3, 2), 60]))).toMatchObject({ missed: { value: '2' }, newer: null });
 });
 
-test('an old value that a late copy has written again is no stale read', () => {
+test('attributes an old value to a delayed duplicate write rather than to a stale read', () => {
   const history = scriptedHistory([set('1', 1)]);
   const message = history.world.nextMessage;
   playScript(history, [['duplicate', { message: message - 1 }], ['hold', { message }], 60]);

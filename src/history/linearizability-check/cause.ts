@@ -1,6 +1,6 @@
 /**
- * The event in Raft behind a conflict. The order of the log explains every history, unless a read was served from too old
- * a store, or an operation has two entries. So one of these is looked for.
+ * Finds the Raft event that caused a linearizability conflict. The log order is a valid linearization unless a read was
+ * served from a stale state machine or an operation has two entries, so those are the two causes to look for.
  */
 import type { Entry } from '../../raft/core/log.ts';
 import { serialOf } from '../../raft/clients/sessions.ts';
@@ -24,10 +24,12 @@ interface Write {
   readonly command: Command;
 }
 
-/** So many entries are traced back to their operations: each may take a replay. */
+/** The most entries that are traced back to their operations. Each may require a replay. */
 const MAX_TRACED = 400;
 
-/** The read among `operations` whose server lacked a write that some client had been shown before the read began. */
+/**
+ * Finds a read among `operations` whose server was missing a write that some client had seen before the read started.
+ */
 export function findStaleReadCause(
   history: History,
   operations: readonly SimOperation[],
@@ -36,40 +38,40 @@ export function findStaleReadCause(
     if (isWrite(read) || read.way === 'log') continue;
     const initial = initialWrites(history.end, read.invokedBy).length;
     const ahead = operationsAheadOf(history.end, toServedRead(read));
-    const shown = ahead.reduce((highest, { index }) => Math.max(highest, index), initial);
-    const lacked = writesTo(history, operationKey(read), read.index, shown).at(-1)?.entry;
-    if (lacked === undefined) continue;
-    const answer = eventOf(history, read.answeredBy)!;
-    const facts = { applied: read.index, missingIndex: lacked.index, successor: successorOf(history, answer) };
-    const reason = findStaleReadReason(history, read, answer, lacked);
-    return { read, cause: { kind: 'stale', ...placeOf(answer), ...facts, reason } };
+    const seenIndex = ahead.reduce((highest, { index }) => Math.max(highest, index), initial);
+    const missedEntry = writesTo(history, operationKey(read), read.index, seenIndex).at(-1)?.entry;
+    if (missedEntry === undefined) continue;
+    const response = eventOf(history, read.answeredBy)!;
+    const facts = { applied: read.index, missingIndex: missedEntry.index, successor: newerLeaderOf(history, response) };
+    const reason = findStaleReadReason(history, read, response, missedEntry);
+    return { read, cause: { kind: 'stale', ...locationOf(response), ...facts, reason } };
   }
   return null;
 }
 
-function successorOf({ end }: History, { id, after }: SimEvent): number {
+function newerLeaderOf({ end }: History, { id, after }: SimEvent): number {
   if (after?.volatile.role.name !== 'leader') return NOBODY;
   const later = [...allLeaders(end.ghost!)].filter(
-    (one) => one.term > after.persistent.currentTerm && one.electedBy < id,
+    (leader) => leader.term > after.persistent.currentTerm && leader.electedBy < id,
   );
   return later.sort((a, b) => b.term - a.term)[0]?.server ?? NOBODY;
 }
 
-/** The write with two entries that shows in the answers of `operations`. */
+/** Finds a write with two log entries that affected the results of `operations`. */
 export function findDuplicateExecution(history: History, operations: readonly SimOperation[]): AnomalyCause | null {
   const last = operations.at(-1)!;
   const writes = writesTo(history, operationKey(last), 0, Math.max(...operations.map(({ index }) => index)));
   const laterCopies = new Map<number, Write>();
-  for (const write of suspects(writes, operations)) {
-    const operation = operationBehind(history, write.entry);
+  for (const write of suspectedDuplicates(writes, operations)) {
+    const operation = operationOfEntry(history, write.entry);
     if (operation === null) continue;
     const second = laterCopies.get(operation.id);
     laterCopies.set(operation.id, write);
-    // CL-3: two entries that both name their session are executed once.
+    // Two entries that both carry a session and sequence number are executed only once (CL-3).
     if (second === undefined || (serialOf(write.command) && serialOf(second.command))) continue;
     return {
       kind: 'twice',
-      ...placeOf(eventOf(history, itemAt(history.end.ghost!.applied, second.entry.index - 1)!.event)!),
+      ...locationOf(eventOf(history, itemAt(history.end.ghost!.applied, second.entry.index - 1)!.event)!),
       write: toOperationBar(operation),
       entries: [write.entry.index, second.entry.index],
       reason: operation.clientId === 0 ? { kind: 'noSession' } : { kind: 'rule', rule: 'executesRepeats' },
@@ -78,12 +80,14 @@ export function findDuplicateExecution(history: History, operations: readonly Si
   return null;
 }
 
-/** The entries that say the same as one on which an answer rests, newest first. Most repeated writes do no harm. */
-function suspects(writes: readonly Write[], operations: readonly SimOperation[]): Write[] {
+/**
+ * Returns the entries whose command equals one that determined a result, newest first. Other duplicates are harmless.
+ */
+function suspectedDuplicates(writes: readonly Write[], operations: readonly SimOperation[]): Write[] {
   const texts = new Set<string>();
   for (const { index, command } of operations) {
     if (command['op'] === 'set') continue;
-    // A value comes from the last write that named one, and the increments since.
+    // A value is determined by the last `set` or `delete` and the increments since.
     for (
       let i = writes.findLastIndex(({ entry }) => entry.index < index + Number(command['op'] === 'get'));
       i >= 0;
@@ -99,16 +103,16 @@ function suspects(writes: readonly Write[], operations: readonly SimOperation[])
     .reverse();
 }
 
-/** As it was when its client sent the request that became this entry. */
-function operationBehind(history: History, { index, term }: Entry): SimOperation | null {
+/** Returns the operation as it was when its client sent the request that became this entry. */
+function operationOfEntry(history: History, { index, term }: Entry): SimOperation | null {
   let event = creationOf(history, index, term, history.end.events);
-  // A copy was sent by the act that duplicated the original.
+  // A duplicated message was sent by the `duplicate` command, so follow it back to the original.
   do event = event?.envelope ? eventOf(history, event.envelope.sentBy) : null;
   while (event?.command?.name === 'duplicate');
   return event?.operation ?? null;
 }
 
-/** The committed writes to `key` behind index `after`, up to `last`. */
+/** Returns the committed writes to `key` after index `after`, up to `last`. */
 function writesTo({ end: { ghost } }: History, key: string, after: Index, last: Index): Write[] {
   const rows = ghost?.ledger.items.slice(after, Math.min(last, ghost.ledger.length)) ?? [];
   return rows.flatMap(({ entry, entry: { payload } }) =>
@@ -118,7 +122,7 @@ function writesTo({ end: { ghost } }: History, key: string, after: Index, last: 
   );
 }
 
-const placeOf = ({ id, at, server }: SimEvent): Pick<AnomalyCause, 'event' | 'at' | 'server'> => ({
+const locationOf = ({ id, at, server }: SimEvent): Pick<AnomalyCause, 'event' | 'at' | 'server'> => ({
   event: id,
   at,
   server,

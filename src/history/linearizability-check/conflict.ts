@@ -1,4 +1,4 @@
-/** The checker's conflict in the terms of the run. */
+/** Translates a conflict found by the checker into the operations and events of the run. */
 import type { History } from '../record/history.ts';
 import { itemAt } from '../../sim/util/append-only-list.ts';
 import { findDuplicateExecution, findStaleReadCause } from './cause.ts';
@@ -6,7 +6,7 @@ import { toOperationBar } from './operation-bar.ts';
 import type { LinearizabilityConflict } from '../client-verdict.ts';
 import type { Refutation } from '../../sim/linearization/incremental-check.ts';
 
-/** A frame stays small, and their numbers have one digit. */
+/** Keeps the worker's reply small, and the numbers that label the operations to one digit. */
 const MAX_REPORTED = 9;
 
 export function explainRefutation(
@@ -14,12 +14,12 @@ export function explainRefutation(
   { kind, minimal, operations, withInitial }: Refutation,
 ): LinearizabilityConflict {
   const last = operations.at(-1)!;
-  // What looks stale to clients may be a write that was executed again, so the log says which it is.
-  // Once a safety property is broken, there is no single log to ask.
+  // A read that looks stale to clients may be caused by a write that executed twice, so the log decides which it is.
+  // After a safety violation, there is no single log to consult.
   const hasOneLog = (itemAt(history.end.violations, 0)?.event ?? Infinity) > last.returnedBy;
   const stale = hasOneLog ? findStaleReadCause(history, operations) : null;
   const wrong = stale?.read ?? last;
-  const isOld = wrong === last && (kind === 'staleRead' || kind === 'backInTime');
+  const returnedOldValue = wrong === last && (kind === 'staleRead' || kind === 'backInTime');
   const other = operations.at(-2);
   return {
     event: last.returnedBy,
@@ -28,7 +28,7 @@ export function explainRefutation(
     minimal,
     withInitial,
     wrong: toOperationBar(wrong),
-    missed: isOld && other !== undefined && other.returnedBy < last.invokedBy ? toOperationBar(other) : null,
+    missed: returnedOldValue && other !== undefined && other.returnedBy < last.invokedBy ? toOperationBar(other) : null,
     newer: null,
     cause: stale?.cause ?? (hasOneLog ? findDuplicateExecution(history, operations) : null),
   };

@@ -10,6 +10,6 @@ export function toOperationBar(operation: SimOperation): OperationBar {
   const value = op === 'set' ? String(command['value']) : hasValue ? result : null;
   const end = outcome === 'pending' ? { to: Infinity, event: invokedBy } : { to: returnedAt, event: returnedBy };
   const { retries } = operation;
-  const trouble = { ...(retries > 0 && { retries }), ...(remark === 'expired' && { expired: true as const }) };
-  return { id, client, op, key: operationKey(operation), value, outcome, from: invokedAt, ...end, ...trouble };
+  const flags = { ...(retries > 0 && { retries }), ...(remark === 'expired' && { expired: true as const }) };
+  return { id, client, op, key: operationKey(operation), value, outcome, from: invokedAt, ...end, ...flags };
 }

@@ -6,21 +6,21 @@ import { compareReadModes } from './read-mode-comparison.ts';
 
 const never = () => false;
 const table = (steps: Parameters<typeof scriptedHistory>[0]) =>
-  compareReadModes(scriptedHistory(steps), never)!.ways.map(({ way, read, verdict }) => [
-    way,
+  compareReadModes(scriptedHistory(steps), never)!.ways.map(({ way: readMode, read, verdict }) => [
+    readMode,
     read!.value,
     read!.stale === true,
     verdict,
   ]);
 
-test('at a deposed leader two ways are stale; the others are silent, or right once the network is healed', () => {
+test('at a deposed leader, the two local read modes are stale, and the others wait until the network heals', () => {
   const stale = [
     ['any', '1', true, 'notLinearizable'],
     ['leader', '1', true, 'notLinearizable'],
   ];
   const safe = (value: string | null) =>
-    ['log', 'readIndex', 'lease', 'follower'].map((way) => [way, value, false, 'linearizable']);
-  // Without a timer that is made to run out: a lease assumes that none is.
+    ['log', 'readIndex', 'lease', 'follower'].map((readMode) => [readMode, value, false, 'linearizable']);
+  // The forced timeout is replaced by a wait, because leases assume that timers do not expire early.
   const steps = readAtOldLeader('leader').flatMap((step) =>
     Array.isArray(step) && step[0] === 'timeout' ? 600 : [step],
   );
@@ -28,25 +28,25 @@ test('at a deposed leader two ways are stale; the others are silent, or right on
   expect(table([...steps, ['healAll', {}]])).toEqual([...stale, ...safe('2')]);
 });
 
-test('the line stays as it is, and its own way is marked', () => {
+test('marks the branch’s own read mode and leaves the branch unchanged', () => {
   const history = scriptedHistory([set('1', 1), 60, get('usual', 1), 60]);
   const before = stateHash(history.end);
-  const { ways } = compareReadModes(history, never)!;
-  expect(ways.filter(({ isShown }) => isShown).map(({ way }) => way)).toEqual(['readIndex']);
+  const { ways: outcomes } = compareReadModes(history, never)!;
+  expect(outcomes.filter(({ isShown }) => isShown).map(({ way: readMode }) => readMode)).toEqual(['readIndex']);
   expect(stateHash(history.end)).toBe(before);
 });
 
-test('busy clients are compared by their counts: a store answers sooner than a majority', () => {
-  const { read, ways } = compareReadModes(scriptedHistory(busyClients('any', 0)), never)!;
-  const [any, , , readIndex] = ways;
+test('compares busy clients by totals, in which local reads are faster than ReadIndex but can be stale', () => {
+  const { read, ways: outcomes } = compareReadModes(scriptedHistory(busyClients('any', 0)), never)!;
+  const [any, , , readIndex] = outcomes;
   expect([read, any!.stale > 0, readIndex!.stale, any!.wait! < readIndex!.wait!]).toEqual([null, true, 0, true]);
 });
 
-test('a line that takes too long has no table', () => {
+test('returns null if the replays exceed the time budget', () => {
   expect(compareReadModes(scriptedHistory([...busyClients('any', 0), 20_000]), () => true)).toBeNull();
 });
 
-test('stale reads after the first wrong answer are marked too, and a right one is not', () => {
+test('marks stale reads after the first conflict, but not correct reads', () => {
   const history = scriptedHistory([
     ...readAtOldLeader('leader'),
     set('3', 3),

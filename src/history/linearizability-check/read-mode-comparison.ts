@@ -1,4 +1,6 @@
-/** The same line with each way of reading: the same start, the same acts, and what the clients are told. */
+/**
+ * Replays a branch with each read mode, using the same start and commands, and compares the results that clients get.
+ */
 import { checkHistory } from '../../linearizability/check.ts';
 import { SECOND } from '../../sim/util/time.ts';
 import { forkWithSwitch } from '../branches/what-if.ts';
@@ -17,56 +19,58 @@ import { isWrite, operationKey } from '../../sim/linearization/checker-calls.ts'
 import { toOperationBar } from './operation-bar.ts';
 import type { ReadModeComparison, ReadModeOutcome } from '../client-verdict.ts';
 
-/** Each line goes so far beyond the present: a safe read may take some elections. */
+/** Each replay continues this far past the present, because a safe read may have to wait for an election. */
 const LOOKAHEAD: Micros = SECOND;
 
-/** Null if it is `exhausted` before all six are lived. */
+/** Returns null if the time budget (`exhausted`) runs out before all read modes have been replayed. */
 export function compareReadModes(history: History, exhausted: () => boolean): ReadModeComparison | null {
   const until = history.world.now + LOOKAHEAD;
-  const read = readInQuestion(history);
-  const ways: ReadModeOutcome[] = [];
-  for (const way of READ_MODE_IDS) {
-    const other = forkWithSwitch(history, way)?.history;
-    const line = other ?? forkUnchanged(history);
-    if (!catchUp(line, { events: Infinity, now: until }, exhausted)) return null;
-    ways.push({ way, isShown: other === undefined, ...outcomeIn(line.world, read) });
+  const read = readToCompare(history);
+  const outcomes: ReadModeOutcome[] = [];
+  for (const readMode of READ_MODE_IDS) {
+    const switched = forkWithSwitch(history, readMode)?.history;
+    const replay = switched ?? forkUnchanged(history);
+    if (!catchUp(replay, { events: Infinity, now: until }, exhausted)) return null;
+    outcomes.push({ way: readMode, isShown: switched === undefined, ...outcomeIn(replay.world, read) });
   }
-  // Clients that work by themselves do other things once an answer comes sooner or later.
-  const isInAll = read !== undefined && ways.every((outcome) => outcome.read !== null);
-  return { until, read: isInAll ? toOperationBar(read) : null, ways };
+  // Automatic clients issue different operations when responses come earlier or later, so the read may not recur.
+  const isInAll = read !== undefined && outcomes.every((outcome) => outcome.read !== null);
+  return { until, read: isInAll ? toOperationBar(read) : null, ways: outcomes };
 }
 
 function forkUnchanged(history: History): History {
-  const line = forkHistory(history);
-  line.world.run = history.end.run;
-  return line;
+  const replay = forkHistory(history);
+  replay.world.run = history.end.run;
+  return replay;
 }
 
 const readsIn = ({ clients: { closed, open } }: World): SimOperation[] =>
   [...toArray(closed), ...open].filter((operation) => !isWrite(operation)).sort((a, b) => a.id - b.id);
 
-/** The one that was told something wrong, else the last one. */
-function readInQuestion(history: History): SimOperation | undefined {
-  const finding = checkLinearizability(history);
+/** Returns the read that caused the conflict, or otherwise the last read. */
+function readToCompare(history: History): SimOperation | undefined {
+  const result = checkLinearizability(history);
   const reads = readsIn(history.world);
-  return reads.find(({ id }) => finding.kind === 'notLinearizable' && id === finding.conflict.wrong.id) ?? reads.at(-1);
+  return reads.find(({ id }) => result.kind === 'notLinearizable' && id === result.conflict.wrong.id) ?? reads.at(-1);
 }
 
-function outcomeIn(world: World, asked: SimOperation | undefined): Omit<ReadModeOutcome, 'way' | 'isShown'> {
+function outcomeIn(world: World, comparedRead: SimOperation | undefined): Omit<ReadModeOutcome, 'way' | 'isShown'> {
   const reads = readsIn(world);
-  const waits = reads.flatMap(({ outcome, invokedAt, returnedAt }) =>
+  const latencies = reads.flatMap(({ outcome, invokedAt, returnedAt }) =>
     outcome === 'done' ? returnedAt - invokedAt : [],
   );
   const same = reads.findLast(
     (read) =>
-      read.client === asked?.client && read.invokedAt === asked.invokedAt && operationKey(read) === operationKey(asked),
+      read.client === comparedRead?.client &&
+      read.invokedAt === comparedRead.invokedAt &&
+      operationKey(read) === operationKey(comparedRead),
   );
   return {
     read: same === undefined ? null : { ...toOperationBar(same), ...(isStale(world, same) && { stale: true }) },
     reads: reads.length,
-    answered: waits.length,
+    answered: latencies.length,
     stale: reads.filter((read) => isStale(world, read)).length,
-    wait: waits.sort((a, b) => a - b)[(waits.length - 1) >> 1] ?? null,
+    wait: latencies.sort((a, b) => a - b)[(latencies.length - 1) >> 1] ?? null,
     verdict: checkHistory(clientHistory(world).recorded).kind,
   };
 }

@@ -1,4 +1,6 @@
-/** Why a server could answer from a stale store: the way of reading, a rule that is off, or a lease that outlasted its ground. */
+/**
+ * Finds why a server could serve a stale read: an unsafe read mode, a broken rule, or a lease whose assumptions failed.
+ */
 import { isLeaseRead } from '../../raft/clients/reads.ts';
 import type { Entry } from '../../raft/core/log.ts';
 import type { MutantId } from '../../raft/mutants/index.ts';
@@ -14,49 +16,58 @@ import type { RunCommand, SimEvent } from '../../sim/state/types.ts';
 import { nodeOf, type World } from '../../sim/state/world.ts';
 import type { AnomalyReason } from '../client-verdict.ts';
 
-/** `answer`: the event that served `read` from a store without the entry `lacked`. */
+/** `response` is the event that served the read from a state machine without `missedEntry`. */
 export function findStaleReadReason(
   history: History,
-  { way }: SimOperation,
-  answer: SimEvent,
-  lacked: Entry,
+  { way: readMode }: SimOperation,
+  response: SimEvent,
+  missedEntry: Entry,
 ): AnomalyReason | null {
-  if (way !== null && !readModeOf(way).isSafe) return { kind: 'way', way };
-  const world = worldAfter(history, answer);
-  // No later leader wrote it: whoever served the read had the entry, and did not know that it was committed.
-  if (lacked.term <= answer.after!.persistent.currentTerm) {
+  if (readMode !== null && !readModeOf(readMode).isSafe) return { kind: 'way', way: readMode };
+  const world = worldAfter(history, response);
+  // The entry is not from a later term, so the server had it but did not know that it was committed.
+  if (missedEntry.term <= response.after!.persistent.currentTerm) {
     return ifOff(world, 'readsBeforeCommit') ?? ifOff(world, 'readsUnconfirmed');
   }
-  return answer.fired.some(isLeaseRead) ? whyLeaseFailed(history, world, answer) : ifOff(world, 'readsUnconfirmed');
+  return response.fired.some(isLeaseRead) ? whyLeaseFailed(history, world, response) : ifOff(world, 'readsUnconfirmed');
 }
 
-/** LL-1, LL-2: another leader was elected while the lease lasted. */
-function whyLeaseFailed(history: History, world: World, answer: SimEvent): AnomalyReason {
+/** Finds why another leader could be elected while the lease was valid (LL-1, LL-2). */
+function whyLeaseFailed(history: History, world: World, response: SimEvent): AnomalyReason {
   if (!world.options.stickiness) return { kind: 'rule', rule: 'leasesWithoutLoyalty' };
-  let renewal = answer;
+  let renewal = response;
   while (!renewal.fired.some(isLeaseRenewal)) renewal = eventOf(history, renewal.previous)!;
-  const then = worldAfter(history, renewal);
-  const began = renewal.at - leaseDuration(then.dials);
-  const acts = history.commandEvents
-    .map((event, place) => ({ ...history.end.run.commands[place]!, event }))
-    .filter(({ event }) => event < answer.id);
-  const last = (fits: (act: RunCommand) => boolean) =>
-    acts.findLast((act) => fits(act) && eventOf(history, act.event)!.refusal === null);
-  const atLeader = ({ args }: RunCommand): boolean => args['server'] === answer.server;
+  const atRenewal = worldAfter(history, renewal);
+  const leaseStart = renewal.at - leaseDuration(atRenewal.dials);
+  const commands = history.commandEvents
+    .map((event, position) => ({ ...history.end.run.commands[position]!, event }))
+    .filter(({ event }) => event < response.id);
+  const findLastCommand = (matches: (command: RunCommand) => boolean) =>
+    commands.findLast((command) => matches(command) && eventOf(history, command.event)!.refusal === null);
+  const atLeader = ({ args }: RunCommand): boolean => args['server'] === response.server;
 
-  const isAdrift = (act: RunCommand): boolean => {
-    const rate = Number(act.args['rate']);
-    const holds = act.at >= began || then.nodes[Number(act.args['server']) - 1]?.clock.rate === rate;
-    const [slow, fast] = atLeader(act) ? [rate, ACCURATE_CLOCK.rate] : [nodeOf(world, answer.server).clock.rate, rate];
-    return holds && rate !== ACCURATE_CLOCK.rate && 1000 * fast > (1000 + then.dials.driftBound) * slow;
+  const exceedsDriftBound = (command: RunCommand): boolean => {
+    const rate = Number(command.args['rate']);
+    const isInEffect =
+      command.at >= leaseStart || atRenewal.nodes[Number(command.args['server']) - 1]?.clock.rate === rate;
+    const [slow, fast] = atLeader(command)
+      ? [rate, ACCURATE_CLOCK.rate]
+      : [nodeOf(world, response.server).clock.rate, rate];
+    return isInEffect && rate !== ACCURATE_CLOCK.rate && 1000 * fast > (1000 + atRenewal.dials.driftBound) * slow;
   };
-  const clock =
-    last((act) => act.name === 'pause' && atLeader(act) && act.at >= began) ??
-    last((act) => act.name === 'drift' && atLeader(act) && isAdrift(act)) ??
-    last((act) => act.name === 'drift' && isAdrift(act));
-  if (clock !== undefined) return { kind: 'lease', command: clock };
-  const forgot = last(({ name, at }) => name === 'restart' && at >= began) && ifOff(world, 'votesAfterRestart');
-  return forgot ?? { kind: 'lease', command: last((act) => act.at >= began && endsStickiness(act)) ?? null };
+  const clockFault =
+    findLastCommand((command) => command.name === 'pause' && atLeader(command) && command.at >= leaseStart) ??
+    findLastCommand((command) => command.name === 'drift' && atLeader(command) && exceedsDriftBound(command)) ??
+    findLastCommand((command) => command.name === 'drift' && exceedsDriftBound(command));
+  if (clockFault !== undefined) return { kind: 'lease', command: clockFault };
+  const restartReason =
+    findLastCommand(({ name, at }) => name === 'restart' && at >= leaseStart) && ifOff(world, 'votesAfterRestart');
+  return (
+    restartReason ?? {
+      kind: 'lease',
+      command: findLastCommand((command) => command.at >= leaseStart && endsStickiness(command)) ?? null,
+    }
+  );
 }
 
 const endsStickiness = ({ name, args }: RunCommand): boolean =>

@@ -1,4 +1,4 @@
-/** Whether one order explains what the clients were told: up to the present, or within a time range. */
+/** Checks whether the client history is linearizable, either up to the present or within a time range. */
 import { checkHistory } from '../../linearizability/check.ts';
 import { requestOf } from '../../linearizability/model.ts';
 import type { LinearizabilityVerdict } from '../../linearizability/types.ts';
@@ -18,7 +18,7 @@ export function updateLinearization(history: History, budget?: number): void {
   if (refutation !== null) history.conflict = explainRefutation(history, refutation);
 }
 
-/** Costs as much as the answers that have come since it was last asked. */
+/** Checks the history up to the present. The cost depends only on the responses recorded since the last call. */
 export function checkLinearizability(history: History): LinearizabilityResult {
   updateLinearization(history);
   const { world, conflict } = history;
@@ -36,7 +36,10 @@ function newerValue({ nodes, ghost }: World, { missed }: LinearizabilityConflict
   return readKey(newest.machine, missed.key).result === missed.value ? missed.value : null;
 }
 
-/** About the answers within the range. Earlier writes count, since they made the values, but not what they were told. */
+/**
+ * Checks the responses within the range. Earlier writes are included because they set the values, but their results are
+ * ignored.
+ */
 export function checkLinearizabilityIn(history: History, range: CheckedTimeRange): LinearizabilityResult {
   const { verdict, calls } = checkTimeRange(history.world, range);
   if (verdict.kind === 'linearizable') return { kind: verdict.kind };
@@ -52,7 +55,12 @@ export function checkTimeRange(
   const ended = toArray(clients.closed);
   const firstLate = ended.find(({ returnedAt }) => returnedAt > to)?.returnedBy;
   const calls = [...ended, ...clients.open]
-    .filter((one) => one.outcome !== 'gaveUp' && one.invokedAt <= to && (isWrite(one) || one.returnedAt >= from))
+    .filter(
+      (operation) =>
+        operation.outcome !== 'gaveUp' &&
+        operation.invokedAt <= to &&
+        (isWrite(operation) || operation.returnedAt >= from),
+    )
     .map((operation) => toCheckerCall(operation, firstLate))
     .map((call) => (call.operation!.returnedAt < from ? withoutResult(call) : call))
     .concat(initialCheckerCalls(world, firstLate));
@@ -60,9 +68,9 @@ export function checkTimeRange(
 }
 
 function withoutResult({ recorded, ...rest }: CheckerCall): CheckerCall {
-  const { client, key, call, return: answered } = recorded;
+  const { client, key, call, return: returned } = recorded;
   return {
     ...rest,
-    recorded: { client, key, call, ...requestOf(recorded), ...(answered !== undefined && { return: answered }) },
+    recorded: { client, key, call, ...requestOf(recorded), ...(returned !== undefined && { return: returned }) },
   };
 }

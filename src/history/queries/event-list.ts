@@ -1,4 +1,4 @@
-/** The Events list: rows on demand, by filter, up to the present. */
+/** Builds pages of the Events list on demand, filtered and up to the present. */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { EventId, SimEvent } from '../../sim/state/types.ts';
 import type { EventRow } from '../describe/types.ts';
@@ -10,47 +10,47 @@ import { talliedEvents } from '../record/tally.ts';
 
 export interface EventQuery {
   readonly filter: EventFilter;
-  /** Only this server's; 0 for all. */
+  /** Limits the list to this server's events; 0 for all servers. */
   readonly server?: ServerId;
   /** Only rows older than this event. */
   readonly before?: EventId;
   /** Only rows newer than this event. */
   readonly after?: EventId;
-  /** The newest so many of those that match. */
+  /** The maximum number of rows. The newest matches are returned. */
   readonly limit: number;
 }
 
 export interface EventPage {
   /** Newest first. */
   readonly rows: readonly EventRow[];
-  /** How many events match filter and server, from the start to the present. */
+  /** The number of events up to the present that match the filter and server. */
   readonly matching: number;
-  /** Events from the start to the present. */
+  /** The number of all events up to the present. */
   readonly total: number;
 }
 
 export function listEvents(history: History, query: EventQuery): EventPage {
   const { filter, server = 0, before = Infinity, after = -1, limit } = query;
   const matches = (event: SimEvent) => passesFilter(event, filter) && concernsServer(event, server);
-  const hasAny = (number: number) => countBetween(history, filter, server, number) > 0;
+  const hasAny = (segment: number) => countBetween(history, filter, server, segment) > 0;
   const rows = listRowsNewestFirst(history, { before, after, limit }, hasAny, matches);
   return { rows, matching: countEvents(history, filter, server), total: history.world.events };
 }
 
-/** How many events pass `filter`, from the start to the present; `server` 0 for all. */
+/** Counts the events up to the present that pass `filter`. A `server` of 0 means all servers. */
 export function countEvents(history: History, filter: EventFilter, server: ServerId = 0): number {
   const { world, tallies, segmentSize } = history;
   if (filter === 'all' && server === 0) return world.events;
-  const number = segmentOf(history, world.events);
-  let count = talliedEvents(tallies[number]!, filter, server);
+  const segment = segmentOf(history, world.events);
+  let count = talliedEvents(tallies[segment]!, filter, server);
   const rest = world.events % segmentSize;
   if (rest === 0) return count;
-  const events = segmentEvents(history, number);
+  const events = segmentEvents(history, segment);
   for (let i = 0; i < rest; i++) if (passesFilter(events[i]!, filter) && concernsServer(events[i]!, server)) count++;
   return count;
 }
 
-/** Rows of the events that match, up to the present; segments that are known to hold none are passed by. */
+/** Returns the rows of matching events up to the present, skipping segments that `hasAny` rules out. */
 export function listRowsNewestFirst(
   history: History,
   { before, after, limit }: { readonly before: EventId; readonly after: EventId; readonly limit: number },
@@ -61,10 +61,10 @@ export function listRowsNewestFirst(
   const { segmentSize, tallies } = history;
   let id = Math.min(before, history.world.events) - 1;
   while (id > after && rows.length < limit) {
-    const number = segmentOf(history, id);
-    const first = number * segmentSize;
-    if (number === tallies.length - 1 || hasAny(number)) {
-      const events = segmentEvents(history, number);
+    const segment = segmentOf(history, id);
+    const first = segment * segmentSize;
+    if (segment === tallies.length - 1 || hasAny(segment)) {
+      const events = segmentEvents(history, segment);
       for (; id >= first && id > after && rows.length < limit; id--) {
         const event = events[id - first]!;
         if (matches(event)) rows.push(cachedEventRow(history, event));
@@ -74,8 +74,8 @@ export function listRowsNewestFirst(
   return rows;
 }
 
-function countBetween(history: History, filter: EventFilter, server: ServerId, number: number): number {
+function countBetween(history: History, filter: EventFilter, server: ServerId, segment: number): number {
   const { tallies } = history;
   const upTo = (boundary: number) => talliedEvents(tallies[boundary]!, filter, server);
-  return upTo(number + 1) - upTo(number);
+  return upTo(segment + 1) - upTo(segment);
 }

@@ -20,7 +20,7 @@ import {
 import { CLIENT, type CommandName, EventMark, KEY_EVENT_MARKS, type SimEvent } from '../../sim/index.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 
-// Whatever is counted or skipped by the tallies of the stretches is compared with a look at every single event.
+// These tests compare the queries, which use per-segment tallies to count and skip, with a scan of every event.
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 const MARKS: Record<EventFilter, number> = {
@@ -31,7 +31,7 @@ const MARKS: Record<EventFilter, number> = {
 };
 const FILTERS = Object.keys(MARKS) as EventFilter[];
 
-/** As its definition says: where it happened, or, where that is nowhere, from or to whom the message was that ended. */
+/** Whether the event happened at the server, or happened at no server and ended a message from or to it. */
 function isAbout({ server, envelope, kind, lost, command }: SimEvent, wanted: number): boolean {
   if (wanted === 0 || server === wanted) return true;
   const ended = lost !== null || kind === 'deliver' || command?.name === 'deliver';
@@ -40,46 +40,46 @@ function isAbout({ server, envelope, kind, lost, command }: SimEvent, wanted: nu
 const isListed = (event: SimEvent, filter: EventFilter, server: number) =>
   (filter === 'all' || (event.marks & MARKS[filter]) !== 0) && isAbout(event, server);
 
-/** Quiet hours after a busy morning: some stretches hold no fault, some no refusal. */
-function lived(): { history: History; seen: SimEvent[] } {
+/** Returns a run with a busy start and a long quiet end, so that some segments have no faults or rejections. */
+function recordLongRun(): { history: History; seen: SimEvent[] } {
   const history = createHistory(runWith({ loss: 10 }), { unsafe: ['halfIsEnough'] });
   const seen: SimEvent[] = [];
-  const live = (ms: number) => {
+  const runFor = (ms: number) => {
     const until = history.world.now + ms * MS;
     while (history.world.now < until) seen.push(stepEvent(history)!);
   };
-  const does = (name: CommandName, args: Parameters<typeof issueCommand>[2]) => {
+  const issue = (name: CommandName, args: Parameters<typeof issueCommand>[2]) => {
     const first = history.world.events;
     issueCommand(history, name, args);
     seen.push(...eventsFrom(history, first));
   };
-  live(2000);
-  does('write', WRITE);
-  does('partition', { sides: [[1, 2]] });
-  live(4000);
-  does('crash', { server: leaderOf(history.world) || 1 });
-  live(2000);
-  does('healAll', {});
-  does('setDial', { dial: 'loss', value: 0 });
-  live(35_000);
-  does('write', WRITE);
-  live(500);
+  runFor(2000);
+  issue('write', WRITE);
+  issue('partition', { sides: [[1, 2]] });
+  runFor(4000);
+  issue('crash', { server: leaderOf(history.world) || 1 });
+  runFor(2000);
+  issue('healAll', {});
+  issue('setDial', { dial: 'loss', value: 0 });
+  runFor(35_000);
+  issue('write', WRITE);
+  runFor(500);
   return { history, seen };
 }
 
-describe('every list of a long life', () => {
+describe('event queries in a long run', () => {
   let history: History;
   let seen: SimEvent[];
-  /** The presents from which the lists are looked at: in the midst of stretches, at a boundary, at the ends. */
-  let presents: number[];
+  /** The positions to query from: at the start and end, at a segment boundary, and inside segments. */
+  let positions: number[];
   beforeAll(() => {
-    ({ history, seen } = lived());
-    presents = [seen.length, 0, 1, 999, 1000, 1001, 2345];
+    ({ history, seen } = recordLongRun());
+    positions = [seen.length, 0, 1, 999, 1000, 1001, 2345];
     expect(seen.length).toBeGreaterThan(4000);
   });
 
-  test.each(FILTERS)('is what a look at every event finds: filter %s', (filter) => {
-    for (const now of presents) {
+  test.each(FILTERS)('list the same events as a full scan, with filter %s', (filter) => {
+    for (const now of positions) {
       seek(history, { events: now, now: 0 });
       for (const server of [0, 1, 2, 3, 4, 5]) {
         const wanted = seen.slice(0, now).filter((event) => isListed(event, filter, server));
@@ -94,13 +94,13 @@ describe('every list of a long life', () => {
     }
   });
 
-  test('tells each event as it was told first', () => {
+  test('describe replayed events exactly as they were first described', () => {
     seek(history, { events: seen.length, now: 0 });
     const { rows } = listEvents(history, { filter: 'all', limit: 1e6 });
     expect(rows.toReversed()).toEqual(seen.map((event) => describeRecordedEvent(history, event)));
   });
 
-  test('walks through what is known, forwards and backwards', () => {
+  test('iterate over recorded events forward and backward', () => {
     seek(history, { events: 10, now: 0 });
     const ids = (walk: Iterable<SimEvent>) => [...walk].map(({ id }) => id);
     expect(ids(eventsFrom(history, 990))).toEqual(seen.slice(990).map(({ id }) => id));
@@ -113,7 +113,7 @@ describe('every list of a long life', () => {
     expect([ids(eventsFrom(history, 1e9)), ids(eventsBackFrom(history, -1))]).toEqual([[], []]);
   });
 
-  test('finds the next and the last event by its marks', () => {
+  test('find the next and the previous event with given marks', () => {
     seek(history, { events: 500, now: 0 });
     for (const marks of [
       EventMark.role,
@@ -125,25 +125,27 @@ describe('every list of a long life', () => {
     ]) {
       for (const server of [0, 1, 5]) {
         const wanted = seen.filter((event) => (event.marks & marks) !== 0 && isAbout(event, server));
-        for (const place of [0, 1, 700, 999, 1000, 2500, seen.length - 1, seen.length]) {
-          const next = wanted.find(({ id }) => id >= place);
-          const last = wanted.findLast(({ id }) => id < place);
-          expect(findNextEvent(history, place, marks, server)?.id).toBe(next?.id);
-          expect(findLastEvent(history, place, marks, server)?.id).toBe(last?.id);
+        for (const position of [0, 1, 700, 999, 1000, 2500, seen.length - 1, seen.length]) {
+          const next = wanted.find(({ id }) => id >= position);
+          const last = wanted.findLast(({ id }) => id < position);
+          expect(findNextEvent(history, position, marks, server)?.id).toBe(next?.id);
+          expect(findLastEvent(history, position, marks, server)?.id).toBe(last?.id);
         }
       }
     }
   });
 
-  test('counts the firings of every rule, and finds them', () => {
-    for (const now of presents) {
+  test('count and list the firings of every rule', () => {
+    for (const now of positions) {
       seek(history, { events: now, now: 0 });
-      const fired = seen.slice(0, now).flatMap((event) => event.fired.map((one) => ({ ...one, id: event.id })));
+      const fired = seen.slice(0, now).flatMap((event) => event.fired.map((report) => ({ ...report, id: event.id })));
       const counts = countRuleFirings(history);
       expect(new Set(counts.map(({ rule }) => rule))).toEqual(new Set(fired.map(({ rule }) => rule)));
       for (const { rule, ...count } of counts) {
         for (const verdict of ['acted', 'refused'] as const) {
-          const wanted = fired.filter((one) => one.rule === rule && one.verdict === verdict).map(({ id }) => id);
+          const wanted = fired
+            .filter((report) => report.rule === rule && report.verdict === verdict)
+            .map(({ id }) => id);
           expect(count[verdict]).toBe(wanted.length);
           const rows = listRuleFirings(history, { rule, verdict, before: Infinity, limit: 20 }).map(({ id }) => id);
           expect(rows).toEqual([...new Set(wanted.reverse())].slice(0, 20));
@@ -158,7 +160,7 @@ describe('every list of a long life', () => {
     expect(listRuleFirings(history, { rule: 'EL-7', verdict: 'both', before: Infinity, limit: 5 })).toEqual([]);
   });
 
-  test('goes on as it was when the present does', () => {
+  test('replay the recorded events when advancing from the past', () => {
     seek(history, { events: 1234, now: 0 });
     const { taken, stopped } = advance(history, Infinity, { stopOnKey: true });
     const next = seen.findIndex(({ id, marks }) => id >= 1234 && (marks & KEY_EVENT_MARKS) !== 0);

@@ -1,4 +1,4 @@
-/** Looks for events by their marks, as far as the history is known; segments without any are passed by. */
+/** Searches the whole record for events with given marks, skipping segments that have none. */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { EventId, SimEvent } from '../../sim/state/types.ts';
 import { concernsServer } from '../record/event-filter.ts';
@@ -6,37 +6,37 @@ import type { History } from '../record/history.ts';
 import { segmentEvents, segmentOf } from '../record/replay.ts';
 import { talliedMarks } from '../record/tally.ts';
 
-/** The first event from `from` on with one of `marks` at `server` (0: anywhere); null when none is known. */
+/** Returns the first event at or after `from` with one of `marks`, or null. A `server` of 0 means any server. */
 export function findNextEvent(history: History, from: EventId, marks: number, server: ServerId = 0): SimEvent | null {
   const { segmentSize, tallies, end } = history;
   for (let id = Math.max(0, from); id < end.events;) {
-    const number = segmentOf(history, id);
-    if (mayHold(history, number, marks, server)) {
-      const events = segmentEvents(history, number);
+    const segment = segmentOf(history, id);
+    if (mayContain(history, segment, marks, server)) {
+      const events = segmentEvents(history, segment);
       for (let i = id % segmentSize; i < events.length; i++) if (isWanted(events[i]!, marks, server)) return events[i]!;
     }
-    if (number === tallies.length - 1) break;
-    id = (number + 1) * segmentSize;
+    if (segment === tallies.length - 1) break;
+    id = (segment + 1) * segmentSize;
   }
   return null;
 }
 
-/** The last such event before `before`. */
+/** Returns the last event before `before` with one of `marks`, or null. A `server` of 0 means any server. */
 export function findLastEvent(history: History, before: EventId, marks: number, server: ServerId = 0): SimEvent | null {
   const { segmentSize, end } = history;
   for (let id = Math.min(before, end.events) - 1; id >= 0;) {
-    const number = segmentOf(history, id);
-    if (mayHold(history, number, marks, server)) {
-      const events = segmentEvents(history, number);
+    const segment = segmentOf(history, id);
+    if (mayContain(history, segment, marks, server)) {
+      const events = segmentEvents(history, segment);
       for (let i = id % segmentSize; i >= 0; i--) if (isWanted(events[i]!, marks, server)) return events[i]!;
     }
-    id = number * segmentSize - 1;
+    id = segment * segmentSize - 1;
   }
   return null;
 }
 
-function mayHold({ tallies }: History, number: number, marks: number, server: ServerId): boolean {
-  const tally = tallies[number + 1];
+function mayContain({ tallies }: History, segment: number, marks: number, server: ServerId): boolean {
+  const tally = tallies[segment + 1];
   return tally === undefined || (talliedMarks(tally, server) & marks) !== 0;
 }
 

@@ -19,8 +19,8 @@ import { busyHistory } from '../testing/random-histories.ts';
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 const ALL = { maxMessages: 1e6, maxEvents: 1e6 };
 
-/** Long enough that the first of it has to be made again. */
-function long(): History {
+/** Returns a run that is long enough that its early events must be replayed. */
+function longHistory(): History {
   const history = createHistory(runWith({ loss: 50, latency: 8 * MS, jitter: 4 * MS }));
   advance(history, 3000 * MS);
   issueCommand(history, 'partition', { sides: [[1, 2]] });
@@ -34,8 +34,8 @@ function long(): History {
   return history;
 }
 
-/** Every message that was on its way in the stretch, by looking at every event. */
-function strokesOf(history: History, { from, to }: Pick<TimelineQuery, 'from' | 'to'>): string[] {
+/** Lists every message that was in flight during the range, by scanning all events. */
+function scanMessages(history: History, { from, to }: Pick<TimelineQuery, 'from' | 'to'>): string[] {
   const found = new Map<number, string>();
   for (const event of eventsFrom(history, 0)) {
     const { envelope, at, id, kind, lost, command } = event;
@@ -47,28 +47,28 @@ function strokesOf(history: History, { from, to }: Pick<TimelineQuery, 'from' | 
   return [...found.values()].sort();
 }
 
-describe('messages, one by one', () => {
-  test('of any stretch of the past, with the events that sent and ended them', () => {
-    const history = long();
+describe('timeline messages', () => {
+  test('are listed for any past range, with the events that sent and ended them', () => {
+    const history = longHistory();
     for (const from of [0, 2990, 3500, 20_000, 43_000]) {
       const query = { from: from * MS, to: (from + 300) * MS };
       const drawn = queryTimeline(history, { ...query, ...ALL });
       const ended = drawn.messages.filter(({ end }) => end !== 'flying');
-      const told = ended.map(({ id, sentBy, sentAt, endAt, end, endedBy }) =>
+      const actual = ended.map(({ id, sentBy, sentAt, endAt, end, endedBy }) =>
         [id, sentBy, sentAt, endAt, end, endedBy].join(),
       );
-      expect(told.sort()).toEqual(strokesOf(history, query));
+      expect(actual.sort()).toEqual(scanMessages(history, query));
       expect(drawn.messagesOmitted).toBe(false);
     }
   });
 
-  test('of a stretch with too many none, and that is said', () => {
-    const history = long();
+  test('are omitted and flagged when a range has too many', () => {
+    const history = longHistory();
     const drawn = queryTimeline(history, { from: 0, to: 40_000 * MS, maxMessages: 300, maxEvents: 300 });
     expect(drawn).toMatchObject({ messages: [], messagesOmitted: true, events: [], eventsOmitted: true });
   });
 
-  test('that waited at a paused server arrived there when they came, not when it went on', () => {
+  test('end when they reach a paused server, not when it resumes', () => {
     const history = createHistory(defaultRun(1));
     advance(history, 1000 * MS);
     const [server] = [1, 2].filter((id) => id !== leaderOf(history.world));
@@ -83,10 +83,10 @@ describe('messages, one by one', () => {
       ({ to }) => to === server,
     );
     expect(during.length).toBeGreaterThan(5);
-    expect(after.filter(({ id }) => during.some((stroke) => stroke.id === id))).toEqual([]);
+    expect(after.filter(({ id }) => during.some((message) => message.id === id))).toEqual([]);
   });
 
-  test('that a loyal server does not answer are told from those that it does', () => {
+  test('are flagged as ignored when leader stickiness applies', () => {
     const history = createHistory(defaultRun(1));
     issueCommand(history, 'setOption', { option: 'stickiness', state: 'on' });
     advance(history, 1000 * MS);
@@ -101,7 +101,7 @@ describe('messages, one by one', () => {
     expect(messages.filter(({ ignored }) => ignored)).toEqual(requests);
   });
 
-  test('that wait for the user for long are drawn as flying until they end', () => {
+  test('stay in flight while the user holds them', () => {
     const history = createHistory(defaultRun(1));
     advance(history, 1000 * MS);
     issueCommand(history, 'write', WRITE);
@@ -115,15 +115,15 @@ describe('messages, one by one', () => {
     issueCommand(history, 'release', { message: id });
     advance(history, 61_000 * MS);
     const later = queryTimeline(history, { from: 59_900 * MS, to: 60_500 * MS, ...ALL }).messages.find(
-      (one) => one.id === id,
+      (message) => message.id === id,
     )!;
     expect(later).toMatchObject({ end: 'arrived' });
   });
 });
 
-describe('events at servers and at the client', () => {
-  test('of any stretch of the past', () => {
-    const history = long();
+describe('timeline events', () => {
+  test('are listed for any past range', () => {
+    const history = longHistory();
     for (const from of [0, 3500, 20_000, 43_000]) {
       const [first, last] = [from * MS, (from + 300) * MS];
       const wanted = [...eventsFrom(history, 0)].filter(
@@ -140,21 +140,21 @@ describe('events at servers and at the client', () => {
   });
 });
 
-test('the whole known line is drawn, wherever the present is', () => {
-  const history = long();
+test('the timeline covers the whole record, regardless of the present', () => {
+  const history = longHistory();
   const query = { from: 0, to: 50_000 * MS, maxMessages: 100, maxEvents: 0 };
   const drawn = queryTimeline(history, query);
   seek(history, { events: 500, now: 0 });
   expect(queryTimeline(history, query)).toEqual(drawn);
 });
 
-test('marks are those of the events: commands, writes, elections, timeouts', () => {
+test('marks match the events for commands, writes and elections', () => {
   const history = busyHistory(4, 80);
   const { marks } = queryTimeline(history, { from: 0, to: history.world.now, maxMessages: 0, maxEvents: 0 });
   const { rows } = listEvents(history, { filter: 'all', limit: 1e6 });
   const commanded = rows.filter(({ kind }) => kind === 'command').map(({ id }) => id);
-  const told = marks.filter(({ kind }) => kind === 'command' || kind === 'client');
-  expect(told.map(({ event }) => event)).toEqual(commanded.reverse());
+  const actual = marks.filter(({ kind }) => kind === 'command' || kind === 'client');
+  expect(actual.map(({ event }) => event)).toEqual(commanded.reverse());
   const elected = rows.filter(({ happenings }) => happenings.some(({ what }) => what === 'becomesLeader'));
   expect(marks.filter(({ kind }) => kind === 'leader').map(({ event }) => event)).toEqual(
     elected.map(({ id }) => id).reverse(),
@@ -162,13 +162,13 @@ test('marks are those of the events: commands, writes, elections, timeouts', () 
   expect(marks.every((mark, i) => i === 0 || marks[i - 1]!.event <= mark.event)).toBe(true);
 });
 
-test('snapshots are told with what they cover, whoever wanted them', () => {
+test('marks automatic and manual snapshots with their last included index', () => {
   const history = createHistory(runWith({ writeRate: 20, compactAfter: 10 }, 3));
   advance(history, 2000 * MS);
   const all = () => queryTimeline(history, { from: 0, to: history.world.now, maxMessages: 0, maxEvents: 0 }).marks;
-  const packed = all().filter(({ name }) => name === 'compact');
-  expect(packed.length).toBeGreaterThan(5);
-  expect(packed[0]).toMatchObject({ kind: 'snapshot', args: { server: packed[0]!.server, upTo: 10 } });
+  const compactions = all().filter(({ name }) => name === 'compact');
+  expect(compactions.length).toBeGreaterThan(5);
+  expect(compactions[0]).toMatchObject({ kind: 'snapshot', args: { server: compactions[0]!.server, upTo: 10 } });
   advance(history, 2200 * MS);
   const { applied } = history.world.nodes[0]!.machine;
   issueCommand(history, 'compact', { server: 1, upTo: 0 });
@@ -177,8 +177,8 @@ test('snapshots are told with what they cover, whoever wanted them', () => {
   expect(all().at(-1)).toMatchObject({ kind: 'command', name: 'compact', args: { server: 1, upTo: 0 } });
 });
 
-test('commits are those of leaders, with the index that they reached', () => {
-  const history = long();
+test('lists each advance of a leader’s commitIndex', () => {
+  const history = longHistory();
   const wanted = [...eventsFrom(history, 0)].flatMap(({ id, at, server, before, after }) =>
     after?.volatile.role.name === 'leader' && after.volatile.commitIndex > before!.volatile.commitIndex
       ? [{ at, event: id, server, index: after.volatile.commitIndex }]
@@ -187,14 +187,14 @@ test('commits are those of leaders, with the index that they reached', () => {
   expect(wanted.length).toBeGreaterThan(30);
   const all = { from: 0, to: history.world.now, maxMessages: 0, maxEvents: 0 };
   expect(queryTimeline(history, all).commits).toEqual(wanted);
-  const [some] = [{ ...all, from: 20_000 * MS, to: 30_000 * MS }];
-  expect(queryTimeline(history, some).commits).toEqual(wanted.filter(({ at }) => at >= some.from && at <= some.to));
+  const [range] = [{ ...all, from: 20_000 * MS, to: 30_000 * MS }];
+  expect(queryTimeline(history, range).commits).toEqual(wanted.filter(({ at }) => at >= range.from && at <= range.to));
   const fork = wanted[10]!.event;
   expect(queryTimeline(forkHistory(history, { events: fork, now: 0 }), all).commits).toEqual(wanted.slice(0, 10));
 });
 
-test('of a crowd the eye is shown what it can part, evenly, and each server as it ends', () => {
-  // Elections all the time: hundreds of pieces on each track.
+test('samples a crowded range evenly, and keeps the final state of each server', () => {
+  // Elections happen constantly, so each track has hundreds of pieces.
   const history = createHistory(
     runWith({ electionTimeoutMin: 30 * MS, electionTimeoutMax: 45 * MS, latency: 20 * MS }),
   );
@@ -217,7 +217,7 @@ test('of a crowd the eye is shown what it can part, evenly, and each server as i
   expect(part.marks.filter(({ kind }) => kind === 'client').length).toBe(11);
 });
 
-test('the timeline tells who decided from when to when, and of nothing while the members stay', () => {
+test('lists the period of each configuration, and none if the membership never changes', () => {
   const history = createHistory(defaultRun(3, 3));
   const all = { ...ALL, from: 0, to: 10_000 * MS };
   advance(history, 1000 * MS);
@@ -232,7 +232,7 @@ test('the timeline tells who decided from when to when, and of nothing while the
   ]);
   expect(configurations.map(({ until }) => until)).toEqual([configurations[1]!.at, configurations[2]!.at, Infinity]);
   expect(tracks.map(({ pieces }) => pieces[0]!.at)).toEqual([0, 0, 0, 1000 * MS, 1000 * MS]);
-  // A stretch within knows what held when it began.
+  // A range that starts later includes the configuration in effect at its start.
   const later = queryTimeline(history, { ...all, from: configurations[2]!.at + MS }).configurations;
   expect(later).toEqual([configurations[2]]);
 });

@@ -1,4 +1,6 @@
-/** What the timeline draws of a time range: lives of the servers, marks, partitions, and messages while few. */
+/**
+ * Queries what the timeline draws for a time range: server tracks, marks, partitions, and messages if there are few.
+ */
 import type { Configuration, ServerId, Term } from '../../raft/core/types.ts';
 import { isClientCommand } from '../../sim/commands/index.ts';
 import {
@@ -19,9 +21,9 @@ import type { PartitionPoint, ConfigurationPoint, TimelineMark, TrackPiece } fro
 export interface TimelineQuery {
   readonly from: Micros;
   readonly to: Micros;
-  /** With more messages than this none is drawn. */
+  /** If the range has more messages than this, none are returned. */
   readonly maxMessages: number;
-  /** With more events than this none is listed; 0 = none wanted. */
+  /** If the range has more events than this, none are returned. Use 0 to skip events. */
   readonly maxEvents: number;
 }
 
@@ -30,15 +32,15 @@ export interface TimelineData {
   readonly to: Micros;
   readonly tracks: readonly TimelineTrack[];
   readonly marks: readonly TimelineMark[];
-  /** In the order of events. */
+  /** Sorted by event. */
   readonly commits: readonly TimelineCommit[];
   readonly messages: readonly TimelineMessage[];
-  /** There are more messages in this range than were asked for. Of what is older than the recent events none is left. */
+  /** Whether `messages` was left empty because the range has too many, or because `maxMessages` is 0. */
   readonly messagesOmitted: boolean;
   readonly partitions: readonly TimelinePartition[];
-  /** Who decided from when to when; nothing where the members have never changed. */
+  /** The period of each configuration; empty if the membership has never changed. */
   readonly configurations: readonly TimelineConfiguration[];
-  /** In the order of time. */
+  /** Sorted by time. */
   readonly events: readonly TimelineEvent[];
   readonly eventsOmitted: boolean;
 }
@@ -46,59 +48,59 @@ export interface TimelineData {
 /** One server's row. */
 export interface TimelineTrack {
   readonly server: ServerId;
-  /** Each holds until the next one; the first may begin before `from`. */
+  /** Each piece lasts until the next one. The first may start before `from`. */
   readonly pieces: readonly TrackPiece[];
 }
-/** One message between servers, or between one and the client. */
+/** One message between two servers, or between a server and a client. */
 export interface TimelineMessage {
   readonly id: MessageId;
   readonly from: ServerId;
   readonly to: ServerId;
-  /** Which client is at one end; absent between servers. */
+  /** The client that sends or receives the message; absent for messages between servers. */
   readonly client?: number;
   readonly sentAt: Micros;
-  /** When it arrived or was lost; when it will arrive while it flies. */
+  /** The time at which the message arrived or was lost, or its scheduled arrival if it is still in flight. */
   readonly endAt: Micros;
   readonly kind: MessageKind;
   readonly term: Term;
-  /** Entries of an append, else 0. */
+  /** The number of entries in an AppendEntries request; otherwise 0. */
   readonly count: number;
   readonly end: 'arrived' | 'flying' | LossReason;
-  /** CQ-3: it arrived at a server that hears a leader, and that gives no answer. */
+  /** Set if the receiver ignored the request because of leader stickiness (CQ-3). */
   readonly ignored?: true;
-  /** The event that sent it, and the one in which it ended; NO_EVENT while it flies. */
+  /** The events that sent and ended the message. `endedBy` is NO_EVENT while it is in flight. */
   readonly sentBy: EventId;
   readonly endedBy: EventId;
 }
-/** One event on its server's row, or the client's. */
+/** One event on the row of a server or a client. */
 export interface TimelineEvent {
   readonly event: EventId;
   readonly at: Micros;
   readonly server: ServerId;
-  /** Bits of `Mark`. */
+  /** A bit set of `EventMark` values. */
   readonly marks: number;
-  /** At which client it happened; absent at a server. */
+  /** The client at which the event happened; absent for an event at a server. */
   readonly atClient?: number;
-  /** What the client knows from here on. */
+  /** The client's status from this event on, if the event changed it. */
   readonly client?: ClientStatus;
 }
-/** The network was, or is, cut into these sides. */
+/** A period during which the network is partitioned into these sides. */
 export interface TimelinePartition {
   readonly at: Micros;
-  /** Infinity while it lasts. */
+  /** Infinity while the partition lasts. */
   readonly until: Micros;
   readonly sides: readonly (readonly ServerId[])[];
 }
 
-/** These servers decide; while old and new members must both agree, `outgoing` are the old ones. */
+/** A period during which a configuration is in effect. During joint consensus, its `outgoing` servers are C_old. */
 export interface TimelineConfiguration {
   readonly at: Micros;
-  /** Infinity while they still do. */
+  /** Infinity for the current configuration. */
   readonly until: Micros;
   readonly configuration: Configuration;
 }
 
-/** As many as the eye can part on a wide screen; the tracks share theirs. */
+/** About as many items as can be told apart on a wide screen. All tracks share `MAX_PIECES`. */
 const MAX_PIECES = 2000;
 const MAX_MARKS = 250;
 const MAX_COMMITS = 250;
@@ -107,14 +109,14 @@ export function queryTimeline(history: History, { from, to, maxMessages, maxEven
   const { tracks, marks, partitions, configurations, commits } = history.timeline;
   const messages = maxMessages === 0 ? null : messagesBetween(history, from, to, maxMessages);
   const events = maxEvents === 0 ? [] : eventsBetween(history, from, to, maxEvents);
-  const most = Math.floor(MAX_PIECES / tracks.length);
+  const limit = Math.floor(MAX_PIECES / tracks.length);
   const recorded = Object.values(marks).flatMap(({ items }) =>
-    sampleEvenly(timeOf(items), items.length, from, to, MAX_MARKS).map((place) => items[place]!),
+    sampleEvenly(timeOf(items), items.length, from, to, MAX_MARKS).map((position) => items[position]!),
   );
   return {
     from,
     to,
-    tracks: tracks.map(({ items }, i) => ({ server: i + 1, pieces: piecesIn(items, from, to, most) })),
+    tracks: tracks.map(({ items }, i) => ({ server: i + 1, pieces: piecesIn(items, from, to, limit) })),
     marks: [...recorded, ...operationsIn(history, from, to)].sort((a, b) => a.event - b.event),
     commits: commitsBetween(commits, from, to, MAX_COMMITS),
     messages: messages ?? [],
@@ -128,38 +130,38 @@ export function queryTimeline(history: History, { from, to, maxMessages, maxEven
 
 const timeOf =
   (items: readonly { readonly at: Micros }[]) =>
-  (place: number): Micros =>
-    items[place]!.at;
+  (position: number): Micros =>
+    items[position]!.at;
 
-/** From the last point before `from` on. */
-function piecesIn(points: readonly TrackPiece[], from: Micros, to: Micros, most: number): TrackPiece[] {
+/** Returns the pieces in the range, starting with the one in effect at `from`. */
+function piecesIn(points: readonly TrackPiece[], from: Micros, to: Micros, limit: number): TrackPiece[] {
   const first =
     Math.max(
       1,
       countWhile(points, ({ at }) => at <= from),
     ) - 1;
   const since = points[first]!.at;
-  const later = sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, most);
-  return [first, ...later].map((place) => {
-    const { at, role, term, status } = points[place]!;
+  const later = sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, limit);
+  return [first, ...later].map((position) => {
+    const { at, role, term, status } = points[position]!;
     return { at, role, term, status };
   });
 }
 
-/** Clients' writes and reads, from the commands of the run. */
+/** Returns marks for client writes and reads, taken from the run's commands. */
 function operationsIn({ end, commandEvents }: History, from: Micros, to: Micros): TimelineMark[] {
   const { commands } = end.run;
   const marks: TimelineMark[] = [];
   let before = -1;
-  for (const place of sampleEvenly(timeOf(commands), commandEvents.length, from, to, MAX_MARKS)) {
-    // Of neighbours that are drawn as one, the last that is an operation; none where all are something else.
-    let last = place;
+  for (const position of sampleEvenly(timeOf(commands), commandEvents.length, from, to, MAX_MARKS)) {
+    // A sample stands for several neighboring commands. Use the last client operation among them, if there is one.
+    let last = position;
     while (last > before && !isClientCommand(commands[last]!.name) && commands[last]!.at >= from) last--;
     if (last > before && isClientCommand(commands[last]!.name)) {
       const { at, name, args } = commands[last]!;
       marks.push({ at, event: commandEvents[last]!, server: CLIENT, kind: 'client', name, args });
     }
-    before = place;
+    before = position;
   }
   return marks;
 }
@@ -177,14 +179,14 @@ function configurationsBetween(
     ) - 1;
   const since = points[first]!.at;
   const later = sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, MAX_MARKS);
-  return [first, ...later].map((place, i, places) => {
-    const { at, configuration } = points[place]!;
-    const next = points[places[i + 1] ?? place + 1];
+  return [first, ...later].map((position, i, positions) => {
+    const { at, configuration } = points[position]!;
+    const next = points[positions[i + 1] ?? position + 1];
     return { at, until: next?.at ?? Infinity, configuration };
   });
 }
 
-/** The last of them that began before `from` may last into it. */
+/** Includes the last partition that began before `from` if it lasts into the range. */
 function partitionsBetween(points: readonly PartitionPoint[], from: Micros, to: Micros): TimelinePartition[] {
   const first =
     Math.max(
@@ -193,12 +195,12 @@ function partitionsBetween(points: readonly PartitionPoint[], from: Micros, to: 
     ) - 1;
   const cuts: TimelinePartition[] = [];
   const since = points[first]?.at ?? 0;
-  for (const place of [
+  for (const position of [
     first,
     ...sampleEvenly(timeOf(points), points.length, Math.max(from, since + 1), to, MAX_MARKS),
   ]) {
-    const { at, sides } = points[place] ?? { at: 0, sides: [] };
-    const until = points[place + 1]?.at ?? Infinity;
+    const { at, sides } = points[position] ?? { at: 0, sides: [] };
+    const until = points[position + 1]?.at ?? Infinity;
     if (sides.length > 0 && at <= to && until >= from) cuts.push({ at, until, sides });
   }
   return cuts;

@@ -1,4 +1,4 @@
-/** A world that grows while it is remembered: before a server existed it does not exist. */
+/** Tests seeking and queries in runs that add servers. Before a server was added, it must not exist. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { MS } from '../../sim/util/time.ts';
 import {
@@ -25,7 +25,7 @@ import { compareBranches } from '../branches/comparison.ts';
 import { currentConfiguration, configurationText } from '../../sim/analysis/configuration.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 
-interface Seen {
+interface Observation {
   readonly moment: Moment;
   readonly servers: number;
   readonly digest: number;
@@ -40,64 +40,69 @@ const CHANGES = [
   ['removeServer', { server: 2, leader: 0 }],
 ] as const;
 
-/** From three servers to seven, over several checkpoints. */
-function grown(): { history: History; seen: readonly Seen[] } {
+/** Grows a cluster from three servers to seven, across several checkpoints. */
+function recordGrowingCluster(): { history: History; seen: readonly Observation[] } {
   const run = runWith({ writeRate: 20, compactAfter: 50 }, 3);
-  // Loyal voters, or those that have left would disturb the others (MC-12).
+  // Leader stickiness keeps the removed servers from disrupting the others (MC-12).
   const history = createHistory({ ...run, options: { ...run.options, stickiness: true } });
-  const seen: Seen[] = [];
-  const look = () => {
+  const observations: Observation[] = [];
+  const observe = () => {
     const { world } = history;
-    seen.push({ moment: currentMoment(history), servers: world.nodes.length, digest: stateHash(world) });
+    observations.push({ moment: currentMoment(history), servers: world.nodes.length, digest: stateHash(world) });
   };
   advance(history, 2000 * MS);
-  look();
+  observe();
   for (const [name, args] of CHANGES) {
     issueCommand(history, name, args);
-    look();
+    observe();
     for (let i = 0; i < 4; i++) {
       advance(history, history.world.now + 1500 * MS);
-      look();
+      observe();
     }
   }
-  return { history, seen };
+  return { history, seen: observations };
 }
 
-describe('a world that has grown', () => {
+describe('a run that adds servers', () => {
   let history: History;
-  let seen: readonly Seen[];
+  let observations: readonly Observation[];
   beforeAll(() => {
-    ({ history, seen } = grown());
+    ({ history, seen: observations } = recordGrowingCluster());
   });
 
-  test('has done all of it', () => {
+  test('completes every membership change without a violation', () => {
     expect(history.world.nodes.length).toBe(7);
     expect(configurationText(currentConfiguration(history.world))).toBe('S3–7');
     expect(history.world.violations.length).toBe(0);
     expect(history.world.events).toBeGreaterThan(3000);
   });
 
-  test('is at each moment what it was, back and forth', () => {
-    const order = [...seen.keys()].sort((a, b) => ((a * 7) % seen.length) - ((b * 7) % seen.length));
+  test('restores the servers and state of each moment when seeking in any order', () => {
+    const order = [...observations.keys()].sort(
+      (a, b) => ((a * 7) % observations.length) - ((b * 7) % observations.length),
+    );
     for (const i of order) {
-      seek(history, seen[i]!.moment);
-      expect([history.world.nodes.length, stateHash(history.world)]).toEqual([seen[i]!.servers, seen[i]!.digest]);
+      seek(history, observations[i]!.moment);
+      expect([history.world.nodes.length, stateHash(history.world)]).toEqual([
+        observations[i]!.servers,
+        observations[i]!.digest,
+      ]);
     }
-    seek(history, seen.at(-1)!.moment);
+    seek(history, observations.at(-1)!.moment);
     expect(isAtEnd(history)).toBe(true);
   });
 
-  test('lives again from its run, and a fork grows by itself', () => {
-    const again = createWorld(history.world.run);
-    while (again.events < history.world.events) takeEvent(again);
-    expect(again.nodes.length).toBe(7);
+  test('replays from its commands, and adding a server to a fork leaves the original unchanged', () => {
+    const replayed = createWorld(history.world.run);
+    while (replayed.events < history.world.events) takeEvent(replayed);
+    expect(replayed.nodes.length).toBe(7);
     const fork = forkWorld(history.world);
     executeCommand(fork, 'addServer', { as: 'voter', leader: 0 });
     expect([fork.nodes.length, history.world.nodes.length]).toEqual([8, 7]);
-    expect(stateHash(history.world)).toBe(seen.at(-1)!.digest);
+    expect(stateHash(history.world)).toBe(observations.at(-1)!.digest);
   });
 
-  test('counts the events of a server that came later', () => {
+  test('counts the events of added servers correctly', () => {
     for (const server of [1, 4, 7]) {
       for (const filter of ['all', 'key', 'refused'] as const satisfies readonly EventFilter[]) {
         const listed: number[] = [];
@@ -119,7 +124,7 @@ describe('a world that has grown', () => {
     expect(first.kind).toBe('boot');
   });
 
-  test('has a row for each server from when it came, its side of a cut, and who decided from when to when', () => {
+  test('shows added servers in the timeline’s tracks, partitions and configurations', () => {
     const { tracks, partitions, configurations } = queryTimeline(history, {
       from: 0,
       to: history.world.now,
@@ -144,7 +149,7 @@ describe('a world that has grown', () => {
   });
 });
 
-test('another future from before a server came has a server of its own with that name', () => {
+test('two branches can each add a different server with the same id', () => {
   const branches: Branches = createBranches(createHistory(runWith({}, 3)));
   advance(shownHistory(branches), 1000 * MS);
   const before = currentMoment(shownHistory(branches));

@@ -1,4 +1,4 @@
-/** A list that keeps its newest items: when it is full, the older half goes. */
+/** A list that keeps its newest items. When it exceeds its capacity, the older half is dropped. */
 export interface BoundedList<T> {
   items: T[];
   readonly capacity: number;
@@ -8,7 +8,7 @@ export function createBoundedList<T>(capacity: number): BoundedList<T> {
   return { items: [], capacity };
 }
 
-export function pushBounded<T>(recent: BoundedList<T>, item: T): void {
-  recent.items.push(item);
-  if (recent.items.length > recent.capacity) recent.items = recent.items.slice(recent.capacity >> 1);
+export function pushBounded<T>(list: BoundedList<T>, item: T): void {
+  list.items.push(item);
+  if (list.items.length > list.capacity) list.items = list.items.slice(list.capacity >> 1);
 }

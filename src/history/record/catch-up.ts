@@ -1,12 +1,12 @@
-/** Lives a history on to where it is known to have come. */
+/** Advances a history to a given moment within a real-time budget. */
 import type { History } from './history.ts';
 import type { Moment } from './moment.ts';
 import { advance } from './navigation.ts';
 
-/** Events between two looks at the clock on the wall. */
+/** The number of events between two checks of the time budget. */
 const EVENTS_PER_BATCH = 4096;
 
-/** False when `exhausted` said that the time for it is used up. */
+/** Returns false if the time budget (`exhausted`) ran out before `end` was reached. */
 export function catchUp(history: History, end: Moment, exhausted: () => boolean): boolean {
   for (;;) {
     const maxEvents = Math.min(EVENTS_PER_BATCH, end.events - history.world.events);

@@ -26,8 +26,8 @@ import { type Checkpoint, thinCheckpoints, thinSharedCheckpoints } from './check
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 
-/** Some thousands of events with a crash and many writes. */
-function lived(): History {
+/** Returns a run of several thousand events, with a crash and many writes. */
+function longHistory(): History {
   const history = createHistory(runWith({ loss: 20, diskLatency: 2 * MS }));
   for (let i = 0; i < 60; i++) {
     issueCommand(history, 'write', WRITE);
@@ -38,19 +38,19 @@ function lived(): History {
 }
 
 describe('checkpoints', () => {
-  test('a replay that comes by has the digest that was kept', () => {
-    const history = lived();
+  test('store the same state hash that a replay produces', () => {
+    const history = longHistory();
     expect(history.checkpoints.length).toBeGreaterThan(3);
     for (const [i, { world, hash: kept }] of history.checkpoints.entries()) {
       if (i === 0) continue;
-      // Stepping on from just before, over the boundary.
+      // Seek to just before the checkpoint and step across it.
       seek(history, { events: world.events - 3, now: 0 });
       for (let step = 0; step < 3; step++) stepEvent(history);
       expect([history.world.events, stateHash(history.world)]).toEqual([world.events, kept]);
     }
   });
 
-  test('stand behind the event in which a restarted server applies a long log', () => {
+  test('are added after a restarted server applies a long log', () => {
     const history = createHistory(defaultRun(1));
     advance(history, 1000 * MS);
     const victim = 1 + (leaderOf(history.world) % 5);
@@ -66,12 +66,12 @@ describe('checkpoints', () => {
     expect(history.checkpoints.map(({ world }) => world.events)).toContain(long[0]!.id + 1);
   });
 
-  test('know no commands, which would keep every list of them alive', () => {
-    for (const { world } of lived().checkpoints) expect(world.run.commands).toEqual([]);
+  test('store no commands, so that old command lists can be garbage collected', () => {
+    for (const { world } of longHistory().checkpoints) expect(world.run.commands).toEqual([]);
   });
 
-  test('may be thinned at any time: everything stays reachable', () => {
-    const history = lived();
+  test('can be thinned without making any moment unreachable', () => {
+    const history = longHistory();
     const moments = Array.from({ length: 40 }, (_, i) => ({ events: i * 97, now: 0 }));
     const digests = moments.map((moment) => stateHash(worldAt(history, moment)));
     const { rows } = listEvents(history, { filter: 'all', limit: 1e6 });
@@ -82,37 +82,40 @@ describe('checkpoints', () => {
     expect(listEvents(history, { filter: 'all', limit: 1e6 }).rows).toEqual(rows);
   });
 
-  test('of very many the older half stands further apart, but evenly, and the first stays', () => {
-    const { world } = lived().checkpoints[0]!;
+  test('are thinned evenly in the older half, and the first is always kept', () => {
+    const { world } = longHistory().checkpoints[0]!;
     let kept: Checkpoint[] = [];
     for (let events = 0; events < 20_000_000; events += 1000) {
       kept = thinCheckpoints([...kept, { world: { ...world, events }, hash: 0 }], 1000);
     }
-    const places = kept.map(({ world: { events } }) => events);
-    expect(places[0]).toBe(0);
-    expect(places.length).toBeLessThanOrEqual(2000);
-    // Never more than eight times as far apart as if all stood evenly.
-    const gaps = places.slice(1).map((place, i) => place - places[i]!);
+    const positions = kept.map(({ world: { events } }) => events);
+    expect(positions[0]).toBe(0);
+    expect(positions.length).toBeLessThanOrEqual(2000);
+    // No gap is more than eight times the gap of a perfectly even spacing.
+    const gaps = positions.slice(1).map((position, i) => position - positions[i]!);
     expect(Math.max(...gaps)).toBeLessThanOrEqual((8 * 20_000_000) / 2000);
     expect(thinCheckpoints(kept, 1000)).toBe(kept);
   });
 
-  test('that several lines share are thinned alike', () => {
-    const { world } = lived().checkpoints[0]!;
-    const line = (own: number) => ({ segmentSize: 1000, checkpoints: [...shared, ...made(1500, own)] });
-    const made = (from: number, count: number): Checkpoint[] =>
+  test('are thinned identically in branches that share them', () => {
+    const { world } = longHistory().checkpoints[0]!;
+    const makeBranch = (own: number) => ({
+      segmentSize: 1000,
+      checkpoints: [...shared, ...makeCheckpoints(1500, own)],
+    });
+    const makeCheckpoints = (from: number, count: number): Checkpoint[] =>
       Array.from({ length: count }, (_, i) => ({ world: { ...world, events: (from + i) * 1000 }, hash: 0 }));
-    const shared = made(0, 1500);
-    const lines = [line(1200), line(1200), line(1200)];
-    thinSharedCheckpoints(lines);
-    expect(lines.map(({ checkpoints }) => checkpoints.length)).toEqual([1350, 1350, 1350]);
-    expect(new Set(lines.flatMap(({ checkpoints }) => checkpoints)).size).toBe(750 + 3 * 600);
+    const shared = makeCheckpoints(0, 1500);
+    const branches = [makeBranch(1200), makeBranch(1200), makeBranch(1200)];
+    thinSharedCheckpoints(branches);
+    expect(branches.map(({ checkpoints }) => checkpoints.length)).toEqual([1350, 1350, 1350]);
+    expect(new Set(branches.flatMap(({ checkpoints }) => checkpoints)).size).toBe(750 + 3 * 600);
   });
 });
 
-describe('moments', () => {
-  test('are gone to exactly, and what is no moment is taken for the nearest', () => {
-    const history = lived();
+describe('seeking', () => {
+  test('reaches an exact moment, and clamps an invalid one to the nearest valid moment', () => {
+    const history = longHistory();
     const end = endMoment(history);
     const { at } = momentAfterOf(history, 1500);
     for (const [wanted, now] of [
@@ -135,8 +138,8 @@ describe('moments', () => {
     expect([currentMoment(history).events, stepBack(history)]).toEqual([0, false]);
   });
 
-  test('by time come after all that happened up to then', () => {
-    const history = lived();
+  test('by time includes every event up to that time', () => {
+    const history = longHistory();
     const seen = [...eventsFrom(history, 0)];
     for (const at of [0, 1, 12_345_678, seen[1000]!.at, seen[2000]!.at, -7]) {
       seekTime(history, at);
@@ -148,7 +151,7 @@ describe('moments', () => {
     expect(currentMoment(history)).toEqual(endMoment(history));
   });
 
-  test('step by step to the start and to the end again', () => {
+  test('steps back to the start and forward to the end through the same states', () => {
     const history = createHistory(defaultRun(1));
     const digests = [stateHash(history.world)];
     while (history.world.events < 150) {
@@ -164,39 +167,39 @@ describe('moments', () => {
     expect(history.world).toBe(history.end);
   });
 
-  test('a world that was asked for is its owner’s: the history stays as it is', () => {
-    const history = lived();
+  test('returns a copy from worldAt, so changing it does not affect the history', () => {
+    const history = longHistory();
     const before = [stateHash(history.world), currentMoment(history)];
     const world = worldAt(history, endMoment(history));
     world.nodes[0]!.status = 'down';
     expect([stateHash(history.world), currentMoment(history)]).toEqual(before);
   });
 
-  test('no command is given before the end of what is known', () => {
-    const history = lived();
+  test('issuing a command before the end of the record throws', () => {
+    const history = longHistory();
     stepBack(history);
-    expect(() => issueCommand(history, 'write', WRITE)).toThrow('at the end of what is known');
+    expect(() => issueCommand(history, 'write', WRITE)).toThrow('at the end of the recorded history');
   });
 });
 
-test('a line that parts lives on as if the other had never gone further', () => {
-  const history = lived();
+test('a fork continues exactly like a fresh run with the same commands', () => {
+  const history = longHistory();
   for (const moment of [{ events: 0, now: 0 }, { events: 1000, now: 0 }, momentBefore(history, 2345)]) {
     const fork = forkHistory(history, moment);
     const { commands } = fork.world.run;
-    const alone = createHistory({ ...history.end.run, commands });
-    advance(alone, moment.now);
-    for (const line of [fork, alone]) advance(line, 40_000 * MS);
-    expect(stateHash(fork.world)).toBe(stateHash(alone.world));
-    const list = (line: History) => listEvents(line, { filter: 'key', server: 2, limit: 1e6 });
-    expect(list(fork)).toEqual(list(alone));
-    expect([fork.commandEvents, fork.timeline]).toEqual([alone.commandEvents, alone.timeline]);
-    expect(fork.tallies.length).toBe(alone.tallies.length);
+    const fresh = createHistory({ ...history.end.run, commands });
+    advance(fresh, moment.now);
+    for (const branch of [fork, fresh]) advance(branch, 40_000 * MS);
+    expect(stateHash(fork.world)).toBe(stateHash(fresh.world));
+    const list = (branch: History) => listEvents(branch, { filter: 'key', server: 2, limit: 1e6 });
+    expect(list(fork)).toEqual(list(fresh));
+    expect([fork.commandEvents, fork.timeline]).toEqual([fresh.commandEvents, fresh.timeline]);
+    expect(fork.tallies.length).toBe(fresh.tallies.length);
   }
 });
 
-test('whatever is looked at, little is kept', () => {
-  const history = lived();
+test('the caches stay bounded however much of the run is visited', () => {
+  const history = longHistory();
   advance(history, 200_000 * MS);
   listEvents(history, { filter: 'all', limit: 1e6 });
   for (let i = 0; i < 300; i++) seek(history, { events: i * 60, now: 0 });

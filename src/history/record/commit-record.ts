@@ -1,6 +1,6 @@
 /**
- * Where a leader's commitIndex grew, as numbers: a run of hours commits hundreds of thousands of times. Followers learn
- * of it soon and need no list.
+ * Records each advance of a leader's commitIndex in typed arrays, because a run of several hours has hundreds of
+ * thousands. Followers advance soon afterward and are not recorded.
  */
 import type { Index, ServerId } from '../../raft/core/types.ts';
 import type { EventId, Micros } from '../../sim/state/types.ts';
@@ -15,7 +15,7 @@ export interface TimelineCommit {
   readonly index: Index;
 }
 
-/** In the order of events; the first `length` places are used. */
+/** Parallel arrays sorted by event, of which the first `length` elements are used. */
 export interface CommitRecord {
   length: number;
   at: Float64Array;
@@ -25,48 +25,50 @@ export interface CommitRecord {
 }
 
 const INITIAL_CAPACITY = 64;
-/** 17 bytes each; of more than this the older half goes. */
+/** Each commit takes 17 bytes. At this limit, the older half is dropped. */
 const MAX_COMMITS = 1 << 20;
 
 export const createCommitRecord = (): CommitRecord => withCapacity(INITIAL_CAPACITY);
 
-const withCapacity = (room: number): CommitRecord => ({
+const withCapacity = (capacity: number): CommitRecord => ({
   length: 0,
-  at: new Float64Array(room),
-  events: new Int32Array(room),
-  servers: new Uint8Array(room),
-  indexes: new Int32Array(room),
+  at: new Float64Array(capacity),
+  events: new Int32Array(capacity),
+  servers: new Uint8Array(capacity),
+  indexes: new Int32Array(capacity),
 });
 
 export function addCommit(record: CommitRecord, { at, event, server, index }: TimelineCommit): void {
   const { length } = record;
   if (length === MAX_COMMITS) Object.assign(record, copyRange(record, MAX_COMMITS >> 1, MAX_COMMITS, MAX_COMMITS));
   else if (length === record.at.length) Object.assign(record, copyRange(record, 0, length, 2 * length));
-  const place = record.length++;
-  record.at[place] = at;
-  record.events[place] = event;
-  record.servers[place] = server;
-  record.indexes[place] = index;
+  const position = record.length++;
+  record.at[position] = at;
+  record.events[position] = event;
+  record.servers[position] = server;
+  record.indexes[position] = index;
 }
 
-/** What was recorded before the event `id`. */
+/** Returns a copy with the commits before event `id`. */
 export function forkCommits(record: CommitRecord, id: EventId): CommitRecord {
-  const length = partitionPoint(0, record.length, (place) => record.events[place]! < id);
+  const length = partitionPoint(0, record.length, (position) => record.events[position]! < id);
   return copyRange(record, 0, length, Math.max(INITIAL_CAPACITY, length));
 }
 
-/** From `from` to `to`, of more than `most` about as many, evenly in time: each tells how far it went by then. */
-export function commitsBetween(record: CommitRecord, from: Micros, to: Micros, most: number): TimelineCommit[] {
-  return sampleEvenly((place) => record.at[place]!, record.length, from, to, most).map((place) => ({
-    at: record.at[place]!,
-    event: record.events[place]!,
-    server: record.servers[place]!,
-    index: record.indexes[place]!,
+/**
+ * Returns the commits in the range. If there are more than `limit`, returns about that many, sampled evenly in time.
+ */
+export function commitsBetween(record: CommitRecord, from: Micros, to: Micros, limit: number): TimelineCommit[] {
+  return sampleEvenly((position) => record.at[position]!, record.length, from, to, limit).map((position) => ({
+    at: record.at[position]!,
+    event: record.events[position]!,
+    server: record.servers[position]!,
+    index: record.indexes[position]!,
   }));
 }
 
-function copyRange(record: CommitRecord, from: number, to: number, room: number): CommitRecord {
-  const copy = withCapacity(room);
+function copyRange(record: CommitRecord, from: number, to: number, capacity: number): CommitRecord {
+  const copy = withCapacity(capacity);
   copy.at.set(record.at.subarray(from, to));
   copy.events.set(record.events.subarray(from, to));
   copy.servers.set(record.servers.subarray(from, to));

@@ -6,12 +6,12 @@ import { forkHistory } from './fork.ts';
 import type { History } from './history.ts';
 import { firstDivergentEvent } from './divergence.ts';
 
-const told = (history: History, id: number) => {
+const summaryOf = (history: History, id: number) => {
   const { at, kind, server, command, envelope } = eventById(history, id) as SimEvent;
   return { at, kind, server, command, message: envelope?.id };
 };
 
-test.each([1, 2, 3, 4, 5, 6])('lines part at the first event that is not the same in both: life %i', (seed) => {
+test.each([1, 2, 3, 4, 5, 6])('finds the first event that differs between two branches (seed %i)', (seed) => {
   const history = busyHistory(seed);
   const { events } = endMoment(history);
   const branches = createBranches(history);
@@ -19,13 +19,13 @@ test.each([1, 2, 3, 4, 5, 6])('lines part at the first event that is not the sam
   seek(history, { events: fork, now: 0 });
   issueOnBranch(branches, 'setDial', { dial: 'loss', value: 7 });
   const other = shownHistory(branches);
-  const parting = firstDivergentEvent(history, other);
-  expect(parting).toBe(firstDivergentEvent(other, history));
-  for (let id = 0; id < parting; id++) expect(told(other, id)).toEqual(told(history, id));
-  expect(told(other, parting)).not.toEqual(told(history, parting));
+  const divergence = firstDivergentEvent(history, other);
+  expect(divergence).toBe(firstDivergentEvent(other, history));
+  for (let id = 0; id < divergence; id++) expect(summaryOf(other, id)).toEqual(summaryOf(history, id));
+  expect(summaryOf(other, divergence)).not.toEqual(summaryOf(history, divergence));
 });
 
-test('a line that is only known further is the same', () => {
+test('finds no divergence if one history has only been recorded further', () => {
   const history = busyHistory(3);
   const { events } = endMoment(history);
   const shorter = forkHistory(history, { events: Math.floor(events / 2), now: 0 });

@@ -1,15 +1,18 @@
-/** Where two lines of one run part: what happens is the same up to the first thing that was done in one of them alone. */
+/**
+ * Finds where two branches of a run diverge. Their events are identical up to the first command that only one of them
+ * has.
+ */
 import type { EventId, RunCommand } from '../../sim/state/types.ts';
 import type { History } from './history.ts';
 
-/** The first event that is not the same in both; Infinity where none is known to differ, though one may be known further. */
+/** Returns the first event that differs, or Infinity if none does. One history may still be longer than the other. */
 export function firstDivergentEvent(a: History, b: History): EventId {
-  const [ofA, ofB] = [a.end.run.commands, b.end.run.commands];
-  const both = Math.min(ofA.length, ofB.length);
-  let place = 0;
-  while (place < both && isSame(ofA[place]!, ofB[place]!)) place++;
-  return Math.min(a.commandEvents[place] ?? Infinity, b.commandEvents[place] ?? Infinity);
+  const [commandsA, commandsB] = [a.end.run.commands, b.end.run.commands];
+  const commonLength = Math.min(commandsA.length, commandsB.length);
+  let position = 0;
+  while (position < commonLength && isSame(commandsA[position]!, commandsB[position]!)) position++;
+  return Math.min(a.commandEvents[position] ?? Infinity, b.commandEvents[position] ?? Infinity);
 }
 
-/** Lines share their commands, as long as none was read again from where it was kept. */
+/** Branches share command objects unless they were restored from storage, so a value comparison is the fallback. */
 const isSame = (a: RunCommand, b: RunCommand): boolean => a === b || JSON.stringify(a) === JSON.stringify(b);

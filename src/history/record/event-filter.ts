@@ -1,15 +1,15 @@
-/** Which events a list is about: by what kind of interest they hold, and by whom they concern. */
+/** Filters events by kind and by server. */
 import type { ServerId } from '../../raft/core/types.ts';
 import { CLIENT, KEY_EVENT_MARKS, EventMark, type SimEvent } from '../../sim/state/types.ts';
 import { endsMessage } from '../../sim/network/message-end.ts';
 
 export type EventFilter = 'key' | 'all' | 'faults' | 'refused';
 
-/** Marks of what the filter "Faults" shows: what the user broke, and what the network lost. */
+/** The marks that the "Faults" filter shows: injected faults, lost messages and safety violations. */
 export const FAULT_MARKS = EventMark.fault | EventMark.lost | EventMark.violation;
 
 const ALL_MARKS = -1;
-/** An event passes a filter when it has one of these marks; with `all` every event does, marked or not. */
+/** An event passes a filter if it has one of these marks. Every event passes `all`, even one without marks. */
 const FILTER_MARKS: Readonly<Record<EventFilter, number>> = {
   all: ALL_MARKS,
   key: KEY_EVENT_MARKS,
@@ -21,7 +21,10 @@ export function passesFilter({ marks }: SimEvent, filter: EventFilter): boolean 
   return filter === 'all' || (marks & FILTER_MARKS[filter]) !== 0;
 }
 
-/** Whether it happened at the server, or at none but to a message of its own; `server` 0 asks about nobody. */
+/**
+ * Whether the event happened at the server, or happened at no server and ended a message from or to it. A `server` of 0
+ * matches every event.
+ */
 export function concernsServer(event: SimEvent, server: ServerId): boolean {
   if (server === 0) return true;
   const { envelope } = event;

@@ -1,13 +1,13 @@
-/** Events as they are told, as plain data. */
+/** Describes recorded events as rows, with a cache. */
 import { describeEvent } from '../describe/event-row.ts';
 import { EventMark, type SimEvent } from '../../sim/state/types.ts';
 import type { EventRow } from '../describe/types.ts';
 import type { History } from './history.ts';
 
-/** How many rows are kept ready: those of a list that somebody pages through. */
+/** The cache size, which is enough for a user paging through the Events list. */
 const MAX_ROWS = 1024;
 
-/** With the violations that it brought about. */
+/** Describes an event together with the safety violations that it caused. */
 export function describeRecordedEvent({ end }: History, event: SimEvent): EventRow {
   if ((event.marks & EventMark.violation) === 0) return describeEvent(event);
   const { items, length } = end.violations;
@@ -17,11 +17,11 @@ export function describeRecordedEvent({ end }: History, event: SimEvent): EventR
   );
 }
 
-/** The same, the same object while it is asked for again and again. */
+/** Like `describeRecordedEvent`, but returns the same object for as long as the row is cached. */
 export function cachedEventRow(history: History, event: SimEvent): EventRow {
   const { rowCache } = history;
-  const kept = rowCache.get(event.id);
-  if (kept !== undefined) return kept;
+  const cached = rowCache.get(event.id);
+  if (cached !== undefined) return cached;
   const row = describeRecordedEvent(history, event);
   if (rowCache.size >= MAX_ROWS) rowCache.clear();
   rowCache.set(event.id, row);

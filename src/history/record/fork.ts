@@ -1,4 +1,4 @@
-/** A line of its own that shares a past with another. */
+/** Creates an independent history that shares its past with another. */
 import { forkLinearizationRecord } from '../../sim/linearization/record.ts';
 import type { History } from './history.ts';
 import type { Moment } from './moment.ts';
@@ -8,16 +8,17 @@ import { countWhile } from '../../sim/util/binary-search.ts';
 import { createSegmentCache, cacheSegment } from './segment-cache.ts';
 import { forkTimeline } from './timeline-record.ts';
 
-/** What `history` is up to `moment`, and nothing beyond: no event that was taken, no command of the run. */
+/** Returns a copy of `history` up to `moment`, without any later events or commands. */
 export function forkHistory(history: History, moment: Moment = currentMoment(history)): History {
   const world = worldAt(history, moment);
   const { events, run, nextCommand } = world;
   world.run = { ...run, commands: run.commands.slice(0, nextCommand) };
-  const number = segmentOf(history, events);
+  const segment = segmentOf(history, events);
   const openSegment =
-    events % history.segmentSize === 0 ? [] : segmentEvents(history, number).slice(0, events % history.segmentSize);
+    events % history.segmentSize === 0 ? [] : segmentEvents(history, segment).slice(0, events % history.segmentSize);
   const segmentCache = createSegmentCache();
-  for (const [kept, list] of history.segmentCache) if (kept < number) cacheSegment(segmentCache, kept, list);
+  for (const [cachedNumber, list] of history.segmentCache)
+    if (cachedNumber < segment) cacheSegment(segmentCache, cachedNumber, list);
   return {
     world,
     end: world,
@@ -27,7 +28,7 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
       0,
       countWhile(history.checkpoints, (checkpoint) => checkpoint.world.events <= events),
     ),
-    tallies: history.tallies.slice(0, number + 1),
+    tallies: history.tallies.slice(0, segment + 1),
     ruleNumbers: history.ruleNumbers,
     openSegment,
     segmentCache,
@@ -39,7 +40,7 @@ export function forkHistory(history: History, moment: Moment = currentMoment(his
   };
 }
 
-/** Gives up what can be made again at once: for a line that is not looked at. */
+/** Frees the caches of a history that is not being shown. They are refilled on demand. */
 export function dropCaches(history: History): void {
   history.segmentCache.clear();
   history.rowCache.clear();

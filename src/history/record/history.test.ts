@@ -18,14 +18,14 @@ import { busyHistory } from '../testing/random-histories.ts';
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 
-function settled(): History {
+function settledHistory(): History {
   const history = createHistory(defaultRun(1));
   advance(history, 1000 * MS);
   return history;
 }
 
 describe('advancing', () => {
-  test('stops at the time asked for, or earlier for a reason', () => {
+  test('stops at the requested time, or earlier at an event limit or a key event', () => {
     const history = createHistory(defaultRun(1));
     expect(advance(history, 500 * MS, { maxEvents: 7 })).toEqual({ taken: 7, stopped: 'events' });
     const { stopped, taken } = advance(history, 500 * MS, { stopOnKey: true });
@@ -35,15 +35,15 @@ describe('advancing', () => {
     expect(history.world.now).toBe(500 * MS);
   });
 
-  test('one step is one event', () => {
-    const history = settled();
+  test('by one step records exactly one event', () => {
+    const history = settledHistory();
     const { events: before } = history.world;
     expect(stepEvent(history)!.id).toBe(before);
     expect(history.world.events).toBe(before + 1);
   });
 });
 
-test('a cut shows at once, even when the clock stands', () => {
+test('a cut drops its messages immediately, without advancing the clock', () => {
   const history = createHistory(defaultRun(1));
   advance(history, 168 * MS);
   const [from, to] = [leaderOf(history.world) || 5, 1];
@@ -52,9 +52,9 @@ test('a cut shows at once, even when the clock stands', () => {
   expect(lost.map(({ kind, cause, at }) => [kind, cause, at])).toEqual([['lost', id, 168 * MS]]);
 });
 
-describe('the list of events', () => {
-  test('filters, counts, and pages', () => {
-    const history = settled();
+describe('the event list', () => {
+  test('supports filters, counts and paging', () => {
+    const history = settledHistory();
     issueCommand(history, 'crash', { server: leaderOf(history.world) });
     advance(history, 3000 * MS);
     const all = listEvents(history, { filter: 'all', limit: 1e6 });
@@ -69,13 +69,13 @@ describe('the list of events', () => {
     expect(listEvents(history, { filter: 'key', after: key.rows[3]!.id, limit: 9 }).rows).toEqual(key.rows.slice(0, 3));
     const faults = listEvents(history, { filter: 'faults', limit: 1e6 });
     expect(faults.rows.at(-1)!.happenings[0]).toMatchObject({ what: 'commanded', name: 'crash' });
-    const ofS2 = listEvents(history, { filter: 'all', server: 2, limit: 1e6 });
-    expect(ofS2.rows.every(({ server }) => server === 2 || server === 0)).toBe(true);
-    expect(ofS2.matching).toBe(ofS2.rows.length);
+    const eventsAtS2 = listEvents(history, { filter: 'all', server: 2, limit: 1e6 });
+    expect(eventsAtS2.rows.every(({ server }) => server === 2 || server === 0)).toBe(true);
+    expect(eventsAtS2.matching).toBe(eventsAtS2.rows.length);
   });
 
-  test('every event stays listed, whatever its age', () => {
-    const history = settled();
+  test('includes every event, however old', () => {
+    const history = settledHistory();
     issueCommand(history, 'write', WRITE);
     advance(history, 120_000 * MS);
     const all = listEvents(history, { filter: 'all', limit: 1e6 });
@@ -87,18 +87,18 @@ describe('the list of events', () => {
     for (const id of [-1, 0.5, NaN, history.world.events]) expect(eventById(history, id)).toBeUndefined();
   });
 
-  test('what was forgotten is made again, exactly as it was', () => {
+  test('recomputes evicted events exactly', () => {
     const history = createHistory(runWith({ loss: 20, diskLatency: 2 * MS }));
-    const told: EventRow[] = [];
+    const originalRows: EventRow[] = [];
     for (let i = 0; i < 3000; i++) {
-      if (i % 100 === 50) told.push(describeRecordedEvent(history, issueCommand(history, 'write', WRITE)));
-      else told.push(describeRecordedEvent(history, stepEvent(history)!));
+      if (i % 100 === 50) originalRows.push(describeRecordedEvent(history, issueCommand(history, 'write', WRITE)));
+      else originalRows.push(describeRecordedEvent(history, stepEvent(history)!));
     }
-    expect(listEvents(history, { filter: 'all', limit: 1e6 }).rows.toReversed()).toEqual(told);
+    expect(listEvents(history, { filter: 'all', limit: 1e6 }).rows.toReversed()).toEqual(originalRows);
   });
 
-  test('whoever pages far gets the rows that were asked for', () => {
-    const history = settled();
+  test('returns the requested rows when paging far back', () => {
+    const history = settledHistory();
     advance(history, 150_000 * MS);
     const last = history.world.events - 2000;
     for (let before = last; before > last - 6000; before -= 100) {
@@ -107,13 +107,13 @@ describe('the list of events', () => {
     }
   });
 
-  test('every event of a busy life means something', () => {
+  test('has at least one happening for every event of a random run', () => {
     const history = busyHistory(5, 80);
     const { rows } = listEvents(history, { filter: 'all', limit: 1e6 });
     expect(rows.filter(({ happenings }) => happenings.length === 0)).toEqual([]);
   });
 
-  test('a disk write of term and vote alone means something, too', () => {
+  test('describes a disk write of only the term and vote', () => {
     const history = createHistory(runWith({ diskLatency: 5 * MS }));
     advance(history, 250 * MS);
     const writes = listEvents(history, { filter: 'all', limit: 1e6 }).rows.filter(({ kind }) => kind === 'written');
@@ -122,13 +122,13 @@ describe('the list of events', () => {
   });
 
   test.each(['hold', 'delay', 'drop', 'deliver'] as const)(
-    'a client hears an answer only when it arrives: %s',
+    'describes a client as receiving a response only when it is delivered: %s',
     (name) => {
-      const history = settled();
+      const history = settledHistory();
       issueCommand(history, 'write', { ...WRITE, target: leaderOf(history.world) });
-      const answer = () => messagesInFlight(history.world).find(({ body }) => body.type === 'ClientAnswer');
-      while (answer() === undefined) stepEvent(history);
-      const { id } = issueCommand(history, name, { message: answer()!.id });
+      const findResponse = () => messagesInFlight(history.world).find(({ body }) => body.type === 'ClientAnswer');
+      while (findResponse() === undefined) stepEvent(history);
+      const { id } = issueCommand(history, name, { message: findResponse()!.id });
       const { happenings } = listEvents(history, { filter: 'all', after: id - 1, limit: 1 }).rows[0]!;
       const heard = happenings.filter(({ what }) => what === 'clientHears' || what === 'clientEnds');
       expect(heard.length).toBe(name === 'deliver' ? 1 : 0);
@@ -137,8 +137,8 @@ describe('the list of events', () => {
 });
 
 describe('the timeline', () => {
-  test('has a track for every server, marks, partitions and strokes', () => {
-    const history = settled();
+  test('has a track for every server, and marks, partitions and messages', () => {
+    const history = settledHistory();
     issueCommand(history, 'partition', { sides: [[1, 2]] });
     advance(history, 2000 * MS);
     issueCommand(history, 'healAll', {});
@@ -171,7 +171,7 @@ describe('the timeline', () => {
     });
   });
 
-  test('draws what is on its way up to where it will arrive', () => {
+  test('draws a message in flight up to its scheduled arrival', () => {
     const history = createHistory(runWith({ latency: 100 * MS }));
     advance(history, 200 * MS);
     const flying = queryTimeline(history, { from: 0, to: 200 * MS, maxMessages: 100, maxEvents: 0 }).messages.filter(
@@ -182,10 +182,10 @@ describe('the timeline', () => {
   });
 });
 
-test('a violation stops the clock when asked to, and the row names it', () => {
+test('stopOnViolation stops at a safety violation, and the event’s row reports it', () => {
   const history = createHistory(runWith({}, 4), { unsafe: ['halfIsEnough'] });
   advance(history, 200 * MS);
-  // Two halves, each of which takes itself for a majority.
+  // With the broken rule, each half of the cluster counts as a majority.
   issueCommand(history, 'partition', { sides: [[1, 2]] });
   for (const server of [1, 3]) issueCommand(history, 'timeout', { server });
   const { stopped } = advance(history, 60_000 * MS, { stopOnViolation: true });

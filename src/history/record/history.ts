@@ -15,19 +15,19 @@ import { addToTimeline, createTimelineRecord, type TimelineRecord } from './time
 import type { LinearizabilityConflict } from '../client-verdict.ts';
 
 export interface History {
-  /** The present: what is shown. The very object `end` where nothing known lies ahead. */
+  /** The present, which is what the user sees. It is the same object as `end` unless the user has gone back. */
   world: World;
-  /** The world as far as it is known. */
+  /** The world after the last recorded event. */
   end: World;
-  /** Whoever looks on is to know no more: nothing is taken beyond the end. */
+  /** If true, advancing stops at `end` and no new events are simulated. */
   closed: boolean;
   /** The number of events in a segment. */
   readonly segmentSize: number;
-  /** Oldest first: the start, every boundary, and behind events that take long to replay. */
+  /** Oldest first: one at the start, one at each segment boundary, and one after each event that is slow to replay. */
   checkpoints: Checkpoint[];
-  /** By boundary: what is counted of the events before it. */
+  /** One for each segment boundary, with the counts of all events before it. */
   readonly tallies: Tally[];
-  /** Shared by every line that parts from this one. */
+  /** The position of each rule in the tallies. It is shared with every fork of this history. */
   readonly ruleNumbers: RuleNumbers;
   /** The events of the newest segment, which is still growing. */
   openSegment: SimEvent[];
@@ -35,19 +35,19 @@ export interface History {
   /** Recently described events. */
   readonly rowCache: Map<EventId, EventRow>;
   readonly timeline: TimelineRecord;
-  /** Filled only when somebody asks whether the clients' history is linearizable. */
+  /** Filled on demand by the linearizability check. */
   readonly linearization: LinearizationRecord;
   /** The first linearizability violation. The check stops there, because no later response can undo it. */
   conflict: LinearizabilityConflict | null;
-  /** The event of each command of the run that has been taken, in the same order. */
+  /** The event id of each command that has been executed, in the order of the run's commands. */
   readonly commandEvents: EventId[];
 }
 
 export type HistoryOptions = WorldOptions;
 
-/** From so many servers on a checkpoint is larger, and there are half as many. */
+/** Clusters of this size have larger checkpoints, so their segments are twice as long. */
 const BIG_CLUSTER = 25;
-/** Behind an event in which more entries were applied stands a checkpoint of its own. */
+/** An event that applies more entries than this is followed by an extra checkpoint. */
 const MAX_APPLIED = 500;
 
 export function createHistory(run: Run, options: HistoryOptions = {}): History {
@@ -72,24 +72,26 @@ export function createHistory(run: Run, options: HistoryOptions = {}): History {
   return history;
 }
 
-/** Remembers the event that has just been taken at the end. */
+/** Records the event that was just simulated at the end of the history. */
 export function recordEvent(history: History): void {
   const { end, openSegment, timeline, commandEvents } = history;
   const { draft } = end;
   openSegment.push(draft);
   if (draft.marks !== 0) addToTimeline(timeline, end, draft);
   if (draft.command !== null) commandEvents.push(draft.id);
-  if (openSegment.length === history.segmentSize) passBoundary(history);
-  else if ((draft.marks & EventMark.apply) !== 0 && isLongToReplay(draft)) addCheckpoint(history);
+  if (openSegment.length === history.segmentSize) closeSegment(history);
+  else if ((draft.marks & EventMark.apply) !== 0 && isSlowToReplay(draft)) addCheckpoint(history);
 }
 
-/** A server that has restarted applies its whole log again. No replay to a later moment has to go through that. */
-function isLongToReplay({ before, after }: SimEvent): boolean {
+/** A restarted server applies its whole log again. A checkpoint after that event spares later replays the cost. */
+function isSlowToReplay({ before, after }: SimEvent): boolean {
   return after!.volatile.lastApplied - before!.volatile.lastApplied > MAX_APPLIED;
 }
 
-/** The events are let go, though somebody may be about to look at them again: those that die young cost least. */
-function passBoundary(history: History): void {
+/**
+ * Closes the open segment. Its events are not cached, because short-lived objects are the cheapest to garbage collect.
+ */
+function closeSegment(history: History): void {
   const { end, tallies, openSegment, ruleNumbers } = history;
   tallies.push(extendTally(tallies[tallies.length - 1]!, openSegment, end.nodes.length, ruleNumbers));
   history.openSegment = [];
@@ -99,7 +101,7 @@ function passBoundary(history: History): void {
 function addCheckpoint(history: History): void {
   const { end } = history;
   const world = forkWorld(end);
-  // Whoever replays says of which run; the list of commands as it was then would be kept alive for nothing.
+  // A replay attaches the current run. Keeping the old command list here would only waste memory.
   world.run = { ...end.run, commands: [] };
   history.checkpoints.push({ world, hash: stateHash(end) });
   history.checkpoints = thinCheckpoints(history.checkpoints, history.segmentSize);

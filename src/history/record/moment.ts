@@ -1,12 +1,15 @@
-/** A place in a history. Time alone does not name one: many events share an instant, and time also stands between two. */
+/**
+ * A position in a history. A time is not enough, because many events can share one. An event count is not enough
+ * either, because time passes between events.
+ */
 import type { Micros } from '../../sim/state/types.ts';
 
-/** After the first `events` events, at the time `now`: not before the last of them and not after the next one. */
+/** The position after the first `events` events. `now` lies between the last of those events and the next one. */
 export interface Moment {
   readonly events: number;
   readonly now: Micros;
 }
 
-/** Whether `a` comes before `b` on the same line. */
+/** Whether `a` comes before `b` in the same history. */
 export const isBefore = (a: Moment, b: Moment): boolean =>
   a.events < b.events || (a.events === b.events && a.now < b.now);

@@ -1,4 +1,4 @@
-/** Moves the present of a history: on into what is known and beyond it, back, anywhere; and acts at the end. */
+/** Moves the present of a history forward, backward or to any moment, and issues commands at its end. */
 import { executeCommand } from '../../sim/command-handlers/execution.ts';
 import { nextEventTime, nextIsConsequenceOf, passTimeTo, takeEvent, takeEventDueBy } from '../../sim/event-loop.ts';
 import type { CommandInput, CommandName } from '../../sim/index.ts';
@@ -9,18 +9,18 @@ import type { Moment } from './moment.ts';
 import { eventById, isAtOrPastEnd, nearestWorld, replayTo, worldAtTime } from './replay.ts';
 
 export interface AdvanceOptions {
-  /** At most so many events. */
+  /** The most events to run. */
   readonly maxEvents?: number;
   readonly stopOnKey?: boolean;
   readonly stopOnViolation?: boolean;
 }
 export interface AdvanceResult {
   readonly taken: number;
-  /** Why it stopped; with `time` the clock stands at the time asked for, or at the end of a closed history. */
+  /** Why advancing stopped. With `time`, the clock is at the requested time, or at the end of a closed history. */
   readonly stopped: 'time' | 'events' | 'key' | 'violation';
 }
 
-/** Takes the events up to and including `to`: those that are known again, then new ones, which are recorded. */
+/** Runs the events up to and including time `to`. Recorded events are replayed, and new ones are recorded. */
 export function advance(history: History, to: Micros, options: AdvanceOptions = {}): AdvanceResult {
   const { maxEvents = Infinity, stopOnKey = false, stopOnViolation = false } = options;
   const stopMarks = (stopOnKey ? KEY_EVENT_MARKS : 0) | (stopOnViolation ? EventMark.violation : 0);
@@ -29,13 +29,13 @@ export function advance(history: History, to: Micros, options: AdvanceOptions = 
     const event = takeOne(history, to);
     if (event === null) return { taken, stopped: 'time' };
     if ((event.marks & stopMarks) !== 0) {
-      const broken = stopOnViolation && (event.marks & EventMark.violation) !== 0;
-      return { taken: taken + 1, stopped: broken ? 'violation' : 'key' };
+      const isViolation = stopOnViolation && (event.marks & EventMark.violation) !== 0;
+      return { taken: taken + 1, stopped: isViolation ? 'violation' : 'key' };
     }
   }
 }
 
-/** Takes the next event, whenever it is due; null when nothing ever is, or may be. */
+/** Runs the next event, whenever it is due. Returns null if there is none or the history is closed. */
 export function stepEvent(history: History): SimEvent | null {
   if (history.world.events === history.end.events) {
     if (history.closed) return null;
@@ -43,13 +43,14 @@ export function stepEvent(history: History): SimEvent | null {
   }
   const { world } = history;
   if (takeEvent(world) === null) return null;
-  taken(history);
+  afterEvent(history);
   return world.draft;
 }
 
 /**
- * Does something now: it becomes a command of the run at this very position. The messages that a cut stops die at
- * once, so that a paused page shows the cut as it is. Nothing known may lie ahead: see `branches`.
+ * Executes a command and adds it to the run at the current position. Messages on links that it cuts are dropped
+ * immediately, so that a paused page shows the effect. The present must be at the end of the record; otherwise use
+ * `issueOnBranch`.
  */
 export function issueCommand<Name extends CommandName>(
   history: History,
@@ -57,7 +58,7 @@ export function issueCommand<Name extends CommandName>(
   args: CommandInput<Name>,
 ): SimEvent {
   if (!isAtEnd(history)) throw new Error('A command can only be issued at the end of the recorded history.');
-  // Of what is known, at most time without events lies ahead, and that is no loss.
+  // Only idle time can lie between the present and the end, and discarding it loses nothing.
   history.end = history.world;
   const { world } = history;
   const event = executeCommand(world, name, args);
@@ -66,17 +67,20 @@ export function issueCommand<Name extends CommandName>(
   return event;
 }
 
-/** Whether nothing known lies ahead of the present: no event that was taken, no command of the run. */
+/** Whether no recorded event and no pending command lies after the present. */
 export function isAtEnd({ world, end }: History): boolean {
   return world.events === end.events && end.nextCommand === end.run.commands.length;
 }
 
 export const currentMoment = ({ world }: History): Moment => ({ events: world.events, now: world.now });
 
-/** How far the history is known. */
+/** Returns the latest recorded moment. */
 export const endMoment = ({ end }: History): Moment => ({ events: end.events, now: end.now });
 
-/** Goes to a moment; what lies beyond what is known is taken for its end, and too early a time for the earliest. */
+/**
+ * Moves the present to a moment. A moment past the end goes to the end, and a time that does not fit the event count is
+ * clamped.
+ */
 export function seek(history: History, moment: Moment): void {
   const { world, end } = history;
   if (isAtOrPastEnd(history, moment)) {
@@ -85,16 +89,16 @@ export function seek(history: History, moment: Moment): void {
   }
   const from = nearestWorld(history, moment);
   history.world = replayTo(history, from === world ? world : forkWorld(from), moment);
-  settle(history);
+  rejoinEnd(history);
 }
 
-/** Goes to after all events up to and including `at`, or to the end of what is known. */
+/** Moves the present to just after all events up to and including time `at`, or to the end of the record. */
 export function seekTime(history: History, at: Micros): void {
   history.world = at >= history.end.now ? history.end : worldAtTime(history, at);
-  settle(history);
+  rejoinEnd(history);
 }
 
-/** Takes back the look at one event: goes to just after the one before it. False at the start. */
+/** Steps back one event. Returns false at the start of the run. */
 export function stepBack(history: History): boolean {
   const { events } = history.world;
   if (events === 0) return false;
@@ -102,24 +106,26 @@ export function stepBack(history: History): boolean {
   return true;
 }
 
-/** The instant of event `id`, when it has not been taken yet. */
+/** Returns the moment at the time of event `id`, just before the event runs. */
 export function momentBefore(history: History, id: EventId): Moment {
   const event = eventById(history, id);
   return event === undefined ? endMoment(history) : { events: id, now: event.at };
 }
 
-/** Just after event `id`; the start for the id before the first. */
+/** Returns the moment just after event `id`, or the start of the run for a negative id. */
 export function momentAfter(history: History, id: EventId): Moment {
   if (id < 0) return { events: 0, now: 0 };
   const event = eventById(history, id);
   return event === undefined ? endMoment(history) : { events: id + 1, now: event.at };
 }
 
-/** One event up to `to`, known or new; without one the clock passes to `to`. */
+/**
+ * Runs one recorded or new event that is due by `to`. If there is none, advances the clock to `to` and returns null.
+ */
 function takeOne(history: History, to: Micros): SimEvent | null {
   const { world, end } = history;
   if (world !== end && world.events === end.events) {
-    // Only time is left of what is known.
+    // Only idle time remains between the present and the end.
     if (to < end.now) {
       passTimeTo(world, to);
       return null;
@@ -129,22 +135,22 @@ function takeOne(history: History, to: Micros): SimEvent | null {
   const present = history.world;
   if (present === end && history.closed) return null;
   if (takeEventDueBy(present, to)) {
-    taken(history);
+    afterEvent(history);
     return present.draft;
   }
   passTimeTo(present, to);
-  if (present !== end) settle(history);
+  if (present !== end) rejoinEnd(history);
   return null;
 }
 
-/** An event was taken at the present: a new one is recorded, one that is known may have been the last of them. */
-function taken(history: History): void {
+/** Call this after running an event. It records a new event, or checks whether a replay has reached the end. */
+function afterEvent(history: History): void {
   if (history.world === history.end) recordEvent(history);
-  else settle(history);
+  else rejoinEnd(history);
 }
 
-/** A replay that has come to the end of what is known gives way to the world that stands there. */
-function settle(history: History): void {
+/** Once a replay reaches the end of the record, the present becomes the `end` world again. */
+function rejoinEnd(history: History): void {
   const { world, end } = history;
   if (world.events === end.events && world.now >= end.now) history.world = end;
 }

@@ -2,7 +2,10 @@ import { isInteger, isRecord } from '../../sim/util/validation.ts';
 import type { Moment } from './moment.ts';
 import { MAX_RUN_TIME } from '../../sim/util/time.ts';
 
-/** A moment that was stored, from anywhere; null for what is none or lies beyond every run, which would play for ever. */
+/**
+ * Validates a stored moment. Returns null if it is malformed or later than any run can be, since seeking it would never
+ * end.
+ */
 export function parseMoment(raw: unknown): Moment | null {
   if (!isRecord(raw)) return null;
   const { events, now } = raw;

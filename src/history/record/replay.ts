@@ -1,4 +1,4 @@
-/** Events that have been taken and the worlds between them, whatever their age. */
+/** Gives access to any recorded event or past world, replaying from a checkpoint when necessary. */
 import { nextEventTime, passTimeTo, takeEventDueBy } from '../../sim/event-loop.ts';
 import type { EventId, Micros, SimEvent } from '../../sim/state/types.ts';
 import { forkWorld, type World } from '../../sim/state/world.ts';
@@ -10,26 +10,26 @@ import { cacheSegment, cachedSegment } from './segment-cache.ts';
 
 export { describeRecordedEvent } from './event-rows.ts';
 
-/** The events of segment `number`, oldest first; the last segment is still growing. */
-export function segmentEvents(history: History, number: number): readonly SimEvent[] {
+/** Returns the events of a segment, oldest first. The last segment is still growing. */
+export function segmentEvents(history: History, segment: number): readonly SimEvent[] {
   const { segmentCache, tallies, openSegment } = history;
-  if (number === tallies.length - 1) return openSegment;
-  const kept = cachedSegment(segmentCache, number);
-  if (kept !== undefined) return kept;
-  const made = replayEvents(history, number * history.segmentSize, (number + 1) * history.segmentSize);
-  cacheSegment(segmentCache, number, made);
-  return made;
+  if (segment === tallies.length - 1) return openSegment;
+  const cached = cachedSegment(segmentCache, segment);
+  if (cached !== undefined) return cached;
+  const replayed = replayEvents(history, segment * history.segmentSize, (segment + 1) * history.segmentSize);
+  cacheSegment(segmentCache, segment, replayed);
+  return replayed;
 }
 
 export const segmentOf = ({ segmentSize }: History, id: EventId): number => Math.floor(id / segmentSize);
 
-/** An event as it was; undefined when it is not known. */
+/** Returns a recorded event, or undefined if there is none with this id. */
 export function eventById(history: History, id: EventId): SimEvent | undefined {
   if (!(id >= 0 && id < history.end.events)) return undefined;
   return segmentEvents(history, segmentOf(history, id))[id % history.segmentSize];
 }
 
-/** Every known event from `id` on, oldest first. */
+/** Yields every recorded event from `id` on, oldest first. */
 export function* eventsFrom(history: History, id: EventId): Generator<SimEvent> {
   for (let next = Math.max(0, id); next < history.end.events;) {
     const events = segmentEvents(history, segmentOf(history, next));
@@ -37,7 +37,7 @@ export function* eventsFrom(history: History, id: EventId): Generator<SimEvent> 
   }
 }
 
-/** Every known event from `id` back to the first, newest first. */
+/** Yields every recorded event from `id` back to the start, newest first. */
 export function* eventsBackFrom(history: History, id: EventId): Generator<SimEvent> {
   for (let next = Math.min(id, history.end.events - 1); next >= 0;) {
     const events = segmentEvents(history, segmentOf(history, next));
@@ -45,14 +45,14 @@ export function* eventsBackFrom(history: History, id: EventId): Generator<SimEve
   }
 }
 
-/** The world as it was, or will be as far as that is known: the caller's own, the history is left as it is. */
+/** Returns the world at a recorded moment. The caller owns the copy, and the history is not changed. */
 export function worldAt(history: History, moment: Moment): World {
   const { end } = history;
   if (isAtOrPastEnd(history, moment)) return forkWorld(end);
   return replayTo(history, forkWorld(nearestWorld(history, moment)), moment);
 }
 
-/** The world after all events up to and including `at`, with its clock at `at`; likewise the caller's own. */
+/** Returns a copy of the world after all events up to and including time `at`, with its clock at `at`. */
 export function worldAtTime(history: History, at: Micros): World {
   const { end, checkpoints, world: present } = history;
   if (at >= end.now) return forkWorld(end);
@@ -64,15 +64,17 @@ export function worldAtTime(history: History, at: Micros): World {
         countWhile(checkpoints, ({ world }) => world.now <= time),
       ) - 1
     ]!.world;
-  // Where the present is nearer, the replay from there is shorter.
-  const ready = present !== end && present.now <= time && present.events > checkpoint.events;
-  const world = attachRun(history, forkWorld(ready ? present : checkpoint));
+  // Replay from the present if it is closer than the checkpoint.
+  const canUsePresent = present !== end && present.now <= time && present.events > checkpoint.events;
+  const world = attachRun(history, forkWorld(canUsePresent ? present : checkpoint));
   while (world.events < end.events && takeEventDueBy(world, time));
   passTimeTo(world, time);
   return world;
 }
 
-/** Brings a world of this line that is not after `moment` there. Times between two events only. */
+/**
+ * Advances an earlier world of this history to the moment. The time is clamped so that it does not pass the next event.
+ */
 export function replayTo(history: History, world: World, { events, now }: Moment): World {
   attachRun(history, world);
   while (world.events < events && takeEventDueBy(world, Infinity));
@@ -85,11 +87,11 @@ export function isAtOrPastEnd({ end }: History, { events, now }: Moment): boolea
   return events > end.events || (events === end.events && now >= end.now);
 }
 
-/** The latest world there is that is not after `moment`: the present, or a checkpoint. Not to be changed. */
+/** Returns the latest available world that is not after the moment: the present or a checkpoint. Do not modify it. */
 export function nearestWorld({ world, end, checkpoints }: History, { events, now }: Moment): World {
   const checkpoint = checkpointBefore(checkpoints, events).world;
-  const ready = world !== end && world.events <= events && world.now <= now;
-  return ready && world.events >= checkpoint.events ? world : checkpoint;
+  const canUsePresent = world !== end && world.events <= events && world.now <= now;
+  return canUsePresent && world.events >= checkpoint.events ? world : checkpoint;
 }
 
 function checkpointBefore(checkpoints: readonly Checkpoint[], id: EventId): Checkpoint {
@@ -101,7 +103,7 @@ function checkpointBefore(checkpoints: readonly Checkpoint[], id: EventId): Chec
   ]!;
 }
 
-/** A checkpoint knows no commands; up to the end of what is known, those of the history's run are the right ones. */
+/** Checkpoints store no commands, so a replay uses those of the history's current run. */
 function attachRun({ end }: History, world: World): World {
   world.run = end.run;
   return world;

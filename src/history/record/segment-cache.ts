@@ -1,7 +1,7 @@
-/** The segments of events that were looked at last, whole; any other can be made again. */
+/** A least-recently-used cache of event segments. Any other segment can be recomputed by replaying. */
 import type { SimEvent } from '../../sim/state/types.ts';
 
-/** By number of the segment; the one that was wanted last comes last. */
+/** Maps segment numbers to their events. The most recently used segment comes last. */
 export type SegmentCache = Map<number, readonly SimEvent[]>;
 
 const MAX_SEGMENTS = 12;
@@ -10,14 +10,14 @@ export function createSegmentCache(): SegmentCache {
   return new Map();
 }
 
-export function cacheSegment(cache: SegmentCache, number: number, events: readonly SimEvent[]): void {
-  cache.delete(number);
-  cache.set(number, events);
+export function cacheSegment(cache: SegmentCache, segment: number, events: readonly SimEvent[]): void {
+  cache.delete(segment);
+  cache.set(segment, events);
   if (cache.size > MAX_SEGMENTS) for (const oldest of cache.keys()) return void cache.delete(oldest);
 }
 
-export function cachedSegment(cache: SegmentCache, number: number): readonly SimEvent[] | undefined {
-  const events = cache.get(number);
-  if (events !== undefined) cacheSegment(cache, number, events);
+export function cachedSegment(cache: SegmentCache, segment: number): readonly SimEvent[] | undefined {
+  const events = cache.get(segment);
+  if (events !== undefined) cacheSegment(cache, segment, events);
   return events;
 }

@@ -1,6 +1,6 @@
 /**
- * What is counted of the events of a run, so that nobody has to scan a million of them: a row of numbers at every
- * boundary between two segments. The rows are cumulative, so the difference of two tells what lies between.
+ * Event counts at each segment boundary, so that queries need not scan millions of events. The counts are cumulative,
+ * so the difference between two tallies covers the events in between.
  */
 import type { RuleId } from '../../raft/catalog/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -10,31 +10,31 @@ import { endsMessage } from '../../sim/network/message-end.ts';
 
 const FILTERS = ['all', 'key', 'faults', 'refused'] as const satisfies readonly EventFilter[];
 
-/** Both lists may grow from one boundary to the next: servers are added, rules are met for the first time. */
+/** Both arrays can grow from one boundary to the next, as servers are added and rules fire for the first time. */
 export interface Tally {
   /**
-   * By server, and first for all together: events since the start for each filter, then the marks of the segment that ends
-   * here joined by "or".
+   * One row for each server id, with row 0 for all servers. A row has the cumulative event count for each filter,
+   * followed by the bitwise OR of the marks in the segment that ends here.
    */
   readonly servers: Int32Array;
-  /** By rule, in the order in which the run first saw them: how often it acted and how often it refused. */
+  /** Two counts for each rule, `acted` and `refused`, in the order in which the rules first fired. */
   readonly rules: Int32Array;
 }
 export type RuleNumbers = Map<RuleId, number>;
 
-const WIDTH = FILTERS.length + 1;
-const JOINED = FILTERS.length;
+const ROW_WIDTH = FILTERS.length + 1;
+const MARKS_COLUMN = FILTERS.length;
 
-export const emptyTally = (): Tally => ({ servers: new Int32Array(WIDTH), rules: new Int32Array() });
+export const emptyTally = (): Tally => ({ servers: new Int32Array(ROW_WIDTH), rules: new Int32Array() });
 
-/** The tally after `events`, which follow the one after which `before` was taken. `servers`: how many there are by now. */
+/** Returns the tally that results from adding `events` to `before`. `servers` is the current number of servers. */
 export function extendTally(before: Tally, events: readonly SimEvent[], servers: number, numbers: RuleNumbers): Tally {
   for (const { fired } of events) {
     for (const { rule } of fired) if (!numbers.has(rule)) numbers.set(rule, numbers.size);
   }
-  const counts = new Int32Array(WIDTH * (servers + 1));
+  const counts = new Int32Array(ROW_WIDTH * (servers + 1));
   counts.set(before.servers);
-  for (let server = 0; server <= servers; server++) counts[WIDTH * server + JOINED] = 0;
+  for (let server = 0; server <= servers; server++) counts[ROW_WIDTH * server + MARKS_COLUMN] = 0;
   const rules = new Int32Array(2 * numbers.size);
   rules.set(before.rules);
   for (const event of events) {
@@ -52,22 +52,23 @@ export function extendTally(before: Tally, events: readonly SimEvent[], servers:
 }
 
 function count(counts: Int32Array, server: ServerId, marks: number): void {
-  const at = WIDTH * server;
-  counts[at]!++;
+  const offset = ROW_WIDTH * server;
+  counts[offset]!++;
   if (marks === 0) return;
-  if ((marks & KEY_EVENT_MARKS) !== 0) counts[at + 1]!++;
-  if ((marks & FAULT_MARKS) !== 0) counts[at + 2]!++;
-  if ((marks & EventMark.refusal) !== 0) counts[at + 3]!++;
-  counts[at + JOINED]! |= marks;
+  if ((marks & KEY_EVENT_MARKS) !== 0) counts[offset + 1]!++;
+  if ((marks & FAULT_MARKS) !== 0) counts[offset + 2]!++;
+  if ((marks & EventMark.refusal) !== 0) counts[offset + 3]!++;
+  counts[offset + MARKS_COLUMN]! |= marks;
 }
 
-/** Events since the start that pass `filter`; `server` 0 for all. */
+/** Returns the cumulative count of events that pass `filter`. A `server` of 0 means all servers. */
 export const talliedEvents = ({ servers }: Tally, filter: EventFilter, server: ServerId): number =>
-  servers[WIDTH * server + FILTERS.indexOf(filter)] ?? 0;
+  servers[ROW_WIDTH * server + FILTERS.indexOf(filter)] ?? 0;
 
-/** The marks that the events of the segment before hold; `server` 0 for all. */
-export const talliedMarks = ({ servers }: Tally, server: ServerId): number => servers[WIDTH * server + JOINED] ?? 0;
+/** Returns the union of the marks in the segment that ends at this tally. A `server` of 0 means all servers. */
+export const talliedMarks = ({ servers }: Tally, server: ServerId): number =>
+  servers[ROW_WIDTH * server + MARKS_COLUMN] ?? 0;
 
-/** How often rule number `rule` gave this verdict since the start. */
+/** Returns the cumulative count of this verdict for rule number `rule`. */
 export const talliedFirings = ({ rules }: Tally, rule: number, verdict: 'acted' | 'refused'): number =>
   rules[2 * rule + (verdict === 'acted' ? 0 : 1)] ?? 0;

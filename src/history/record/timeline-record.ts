@@ -1,4 +1,4 @@
-/** What the timeline needs to draw a long run: the lives of the servers, the faults, the partitions; only changes. */
+/** Records the changes that the timeline needs in order to draw a long run: server states, faults and partitions. */
 import { sameConfiguration } from '../../raft/core/log.ts';
 import type { Configuration, Index, RoleName, ServerId, Term } from '../../raft/core/types.ts';
 import { currentConfiguration } from '../../sim/analysis/configuration.ts';
@@ -23,30 +23,33 @@ import { createBoundedList, type BoundedList, pushBounded } from './bounded-list
 import { countWhile } from '../../sim/util/binary-search.ts';
 
 export interface TimelineRecord {
-  /** By server, position id - 1. */
+  /** One track for each server, at index id - 1. */
   readonly tracks: BoundedList<TrackPoint>[];
-  /** By kind, since some are many and others tell more. Clients' writes and reads are commands of the run and need no list. */
+  /**
+   * One list for each kind, so that frequent marks do not evict rare ones. Client operations are read from the run's
+   * commands instead.
+   */
   readonly marks: Readonly<Record<RecordedKind, BoundedList<TimelineMark>>>;
   readonly partitions: BoundedList<PartitionPoint>;
-  /** The first holds from the beginning. */
+  /** The first item is the initial configuration. */
   readonly configurations: BoundedList<ConfigurationPoint>;
   readonly commits: CommitRecord;
 }
 type RecordedKind = Exclude<TimelineMark['kind'], 'client'>;
 
-/** How a server stands from here to the next piece. */
+/** A server's state from `at` until the next piece. */
 export interface TrackPiece {
   readonly at: Micros;
   readonly role: RoleName;
   readonly term: Term;
   readonly status: ServerStatus;
 }
-/** A piece with the event that began it: a fork takes what lies before an event. */
+/** A piece with the event that started it, so that a fork can keep the pieces before a given event. */
 interface TrackPoint extends TrackPiece {
   readonly event: EventId;
 }
 
-/** A fault, timeout, election or violation in the header and on the row. */
+/** A command, snapshot, timeout, election or violation that is marked on the timeline. */
 export type TimelineMark = MarkDetails &
   /** `name` is the command. An automatic snapshot is shown as `compact`. */
   (
@@ -58,27 +61,27 @@ interface MarkDetails {
   readonly at: Micros;
   readonly event: EventId;
   readonly server: ServerId;
-  /** The command's; `upTo` of `compact` is what the snapshot covers, 0 where none was taken. */
+  /** The command's arguments. For `compact`, `upTo` is the snapshot's last included index, or 0 if none was taken. */
   readonly args: CommandArgs;
-  /** What a command was done to, where that is a message. */
+  /** The message that the command acted on, if any. */
   readonly message?: MessageSummary;
 }
 
-/** The sides into which the network is cut from here on; empty when all servers reach each other. */
+/** The sides of the network partition from `at` on; empty if all servers can reach each other. */
 export interface PartitionPoint {
   readonly at: Micros;
   readonly event: EventId;
   readonly sides: readonly (readonly ServerId[])[];
 }
 
-/** Who decides from here on (MC-2). */
+/** The configuration in effect from `at` on (MC-2). */
 export interface ConfigurationPoint {
   readonly at: Micros;
   readonly event: EventId;
   readonly configuration: Configuration;
 }
 
-/** Shared by the tracks. Days of a run in which something goes wrong every second, and some tens of megabytes. */
+/** The limit for all tracks together. It lasts for days of one fault per second, and takes some tens of megabytes. */
 const MAX_POINTS = 300_000;
 const MAX_MARKS = 50_000;
 const NO_ARGS: CommandArgs = {};
@@ -106,17 +109,17 @@ function createTrack({ nodes, now }: World, { server, status }: SimNode, event: 
 
 /** Adds an event that has marks. */
 export function addToTimeline(timeline: TimelineRecord, world: World, event: SimEvent): void {
-  const { marks, at, id, kind, command, refusal } = event;
+  const { marks, at, id, kind, command, refusal: rejection } = event;
   const added = world.nodes.slice(timeline.tracks.length);
   for (const node of added) timeline.tracks.push(createTrack(world, node, id));
-  // A new server stands on one of the sides.
+  // A new server joins one side of any existing partition.
   if (added.length > 0) addPartition(timeline, { at, event: id, sides: partitionSides(world) });
   if (event.server !== 0 && (marks & (EventMark.role | EventMark.term | EventMark.act)) !== 0)
     addToTrack(timeline, world, event);
   if (mayChangeConfiguration(timeline, event)) addConfiguration(timeline, world, event);
-  const packed = compactedIndex(event);
-  if (packed > 0 && command?.name !== 'compact') {
-    const args = { server: event.server, upTo: packed };
+  const compactedUpTo = compactedIndex(event);
+  if (compactedUpTo > 0 && command?.name !== 'compact') {
+    const args = { server: event.server, upTo: compactedUpTo };
     pushBounded(timeline.marks.snapshot, {
       at,
       event: id,
@@ -128,12 +131,13 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
   }
   if (command !== null) {
     const { name } = command;
-    const args = name === 'compact' ? { ...command.args, upTo: packed } : command.args;
+    const args = name === 'compact' ? { ...command.args, upTo: compactedUpTo } : command.args;
     const { server, envelope } = event;
     const message = 'message' in args && envelope !== null ? { message: summarizeMessage(envelope) } : {};
     if (!isClientCommand(command.name))
       pushBounded(timeline.marks.command, { at, event: id, server, kind: 'command', name, args, ...message });
-    if (refusal === null && changesLinks(name)) addPartition(timeline, { at, event: id, sides: partitionSides(world) });
+    if (rejection === null && changesLinks(name))
+      addPartition(timeline, { at, event: id, sides: partitionSides(world) });
   } else if (kind === 'timeout' && (marks & EventMark.term) !== 0) mark(timeline, event, 'timeout');
   if ((marks & EventMark.commit) !== 0 && event.after?.volatile.role.name === 'leader')
     addCommit(timeline.commits, { at, event: id, server: event.server, index: event.after.volatile.commitIndex });
@@ -141,7 +145,10 @@ export function addToTimeline(timeline: TimelineRecord, world: World, event: Sim
   if ((marks & EventMark.violation) !== 0) mark(timeline, event, 'violation');
 }
 
-/** An entry that names the members came or went; once there is one, another leader or a commit may bring it into force. */
+/**
+ * Whether a configuration entry was appended or deleted. After the first change, a new leader or a commit can also
+ * change which configuration is in effect.
+ */
 function mayChangeConfiguration({ configurations }: TimelineRecord, { before, after, marks }: SimEvent): boolean {
   if (configurations.items.length > 1 && (marks & (EventMark.role | EventMark.commit)) !== 0) return true;
   return before?.persistent.log.change !== after?.persistent.log.change;
@@ -154,14 +161,17 @@ function addConfiguration({ configurations }: TimelineRecord, world: World, { at
     pushBounded(configurations, { at, event: id, configuration });
 }
 
-/** SN-1: up to which entry the server's own log went into a snapshot; 0 when it took none. */
+/** Returns the last index that the server compacted in this event (SN-1), or 0 if it took no snapshot. */
 function compactedIndex({ before, after, fired }: SimEvent): Index {
   const base = after?.persistent.log.base;
   if (base === undefined || base === before?.persistent.log.base) return 0;
   return fired.some(({ rule, verdict }) => rule === 'SN-1' && verdict === 'acted') ? base.index : 0;
 }
 
-/** The message that an act was done to, the first one at or after the event `from`; empty where it was none. */
+/**
+ * Returns the message that a command acted on, or an empty object. The command must be the first at or after event
+ * `from`.
+ */
 export function messageOfCommand(
   { marks }: TimelineRecord,
   { args }: RunCommand,
@@ -173,7 +183,7 @@ export function messageOfCommand(
   return message === undefined ? {} : { message };
 }
 
-/** What was recorded before the event `id`, when there were so many servers. */
+/** Returns a copy of the record up to event `id`, at which point there were `servers` servers. */
 export function forkTimeline(
   { tracks, marks, partitions, configurations, commits }: TimelineRecord,
   id: EventId,
@@ -205,7 +215,7 @@ function mark(timeline: TimelineRecord, { at, id, server }: SimEvent, kind: 'tim
   pushBounded(timeline.marks[kind], { at, event: id, server, kind, name: '', args: NO_ARGS });
 }
 
-/** Whatever is done to a link or to the network may change who reaches whom. */
+/** Any command on a link or on the network may change the partition. */
 function changesLinks(name: CommandName): boolean {
   const { subject } = commandDefinition(name);
   return subject === 'link' || subject === 'network';

@@ -17,8 +17,8 @@ import { defaultRun, KEY_EVENT_MARKS, stateHash } from '../../sim/index.ts';
 import { busyHistory } from '../testing/random-histories.ts';
 import { truncateHistory } from './truncate.ts';
 
-/** All that can be asked of a line, from its start to where it stands. */
-function told(history: ReturnType<typeof createHistory>) {
+/** Collects everything observable about a history, for comparison. */
+function observe(history: ReturnType<typeof createHistory>) {
   const { now } = endMoment(history);
   return [
     stateHash(history.world),
@@ -33,21 +33,21 @@ function told(history: ReturnType<typeof createHistory>) {
   ];
 }
 
-describe('a line that is cut short', () => {
-  test.each([0, 300, 1000, 1700, 2999])('is as it was when it was known up to there (%i events)', (count) => {
+describe('a truncated history', () => {
+  test.each([0, 300, 1000, 1700, 2999])('equals the history as it was at that moment (%i events)', (count) => {
     const history = createHistory(defaultRun(1));
     while (endMoment(history).events < count)
       advance(history, Infinity, { maxEvents: count - endMoment(history).events });
-    const before = told(history);
+    const before = observe(history);
     const moment = currentMoment(history);
     advance(history, history.world.now + 8000 * MS);
     expect(eventById(history, count)).toBeDefined();
     expect(truncateHistory(history, moment)).toBe(true);
-    expect(told(history)).toEqual(before);
+    expect(observe(history)).toEqual(before);
     expect(eventById(history, count)).toBeUndefined();
   });
 
-  test('goes on as it would have, and can be acted in at its end', () => {
+  test('continues identically, and accepts commands at its new end', () => {
     const history = busyHistory(3);
     const cut: Moment = endMoment(history);
     advance(history, cut.now + 3000 * MS);
@@ -62,7 +62,7 @@ describe('a line that is cut short', () => {
     expect(history.end.run.commands.at(-1)!.at).toBe(cut.now);
   });
 
-  test('loses no command: what was done beyond is still to come', () => {
+  test('keeps later commands as pending', () => {
     const history = busyHistory(2);
     const end = endMoment(history);
     const after = stateHash(history.world);
@@ -73,11 +73,11 @@ describe('a line that is cut short', () => {
     expect([endMoment(history), stateHash(history.world)]).toEqual([end, after]);
   });
 
-  test('stays as it is where no more is known', () => {
+  test('is unchanged if the moment is at or past its end', () => {
     const history = busyHistory(1);
-    const before = told(history);
+    const before = observe(history);
     expect(truncateHistory(history, endMoment(history))).toBe(false);
     expect(truncateHistory(history, { events: 1e9, now: 1e15 })).toBe(false);
-    expect(told(history)).toEqual(before);
+    expect(observe(history)).toEqual(before);
   });
 });

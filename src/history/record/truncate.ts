@@ -1,12 +1,12 @@
-/** Forgetting the end of a line that nobody wanted. */
+/** Discards the end of a history, for example after a run-until search that found nothing. */
 import { forkHistory } from './fork.ts';
 import type { History } from './history.ts';
 import { isBefore, type Moment } from './moment.ts';
 import { endMoment } from './navigation.ts';
 
 /**
- * The history is known up to `moment` and stands there; false when it was not known further. What was taken beyond it is
- * no loss, since it comes again by itself: commands stay, and are still to come.
+ * Makes `moment` both the end and the present. Later commands stay pending, so advancing again gives the same events.
+ * Returns false if nothing was recorded after `moment`.
  */
 export function truncateHistory(history: History, moment: Moment): boolean {
   if (!isBefore(moment, endMoment(history))) return false;

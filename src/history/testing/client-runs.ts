@@ -1,4 +1,4 @@
-/** Lives in which several clients read, write and retry among faults. */
+/** Random runs in which several clients read, write and retry while faults occur. */
 import { randomArgs } from '../../sim/random-runs/random-commands.ts';
 import { createRandomSource } from '../../sim/random-runs/random-source.ts';
 import { READ_MODE_IDS } from '../../sim/settings/read-modes.ts';
@@ -8,7 +8,7 @@ import { commandDefinition, type CommandName, type SimEvent } from '../../sim/in
 import { eventById } from '../record/replay.ts';
 import { leaderOf, runWith } from '../../sim/testing/fixtures.ts';
 
-const ACTS: readonly CommandName[] = [
+const COMMAND_NAMES: readonly CommandName[] = [
   'read',
   'read',
   'write',
@@ -31,22 +31,22 @@ const ACTS: readonly CommandName[] = [
   'transfer',
 ];
 
-/** Six seeds in a row go through the six ways to read. `watch` looks before every act. */
+/** Consecutive seeds cycle through the read modes. `watch` is called before every command. */
 export function randomClientHistory(seed: number, watch?: (history: History) => void): History {
-  const dice = createRandomSource(seed);
+  const random = createRandomSource(seed);
   const reads = READ_MODE_IDS[seed % READ_MODE_IDS.length]!;
   const leases = reads === 'lease';
-  const clients = { clients: 3, readRate: 12, writeRate: 8, clientTimeout: 120 * MS, retries: 2 * dice(1) };
-  const dials = { ...clients, mostSessions: 2 + dice(1), loss: dice(80), diskLatency: dice(1) * 3 * MS };
-  const run = runWith(dials, seed % 7 === 0 ? 1 : 3 + 2 * dice(1), seed);
-  const drawn = { sessions: dice(2) > 0, monotonicReads: dice(1) === 0, preVote: dice(2) === 0 };
+  const clients = { clients: 3, readRate: 12, writeRate: 8, clientTimeout: 120 * MS, retries: 2 * random(1) };
+  const settings = { ...clients, mostSessions: 2 + random(1), loss: random(80), diskLatency: random(1) * 3 * MS };
+  const run = runWith(settings, seed % 7 === 0 ? 1 : 3 + 2 * random(1), seed);
+  const drawn = { sessions: random(2) > 0, monotonicReads: random(1) === 0, preVote: random(2) === 0 };
   const options = { ...run.options, ...drawn, reads, leases, stickiness: leases };
   const history = createHistory({ ...run, options });
   for (let i = 0; i < 30; i++) {
-    advance(history, history.world.now + dice(200 * MS));
+    advance(history, history.world.now + random(200 * MS));
     watch?.(history);
-    const definition = commandDefinition(ACTS[dice(ACTS.length - 1)]!);
-    const args = randomArgs(history.world, definition, dice);
+    const definition = commandDefinition(COMMAND_NAMES[random(COMMAND_NAMES.length - 1)]!);
+    const args = randomArgs(history.world, definition, random);
     issueCommand(
       history,
       definition.id,

@@ -1,6 +1,6 @@
 /**
- * How things stand in a world, found by looking at all of it plainly: what the page and the explanations say is compared
- * with this. Slow, and meant to be obviously right.
+ * Slow but simple reference implementations that inspect the whole world. Tests compare the UI and the explanations
+ * with them.
  */
 import type { Envelope, SimEvent, World } from '../../sim/index.ts';
 
@@ -9,8 +9,8 @@ type Log = Node['durable']['log'];
 export type OracleEntry = Log['entries'][number];
 
 /**
- * All that a log says, from entry 1 on. A snapshot stands for what is committed; that is not known where servers have applied
- * different entries.
+ * Returns a log's entries from index 1, filling in compacted ones from the committed entries. Those are undefined after
+ * a safety violation.
  */
 export function allEntries(
   { ghost, violations }: World,
@@ -24,7 +24,7 @@ const termIn = (world: World, log: Log, index: number): number => allEntries(wor
 const nodeOf = ({ nodes }: World, id: number): Node => nodes.find((node) => node.id === id)!;
 export const termOf = (node: Node): number => node.server.persistent.currentTerm;
 
-/** Who decides by this server's log: the last change in it, or where changes count once applied, the last applied one. */
+/** Returns the configuration that a server uses: the latest in its log, or the latest applied if that option is on. */
 export function configurationAt(world: World, { server }: Node): Members {
   const { log } = server.persistent;
   const counts =
@@ -37,7 +37,9 @@ export function configurationAt(world: World, { server }: Node): Members {
 }
 type Members = Pick<NonNullable<Log['base']['lastConfig']>, 'voters' | 'outgoing'>;
 
-/** How many of the members are among these, and how many it takes; of the group that is short, where there are two. */
+/**
+ * Counts the voters among `ids` and the majority needed. During joint consensus, it reports the group that falls short.
+ */
 export function countIn({ voters, outgoing }: Members, ids: readonly number[]) {
   const groups = [voters, outgoing].filter((group) => group.length > 0);
   const counts = groups.map((group) => ({
@@ -52,7 +54,7 @@ export function isMajority(members: Members, ids: readonly number[]): boolean {
   return agreed >= needed;
 }
 
-/** By the leader of the newest term; without one, by the newest change in any log. */
+/** Returns the configuration of the leader with the highest term or, without a leader, the newest in any log. */
 export function clusterConfiguration(world: World): Members {
   const [leader] = runningLeaders(world).sort((a, b) => termOf(b) - termOf(a));
   if (leader !== undefined) return configurationAt(world, leader);
@@ -70,7 +72,7 @@ export const entryOf = (world: World, index: number, term: number): OracleEntry 
     .map((log) => allEntries(world, log)[index - 1])
     .find((entry) => entry?.term === term)!;
 
-/** Who has stored the entry: on disk, and still in memory where there is one. */
+/** Returns the servers that have the entry on disk and, unless they are down, also in memory. */
 export const serversStoring = (world: World, entry: OracleEntry): number[] =>
   world.nodes
     .filter(({ durable, status, server }) => {
@@ -85,7 +87,7 @@ export function isLinkOpen({ cut, nodes }: World, from: number, to: number): boo
   return from === to || cut[from * (nodes.length + 1) + to] === 0;
 }
 
-/** The running servers that a running one can speak to and hear, itself included. */
+/** Returns the running servers that a running server can both send to and receive from, including itself. */
 export const connectedServers = (world: World, id: number): Node[] =>
   nodeOf(world, id).status === 'up'
     ? world.nodes.filter(
@@ -96,13 +98,13 @@ export const connectedServers = (world: World, id: number): Node[] =>
 export const runningLeaders = ({ nodes }: World): Node[] =>
   nodes.filter(({ status, server }) => status !== 'down' && server.volatile.role.name === 'leader');
 
-/** Whether heartbeats reach the server, in its term or a newer one. */
+/** Whether heartbeats from the server's term or a newer one can reach it. */
 export const hearsLeader = (world: World, id: number): boolean =>
   runningLeaders(world).some((leader) => {
     return leader.status === 'up' && isLinkOpen(world, leader.id, id) && termOf(leader) >= termOf(nodeOf(world, id));
   });
 
-/** Whether a majority can hear this leader, answer it, and is in no newer term. */
+/** Whether a majority can exchange messages with this leader and is not in a newer term. */
 export function canCommit(world: World, leader: Node): boolean {
   const following = connectedServers(world, leader.id).filter((node) => termOf(node) <= termOf(leader));
   return isMajority(
@@ -111,7 +113,7 @@ export function canCommit(world: World, leader: Node): boolean {
   );
 }
 
-/** How the log of a server stands to that of a leader. */
+/** Describes how a server's log compares with the leader's. */
 export function compareWithLeader(world: World, leader: Node, { server, durable }: Node) {
   const own = allEntries(world, server.persistent.log);
   const all = allEntries(world, leader.server.persistent.log);
@@ -120,13 +122,13 @@ export function compareWithLeader(world: World, leader: Node, { server, durable 
   return termIn(world, durable.log, all.length) === (all.at(-1)?.term ?? 0) ? 'stored' : 'writing';
 }
 
-/** The term of the entry that is truly committed at an index; 0 for none. */
+/** Returns the term of the entry that is actually committed at an index, or 0 if there is none. */
 export function committedAt({ ghost }: World, index: number): number {
   const row = ghost!.ledger.items.slice(0, ghost!.ledger.length)[index - 1];
   return row === undefined || row.claimed ? 0 : row.entry.term;
 }
 
-/** The leaders that know that what they have at an index is committed, and can talk with the server in its term. */
+/** Returns the leaders whose commitIndex covers `index` and that can pass it on to the server. */
 export function leadersKnowingCommit(world: World, id: number, index: number): number[] {
   const listener = nodeOf(world, id);
   return runningLeaders(world)
@@ -138,7 +140,9 @@ export function leadersKnowingCommit(world: World, id: number, index: number): n
     .map((leader) => leader.id);
 }
 
-/** What a leader needs to commit more, and with which entry of its own term. */
+/**
+ * Returns what a leader needs in order to commit more, and the index of its first uncommitted entry from its own term.
+ */
 export function commitRequirement(world: World, leader: Node) {
   const { server } = leader;
   const { log } = server.persistent;
@@ -151,7 +155,7 @@ export function commitRequirement(world: World, leader: Node) {
   return { needs: copies < needed ? 'copies' : 'answers', own: own.index, copies, needed };
 }
 
-/** Every AppendEntries that has been sent: those that ended, by their events, and those under way. */
+/** A message that was sent, and whether it was lost. */
 export interface SentAppend {
   readonly envelope: Envelope;
   readonly lost: boolean;
@@ -176,12 +180,15 @@ export function carries({ envelope: { body } }: SentAppend, index: number, term:
   );
 }
 
-/** Whether what is said of a missing copy, answer or vote is so; `asker`: who waits for it. */
+/**
+ * Whether the reason given for a missing replica, response or vote is true. `asker` is the server that is waiting for
+ * it.
+ */
 export function reasonHolds(world: World, because: string, id: number, asker: number): boolean {
   const node = nodeOf(world, id);
   const waiting = nodeOf(world, asker);
   const [there, back] = [isLinkOpen(world, asker, id), isLinkOpen(world, id, asker)];
-  // Whoever asks first asks about the term after its own.
+  // A pre-candidate requests votes for the term after its own.
   const term = termOf(waiting) + (waiting.server.volatile.role.name === 'preCandidate' ? 1 : 0);
   const voted = node.server.persistent.votedFor === asker && termOf(node) === term;
   switch (because) {

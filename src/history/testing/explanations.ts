@@ -1,22 +1,26 @@
-/** Stories as a teacher would tell them: where, what first, how it led on. */
+/** Test helpers for causal chains. */
 import { type EventRow, type Explanation, type History, describeEvent, stepEvent } from '../index.ts';
 import type { SimEvent } from '../../sim/index.ts';
 
-/** Steps until an event means this. */
-export function stepUntil(history: History, what: string, fits: (event: SimEvent) => boolean = () => true): SimEvent {
+/** Steps until an event has a happening of the kind `what` and satisfies `matches`, and returns that event. */
+export function stepUntil(
+  history: History,
+  what: string,
+  matches: (event: SimEvent) => boolean = () => true,
+): SimEvent {
   for (let steps = 0; steps < 5000; steps++) {
     const event = stepEvent(history);
     if (event === null) break;
-    if (fits(event) && describeEvent(event).happenings.some((happening) => happening.what === what)) return event;
+    if (matches(event) && describeEvent(event).happenings.some((happening) => happening.what === what)) return event;
   }
-  throw new Error(`Never ${what}.`);
+  throw new Error(`No event had the happening ${what}.`);
 }
 
-/** `S1 crash: silence`, `S2 startsElection: self`. */
+/** Formats each link as its server, its main happening and its link kind, such as `S1 crash: silence`. */
 export const summarizeCauses = ({ causes }: Explanation): string[] =>
-  causes.map(({ row, by }) => `${row.server === 0 ? '' : `S${row.server} `}${firstOf(row)}: ${by}`);
+  causes.map(({ row, by }) => `${row.server === 0 ? '' : `S${row.server} `}${mainHappeningOf(row)}: ${by}`);
 
-function firstOf({ happenings }: EventRow): string {
+function mainHappeningOf({ happenings }: EventRow): string {
   const first = happenings.find((happening) => happening.what !== 'commanded' || happening.name !== 'deliver')!;
   return first.what === 'commanded' ? first.name : first.what;
 }

@@ -1,21 +1,36 @@
-/** Takes the step of an event again with the published rules: the plain way to find out that a rule was not obeyed. */
+/** Detects rule deviations the simple way, by repeating an event's step with the published rules. */
 import { lastIndex, type Log, rules, step } from '../../raft/index.ts';
 import { sameEntry } from '../../raft/core/log.ts';
 import type { Effect, Input, Options, Server, Step } from '../../raft/core/types.ts';
 import { EventMark, type SimEvent } from '../../sim/state/types.ts';
 
-/** Whether the rules in force made another step of it than the published ones make; null where it was no single step. */
+/**
+ * Whether the active rules gave a different result than the published rules; null if the event was not a single step.
+ */
 export function deviatesFromStandardRules(event: SimEvent): boolean | null {
   const input = inputOf(event);
   if (input === null || event.before === null || event.uncompacted !== null) return null;
-  const taken = retake(event, input, event.options);
-  const published = retake(event, input, { ...event.options, rules });
-  return !sameServer(taken.at(-1)!.server, published.at(-1)!.server) || said(taken) !== said(published);
+  const actual = repeatStep(event, input, event.options);
+  const published = repeatStep(event, input, { ...event.options, rules });
+  return (
+    !sameServer(actual.at(-1)!.server, published.at(-1)!.server) ||
+    serializeOutput(actual) !== serializeOutput(published)
+  );
 }
 
-/** What the server was given; null where it was given nothing. */
-function inputOf({ kind, command, refusal, lost, marks, timer, envelope, written, after }: SimEvent): Input | null {
-  if (refusal !== null || lost !== null || (marks & EventMark.waits) !== 0) return null;
+/** Returns the input that the event passed to the server, or null if there was none. */
+function inputOf({
+  kind,
+  command,
+  refusal: rejection,
+  lost,
+  marks,
+  timer,
+  envelope,
+  written,
+  after,
+}: SimEvent): Input | null {
+  if (rejection !== null || lost !== null || (marks & EventMark.waits) !== 0) return null;
   if (kind === 'boot') return { type: 'start' };
   if (command?.name === 'restart') return { type: 'restart' };
   if (timer !== null) return { type: 'timeout', timer };
@@ -26,8 +41,8 @@ function inputOf({ kind, command, refusal, lost, marks, timer, envelope, written
   return body.type === 'ClientAnswer' ? null : { type: 'message', from, message: body };
 }
 
-/** The step, and the one that follows in the same event where the disk takes no time. */
-function retake({ before, after }: SimEvent, input: Input, options: Options): Step[] {
+/** Repeats the step, and also the disk completion that follows in the same event if the disk has no latency. */
+function repeatStep({ before, after }: SimEvent, input: Input, options: Options): Step[] {
   const first = step(before!, input, options);
   const persist = first.effects.find((effect) => effect.type === 'persist');
   if (persist === undefined || after!.volatile.writes.written < persist.write) return [first];
@@ -35,11 +50,14 @@ function retake({ before, after }: SimEvent, input: Input, options: Options): St
   return [first, step(first.server, { type: 'written', write, lastIndex: last }, options)];
 }
 
-/** When it is said is no difference: a write of what the disk holds already loses nothing. */
-const said = (steps: readonly Step[]): string =>
-  JSON.stringify(steps.flatMap(({ effects }) => effects.filter(isSaid)).map((effect) => ({ ...effect, after: 0 })));
+/**
+ * Serializes the messages and responses. It ignores which disk write each waits for, since a redundant write is
+ * harmless.
+ */
+const serializeOutput = (steps: readonly Step[]): string =>
+  JSON.stringify(steps.flatMap(({ effects }) => effects.filter(isOutput)).map((effect) => ({ ...effect, after: 0 })));
 
-const isSaid = ({ type }: Effect): boolean => type === 'send' || type === 'answer';
+const isOutput = ({ type }: Effect): boolean => type === 'send' || type === 'answer';
 
 function sameServer(a: Server, b: Server): boolean {
   const [p, q] = [a.persistent, b.persistent];

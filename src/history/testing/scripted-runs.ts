@@ -1,4 +1,4 @@
-/** Lines in which clients are told something wrong. S1 leads first in each of them. */
+/** Scripted runs in which clients get incorrect results. S1 is the first leader in each of them. */
 import type { MutantId } from '../../raft/mutants/index.ts';
 import type { ReadModeId } from '../../sim/settings/read-modes.ts';
 import type { SettingId } from '../../sim/settings/settings.ts';
@@ -6,13 +6,14 @@ import { MS } from '../../sim/util/time.ts';
 import { advance, createHistory, type History, issueCommand } from '../index.ts';
 import { type CommandCall, defaultRun } from '../../sim/index.ts';
 
-/** A command, or so many milliseconds. */
+/** A command, or a wait in milliseconds. */
 export type ScriptStep = CommandCall | number;
 
 export function playScript(history: History, steps: readonly ScriptStep[]): History {
   for (const step of steps) {
     if (typeof step === 'number') advance(history, history.world.now + step * MS);
-    else if (issueCommand(history, step[0], step[1]).refusal !== null) throw new Error(`${step[0]} is refused.`);
+    else if (issueCommand(history, step[0], step[1]).refusal !== null)
+      throw new Error(`The command ${step[0]} was rejected.`);
   }
   return history;
 }
@@ -24,7 +25,10 @@ export const set = (value: string, target: number, client = 1): ScriptStep => [
   'write',
   { op: 'set', key: 'x', value, target, ...(client > 1 && { client }) },
 ];
-export const get = (way: ReadModeId | 'usual', target: number): ScriptStep => ['read', { key: 'x', way, target }];
+export const get = (readMode: ReadModeId | 'usual', target: number): ScriptStep => [
+  'read',
+  { key: 'x', way: readMode, target },
+];
 export const changeSetting = (id: SettingId, value: number): ScriptStep => ['setDial', { dial: id, value }];
 export const ruleOff = (rule: MutantId): ScriptStep => ['setRule', { rule, state: 'off' }];
 export const ISOLATE_LEADER: ScriptStep = [
@@ -37,8 +41,8 @@ export const ISOLATE_LEADER: ScriptStep = [
   },
 ];
 
-/** C2 writes at a new leader, then C1 reads at the old one. */
-export const readAtOldLeader = (way: ReadModeId | 'usual'): ScriptStep[] => [
+/** C2 writes at a new leader, and then C1 reads at the old leader. */
+export const readAtOldLeader = (readMode: ReadModeId | 'usual'): ScriptStep[] => [
   set('1', 1),
   60,
   ISOLATE_LEADER,
@@ -46,11 +50,11 @@ export const readAtOldLeader = (way: ReadModeId | 'usual'): ScriptStep[] => [
   30,
   set('2', 3, 2),
   45,
-  get(way, 1),
+  get(readMode, 1),
   30,
 ];
 
-/** The answer to an increment is lost, and C1 sends it again. */
+/** The response to an increment is lost, and C1 retries it. */
 export const INCREMENT_AGAIN: readonly ScriptStep[] = [
   changeSetting('retries', 1),
   changeSetting('clientTimeout', 100 * MS),
@@ -64,9 +68,9 @@ export const INCREMENT_AGAIN: readonly ScriptStep[] = [
   150,
 ];
 
-/** Four clients at work on a network that loses and parts. */
-export const busyClients = (way: ReadModeId, retries: number): ScriptStep[] => [
-  ['setReads', { way }],
+/** Four automatic clients on a network with message loss and a partition. */
+export const busyClients = (readMode: ReadModeId, retries: number): ScriptStep[] => [
+  ['setReads', { way: readMode }],
   changeSetting('clients', 4),
   changeSetting('writeRate', 12),
   changeSetting('readRate', 12),

@@ -11,8 +11,8 @@ export function quorumCheckHappenings(event: SimEvent): Happening[] {
   if (report === undefined) return [];
   const { heard = 0, needed = 0 } = report.facts;
   const group = quorumGroupOf(event, report.facts);
-  const without = group.counted.includes(event.server) ? {} : { without: true as const };
-  const count = { heard, needed, ...groupField(group), ...without };
+  const withoutLeader = group.counted.includes(event.server) ? {} : { without: true as const };
+  const count = { heard, needed, ...groupField(group), ...withoutLeader };
   const term = event.after!.persistent.currentTerm;
   return [report.verdict === 'acted' ? { what: 'checksQuorum', ...count } : { what: 'resigns', ...count, term }];
 }
@@ -27,14 +27,14 @@ export function responseTally(scene: EventScene): QuorumTally | null {
   return { slots, least: 1, index: 0 };
 }
 
-/** MC-9: a leader that is no voter any more does not count itself. */
-const without: FactReader = (scene, reported) =>
+/** Notes that a leader that is no longer a voter does not count itself (MC-9). */
+const leaderNotCounted: FactReader = (scene, reported) =>
   quorumGroupOf(scene, reported).counted.includes(scene.before.id) ? undefined : { without: 1 };
 
 export const CHECK_QUORUM_READERS: RuleReaders = {
   'CQ-1': {
-    acted: without,
-    refused: without,
+    acted: leaderNotCounted,
+    refused: leaderNotCounted,
     broken: (scene, reported) => (didRuleAct(scene, 'CQ-1') ? lacksMajority(scene, reported, 'heard') : undefined),
   },
 };

@@ -6,20 +6,22 @@ import type { RuleReaders } from '../core/rule-reader.ts';
 import { type FactReader, onRequestVote, reportOf, senderFactReader } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
-/** CQ-3: the server ignored a request for its vote or pre-vote; null if it handled the request. */
-export function stickinessHappenings(here: MessageDelivery, candidate: ServerId, term: Term): Happening[] | null {
-  const rejection = rejectionBy(here, 'CQ-3');
+/**
+ * Describes a vote or pre-vote request that the server ignored (CQ-3). Returns null if the server handled the request.
+ */
+export function stickinessHappenings(delivery: MessageDelivery, candidate: ServerId, term: Term): Happening[] | null {
+  const rejection = rejectionBy(delivery, 'CQ-3');
   return rejection && [{ what: 'staysLoyal', candidate, term, leader: rejection.facts['leaderId'] ?? 0 }];
 }
 
 export function silenceHappenings({ before, at, since, fired }: SimEvent): Happening[] {
   const { leaderId: leader, role } = before!.volatile;
-  // A leader's own measures how long servers take to catch up (MC-7).
+  // A leader uses this timer for the catch-up rounds of new servers instead (MC-7).
   if (role.name === 'leader') return [];
   return fired.map(({ rule }) => ({ what: 'missesLeader', leader, waited: at - since, rule }));
 }
 
-/** The leader that it no longer hears. */
+/** Reads the id of the leader that the server has stopped hearing from. */
 export const silentLeader: FactReader = ({ before }) => ({ leaderId: before.volatile.leaderId });
 
 export const STICKINESS_READERS: RuleReaders = {

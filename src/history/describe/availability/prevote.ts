@@ -10,52 +10,54 @@ import { didRuleAct, onMessage, reportOf, senderFactReader } from '../core/scene
 import type { Happening } from '../happening.ts';
 import { silentLeader } from './leader-stickiness.ts';
 
-/** PV-1: an election timeout started a pre-vote; null if it did not. */
+/** Describes an election timeout that started a pre-vote (PV-1). Returns null if no pre-vote started. */
 export function preCampaignHappenings({ before, after, at, since, fired }: SimEvent): Happening[] | null {
-  const was = before!.volatile.role.name;
-  if (was === 'leader' || !fired.some(({ rule }) => rule === 'PV-1')) return null;
+  const previousRole = before!.volatile.role.name;
+  if (previousRole === 'leader' || !fired.some(({ rule }) => rule === 'PV-1')) return null;
   const previousTerm = before!.persistent.currentTerm;
   const term = after!.persistent.currentTerm;
-  const asks: Happening = { what: 'asksFirst', term: previousTerm + 1, waited: at - since, was };
-  // The only voter of a cluster needs no reply.
+  const preVoteStart: Happening = { what: 'asksFirst', term: previousTerm + 1, waited: at - since, was: previousRole };
+  // A cluster's only voter needs no replies, so its election starts in the same event.
   return term > previousTerm
-    ? [asks, { what: 'startsElection', term, waited: 0, again: false, preVoted: true }]
-    : [asks];
+    ? [preVoteStart, { what: 'startsElection', term, waited: 0, again: false, preVoted: true }]
+    : [preVoteStart];
 }
 
 export function preVoteRequestHappenings(
-  here: MessageDelivery,
+  delivery: MessageDelivery,
   { candidateId: candidate, term }: PreVoteRequest,
 ): Happening[] {
-  const refusal = rejectionBy(here, 'PV-2') ?? here.fired.find(isVoteRejection);
-  if (refusal === undefined) return [{ what: 'wouldVote', candidate, term }];
-  return [{ what: 'refusesPreVote', candidate, term, rule: refusal.rule, facts: refusal.facts }];
+  const rejection = rejectionBy(delivery, 'PV-2') ?? delivery.fired.find(isVoteRejection);
+  if (rejection === undefined) return [{ what: 'wouldVote', candidate, term }];
+  return [{ what: 'refusesPreVote', candidate, term, rule: rejection.rule, facts: rejection.facts }];
 }
 
 export function preVoteResponseHappenings(
-  here: MessageDelivery,
+  delivery: MessageDelivery,
   { voteGranted: granted }: PreVoteResponse,
 ): Happening[] {
-  const count = here.fired.find(({ rule }) => rule === 'PV-4');
-  const { role } = here.before.volatile;
-  if (count === undefined || role.name !== 'preCandidate') return ignoredMessageHappenings(here);
+  const count = delivery.fired.find(({ rule }) => rule === 'PV-4');
+  const { role } = delivery.before.volatile;
+  if (count === undefined || role.name !== 'preCandidate') return ignoredMessageHappenings(delivery);
   const { votes, needed } = count.facts as { votes: number; needed: number };
-  const term = here.before.persistent.currentTerm + 1;
-  const group = quorumGroupOf(here, count.facts);
-  return [{ what: 'countsPreVote', from: here.from, granted, votes, needed, of: group.of, term, ...groupField(group) }];
+  const term = delivery.before.persistent.currentTerm + 1;
+  const group = quorumGroupOf(delivery, count.facts);
+  return [
+    { what: 'countsPreVote', from: delivery.from, granted, votes, needed, of: group.of, term, ...groupField(group) },
+  ];
 }
 
-const asked = onMessage('PreVoteRequest', ({ candidateId, term }) => ({ candidateId, term }));
+const requestFacts = onMessage('PreVoteRequest', ({ candidateId, term }) => ({ candidateId, term }));
 
 export const PREVOTE_READERS: RuleReaders = {
   'PV-1': { acted: ({ before }) => ({ term: before.persistent.currentTerm + 1 }) },
   'PV-2': {
-    acted: (scene, reported) => asked(scene, reported) ?? silentLeader(scene, reported),
+    acted: (scene, reported) => requestFacts(scene, reported) ?? silentLeader(scene, reported),
     refused: senderFactReader('candidateId'),
     broken: onMessage('PreVoteRequest', ({ candidateId, term }, scene) => {
       const { currentTerm, votedFor } = scene.before.persistent;
-      const free = term > currentTerm || rules.mayVote(votedFor, candidateId);
-      return didRuleAct(scene, 'PV-2') && !free ? { candidateId, votedFor, term } : undefined;
+      const mayVote = term > currentTerm || rules.mayVote(votedFor, candidateId);
+      return didRuleAct(scene, 'PV-2') && !mayVote ? { candidateId, votedFor, term } : undefined;
     }),
     rejectedFor: ({ leaderId, votedFor }) => {
       if (leaderId !== undefined) return 'leaderContact';

@@ -7,29 +7,34 @@ import type { RuleReaders } from '../core/rule-reader.ts';
 import { type EventScene, leaderRoleIn, reportOf, senderFactReader } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
-/** LT-1, LT-3: a transfer begins. If the target is already up to date, the leader sends TimeoutNow immediately. */
+/**
+ * Describes the start of a transfer (LT-1). If the target is up to date, the leader sends TimeoutNow immediately
+ * (LT-3).
+ */
 export function transferStartHappenings({ fired, command }: SimEvent): Happening[] {
   if (command?.name !== 'transfer') return [];
   const to = Number(command.args['to']);
-  const begun: Happening = { what: 'handsOver', to };
-  return fired.some(({ rule }) => rule === 'LT-3') ? [begun, { what: 'letsLead', to }] : [begun];
+  const started: Happening = { what: 'handsOver', to };
+  return fired.some(({ rule }) => rule === 'LT-3') ? [started, { what: 'letsLead', to }] : [started];
 }
 
-/** LT-3: this response shows that the target is up to date, so the leader sends TimeoutNow. */
+/** Describes the TimeoutNow that the leader sends when a response shows that the target is up to date (LT-3). */
 export const timeoutNowSent = ({ fired, from }: MessageDelivery): Happening[] =>
   fired.some(({ rule }) => rule === 'LT-3') ? [{ what: 'letsLead', to: from }] : [];
 
 /** An accepted TimeoutNow is described by the election that it starts. */
-export const timeoutNowHappenings = (here: MessageDelivery): Happening[] =>
-  rejectionBy(here, 'LT-3') === null ? [] : ignoredMessageHappenings(here);
+export const timeoutNowHappenings = (delivery: MessageDelivery): Happening[] =>
+  rejectionBy(delivery, 'LT-3') === null ? [] : ignoredMessageHappenings(delivery);
 
-/** LT-4: the leader's election timer expired before the target took over. */
+/** Describes a transfer that was aborted because the leader's election timer expired (LT-4). */
 export function transferTimeoutHappenings(event: SimEvent): Happening[] {
   const report = reportOf(event, 'LT-4');
   return report === undefined ? [] : [{ what: 'leadsOn', to: report.facts['transferee'] ?? NOBODY }];
 }
 
-/** LT-1: each membership change that the leader accepted in this event waits for the transfer to end. */
+/**
+ * Describes the membership changes that the leader accepted in this event but delays until its transfer ends (LT-1).
+ */
 export function delayedChangeHappenings(event: SimEvent, after: Server): Happening[] {
   if ((leaderRoleIn(after)?.extras.transferee ?? NOBODY) === NOBODY) return [];
   return event.fired
@@ -37,7 +42,7 @@ export function delayedChangeHappenings(event: SimEvent, after: Server): Happeni
     .map(() => ({ what: 'waitsToChange', rule: 'LT-1', index: 0 }));
 }
 
-/** LT-1: the target of the transfer because of which a leader rejected a client's command. */
+/** Returns the transfer target if the leader rejected a client command because of a transfer (LT-1). */
 export const blockingTransferTarget = (event: SimEvent): ServerId | undefined =>
   reportOf(event, 'LT-1')?.facts['transferee'];
 
@@ -47,7 +52,7 @@ const targetOf = ({ before, after }: EventScene): ServerId =>
 export const TRANSFER_READERS: RuleReaders = {
   'LT-1': { rejectedFor: () => 'transfer' },
   'LT-2': {
-    // What a leader has confirmed of it goes where it steps down at once (MC-9): its log is level then.
+    // A removed leader steps down in the same event (MC-9) and loses matchIndex. The target is up to date in that case.
     acted: (scene) => {
       const transferee = targetOf(scene);
       const { log } = scene.after.persistent;
@@ -55,7 +60,7 @@ export const TRANSFER_READERS: RuleReaders = {
     },
   },
   'LT-3': {
-    // At the leader that says it, and at the successor that hears it.
+    // This rule fires both at the leader that sends TimeoutNow and at the target that receives it.
     acted: (scene, reported) =>
       scene.envelope?.body.type === 'TimeoutNowRequest'
         ? senderFactReader('leaderId')(scene, reported)
@@ -64,7 +69,7 @@ export const TRANSFER_READERS: RuleReaders = {
     rejectedFor: () => 'role',
   },
   'LT-4': {
-    // Its time is over, or another is to take over in its place.
+    // A transfer ends when it times out or when a new transfer replaces it. The `successor` fact is the new target.
     acted: ({ after, command }) =>
       command?.name === 'transfer' ? { successor: leaderRoleIn(after)?.extras.transferee ?? 0 } : undefined,
   },

@@ -17,15 +17,15 @@ export function leaseHappenings({ fired }: SimEvent): Happening[] {
 
 /** Why the read that arrived in this event could not use a lease; null if it used one or did not ask for one. */
 export function noLeaseReasonOf({ fired, after }: SimEvent): NoLeaseReason | null {
-  const refusal = fired.find(({ rule, verdict }) => rule.startsWith('LL-') && verdict === 'refused');
-  if (refusal === undefined || after === null) return null;
-  if (refusal.rule === 'LL-2') return refusal.facts['leases'] === 0 ? 'leasesOff' : 'stickinessOff';
-  if (refusal.rule === 'LL-3') return 'noCommitInTerm';
+  const rejection = fired.find(({ rule, verdict }) => rule.startsWith('LL-') && verdict === 'refused');
+  if (rejection === undefined || after === null) return null;
+  if (rejection.rule === 'LL-2') return rejection.facts['leases'] === 0 ? 'leasesOff' : 'stickinessOff';
+  if (rejection.rule === 'LL-3') return 'noCommitInTerm';
   if (hasSentTimeoutNow(after)) return 'sentTimeoutNow';
-  return refusal.facts['leaseUntil'] === 0 ? 'notConfirmed' : 'expired';
+  return rejection.facts['leaseUntil'] === 0 ? 'notConfirmed' : 'expired';
 }
 
-/** LL-2: in this event the server began to ignore candidates, because a lease may still depend on it. */
+/** Whether the server began to ignore candidates in this event because a lease may still depend on it (LL-2). */
 export const startsHonoringLease = (event: SimEvent): boolean => didRuleAct(event, 'LL-2');
 
 export const LEASE_READERS: RuleReaders = {

@@ -16,14 +16,17 @@ import { leaseHappenings, noLeaseReasonOf } from './leases.ts';
 
 export function readHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
   return [
-    ...held(event, before, after),
-    ...counted(event, after),
-    ...toFollowers(event, before, after),
+    ...waitingReadHappenings(event, before, after),
+    ...roundCountHappenings(event, after),
+    ...followerReplyHappenings(event, before, after),
     ...leaseHappenings(event),
   ];
 }
 
-/** RI-5: a follower ignores a readIndex that no read waits for. Otherwise the read describes the event. */
+/**
+ * A follower ignores a readIndex that no read is waiting for (RI-5). Otherwise the read's own happening describes the
+ * event.
+ */
 export function readIndexResponseHappenings(
   { from, before }: MessageDelivery,
   response: ReadIndexResponse,
@@ -34,16 +37,16 @@ export function readIndexResponseHappenings(
   return isAwaited ? [] : [{ what: 'ignores', from, rule: 'RI-5', facts: {} }];
 }
 
-/** Reads that move on together are told as one. */
-function held(event: SimEvent, before: Server, after: Server): Happening[] {
-  const read = waitingReadsOf(after).findLast((one) => !waitingReadsOf(before).includes(one));
+/** Describes a read that started waiting or changed phase. If several did, only the last is described. */
+function waitingReadHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
+  const read = waitingReadsOf(after).findLast((waiting) => !waitingReadsOf(before).includes(waiting));
   if (read === undefined) return [];
   const { request: _, ...wait } = read;
   const client = event.envelope === null ? 0 : clientOfEnvelope(event.envelope);
   return [{ what: 'holdsRead', client, leader: after.volatile.leaderId, noLease: noLeaseReasonOf(event), ...wait }];
 }
 
-function counted(event: SimEvent, after: Server): Happening[] {
+function roundCountHappenings(event: SimEvent, after: Server): Happening[] {
   const { envelope, options } = event;
   const read = waitingReadsOf(after).find(({ waitsFor }) => waitsFor === 'round');
   if (read === undefined || envelope?.body.type !== 'AppendEntriesResponse') return [];
@@ -61,23 +64,25 @@ function counted(event: SimEvent, after: Server): Happening[] {
   ];
 }
 
-/** RI-5: a follower's question that waits no longer has been answered. */
-function toFollowers(event: SimEvent, before: Server, after: Server): Happening[] {
-  const ended = [...waitingReadsOf(before), ...questionIn(event)];
+/**
+ * Describes the leader's replies to followers: each ReadIndex request that is no longer waiting got a reply (RI-5).
+ */
+function followerReplyHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
+  const ended = [...waitingReadsOf(before), ...readIndexRequestIn(event)];
   for (const { request, follower } of waitingReadsOf(after)) {
-    // The network may have duplicated a question. The older copy is answered first.
-    const place = ended.findLastIndex((read) => read.request === request && read.follower === follower);
-    if (place >= 0) ended.splice(place, 1);
+    // The network may have duplicated a request. The leader replies to the older copy first.
+    const position = ended.findLastIndex((read) => read.request === request && read.follower === follower);
+    if (position >= 0) ended.splice(position, 1);
   }
   return ended
     .filter(({ follower }) => follower !== NOBODY)
     .map(({ follower, waitsFor, readIndex }) => {
-      const noted = waitsFor === 'round' ? readIndex : after.volatile.commitIndex;
-      return { what: 'answersFollower', follower, readIndex: didRuleAct(event, 'RI-3') ? noted : null };
+      const savedIndex = waitsFor === 'round' ? readIndex : after.volatile.commitIndex;
+      return { what: 'answersFollower', follower, readIndex: didRuleAct(event, 'RI-3') ? savedIndex : null };
     });
 }
 
-function questionIn({ envelope }: SimEvent): WaitingRead[] {
+function readIndexRequestIn({ envelope }: SimEvent): WaitingRead[] {
   if (envelope?.body.type !== 'ReadIndexRequest') return [];
   return [{ request: envelope.body.request, follower: envelope.from, waitsFor: 'commit', readIndex: 0, round: 0 }];
 }

@@ -1,4 +1,4 @@
-/** A client's command at a server: appended by the leader, or redirected. */
+/** Describes a client command that the leader appends to its log. */
 import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
 import type { ClientRequest } from '../../../sim/state/envelope.ts';
 import { clientCommandText } from '../../../sim/state/state-machine.ts';
@@ -7,8 +7,8 @@ import type { RuleReaders } from '../core/rule-reader.ts';
 import { leaderRoleIn, newestEntry } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
-export function clientRequestHappenings(here: MessageDelivery, { client, command }: ClientRequest): Happening[] {
-  const { after, before } = here;
+export function clientRequestHappenings(delivery: MessageDelivery, { client, command }: ClientRequest): Happening[] {
+  const { after, before } = delivery;
   const { role } = after.volatile;
   const { log, currentTerm: term } = after.persistent;
   if (role.name !== 'leader' || log === before.persistent.log || lastTerm(log) !== term) return [];
@@ -23,7 +23,7 @@ export const REQUEST_READERS: RuleReaders = {
   'LR-2': {
     acted: ({ before, after }) => {
       const { lastApplied } = after.volatile;
-      // A server alone in its cluster answers in the very event that brought the command.
+      // A single-server cluster responds in the same event that delivers the command, so nothing was pending before.
       return { index: leaderRoleIn(before)?.pending[0]?.index ?? lastApplied, lastApplied };
     },
   },

@@ -1,4 +1,4 @@
-/** What client sessions did with the entries that a server applied (diss. §6.3). */
+/** Describes how client sessions handled the entries that a server applied (diss. §6.3). */
 import { serialOf } from '../../../raft/clients/sessions.ts';
 import { entryAt, type Log } from '../../../raft/core/log.ts';
 import type { Command, Index } from '../../../raft/core/types.ts';
@@ -8,7 +8,7 @@ import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleAct, onMessage } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
-/** Each numbered command from `first` to `last` has one report, in the order of the log. */
+/** Relies on one rule report, in log order, for each command from `first` to `last` that has a sequence number. */
 export function sessionHappenings({ fired }: SimEvent, log: Log, first: Index, last: Index): Happening[] {
   const commands = numberedCommands(log, first, last);
   return fired.flatMap(({ rule, verdict, facts: { clientId: session = 0 } }): Happening[] => {

@@ -1,10 +1,10 @@
-/** A message delivered to a server, and what all kinds of messages have in common. */
+/** Helpers shared by the descriptions of all message deliveries. */
 import type { RuleId } from '../../../raft/catalog/index.ts';
 import type { Fired } from '../../../raft/core/reports.ts';
 import type { Options, Server, ServerId } from '../../../raft/core/types.ts';
 import type { Happening } from '../happening.ts';
 
-/** Who was handed what: the states before and after, and the reports of the rules. */
+/** The sender of a delivered message, the receiver's state before and after, and the rules that fired. */
 export interface MessageDelivery {
   readonly from: ServerId;
   readonly before: Server;
@@ -14,17 +14,17 @@ export interface MessageDelivery {
 }
 
 export function followsLeader({ before, after }: MessageDelivery, leader: ServerId, term: number): Happening[] {
-  const was = before.volatile.role.name;
-  const newly = before.volatile.leaderId !== leader && after.volatile.leaderId === leader;
-  if (was === 'leader' || (was === 'follower' && !newly)) return [];
-  return after.volatile.role.name === 'follower' ? [{ what: 'followsLeader', leader, term, was }] : [];
+  const previousRole = before.volatile.role.name;
+  const isNewLeader = before.volatile.leaderId !== leader && after.volatile.leaderId === leader;
+  if (previousRole === 'leader' || (previousRole === 'follower' && !isNewLeader)) return [];
+  return after.volatile.role.name === 'follower' ? [{ what: 'followsLeader', leader, term, was: previousRole }] : [];
 }
 
-/** The message changed nothing here: the rule that refused it says why; TM-1 alone means it only brought a term. */
-export function ignoredMessageHappenings(here: MessageDelivery): Happening[] {
-  const refusal = here.fired.find(({ verdict }) => verdict === 'refused');
-  if (refusal === undefined) return [];
-  return [{ what: 'ignores', from: here.from, rule: refusal.rule, facts: refusal.facts }];
+/** Describes an ignored message by the rule that rejected it. Returns nothing if the message only updated the term. */
+export function ignoredMessageHappenings(delivery: MessageDelivery): Happening[] {
+  const rejection = delivery.fired.find(({ verdict }) => verdict === 'refused');
+  if (rejection === undefined) return [];
+  return [{ what: 'ignores', from: delivery.from, rule: rejection.rule, facts: rejection.facts }];
 }
 
 export function rejectionBy({ fired }: MessageDelivery, ...rules: RuleId[]): Fired | null {

@@ -1,4 +1,7 @@
-/** Who had to agree in an event: by the members that the server went by just then (MC-2), and group by group (JC-1). */
+/**
+ * The servers whose majority an event needed, according to the configuration that the server used at that time (MC-2).
+ * Joint consensus has two such groups (JC-1).
+ */
 import { configurationOf, isVoterIn, majorityOf } from '../../../raft/core/configuration.ts';
 import type { Facts } from '../../../raft/core/reports.ts';
 import type { Index, ServerId } from '../../../raft/core/types.ts';
@@ -6,18 +9,18 @@ import { type ServerTransition, configurationUsedFor } from '../../../sim/analys
 import { memberStatusIn } from '../../../sim/analysis/configuration.ts';
 
 export interface QuorumGroup {
-  /** While old and new members must both agree: which of them were short, or else the new ones. */
+  /** Set during joint consensus: the group that lacked a majority, or 'new' if both had one. */
   readonly group?: 'old' | 'new';
-  /** Those whose agreement counted. */
+  /** The servers whose votes or responses counted. */
   readonly counted: readonly ServerId[];
-  /** How many belong to the group, and how many of them must agree. */
+  /** The size of the group, and the number of servers that must agree. */
   readonly of: number;
   readonly needed: number;
 }
 
 /** The votes, responses or copies that a server counted in an event. */
 export interface QuorumTally {
-  /** By server id. */
+  /** One value for each server id. */
   readonly slots: readonly number[];
   /** A slot counts if it holds at least this number. */
   readonly least: number;
@@ -25,12 +28,12 @@ export interface QuorumTally {
   readonly index: Index;
 }
 
-/** The group that a report speaks of: `outgoing` is there while there are two. */
+/** Returns the group that a rule report refers to. The `outgoing` fact is present only during joint consensus. */
 export function quorumGroupOf(event: ServerTransition, { outgoing }: Facts, index: Index = 0): QuorumGroup {
   const { rules } = event.options;
   const groups = rules.groups(configurationUsedFor(event, index));
-  // Where changes count once applied, old and new members may decide from the middle of an event on. With MC-4 off
-  // their time together may begin and end within it.
+  // If configurations take effect when applied, joint consensus can begin in the middle of an event. With rule MC-4
+  // off, it can even begin and end within one event.
   const members =
     groups[outgoing ?? 0] ?? rules.groups(configurationOf(event.after!, event.options))[outgoing!] ?? groups[0]!;
   const found = {
@@ -41,11 +44,13 @@ export function quorumGroupOf(event: ServerTransition, { outgoing }: Facts, inde
   return outgoing === undefined ? found : { ...found, group: outgoing === 1 ? 'old' : 'new' };
 }
 
-/** What is told of a group beside the numbers. */
+/** Returns the `group` field for a happening, or an empty object outside joint consensus. */
 export const groupField = ({ group }: QuorumGroup): Pick<QuorumGroup, 'group'> =>
   group === undefined ? {} : { group };
 
-/** LN-1, MC-8: why the copy of a server counts for nothing; nothing where it does count. */
+/**
+ * Returns the `as` field that says why a server's replica does not count (LN-1, MC-8), or an empty object for a voter.
+ */
 export function nonVoterField(
   event: ServerTransition,
   server: ServerId,
@@ -56,14 +61,16 @@ export function nonVoterField(
   return { as: memberStatusIn(configuration, server) === 'learner' ? 'learner' : 'none' };
 }
 
-/** The facts where too few of a group agreed, and that was taken for enough; `name`: what was counted. */
+/**
+ * Returns the facts if fewer than a majority agreed, and otherwise undefined. `name` is the fact that holds the count.
+ */
 export function lacksMajority(
   event: ServerTransition,
   reported: Facts,
   name: string,
   index: Index = 0,
 ): Facts | undefined {
-  const { of } = quorumGroupOf(event, reported, index);
+  const { of: groupSize } = quorumGroupOf(event, reported, index);
   const agreed = reported[name] ?? 0;
-  return agreed < majorityOf({ length: of }) ? { [name]: agreed, of } : undefined;
+  return agreed < majorityOf({ length: groupSize }) ? { [name]: agreed, of: groupSize } : undefined;
 }

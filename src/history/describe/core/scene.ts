@@ -1,4 +1,4 @@
-/** One event as the rules met it, and ways to read it. */
+/** The data of one event that rule readers inspect, and helpers for writing those readers. */
 import { receiversOf } from '../../../raft/core/configuration.ts';
 import type { Facts, Fired } from '../../../raft/core/reports.ts';
 import { lastIndex, type Log } from '../../../raft/core/log.ts';
@@ -14,11 +14,11 @@ import type { RunCommand, SimEvent } from '../../../sim/state/types.ts';
 export interface EventScene {
   readonly before: Server;
   readonly after: Server;
-  /** As in `SimEvent`. */
+  /** The server before the log compaction in this event; null if there was none. */
   readonly uncompacted: Server | null;
   readonly envelope: Envelope | null;
   readonly command: RunCommand | null;
-  /** Where a disk write was finished: the last index of the log on disk; else 0. */
+  /** The last log index on disk if the event completed a disk write; otherwise 0. */
   readonly written: Index;
   readonly fired: readonly Fired[];
   readonly happenings: readonly Happening[];
@@ -28,20 +28,20 @@ export interface EventScene {
 export type FactReader = (scene: EventScene, reported: Facts) => Facts | undefined;
 type Body<Type extends Envelope['body']['type']> = Extract<Envelope['body'], { type: Type }>;
 
-/** What a rule has reported; `undefined` where it was not asked. */
+/** Returns the rule's report, or undefined if the rule did not fire. */
 export const reportOf = ({ fired }: Pick<EventScene, 'fired'>, rule: RuleId): Fired | undefined =>
-  fired.find((one) => one.rule === rule);
+  fired.find((report) => report.rule === rule);
 export const didRuleAct = (scene: Pick<EventScene, 'fired'>, rule: RuleId): boolean =>
   reportOf(scene, rule)?.verdict === 'acted';
 
-/** The log in which an entry that was committed in the event is still to be seen: a snapshot may have taken it at once. */
+/** Returns a log that still contains `index`. The event may have compacted an entry right after committing it. */
 export const logContainingIndex = ({ after, uncompacted }: EventScene, index: Index): Log =>
   (index < after.persistent.log.base.index && uncompacted !== null ? uncompacted : after).persistent.log;
 
 export const leaderRoleIn = ({ volatile }: Server): Leader | null =>
   volatile.role.name === 'leader' ? volatile.role : null;
 
-/** To whom a leader has sent something: to all, or to the one that has answered or is to take over. */
+/** Returns the servers that the leader sent to: the transfer target, the sender of a response, or all followers. */
 export function recipientsOf(
   {
     before,
@@ -54,16 +54,17 @@ export function recipientsOf(
   leader: Leader,
 ): readonly ServerId[] {
   if (command?.name === 'transfer') return [Number(command.args['to'])];
-  const answers = envelope?.body.type === 'AppendEntriesResponse' || envelope?.body.type === 'InstallSnapshotResponse';
-  // What changes the members, or begins to, concerns others than the one that has answered.
-  const concernsMore = fired.some((report) => configurationStepOf(report) !== undefined || isCatchUpStep(report));
+  const isResponse =
+    envelope?.body.type === 'AppendEntriesResponse' || envelope?.body.type === 'InstallSnapshotResponse';
+  // A response that advances a membership change makes the leader send to the other servers too.
+  const affectsMembership = fired.some((report) => configurationStepOf(report) !== undefined || isCatchUpStep(report));
   const beginsRound = roundsOf(after!).round > roundsOf(before!).round;
-  return answers && !concernsMore && !beginsRound
+  return isResponse && !affectsMembership && !beginsRound
     ? [envelope.from]
     : receiversOf(after!, leader, options).filter((id) => id !== after!.id);
 }
 
-/** Of a message of one kind; nothing where something else happened. */
+/** Returns a reader that runs only for messages of the given type. */
 export function onMessage<Type extends Envelope['body']['type']>(
   type: Type,
   read: (body: Body<Type>, scene: EventScene, reported: Facts) => Facts | undefined,
@@ -80,13 +81,13 @@ export const onAppendEntries = (
   read: (request: Body<'AppendEntriesRequest'>, scene: EventScene) => Facts | undefined,
 ): FactReader => onMessage('AppendEntriesRequest', read);
 
-/** Who has sent the message. */
+/** Returns a reader that reports the sender of the message as the fact `name`. */
 export const senderFactReader: (name: string) => FactReader =
   (name) =>
   ({ envelope }) =>
     envelope === null ? undefined : { [name]: envelope.from };
 
-/** The entry that a leader has just put at the end of its log. */
+/** Reads the index and term of the entry that a leader has just appended. */
 export function newestEntry({ after }: EventScene): Facts {
   const { log, currentTerm } = after.persistent;
   return { index: lastIndex(log), term: currentTerm };

@@ -19,26 +19,27 @@ export function electionTimeoutHappenings({ before, after, at, since }: SimEvent
 }
 
 export function voteRequestHappenings(
-  here: MessageDelivery,
+  delivery: MessageDelivery,
   { candidateId: candidate, term }: RequestVoteRequest,
 ): Happening[] {
-  const refusal = rejectionBy(here, 'RV-1', 'RV-2', 'RV-3');
-  if (refusal !== null) return [{ what: 'refusesVote', candidate, term, rule: refusal.rule, facts: refusal.facts }];
-  const { currentTerm, votedFor } = here.before.persistent;
-  const again = votedFor === candidate && currentTerm === here.after.persistent.currentTerm;
+  const rejection = rejectionBy(delivery, 'RV-1', 'RV-2', 'RV-3');
+  if (rejection !== null)
+    return [{ what: 'refusesVote', candidate, term, rule: rejection.rule, facts: rejection.facts }];
+  const { currentTerm, votedFor } = delivery.before.persistent;
+  const again = votedFor === candidate && currentTerm === delivery.after.persistent.currentTerm;
   return [{ what: 'votes', candidate, term, again }];
 }
 
 export function voteResponseHappenings(
-  here: MessageDelivery,
+  delivery: MessageDelivery,
   { voteGranted: granted, term }: RequestVoteResponse,
 ): Happening[] {
-  const { from, before, fired } = here;
+  const { from, before, fired } = delivery;
   const count = fired.find(({ rule }) => rule === 'EL-3');
   const { role } = before.volatile;
-  if (count === undefined || role.name !== 'candidate') return ignoredMessageHappenings(here);
+  if (count === undefined || role.name !== 'candidate') return ignoredMessageHappenings(delivery);
   const { votes, needed } = count.facts as { votes: number; needed: number };
-  const group = quorumGroupOf(here, count.facts);
+  const group = quorumGroupOf(delivery, count.facts);
   return [{ what: 'countsVote', from, granted, votes, needed, of: group.of, term, ...groupField(group) }];
 }
 
@@ -47,23 +48,23 @@ export function termAndRoleHappenings(event: SimEvent, before: Server, after: Se
   const { envelope, fired } = event;
   const found: Happening[] = [];
   const { currentTerm: term } = after.persistent;
-  const was = before.volatile.role.name;
+  const previousRole = before.volatile.role.name;
   if (envelope !== null && term > before.persistent.currentTerm) {
-    // After a majority of pre-votes, or because the leader wants it (LT-3), a message ends in an election of its own.
-    const begins = fired.some(({ rule }) => rule === 'EL-1');
-    const why = envelope.body.type === 'TimeoutNowRequest' ? { asked: envelope.from } : { preVoted: true as const };
+    // A message starts an election if it completes a majority of pre-votes or is a TimeoutNow (LT-3).
+    const startsElection = fired.some(({ rule }) => rule === 'EL-1');
+    const trigger = envelope.body.type === 'TimeoutNowRequest' ? { asked: envelope.from } : { preVoted: true as const };
     found.push(
-      begins
-        ? { what: 'startsElection', term, waited: 0, again: false, ...why }
-        : { what: 'adoptsTerm', term, from: envelope.from, was },
+      startsElection
+        ? { what: 'startsElection', term, waited: 0, again: false, ...trigger }
+        : { what: 'adoptsTerm', term, from: envelope.from, was: previousRole },
     );
   }
   const { role } = after.volatile;
-  if (role.name === 'leader' && was !== 'leader') {
+  if (role.name === 'leader' && previousRole !== 'leader') {
     const won = fired.find(({ rule, verdict }) => rule === 'EL-3' && verdict === 'acted');
-    const { of, group } = quorumGroupOf(event, won?.facts ?? {});
-    const both = group === undefined ? {} : { both: true as const };
-    found.push({ what: 'becomesLeader', term, votes: won?.facts['votes'] ?? 0, of, ...both });
+    const { of: groupSize, group } = quorumGroupOf(event, won?.facts ?? {});
+    const jointField = group === undefined ? {} : { both: true as const };
+    found.push({ what: 'becomesLeader', term, votes: won?.facts['votes'] ?? 0, of: groupSize, ...jointField });
   }
   return found;
 }
@@ -86,18 +87,21 @@ export function voteTally(scene: EventScene): QuorumTally | null {
   return isVote ? { slots: ballotsIn(scene), least: 1, index: 0 } : null;
 }
 
-/** By server id: 1 for a yes. The one that has decided is no longer among those that its role keeps. */
+/**
+ * Returns 1 for each server id that granted its vote. The deciding vote is read from the message, because the winner no
+ * longer stores its votes.
+ */
 function ballotsIn(scene: EventScene): readonly number[] {
   const { before, envelope, options } = scene;
   const { body } = envelope ?? {};
-  const answer = body?.type === 'RequestVoteResponse' || body?.type === 'PreVoteResponse' ? body : null;
+  const response = body?.type === 'RequestVoteResponse' || body?.type === 'PreVoteResponse' ? body : null;
   const isNew =
-    answer === null && (['EL-1', 'EL-4', 'PV-1'] as const).some((rule) => reportOf(scene, rule) !== undefined);
+    response === null && (['EL-1', 'EL-4', 'PV-1'] as const).some((rule) => reportOf(scene, rule) !== undefined);
   const { role } = before.volatile;
   const earlier = !isNew && (role.name === 'candidate' || role.name === 'preCandidate') ? role.votes : [];
-  const from = answer === null ? before.id : envelope!.from;
+  const from = response === null ? before.id : envelope!.from;
   const slots = Array.from({ length: Math.max(earlier.length, from + 1) }, (_, id) => (earlier[id] === 1 ? 1 : 0));
-  slots[from] = options.rules.ballot(earlier[from] ?? 0, answer === null || answer.voteGranted) === 1 ? 1 : 0;
+  slots[from] = options.rules.ballot(earlier[from] ?? 0, response === null || response.voteGranted) === 1 ? 1 : 0;
   return slots;
 }
 
@@ -113,8 +117,8 @@ export const ELECTION_READERS: RuleReaders = {
     refused: candidate,
     broken: onRequestVote(({ candidateId, term }, scene) => {
       const { votedFor, currentTerm } = scene.before.persistent;
-      const free = term > currentTerm || rules.mayVote(votedFor, candidateId);
-      return didRuleAct(scene, 'RV-2') && !free ? { candidateId, votedFor, term } : undefined;
+      const mayVote = term > currentTerm || rules.mayVote(votedFor, candidateId);
+      return didRuleAct(scene, 'RV-2') && !mayVote ? { candidateId, votedFor, term } : undefined;
     }),
     rejectedFor: () => 'vote',
   },
@@ -131,11 +135,11 @@ export const ELECTION_READERS: RuleReaders = {
       const { candidateId, lastLogTerm, lastLogIndex } = body;
       const { log } = scene.before.persistent;
       const own = { ownLastLogTerm: lastTerm(log), ownLastLogIndex: lastIndex(log) };
-      const refused = reportOf(scene, 'RV-3')?.verdict === 'refused';
-      // Whoever would vote has looked at the log as well.
-      if (!refused && !didRuleAct(scene, 'RV-3') && !didRuleAct(scene, 'PV-2')) return undefined;
+      const wasDenied = reportOf(scene, 'RV-3')?.verdict === 'refused';
+      // A server that grants a pre-vote has also compared the logs.
+      if (!wasDenied && !didRuleAct(scene, 'RV-3') && !didRuleAct(scene, 'PV-2')) return undefined;
       const upToDate = rules.upToDate(lastLogTerm, lastLogIndex, own.ownLastLogTerm, own.ownLastLogIndex);
-      if (refused !== upToDate) return undefined;
+      if (wasDenied !== upToDate) return undefined;
       return upToDate ? { candidateId } : { candidateId, lastLogTerm, lastLogIndex, ...own };
     },
     rejectedFor: () => 'lastEntry',
@@ -145,12 +149,12 @@ export const ELECTION_READERS: RuleReaders = {
     acted: onRequestVote(({ candidateId }) => ({ candidateId })),
     refused: candidate,
     broken: onRequestVote((_, scene) => {
-      const refuses = scene.happenings.some(({ what }) => what === 'refusesVote');
-      return refuses && didRuleAct(scene, 'RV-5') ? {} : undefined;
+      const deniesVote = scene.happenings.some(({ what }) => what === 'refusesVote');
+      return deniesVote && didRuleAct(scene, 'RV-5') ? {} : undefined;
     }),
   },
   'EL-1': {
-    // A timer, the leader (LT-3) or a majority of pre-votes (PV-4) has begun it.
+    // The election was started by a timer, by TimeoutNow (LT-3) or by a majority of pre-votes (PV-4).
     acted: ({ after, envelope, fired }) => {
       const { currentTerm } = after.persistent;
       if (envelope?.body.type === 'TimeoutNowRequest') return { currentTerm, leaderId: envelope.from };

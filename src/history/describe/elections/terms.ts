@@ -27,7 +27,7 @@ export const TERM_READERS: RuleReaders = {
       const { before, envelope } = scene;
       const { currentTerm } = before.persistent;
       if (envelope === null || !envelope.body.type.endsWith('Response') || !('term' in envelope.body)) return undefined;
-      // RI-5: a readIndex holds however late it comes.
+      // A readIndex stays valid however late it arrives (RI-5).
       if (envelope.body.type === 'ReadIndexResponse') return undefined;
       const { term } = envelope.body;
       return term < currentTerm && reportOf(scene, 'TM-3') === undefined

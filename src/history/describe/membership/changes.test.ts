@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { issueCommand, describeEvent } from '../../index.ts';
 import { scriptedHistory, set } from '../../testing/scripted-runs.ts';
 
-test('what a voter less lets a leader commit is counted among the new members', () => {
-  const line = scriptedHistory([
+test('counts replicas in the new configuration when demoting a voter lets the leader commit', () => {
+  const history = scriptedHistory([
     ['removeServer', { server: 5 }],
     50,
     ['crash', { server: 3 }],
@@ -11,7 +11,7 @@ test('what a voter less lets a leader commit is counted among the new members', 
     set('1', 1),
     40,
   ]);
-  const { happenings, fired } = describeEvent(issueCommand(line, 'demote', { server: 4 }));
+  const { happenings, fired } = describeEvent(issueCommand(history, 'demote', { server: 4 }));
   expect(happenings).toContainEqual({ what: 'commits', first: 3, last: 3, copies: 2, of: 3, term: 1 });
   expect(fired.filter(({ off }) => off)).toEqual([]);
 });

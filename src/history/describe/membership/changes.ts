@@ -21,12 +21,15 @@ import type { RuleReaders } from '../core/rule-reader.ts';
 import { type EventScene, type FactReader, leaderRoleIn, reportOf } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
-/** `after`: the server before a snapshot took entries away. */
+/** `after` must be the server's state before any log compaction in this event. */
 export function membershipHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
-  return [...event.fired.flatMap((fired) => ofReport(event, fired, before, after)), ...learned(event, before, after)];
+  return [
+    ...event.fired.flatMap((fired) => describeReport(event, fired, before, after)),
+    ...learnedConfiguration(event, before, after),
+  ];
 }
 
-function ofReport(event: SimEvent, report: Fired, before: Server, after: Server): Happening[] {
+function describeReport(event: SimEvent, report: Fired, before: Server, after: Server): Happening[] {
   const { rule, verdict, facts } = report;
   const { index = 0, round = 0, upTo = 0, givenUp } = facts;
   const step = configurationStepOf(report);
@@ -51,7 +54,7 @@ function ofReport(event: SimEvent, report: Fired, before: Server, after: Server)
     case 'MC-9':
       return [{ what: 'leavesOffice', index }];
     case 'LN-1':
-      return [{ what: 'doesNotStand', because: whyNoCandidate(event) }];
+      return [{ what: 'doesNotStand', because: nonVoterReason(event) }];
     default:
       return [];
   }
@@ -67,36 +70,43 @@ function failedServers({ envelope }: SimEvent, before: Server): readonly ServerI
   return envelope === null ? extrasIn(leaderRoleIn(before)!).catchUp!.lagging : [envelope.from];
 }
 
-function whyNoCandidate(event: SimEvent): 'learner' | 'removed' | 'newcomer' {
+function nonVoterReason(event: SimEvent): 'learner' | 'removed' | 'newcomer' {
   const configuration = configurationUsedFor(event);
   if (configuration.voters.length === 0) return 'newcomer';
   return memberStatusIn(configuration, event.server) === 'learner' ? 'learner' : 'removed';
 }
 
-/** A leader makes the change itself, and that is told as such. */
-function learned({ options }: SimEvent, before: Server, after: Server): Happening[] {
-  const [was, is] = [before.persistent.log, after.persistent.log];
-  if (was === is || after.volatile.role.name === 'leader') return [];
-  const configuration = latestConfiguration(is, options);
-  if (sameConfiguration(latestConfiguration(was, options), configuration)) return [];
-  const index = changeIndexOf(is);
-  const [old, now] = [entryAt(was, index), entryAt(is, index)];
-  const isBack = index === 0 || (old !== undefined && now !== undefined && sameEntry(old, now));
-  return [{ what: 'learnsMembers', index: isBack ? 0 : index, configuration }];
+/**
+ * Describes a change to the latest configuration in a follower's log. A leader's own change is `changesMembers`
+ * instead.
+ */
+function learnedConfiguration({ options }: SimEvent, before: Server, after: Server): Happening[] {
+  const [logBefore, logAfter] = [before.persistent.log, after.persistent.log];
+  if (logBefore === logAfter || after.volatile.role.name === 'leader') return [];
+  const configuration = latestConfiguration(logAfter, options);
+  if (sameConfiguration(latestConfiguration(logBefore, options), configuration)) return [];
+  const index = changeIndexOf(logAfter);
+  const [entryBefore, entryAfter] = [entryAt(logBefore, index), entryAt(logAfter, index)];
+  const isReverted =
+    index === 0 || (entryBefore !== undefined && entryAfter !== undefined && sameEntry(entryBefore, entryAfter));
+  return [{ what: 'learnsMembers', index: isReverted ? 0 : index, configuration }];
 }
 
 export const MEMBERSHIP_READERS: RuleReaders = {
   'MC-1': {
-    broken: changed(({ index, was, is }) => (rules.needsBoth(was.voters, is.voters) ? { index } : undefined), 'single'),
+    broken: onConfigurationChange(
+      ({ index, was, is }) => (rules.needsBoth(was.voters, is.voters) ? { index } : undefined),
+      'single',
+    ),
   },
   'MC-4': {
-    broken: changed(({ previous, committed }) =>
+    broken: onConfigurationChange(({ previous, committed }) =>
       rules.mayChangeAfter(previous, committed) ? undefined : { index: previous, commitIndex: committed },
     ),
     reportedAs: 'JC-2',
   },
   'MC-5': {
-    broken: changed(
+    broken: onConfigurationChange(
       ({ committedTerm }, { after }) => {
         const { currentTerm } = after.persistent;
         return rules.mayChangeIn(currentTerm, committedTerm) ? undefined : { currentTerm };
@@ -107,12 +117,13 @@ export const MEMBERSHIP_READERS: RuleReaders = {
   },
   'MC-7': {
     refused: ({ envelope }, { givenUp }) => (givenUp === 1 && envelope === null ? { silent: 1 } : undefined),
-    broken: changed(
+    broken: onConfigurationChange(
       ({ was, is }, scene) => {
-        const [newcomer] = is.voters.filter((server) => server !== scene.before.id && !was.voters.includes(server));
+        const [newServer] = is.voters.filter((server) => server !== scene.before.id && !was.voters.includes(server));
         const leader = leaderRoleIn(scene.before);
-        const isLevel = (leader && extrasIn(leader).catchUp?.isLevel) === true || reportOf(scene, 'MC-7') !== undefined;
-        return newcomer === undefined || isLevel ? undefined : { server: newcomer };
+        const isCaughtUp =
+          (leader && extrasIn(leader).catchUp?.isLevel) === true || reportOf(scene, 'MC-7') !== undefined;
+        return newServer === undefined || isCaughtUp ? undefined : { server: newServer };
       },
       'single',
       'both',
@@ -130,18 +141,18 @@ export const MEMBERSHIP_READERS: RuleReaders = {
 };
 
 interface ConfigurationChange {
-  /** The entry that changes the members, and the one that had done so before. */
+  /** The index of the new configuration entry, and of the previous one. */
   readonly index: Index;
   readonly previous: Index;
   readonly was: Configuration;
   readonly is: Configuration;
-  /** As far as the leader knew when it did so, and of which term that is. */
+  /** The leader's commitIndex when it appended the entry, and the term of the entry at that index. */
   readonly committed: Index;
   readonly committedTerm: Term;
 }
 
 /** Reads a configuration entry that a leader has just appended in one of these steps, or in any step if none is given. */
-function changed(
+function onConfigurationChange(
   read: (change: ConfigurationChange, scene: EventScene) => Facts | undefined,
   ...steps: readonly ConfigurationStep[]
 ): FactReader {
@@ -169,12 +180,12 @@ function changed(
   };
 }
 
-/** The log with the entry and what was before it, which a snapshot may have taken in the same event. */
+/** Returns a log that still contains the entry and its predecessors, which the same event may have compacted. */
 const logAt = ({ uncompacted, after }: EventScene, index: Index): Log =>
   (uncompacted !== null && entryAt(uncompacted.persistent.log, index) !== undefined ? uncompacted : after).persistent
     .log;
 
-/** commitIndex at the time of a report: what the same event committed later did not count yet. */
+/** Returns commitIndex at the time of the report, ignoring what the same event committed later. */
 function committedBy({ fired, before }: EventScene, report: Fired): Index {
   const earlier = fired.slice(0, fired.indexOf(report)).filter(advancesCommit);
   return earlier.at(-1)?.facts['to'] ?? before.volatile.commitIndex;

@@ -12,29 +12,32 @@ import { copyTally } from '../replication/commitment.ts';
 
 export const JOINT_QUORUM_READERS: RuleReaders = {
   'JC-1': {
-    // Old and new members as one group, or the new ones alone.
-    broken: (scene) => (asksAll(scene) ? missed(scene, { groups: rules.groups }) : undefined),
+    // The broken variants merge C_old and C_new into one group (JC-1), or count only C_new (JC-3).
+    broken: (scene) => (countsOldVoters(scene) ? recount(scene, { groups: rules.groups }) : undefined),
   },
-  'JC-3': { broken: (scene) => (asksAll(scene) ? undefined : missed(scene, { groups: rules.groups })) },
-  'MC-9': { broken: (scene) => (missed(scene, { counted: rules.counted }) === undefined ? undefined : {}) },
+  'JC-3': { broken: (scene) => (countsOldVoters(scene) ? undefined : recount(scene, { groups: rules.groups })) },
+  'MC-9': { broken: (scene) => (recount(scene, { counted: rules.counted }) === undefined ? undefined : {}) },
 };
 
-/** Whether a server asks old and new members, be it as one group. */
-const asksAll = ({ options }: EventScene): boolean => votersBy(options.rules).includes(OLD);
+/** Whether the rules count the voters of C_old during joint consensus, either separately or merged with C_new. */
+const countsOldVoters = ({ options }: EventScene): boolean => votersBy(options.rules).includes(OLD_VOTER);
 
-const votersBy = (by: Rules): readonly ServerId[] => by.groups({ voters: [2], outgoing: [OLD], learners: [] }).flat();
-const OLD = 1;
+const votersBy = (ruleSet: Rules): readonly ServerId[] =>
+  ruleSet.groups({ voters: [2], outgoing: [OLD_VOTER], learners: [] }).flat();
+const OLD_VOTER = 1;
 
-/** How the same votes, answers or copies count with the published rule, where that decides otherwise. */
-function missed(scene: EventScene, published: Partial<Rules>): Facts | undefined {
+/**
+ * Recounts the event's votes, responses or replicas with the published rule. Returns facts only if the outcome differs.
+ */
+function recount(scene: EventScene, published: Partial<Rules>): Facts | undefined {
   const tally = copyTally(scene) ?? responseTally(scene) ?? voteTally(scene);
   if (tally === null) return undefined;
   const members = configurationUsedFor(scene, tally.index);
-  const count = (by: Rules): QuorumCount =>
-    countQuorum(tally.slots, tally.least, by.groups(members), scene.before.id, by);
-  const would = count({ ...scene.options.rules, ...published });
-  if (hasQuorum(count(scene.options.rules)) === hasQuorum(would)) return undefined;
-  if (hasQuorum(would)) return { enough: 1 };
-  const { agreed, group } = would;
+  const count = (ruleSet: Rules): QuorumCount =>
+    countQuorum(tally.slots, tally.least, ruleSet.groups(members), scene.before.id, ruleSet);
+  const publishedCount = count({ ...scene.options.rules, ...published });
+  if (hasQuorum(count(scene.options.rules)) === hasQuorum(publishedCount)) return undefined;
+  if (hasQuorum(publishedCount)) return { enough: 1 };
+  const { agreed, group } = publishedCount;
   return { agreed, of: (group === 1 ? members.outgoing : members.voters).length, outgoing: group };
 }

@@ -5,7 +5,7 @@ import type { Server } from '../../../raft/core/types.ts';
 import type { RuleReaders } from '../core/rule-reader.ts';
 import { didRuleAct, type EventScene, leaderRoleIn } from '../core/scene.ts';
 
-const lostTail = restarted(({ persistent, volatile }, after) => {
+const lostTail = onRestart(({ persistent, volatile }, after) => {
   const last = lastIndex(persistent.log);
   const lost = volatile.writes.log <= volatile.writes.written && lastIndex(after.persistent.log) < last;
   return lost ? { lost: last } : undefined;
@@ -14,7 +14,7 @@ const lostTail = restarted(({ persistent, volatile }, after) => {
 export const PERSISTENCE_READERS: RuleReaders = {
   'PS-1': {
     acted: ({ after }) => ({ currentTerm: after.persistent.currentTerm }),
-    broken: restarted(({ persistent, volatile }, after) =>
+    broken: onRestart(({ persistent, volatile }, after) =>
       volatile.writes.term <= volatile.writes.written && after.persistent.currentTerm < persistent.currentTerm
         ? { term: persistent.currentTerm, currentTerm: after.persistent.currentTerm }
         : undefined,
@@ -26,7 +26,7 @@ export const PERSISTENCE_READERS: RuleReaders = {
       term: before.persistent.currentTerm,
       currentTerm: after.persistent.currentTerm,
     }),
-    broken: restarted(({ persistent, volatile }, after) => {
+    broken: onRestart(({ persistent, volatile }, after) => {
       const { currentTerm, votedFor } = persistent;
       const forgotten = after.persistent.currentTerm === currentTerm && after.persistent.votedFor !== votedFor;
       return volatile.writes.term <= volatile.writes.written && forgotten ? { votedFor, currentTerm } : undefined;
@@ -41,21 +41,24 @@ export const PERSISTENCE_READERS: RuleReaders = {
     },
     broken: (scene) => lostTail(scene) ?? unwrittenCopy(scene),
   },
-  'PS-4': { acted: started },
+  'PS-4': { acted: startupFacts },
 };
 
-function started({ after }: EventScene): Facts {
+function startupFacts({ after }: EventScene): Facts {
   const { currentTerm, log } = after.persistent;
   return { currentTerm, lastLogIndex: lastIndex(log) };
 }
 
-/** What a server has lost that its disk held when it crashed, unless the reader took it away. */
-function restarted(read: (before: Server, after: Server) => Facts | undefined) {
+/** Returns a reader for restarts. It skips restarts in which the user deliberately erased part of the disk. */
+function onRestart(read: (before: Server, after: Server) => Facts | undefined) {
   return ({ command, before, after }: EventScene): Facts | undefined =>
     command?.name === 'restart' && (command.args['lose'] ?? 'none') === 'none' ? read(before, after) : undefined;
 }
 
-/** A leader that counts its own copy of an entry that its disk does not have yet. What is being written may be a snapshot. */
+/**
+ * Detects a leader that counts its own replica before it is on disk. The pending write may be a snapshot instead of
+ * entries.
+ */
 function unwrittenCopy(scene: EventScene): Facts | undefined {
   const { after, written } = scene;
   const { writes } = after.volatile;

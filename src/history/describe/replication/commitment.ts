@@ -19,11 +19,14 @@ import {
 } from '../core/scene.ts';
 import type { Happening } from '../happening.ts';
 
-/** Whether the copy of entry `index` that was confirmed helps to commit it, and how many do by now. */
-export function countsCopy(here: MessageDelivery, index: Index): Happening {
-  const { from, after } = here;
-  const refusal = rejectionBy(here, 'CM-1')?.facts;
-  const group = quorumGroupOf(here, refusal?.['index'] === index ? refusal : {}, index);
+/**
+ * Describes an acknowledgment of entry `index`: whether it counts toward commitment, and how many replicas count so
+ * far.
+ */
+export function countsCopy(delivery: MessageDelivery, index: Index): Happening {
+  const { from, after } = delivery;
+  const rejection = rejectionBy(delivery, 'CM-1')?.facts;
+  const group = quorumGroupOf(delivery, rejection?.['index'] === index ? rejection : {}, index);
   const { matchIndex } = leaderRoleIn(after)!;
   const copies = group.counted.filter((server) => matchIndex[server]! >= index).length;
   return {
@@ -33,11 +36,14 @@ export function countsCopy(here: MessageDelivery, index: Index): Happening {
     copies,
     needed: group.needed,
     ...groupField(group),
-    ...nonVoterField(here, from, index),
+    ...nonVoterField(delivery, from, index),
   };
 }
 
-/** What comes with a snapshot has been committed and applied elsewhere: up to there nothing is told of it (SN-8). */
+/**
+ * Returns the last index of a snapshot installed in this event (SN-8), or 0. Its entries are not described as committed
+ * or applied here.
+ */
 const installedTo = ({ fired }: SimEvent): Index =>
   fired.find(({ rule }) => rule === 'SN-8')?.facts['lastIncludedIndex'] ?? 0;
 
@@ -48,29 +54,29 @@ export function commitHappenings(event: SimEvent, before: Server, after: Server)
   const { role, leaderId } = after.volatile;
   const counts = fired.filter(({ rule }) => rule === 'CM-1');
   const counted = (counts.find(({ verdict }) => verdict === 'acted') ?? counts[0])?.facts;
-  // A leader may step down with the very commit that ends its time (MC-9).
-  const led = before.volatile.role.name === 'leader' && counted !== undefined;
+  // A leader may step down in the same event, when it commits its own removal (MC-9).
+  const wasLeader = before.volatile.role.name === 'leader' && counted !== undefined;
   if (last >= first) {
-    if (role.name !== 'leader' && !led)
+    if (role.name !== 'leader' && !wasLeader)
       return [{ what: 'learnsCommit', first, last, leader: envelope?.from ?? leaderId }];
     const term = termAt(after.persistent.log, last);
-    const { of, group } = quorumGroupOf(event, counted ?? {}, last);
-    const both = group === undefined ? {} : { both: true as const };
-    return [{ what: 'commits', first, last, copies: counted?.['copies'] ?? 0, of, term, ...both }];
+    const { of: groupSize, group } = quorumGroupOf(event, counted ?? {}, last);
+    const jointField = group === undefined ? {} : { both: true as const };
+    return [{ what: 'commits', first, last, copies: counted?.['copies'] ?? 0, of: groupSize, term, ...jointField }];
   }
   if (counted?.['currentTerm'] === undefined) return [];
   const { index, term: entryTerm, copies } = counted as { index: number; term: number; copies: number };
   return [{ what: 'mustNotCommit', index, term: entryTerm, copies }];
 }
 
-/** At most so many entries are named one by one when a server that was away applies all it missed. */
+/** The most applied entries that are listed individually, for example when a restarted server catches up. */
 const MAX_APPLICATIONS = 8;
 
 export function applyHappenings(event: SimEvent, before: Server, after: Server): Happening[] {
   const last = after.volatile.lastApplied;
-  const known = Math.max(before.volatile.lastApplied, installedTo(event));
-  const first = Math.max(known + 1, last - MAX_APPLICATIONS + 1);
-  const found = sessionHappenings(event, after.persistent.log, known + 1, last);
+  const alreadyApplied = Math.max(before.volatile.lastApplied, installedTo(event));
+  const first = Math.max(alreadyApplied + 1, last - MAX_APPLICATIONS + 1);
+  const found = sessionHappenings(event, after.persistent.log, alreadyApplied + 1, last);
   for (let index = first; index <= last; index++) {
     if (
       found.some(
@@ -89,7 +95,7 @@ export function applyHappenings(event: SimEvent, before: Server, after: Server):
 const textOf = (entry: Entry | undefined): string =>
   entry?.payload.kind === 'command' ? clientCommandText(entry.payload.command) : '';
 
-/** The copies of an entry that a leader counted in the event; null if it counted none. */
+/** The replicas of an entry that a leader counted in the event; null if it counted none. */
 export function copyTally(scene: EventScene): QuorumTally | null {
   const copies = reportOf(scene, 'CM-1')?.facts;
   const index = copies?.['to'] ?? copies?.['index'];
@@ -111,12 +117,12 @@ export const COMMITMENT_READERS: RuleReaders = {
     broken: (scene, reported) => {
       if (!didRuleAct(scene, 'CM-1')) return undefined;
       const { to = 0, copies = 0 } = reported;
-      const few = lacksMajority(scene, reported, 'copies', to);
-      if (few !== undefined) return { to, ...few };
+      const shortfall = lacksMajority(scene, reported, 'copies', to);
+      if (shortfall !== undefined) return { to, ...shortfall };
       const { currentTerm } = scene.after.persistent;
       const log = logContainingIndex(scene, to);
-      const may = rules.mayCommit(log, to, currentTerm, scene.before.volatile.commitIndex);
-      return may ? undefined : { to, copies, term: termAt(log, to), currentTerm };
+      const mayCommit = rules.mayCommit(log, to, currentTerm, scene.before.volatile.commitIndex);
+      return mayCommit ? undefined : { to, copies, term: termAt(log, to), currentTerm };
     },
   },
   'CM-2': {
@@ -124,7 +130,7 @@ export const COMMITMENT_READERS: RuleReaders = {
       const from = before.volatile.commitIndex + 1;
       const { log, currentTerm } = after.persistent;
       const to = after.volatile.commitIndex;
-      // It was there before: by now a snapshot may have taken its place.
+      // Use the log from before the event, because the entry may have been compacted since.
       return { from, term: termAt(before.persistent.log, from), to, lastTerm: termAt(log, to), currentTerm };
     },
   },

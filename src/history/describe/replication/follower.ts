@@ -10,35 +10,35 @@ import { didRuleAct, type EventScene, onAppendEntries, reportOf } from '../core/
 import type { Happening } from '../happening.ts';
 
 export function appendRequestHappenings(
-  here: MessageDelivery,
+  delivery: MessageDelivery,
   { leaderId: leader, term, entries }: AppendEntriesRequest,
 ): Happening[] {
-  const { before, after } = here;
-  const refusal = rejectionBy(here, 'AE-1', 'AE-2');
-  const followed = followsLeader(here, leader, term);
-  if (refusal !== null)
-    return [...followed, { what: 'refusesEntries', leader, rule: refusal.rule, facts: refusal.facts }];
-  if (rejectionBy(here, 'RO-2') !== null) return ignoredMessageHappenings(here);
-  // Only with a broken rule does a heartbeat change a log, or is the same log written anew.
-  const changes = before.persistent.log === after.persistent.log ? [] : changesOfLog(here, leader);
+  const { before, after } = delivery;
+  const rejection = rejectionBy(delivery, 'AE-1', 'AE-2');
+  const followed = followsLeader(delivery, leader, term);
+  if (rejection !== null)
+    return [...followed, { what: 'refusesEntries', leader, rule: rejection.rule, facts: rejection.facts }];
+  if (rejectionBy(delivery, 'RO-2') !== null) return ignoredMessageHappenings(delivery);
+  // A heartbeat changes the log, or identical entries are rewritten, only if a rule is broken.
+  const changes = before.persistent.log === after.persistent.log ? [] : changesOfLog(delivery, leader);
   if (entries.length === 0) {
-    const untimed = canCampaign(after, here.options) ? {} : { untimed: true as const };
+    const untimed = canCampaign(after, delivery.options) ? {} : { untimed: true as const };
     return [...followed, ...changes, { what: 'hearsHeartbeat', leader, term, ...untimed }];
   }
   if (changes.length > 0) return [...followed, ...changes];
   return [...followed, { what: 'hasAlready', leader, last: entries[entries.length - 1]!.index }];
 }
 
-/** The log from the first index on at which the two states differ. */
+/** Describes the entries that were deleted and stored, starting at the first index where the two logs differ. */
 function changesOfLog({ before, after }: MessageDelivery, leader: ServerId): Happening[] {
-  const was = before.persistent.log;
-  const is = after.persistent.log;
-  let first = Math.min(lastIndex(was), lastIndex(is)) + 1;
-  while (first > 1 && termAt(was, first - 1) !== termAt(is, first - 1)) first--;
+  const logBefore = before.persistent.log;
+  const logAfter = after.persistent.log;
+  let first = Math.min(lastIndex(logBefore), lastIndex(logAfter)) + 1;
+  while (first > 1 && termAt(logBefore, first - 1) !== termAt(logAfter, first - 1)) first--;
   const found: Happening[] = [];
-  const terms = was.entries.slice(first - 1 - was.base.index, was.length).map(({ term }) => term);
-  if (terms.length > 0) found.push({ what: 'removes', first, last: lastIndex(was), terms });
-  if (lastIndex(is) >= first) found.push({ what: 'stores', leader, first, last: lastIndex(is) });
+  const terms = logBefore.entries.slice(first - 1 - logBefore.base.index, logBefore.length).map(({ term }) => term);
+  if (terms.length > 0) found.push({ what: 'removes', first, last: lastIndex(logBefore), terms });
+  if (lastIndex(logAfter) >= first) found.push({ what: 'stores', leader, first, last: lastIndex(logAfter) });
   return found;
 }
 
@@ -47,15 +47,15 @@ export const FOLLOWER_READERS: RuleReaders = {
     refused: onAppendEntries(({ leaderId }) => ({ leaderId })),
     broken: onAppendEntries(({ leaderId, term }, scene) => {
       const { currentTerm } = scene.before.persistent;
-      const refuses = rules.refusesOldLeader(term, currentTerm);
-      return refuses && reportOf(scene, 'AE-1') === undefined ? { leaderId, term, currentTerm } : undefined;
+      const mustReject = rules.refusesOldLeader(term, currentTerm);
+      return mustReject && reportOf(scene, 'AE-1') === undefined ? { leaderId, term, currentTerm } : undefined;
     }),
     rejectedFor: () => 'term',
   },
   'AE-2': {
     acted: onAppendEntries(({ prevLogIndex, prevLogTerm }, { before }) => {
       const { index } = before.persistent.log.base;
-      // SN-9: what a snapshot covers is not compared.
+      // The consistency check skips entries that a snapshot covers (SN-9).
       return prevLogIndex < index ? { prevLogIndex, lastIncludedIndex: index } : { prevLogIndex, prevLogTerm };
     }),
     broken: onAppendEntries((request, scene) => {
@@ -109,7 +109,7 @@ export const FOLLOWER_READERS: RuleReaders = {
   },
 };
 
-/** The first entry that conflicts with the leader's and is kept; 0 where there is none. */
+/** Returns the index of the first conflicting entry that the follower failed to delete, or 0 if there is none. */
 function keptConflict(request: AppendEntriesRequest, scene: EventScene): number {
   if (!didRuleAct(scene, 'AE-2') || didRuleAct(scene, 'AE-3')) return 0;
   return rules.conflict(scene.before.persistent.log, request);

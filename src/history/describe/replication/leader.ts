@@ -12,34 +12,35 @@ import { type EventScene, leaderRoleIn, recipientsOf, senderFactReader } from '.
 import type { Happening } from '../happening.ts';
 import { countsCopy } from './commitment.ts';
 
-/** `entries`: how many the follower that lacks most was sent, or would have been but for the limit of one message. */
+/** `entries` is the largest number of entries that any follower was sent in this round. */
 export function heartbeatHappenings({ after, options }: SimEvent): Happening[] {
   const { persistent, volatile, id } = after!;
   const { role } = volatile;
   if (role.name !== 'leader') return [];
   const others = receiversOf(after!, role, options).filter((server) => server !== id);
   const sent = others.map((server) => role.sentIndex[server]! - role.nextIndex[server]! + 1);
-  const beat = { what: 'sendsHeartbeats', term: persistent.currentTerm, entries: Math.max(0, ...sent) } as const;
-  return [others.length === 0 ? { ...beat, alone: true } : beat];
+  const heartbeat = { what: 'sendsHeartbeats', term: persistent.currentTerm, entries: Math.max(0, ...sent) } as const;
+  return [others.length === 0 ? { ...heartbeat, alone: true } : heartbeat];
 }
 
 export function appendResponseHappenings(
-  here: MessageDelivery,
+  delivery: MessageDelivery,
   { success, matchIndex }: AppendEntriesResponse,
 ): Happening[] {
-  const { from, before, after } = here;
-  const was = before.volatile.role;
-  const is = after.volatile.role;
-  if (was.name !== 'leader' || is.name !== 'leader') return ignoredMessageHappenings(here);
-  if (isFromNonMember(here)) return ignoredMessageHappenings(here);
-  if (success) return [...timeoutNowSent(here), countsCopy(here, Math.max(matchIndex, is.matchIndex[from]!))];
-  const nextIndex = is.nextIndex[from]!;
-  if (nextIndex === was.nextIndex[from]) return ignoredMessageHappenings(here);
-  return [{ what: 'stepsBack', follower: from, nextIndex, was: was.nextIndex[from]! }];
+  const { from, before, after } = delivery;
+  const roleBefore = before.volatile.role;
+  const roleAfter = after.volatile.role;
+  if (roleBefore.name !== 'leader' || roleAfter.name !== 'leader') return ignoredMessageHappenings(delivery);
+  if (isFromNonMember(delivery)) return ignoredMessageHappenings(delivery);
+  if (success)
+    return [...timeoutNowSent(delivery), countsCopy(delivery, Math.max(matchIndex, roleAfter.matchIndex[from]!))];
+  const nextIndex = roleAfter.nextIndex[from]!;
+  if (nextIndex === roleBefore.nextIndex[from]) return ignoredMessageHappenings(delivery);
+  return [{ what: 'stepsBack', follower: from, nextIndex, was: roleBefore.nextIndex[from]! }];
 }
 
-/** MC-8: the leader ignored a response because its sender is not a member. */
-export const isFromNonMember = (here: MessageDelivery): boolean => rejectionBy(here, 'MC-8') !== null;
+/** Whether the leader ignored a response because its sender is not a member (MC-8). */
+export const isFromNonMember = (delivery: MessageDelivery): boolean => rejectionBy(delivery, 'MC-8') !== null;
 
 export const LEADER_READERS: RuleReaders = {
   'AE-6': { acted: ({ after }) => ({ currentTerm: after.persistent.currentTerm }) },
@@ -58,41 +59,41 @@ export const LEADER_READERS: RuleReaders = {
   },
   'LR-4': {
     acted: ({ before, after, envelope }) =>
-      follower(after, envelope, (leader, id) => ({
+      readFollower(after, envelope, (leader, id) => ({
         follower: id,
         matchIndex: leader.matchIndex[id]!,
         nextIndex: leader.nextIndex[id]!,
-      })) ?? lastAnswer(before, envelope),
+      })) ?? finalResponseFacts(before, envelope),
   },
   'LR-5': {
-    acted: steppedBack,
+    acted: backtrackFacts,
     refused: senderFactReader('follower'),
   },
-  'LR-6': { acted: steppedBack },
+  'LR-6': { acted: backtrackFacts },
 };
 
-function steppedBack({ before, after, envelope }: EventScene): Facts | undefined {
-  const was = leaderRoleIn(before);
-  if (was === null || envelope?.body.type !== 'AppendEntriesResponse') return undefined;
+function backtrackFacts({ before, after, envelope }: EventScene): Facts | undefined {
+  const roleBefore = leaderRoleIn(before);
+  if (roleBefore === null || envelope?.body.type !== 'AppendEntriesResponse') return undefined;
   const { conflictTerm, conflictIndex } = envelope.body;
-  return follower(after, envelope, (leader, id) => ({
+  return readFollower(after, envelope, (leader, id) => ({
     follower: id,
-    was: was.nextIndex[id]!,
+    was: roleBefore.nextIndex[id]!,
     nextIndex: leader.nextIndex[id]!,
     ...(conflictIndex === 0 ? {} : { conflictTerm, conflictIndex }),
   }));
 }
 
-/** MC-9: with this answer the leader has stepped down, and keeps nothing of it. */
-function lastAnswer(before: Server, envelope: Envelope | null): Facts | undefined {
-  const was = leaderRoleIn(before);
-  if (was === null || envelope?.body.type !== 'AppendEntriesResponse') return undefined;
-  const matchIndex = Math.max(was.matchIndex[envelope.from]!, envelope.body.matchIndex);
+/** Recovers the follower's progress when this response made the leader step down and discard that state (MC-9). */
+function finalResponseFacts(before: Server, envelope: Envelope | null): Facts | undefined {
+  const roleBefore = leaderRoleIn(before);
+  if (roleBefore === null || envelope?.body.type !== 'AppendEntriesResponse') return undefined;
+  const matchIndex = Math.max(roleBefore.matchIndex[envelope.from]!, envelope.body.matchIndex);
   return { follower: envelope.from, matchIndex, nextIndex: matchIndex + 1 };
 }
 
-/** What a leader knows of the follower that answered it. */
-function follower(after: Server, envelope: Envelope | null, read: (leader: Leader, from: number) => Facts) {
+/** Reads the leader's state for the follower that sent the response. */
+function readFollower(after: Server, envelope: Envelope | null, read: (leader: Leader, from: number) => Facts) {
   const leader = leaderRoleIn(after);
   return leader === null || envelope === null ? undefined : read(leader, envelope.from);
 }

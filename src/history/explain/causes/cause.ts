@@ -1,6 +1,6 @@
 /**
- * One step back in a causal chain, as a teacher would draw it: not through every round of heartbeats and every attempt
- * of a client, but to what a round repeats and what an attempt is for.
+ * Finds one step back in a causal chain. Repeated heartbeats and client retries are skipped in favor of the entry,
+ * election or operation that they serve.
  */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
@@ -18,31 +18,31 @@ export interface CausalStep extends Pick<CausalLink, 'by' | 'left'> {
   readonly event: SimEvent;
 }
 
-/** Acts that only let happen what was on its way: their reason is the one that set it on its way. */
+/** Commands that only complete something already in progress. Their cause is the event that started it. */
 const CHOICES = ['deliver', 'completeWrite'] as const;
 
 /**
- * What led to `event`; null when it is the start of its story: a timer, a client, a fault, an act. `next` is the event
- * that it led to in turn, null when it is the one in question.
+ * Returns the cause of `event`, or null if the event starts a chain (a timer, a client, a fault or a command). `next`
+ * is the following event in the chain, or null if `event` is the one being explained.
  */
 export function causeOf(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
   const { kind, command, lost, timer, written, envelope } = event;
   if (kind === 'boot' || (command !== null && !isCommand(event, ...CHOICES))) return null;
-  if (lost !== null) return next === null ? ofLoss(history, event) : ofLostSign(history, event);
-  if (timer === 'silence') return ofSilence(history, event);
+  if (lost !== null) return next === null ? causeOfLoss(history, event) : causeOfLostHeartbeat(history, event);
+  if (timer === 'silence') return causeOfSilence(history, event);
   if (timer === 'election')
     return event.before?.volatile.role.name === 'leader'
-      ? ofLeadersTimer(history, event)
-      : ofElectionTimer(history, event, next);
-  // What a snapshot is sent for is a story of its own.
-  if (timer === 'heartbeat') return sendsSnapshot(event, next) ? null : ofRound(history, event, next);
+      ? causeOfLeaderTimeout(history, event)
+      : causeOfElectionTimeout(history, event, next);
+  // `snapshotCauses` explains separately why a snapshot is sent.
+  if (timer === 'heartbeat') return sendsSnapshot(event, next) ? null : causeOfHeartbeatRound(history, event, next);
   if (kind === 'written' || written > 0) return step(history, event.cause, 'write');
-  if (kind === 'client' || envelope?.to === CLIENT) return ofClient(history, event, next);
+  if (kind === 'client' || envelope?.to === CLIENT) return causeOfClientEvent(history, event, next);
   const type = envelope?.body.type;
-  if (type === 'InstallSnapshotRequest') return ofSnapshot(history, event);
+  if (type === 'InstallSnapshotRequest') return causeOfSnapshot(history, event);
   if (/^(AppendEntries|InstallSnapshot)Response$/.test(type ?? '') && next !== null)
-    return ofAnswer(history, event, next);
-  return ofSending(history, event);
+    return causeOfResponse(history, event, next);
+  return senderStep(history, event);
 }
 
 function step(history: History, id: EventId, by: CausalLinkKind): CausalStep | null {
@@ -53,7 +53,7 @@ function step(history: History, id: EventId, by: CausalLinkKind): CausalStep | n
 const stepTo = (event: SimEvent | null, by: CausalLinkKind): CausalStep | null =>
   event === null ? null : { event, by };
 
-function ofSending(history: History, { cause }: SimEvent): CausalStep | null {
+function senderStep(history: History, { cause }: SimEvent): CausalStep | null {
   const sender = eventOf(history, cause);
   return stepTo(sender, sender !== null && isCommand(sender, 'write', 'read') ? 'act' : 'message');
 }
@@ -61,52 +61,52 @@ function ofSending(history: History, { cause }: SimEvent): CausalStep | null {
 const sendsSnapshot = ({ fired }: SimEvent, next: SimEvent | null): boolean =>
   next === null ? fired.some(({ rule }) => rule === 'SN-3') : next.envelope?.body.type === 'InstallSnapshotRequest';
 
-/** SN-5: one part brings the next, so all of them come from the event in which the leader began to send them. */
-function ofSnapshot(history: History, { cause, server }: SimEvent): CausalStep | null {
+/** Each chunk triggers the next (SN-5), so all chunks are attributed to the event that started the transfer. */
+function causeOfSnapshot(history: History, { cause, server }: SimEvent): CausalStep | null {
   const sender = eventOf(history, cause);
   return stepTo(snapshotTransferStart(history, sender, server) ?? sender, 'message');
 }
 
-/** On a link that was cut the cutting is the reason; otherwise the story is that of the message. */
-function ofLoss(history: History, event: SimEvent): CausalStep | null {
+/** A loss on a cut link is caused by the cut. Any other loss leads back to the sending of the message. */
+function causeOfLoss(history: History, event: SimEvent): CausalStep | null {
   const cut = event.lost === 'cut' ? cutThatDropped(history, event) : null;
-  return stepTo(cut, 'act') ?? ofSending(history, event);
+  return stepTo(cut, 'act') ?? senderStep(history, event);
 }
 
-/** A loss that explains a silence begins its story; whoever cut the link did so before. */
-function ofLostSign(history: History, event: SimEvent): CausalStep | null {
-  return event.lost === 'cut' ? ofLoss(history, event) : null;
+/** A loss that explains a timeout starts its chain, unless a command had cut the link. */
+function causeOfLostHeartbeat(history: History, event: SimEvent): CausalStep | null {
+  return event.lost === 'cut' ? causeOfLoss(history, event) : null;
 }
 
-/** Most settings of an election timer say nothing: a heartbeat came. Those that follow from an election do. */
-function ofElectionTimer(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
-  if (hasTried(event)) return ofRepeatedElection(history, event, next);
+/** The event that set the timer is a useful cause only if it was not a routine heartbeat or a boot. */
+function causeOfElectionTimeout(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
+  if (wasCampaigning(event)) return causeOfRepeatedElection(history, event, next);
   const silence = findTimeoutCause(history, event);
   if (silence !== null) return { event: silence, by: 'silence' };
-  const set = eventOf(history, event.cause);
-  const heard = set?.envelope?.body.type === 'AppendEntriesRequest' || set?.kind === 'boot';
-  return heard ? null : stepTo(set, 'timer');
+  const timerReset = eventOf(history, event.cause);
+  const isRoutine = timerReset?.envelope?.body.type === 'AppendEntriesRequest' || timerReset?.kind === 'boot';
+  return isRoutine ? null : stepTo(timerReset, 'timer');
 }
 
-/** It would vote again, because nothing has come from its leader. */
-function ofSilence(history: History, event: SimEvent): CausalStep | null {
-  // LL-2: it has waited for a lease to end, and for no leader.
+/** Finds why a server stopped hearing from its leader, which lets it grant votes again. */
+function causeOfSilence(history: History, event: SimEvent): CausalStep | null {
+  // The server was waiting for a lease to expire, not for a leader (LL-2).
   if (event.before?.volatile.leaderId === NOBODY) return step(history, event.cause, 'timer');
   return stepTo(findTimeoutCause(history, event), 'silence');
 }
 
-/** CQ-1, LT-4: no answers came, or nobody took over. */
-function ofLeadersTimer(history: History, event: SimEvent): CausalStep | null {
+/** A leader's election timer expires for a transfer timeout (LT-4) or a quorum check (CQ-1). */
+function causeOfLeaderTimeout(history: History, event: SimEvent): CausalStep | null {
   if (event.fired.some(({ rule }) => rule === 'LT-4')) return step(history, event.cause, 'timer');
   const [silence] = findMissingResponseCauses(history, event);
   return silence === undefined ? null : { event: silence, by: 'silence' };
 }
 
-/** EL-4: the election before, and then at once the one in which the row of them began. */
-function ofRepeatedElection(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
+/** A repeated election (EL-4) leads back to the previous one, and from there directly to the first of the series. */
+function causeOfRepeatedElection(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
   let first = eventOf(history, event.cause);
   if (next === null || next.timer !== 'election') return stepTo(first, 'timer');
-  for (let hops = 0; hops < MAX_HOPS && first !== null && hasTried(first); hops++) {
+  for (let hops = 0; hops < MAX_HOPS && first !== null && wasCampaigning(first); hops++) {
     const earlier = eventOf(history, first.cause);
     if (earlier === null) break;
     first = earlier;
@@ -115,39 +115,42 @@ function ofRepeatedElection(history: History, event: SimEvent, next: SimEvent | 
 }
 const MAX_HOPS = 64;
 
-/** It was a candidate already, or has asked who would vote for it. */
-const hasTried = ({ before }: SimEvent): boolean => /andidate$/.test(before?.volatile.role.name ?? '');
+/** Whether the server was already a candidate or a pre-candidate. */
+const wasCampaigning = ({ before }: SimEvent): boolean => /andidate$/.test(before?.volatile.role.name ?? '');
 
-/** AE-6: every round says the same, so what matters is what it brought, or else that its sender leads. */
-function ofRound(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
-  const brought = next === null ? null : (whatItBrought(history, event, next) ?? readBehind(history, event));
-  return brought ?? stepTo(electionOf(history, event.server, termAfter(event), event.id), 'timer');
+/**
+ * Heartbeat rounds all look alike (AE-6), so the cause is what this round carried, or otherwise the sender's election.
+ */
+function causeOfHeartbeatRound(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
+  const content = next === null ? null : (causeOfContent(history, event, next) ?? waitingReadStep(history, event));
+  return content ?? stepTo(electionOf(history, event.server, termAfter(event), event.id), 'timer');
 }
 
-/** RI-3: the oldest read that waits for these heartbeats to be answered. */
-function readBehind(history: History, { after, previous }: SimEvent): CausalStep | null {
+/** Returns the arrival of the oldest read that is waiting for this heartbeat round (RI-3). */
+function waitingReadStep(history: History, { after, previous }: SimEvent): CausalStep | null {
   const read = waitingReadsOf(after!).find(({ waitsFor }) => waitsFor === 'round');
   return read === undefined ? null : stepTo(arrivalOf(history, previous, read.request), 'client');
 }
 
 /**
- * An answer that made a leader send more, the next batch or from further back: as with a round, what matters is what
- * that brought.
+ * If a response made the leader send another AppendEntries, the cause is what that request carried, as for a heartbeat
+ * round.
  */
-function ofAnswer(history: History, event: SimEvent, next: SimEvent): CausalStep | null {
+function causeOfResponse(history: History, event: SimEvent, next: SimEvent): CausalStep | null {
   const sentMore = next.envelope?.body.type === 'AppendEntriesRequest';
-  return sentMore ? ofRound(history, event, next) : ofSending(history, event);
+  return sentMore ? causeOfHeartbeatRound(history, event, next) : senderStep(history, event);
 }
 
-/** Why a leader had to say what it said: it has taken this entry, or committed it. Null for a mere sign of life. */
-function whatItBrought(history: History, { id, server }: SimEvent, next: SimEvent): CausalStep | null {
+/** Returns the event in which the leader appended or committed what `next` received; null for a plain heartbeat. */
+function causeOfContent(history: History, { id, server }: SimEvent, next: SimEvent): CausalStep | null {
   if (next.envelope?.body.type !== 'AppendEntriesRequest') return null;
   const { entries, leaderCommit } = next.envelope.body;
   const { before, after } = next;
   if (changedLog(next) && entries.length > 0) {
     const { index, term } = entries[entries.length - 1]!;
     const creation = creationOf(history, index, term, id);
-    // What it inherited it sends because it leads.
+    // An entry inherited from an earlier leader is sent because this server was elected, so the caller uses the
+    // election.
     return creation?.server === server ? { event: creation, by: 'state' } : null;
   }
   if (before === null || after === null || after.volatile.commitIndex === before.volatile.commitIndex) return null;
@@ -157,14 +160,17 @@ function whatItBrought(history: History, { id, server }: SimEvent, next: SimEven
 }
 
 function changedLog({ before, after }: SimEvent): boolean {
-  const [was, is] = [before?.persistent.log, after?.persistent.log];
-  if (was === undefined || is === undefined || was === is) return false;
-  return lastIndex(was) !== lastIndex(is) || termAt(was, lastIndex(was)) !== termAt(is, lastIndex(is));
+  const [logBefore, logAfter] = [before?.persistent.log, after?.persistent.log];
+  if (logBefore === undefined || logAfter === undefined || logBefore === logAfter) return false;
+  return (
+    lastIndex(logBefore) !== lastIndex(logAfter) ||
+    termAt(logBefore, lastIndex(logBefore)) !== termAt(logAfter, lastIndex(logAfter))
+  );
 }
 
-/** A client that asks again does so for the sake of one operation: that is where its attempts come from. */
-function ofClient(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
+/** All attempts of a client lead back directly to the start of their operation. */
+function causeOfClientEvent(history: History, event: SimEvent, next: SimEvent | null): CausalStep | null {
   const { operation, kind, cause } = event;
   if (next !== null && operation !== null) return step(history, operation.invokedBy, 'act');
-  return kind === 'client' ? step(history, cause, 'timer') : ofSending(history, event);
+  return kind === 'client' ? step(history, cause, 'timer') : senderStep(history, event);
 }

@@ -15,60 +15,63 @@ import { explain } from '../index.ts';
 
 const WRITE = { op: 'set', key: 'x', value: '1', target: 0 } as const;
 
-function settled(run: Run = defaultRun(1)): History {
+function settledHistory(run: Run = defaultRun(1)): History {
   const history = createHistory(run);
   advance(history, 1000 * MS);
   return history;
 }
 
-const story = (history: History, event: EventId): string[] =>
+const chainOf = (history: History, event: EventId): string[] =>
   summarizeCauses(explain(history, { about: 'event', event }));
 
-describe('why a server starts an election', () => {
-  test('a cut keeps the heartbeats from it, and the vote follows', () => {
-    const history = settled();
+describe('the causal chain of an election timeout', () => {
+  test('starts at the partition that blocked the heartbeats, and continues to the vote', () => {
+    const history = settledHistory();
     const leader = leaderOf(history.world);
     issueCommand(history, 'partition', { sides: [[leader]] });
     const timeout = stepUntil(history, 'startsElection');
     const s = timeout.server;
-    expect(story(history, timeout.id)).toEqual(['partition: silence', `S${s} startsElection: self`]);
+    expect(chainOf(history, timeout.id)).toEqual(['partition: silence', `S${s} startsElection: self`]);
     const vote = stepUntil(history, 'votes', ({ server }) => server !== s);
-    expect(story(history, vote.id)).toEqual([
+    expect(chainOf(history, vote.id)).toEqual([
       'partition: silence',
       `S${s} startsElection: message`,
       `S${vote.server} votes: self`,
     ]);
   });
 
-  test.each(['crash', 'pause'] as const)('the leader was stopped: %s', (name) => {
-    const history = settled();
+  test.each(['crash', 'pause'] as const)('starts at the command that stopped the leader: %s', (name) => {
+    const history = settledHistory();
     const leader = leaderOf(history.world);
     issueCommand(history, name, { server: leader });
     const { id } = stepUntil(history, 'startsElection');
-    expect(story(history, id)[0]).toBe(`S${leader} ${name}: silence`);
+    expect(chainOf(history, id)[0]).toBe(`S${leader} ${name}: silence`);
   });
 
-  test('a one-way cut from the leader is a reason, one towards it is none', () => {
-    const history = settled();
+  test('starts at a one-way cut from the leader, not at a cut toward it', () => {
+    const history = settledHistory();
     const leader = leaderOf(history.world);
-    const [deaf, mute] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
-    issueCommand(history, 'cutOneWay', { from: mute, to: leader });
-    issueCommand(history, 'cutOneWay', { from: leader, to: deaf });
+    const [cannotReceive, cannotSend] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
+    issueCommand(history, 'cutOneWay', { from: cannotSend, to: leader });
+    issueCommand(history, 'cutOneWay', { from: leader, to: cannotReceive });
     const event = stepUntil(history, 'startsElection');
-    expect(event.server).toBe(deaf);
+    expect(event.server).toBe(cannotReceive);
     const { causes } = explain(history, { about: 'event', event: event.id });
-    expect(causes[0]!.row.happenings[0]).toMatchObject({ name: 'cutOneWay', args: { from: leader, to: deaf } });
+    expect(causes[0]!.row.happenings[0]).toMatchObject({
+      name: 'cutOneWay',
+      args: { from: leader, to: cannotReceive },
+    });
   });
 
-  test.each(['drop', 'hold', 'delay'] as const)('the user stopped the one heartbeat it waited for: %s', (name) => {
-    // Heartbeats so rare that one that fails is enough.
-    const history = settled(runWith({ heartbeatInterval: 140 * MS }));
+  test.each(['drop', 'hold', 'delay'] as const)('starts at the command that stopped a single heartbeat: %s', (name) => {
+    // The heartbeat interval is so long that one missed heartbeat causes a timeout.
+    const history = settledHistory(runWith({ heartbeatInterval: 140 * MS }));
     const leader = leaderOf(history.world);
     const server = leader === 1 ? 2 : 1;
-    const beats = () => messagesInFlight(history.world).filter(({ from, to }) => from === leader && to === server);
-    while (beats().length === 0) stepEvent(history);
+    const heartbeats = () => messagesInFlight(history.world).filter(({ from, to }) => from === leader && to === server);
+    while (heartbeats().length === 0) stepEvent(history);
     const args = name === 'delay' ? { by: 1000 * MS } : {};
-    const { id } = issueCommand(history, name, { message: beats()[0]!.id, ...args });
+    const { id } = issueCommand(history, name, { message: heartbeats()[0]!.id, ...args });
     const timeout = stepUntil(history, 'startsElection');
     expect(timeout.server).toBe(server);
     expect(explain(history, { about: 'event', event: timeout.id }).causes.map(({ row }) => row.id)).toEqual([
@@ -77,8 +80,8 @@ describe('why a server starts an election', () => {
     ]);
   });
 
-  test('chance lost what it waited for', () => {
-    const history = settled(runWith({ heartbeatInterval: 140 * MS }));
+  test('starts at a random message loss', () => {
+    const history = settledHistory(runWith({ heartbeatInterval: 140 * MS }));
     issueCommand(history, 'setDial', { dial: 'loss', value: 1000 });
     const { id, server } = stepUntil(history, 'startsElection');
     const { causes } = explain(history, { about: 'event', event: id });
@@ -88,130 +91,130 @@ describe('why a server starts an election', () => {
     });
   });
 
-  test('the first election of a run has no reason but its timer', () => {
+  test('is only the timeout itself for the first election of a run', () => {
     const history = createHistory(defaultRun(1));
     const { id, server } = stepUntil(history, 'startsElection');
-    expect(story(history, id)).toEqual([`S${server} startsElection: self`]);
+    expect(chainOf(history, id)).toEqual([`S${server} startsElection: self`]);
   });
 
-  test('whoever voted for somebody who then fell silent, waited for that one', () => {
-    const history = settled();
+  test('starts at the crash of the candidate that the server had voted for', () => {
+    const history = settledHistory();
     issueCommand(history, 'crash', { server: leaderOf(history.world) });
     const first = stepUntil(history, 'startsElection').server;
     stepUntil(history, 'votes', ({ server }) => server !== first);
     issueCommand(history, 'crash', { server: first });
     const { id, server } = stepUntil(history, 'startsElection', (event) => event.server !== first);
-    expect(story(history, id)).toEqual([`S${first} crash: silence`, `S${server} startsElection: self`]);
+    expect(chainOf(history, id)).toEqual([`S${first} crash: silence`, `S${server} startsElection: self`]);
   });
 });
 
-describe('what came of a client’s write', () => {
-  test('the commit: the acknowledgement, the store, the leader, the user', () => {
-    const history = settled();
+describe('the causal chain of a client write', () => {
+  test('leads from the write through the leader and a follower to the commit', () => {
+    const history = settledHistory();
     const leader = leaderOf(history.world);
     issueCommand(history, 'write', { ...WRITE, target: leader });
     const commit = stepUntil(history, 'commits');
     const follower = commit.envelope!.from;
-    expect(story(history, commit.id)).toEqual([
+    expect(chainOf(history, commit.id)).toEqual([
       'write: act',
       `S${leader} takesCommand: message`,
       `S${follower} stores: message`,
       `S${leader} commits: self`,
     ]);
     const end = stepUntil(history, 'clientEnds');
-    expect(story(history, end.id).slice(-2)).toEqual([`S${leader} commits: message`, 'clientEnds: self']);
+    expect(chainOf(history, end.id).slice(-2)).toEqual([`S${leader} commits: message`, 'clientEnds: self']);
   });
 
-  test('with a slow disk the writes are steps of their own', () => {
-    const history = settled(runWith({ diskLatency: 4 * MS }));
+  test('includes the disk write as a separate step when the disk is slow', () => {
+    const history = settledHistory(runWith({ diskLatency: 4 * MS }));
     const leader = leaderOf(history.world);
     issueCommand(history, 'write', { ...WRITE, target: leader });
     const commit = stepUntil(history, 'commits');
     const follower = commit.envelope!.from;
-    expect(story(history, commit.id).slice(2)).toEqual([
+    expect(chainOf(history, commit.id).slice(2)).toEqual([
       `S${follower} stores: write`,
       `S${follower} writesDisk: message`,
       `S${leader} commits: self`,
     ]);
   });
 
-  test('a follower hears of it in a round of heartbeats, which tells what was committed before', () => {
-    const history = settled();
+  test('reaches a follower’s commitIndex through the commit and the next heartbeat', () => {
+    const history = settledHistory();
     const leader = leaderOf(history.world);
     issueCommand(history, 'write', { ...WRITE, target: leader });
     const { id, server } = stepUntil(history, 'learnsCommit');
-    expect(story(history, id).slice(-3)).toEqual([
+    expect(chainOf(history, id).slice(-3)).toEqual([
       `S${leader} commits: state`,
       `S${leader} sendsHeartbeats: message`,
       `S${server} learnsCommit: self`,
     ]);
-    expect(story(history, id)[0]).toBe('write: act');
+    expect(chainOf(history, id)[0]).toBe('write: act');
   });
 
-  test('attempts at servers that do not lead are left out', () => {
-    const history = settled();
+  test('omits attempts at servers that are not the leader', () => {
+    const history = settledHistory();
     const leader = leaderOf(history.world);
     issueCommand(history, 'write', { ...WRITE, target: leader === 1 ? 2 : 1 });
     const { id } = stepUntil(history, 'takesCommand');
-    expect(story(history, id)).toEqual(['write: act', 'clientSends: message', `S${leader} takesCommand: self`]);
+    expect(chainOf(history, id)).toEqual(['write: act', 'clientSends: message', `S${leader} takesCommand: self`]);
   });
 
-  test('a server that missed it gets the entry in a later round: its story is the entry’s', () => {
-    const history = settled();
+  test('leads back to the write when a follower gets the entry in a later round', () => {
+    const history = settledHistory();
     const leader = leaderOf(history.world);
-    const away = leader === 1 ? 2 : 1;
+    const lagging = leader === 1 ? 2 : 1;
     issueCommand(history, 'write', { ...WRITE, target: leader });
     stepUntil(history, 'takesCommand');
-    const message = messagesInFlight(history.world).findLast(({ from, to }) => from === leader && to === away)!;
+    const message = messagesInFlight(history.world).findLast(({ from, to }) => from === leader && to === lagging)!;
     issueCommand(history, 'drop', { message: message.id });
-    const { id } = stepUntil(history, 'stores', ({ server }) => server === away);
-    expect(story(history, id)).toEqual([
+    const { id } = stepUntil(history, 'stores', ({ server }) => server === lagging);
+    expect(chainOf(history, id)).toEqual([
       'write: act',
       `S${leader} takesCommand: state`,
       `S${leader} sendsHeartbeats: message`,
-      `S${away} stores: self`,
+      `S${lagging} stores: self`,
     ]);
   });
 });
 
-test('what a leader stepped back for: the refusal is told, the story is the entry’s', () => {
-  const history = settled();
+test('the causal chain of a log repair includes the rejection and the lower nextIndex', () => {
+  const history = settledHistory();
   const leader = leaderOf(history.world);
-  const away = leader === 1 ? 2 : 1;
-  issueCommand(history, 'crash', { server: away });
+  const lagging = leader === 1 ? 2 : 1;
+  issueCommand(history, 'crash', { server: lagging });
   for (const value of ['1', '2']) issueCommand(history, 'write', { ...WRITE, value, target: leader });
   advance(history, 1300 * MS);
   issueCommand(history, 'crash', { server: leader });
   stepUntil(history, 'becomesLeader');
-  issueCommand(history, 'restart', { server: away });
-  const { id } = stepUntil(history, 'stores', ({ server }) => server === away);
-  const lines = story(history, id);
+  issueCommand(history, 'restart', { server: lagging });
+  const { id } = stepUntil(history, 'stores', ({ server }) => server === lagging);
+  const lines = chainOf(history, id);
   expect(lines.slice(-3).map((line) => line.split(' ')[1])).toEqual(['refusesEntries:', 'stepsBack:', 'stores:']);
   expect(lines[0]).toMatch(/crash: silence$/);
 });
 
 describe('heartbeats and elections', () => {
-  test('a heartbeat leads back to the election, not through all rounds', () => {
-    const history = settled();
+  test('a heartbeat leads directly back to the election, skipping earlier rounds', () => {
+    const history = settledHistory();
     const leader = leaderOf(history.world);
     const heard = stepUntil(history, 'hearsHeartbeat');
-    expect(story(history, heard.id).slice(-3)).toEqual([
+    expect(chainOf(history, heard.id).slice(-3)).toEqual([
       `S${leader} becomesLeader: timer`,
       `S${leader} sendsHeartbeats: message`,
       `S${heard.server} hearsHeartbeat: self`,
     ]);
   });
 
-  test('the election names every vote that made the majority', () => {
+  test('the chain of a won election includes every vote of the majority', () => {
     const history = createHistory(defaultRun(1));
     const won = stepUntil(history, 'becomesLeader');
-    const votes = story(history, won.id).filter((line) => line.includes(' votes: '));
+    const votes = chainOf(history, won.id).filter((line) => line.includes(' votes: '));
     expect(votes.map((line) => line.split(': ')[1]).sort()).toEqual(['message', 'state']);
     expect(explain(history, { about: 'leader' }).event!.id).toBe(won.id);
     expect(explain(history, { about: 'role', server: won.server }).event!.id).toBe(won.id);
   });
 
-  test('a server is what its last vote, and then the leader that made itself known, made of it', () => {
+  test('a follower’s role is explained by its vote, and later by its first contact with the leader', () => {
     const history = createHistory(defaultRun(1));
     const roleOf = (server: number) => explain(history, { about: 'role', server }).event!.id;
     const vote = stepUntil(history, 'votes', ({ server, timer }) => timer === null && server !== 0);
@@ -227,17 +230,17 @@ describe('heartbeats and elections', () => {
   });
 });
 
-describe('refusals', () => {
-  test('the vote was given to somebody else before', () => {
+describe('the causal chain of a rejection or loss', () => {
+  test('includes the earlier vote for another candidate', () => {
     const history = createHistory({ ...defaultRun(1), clock: 'manual' });
     while (nextEventTime(history.world) < Infinity) stepEvent(history);
     for (const server of [1, 2]) issueCommand(history, 'timeout', { server });
-    const ask = (from: number) => {
+    const deliverRequestFrom = (from: number) => {
       const message = messagesInFlight(history.world).find((other) => other.from === from && other.to === 3)!;
       return issueCommand(history, 'deliver', { message: message.id }).id;
     };
-    ask(1);
-    expect(story(history, ask(2))).toEqual([
+    deliverRequestFrom(1);
+    expect(chainOf(history, deliverRequestFrom(2))).toEqual([
       'S1 timeout: message',
       'S2 timeout: message',
       'S3 votes: state',
@@ -245,48 +248,48 @@ describe('refusals', () => {
     ]);
   });
 
-  test('its log ends earlier: the event that wrote the voter’s last entry', () => {
-    const history = settled();
+  test('includes the append of the voter’s last entry when the candidate’s log is behind', () => {
+    const history = settledHistory();
     const leader = leaderOf(history.world);
     const behind = leader === 1 ? 2 : 1;
     issueCommand(history, 'cut', { a: leader, b: behind });
     issueCommand(history, 'write', { ...WRITE, target: leader });
-    const refusal = stepUntil(history, 'refusesVote', ({ fired }) => fired.some(({ rule }) => rule === 'RV-3'));
-    const lines = story(history, refusal.id);
-    const stored = refusal.server === leader ? 'takesCommand' : 'stores';
-    expect(lines).toContain(`S${refusal.server} ${stored}: state`);
-    expect(lines.slice(-2)).toEqual([`S${behind} startsElection: message`, `S${refusal.server} refusesVote: self`]);
+    const rejection = stepUntil(history, 'refusesVote', ({ fired }) => fired.some(({ rule }) => rule === 'RV-3'));
+    const lines = chainOf(history, rejection.id);
+    const stored = rejection.server === leader ? 'takesCommand' : 'stores';
+    expect(lines).toContain(`S${rejection.server} ${stored}: state`);
+    expect(lines.slice(-2)).toEqual([`S${behind} startsElection: message`, `S${rejection.server} refusesVote: self`]);
   });
 
-  test('its term is over: the event in which the newer one was adopted', () => {
-    const history = settled();
-    const old = leaderOf(history.world);
-    issueCommand(history, 'partition', { sides: [[old]] });
+  test('includes the adoption of the newer term when the sender’s term is stale', () => {
+    const history = settledHistory();
+    const oldLeader = leaderOf(history.world);
+    issueCommand(history, 'partition', { sides: [[oldLeader]] });
     stepUntil(history, 'becomesLeader');
     issueCommand(history, 'healAll', {});
-    const refusal = stepUntil(history, 'refusesEntries', ({ envelope }) => envelope?.from === old);
-    const { causes } = explain(history, { about: 'event', event: refusal.id });
+    const rejection = stepUntil(history, 'refusesEntries', ({ envelope }) => envelope?.from === oldLeader);
+    const { causes } = explain(history, { about: 'event', event: rejection.id });
     const adopted = causes.findLast(({ by }) => by === 'state')!.row;
-    expect(adopted.server).toBe(refusal.server);
+    expect(adopted.server).toBe(rejection.server);
     expect(adopted.happenings.some(({ what }) => what === 'adoptsTerm' || what === 'startsElection')).toBe(true);
   });
 
-  test('it reached nobody: the server was down, the link was cut', () => {
-    const history = settled();
+  test('includes the cut or the crash that lost the message', () => {
+    const history = settledHistory();
     const leader = leaderOf(history.world);
     const [down, cut] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
     issueCommand(history, 'crash', { server: down });
     issueCommand(history, 'cut', { a: leader, b: cut });
     const lostAtCut = stepUntil(history, 'lost', ({ lost }) => lost === 'cut');
-    expect(story(history, lostAtCut.id)).toEqual(['cut: act', `S${leader} sendsHeartbeats: message`, 'lost: self']);
+    expect(chainOf(history, lostAtCut.id)).toEqual(['cut: act', `S${leader} sendsHeartbeats: message`, 'lost: self']);
     const lostAtDown = stepUntil(history, 'lost', ({ lost }) => lost === 'down');
-    expect(story(history, lostAtDown.id)).toContain(`S${down} crash: state`);
+    expect(chainOf(history, lostAtDown.id)).toContain(`S${down} crash: state`);
   });
 });
 
-describe('what it led to', () => {
-  test('a cut: the messages that died on it, and the election that followed from the silence', () => {
-    const history = settled();
+describe('the effects of an event', () => {
+  test('of a cut include the lost messages and the resulting election', () => {
+    const history = settledHistory();
     const leader = leaderOf(history.world);
     const server = leader === 1 ? 2 : 1;
     while (!messagesInFlight(history.world).some(({ from, to }) => from === leader && to === server)) {
@@ -299,22 +302,22 @@ describe('what it led to', () => {
     expect(effects.map((row) => row.id)).toContain(timeout.id);
   });
 
-  test('messages on their way, and later what they did', () => {
-    const history = settled();
+  test('list its messages while they are in flight, and their deliveries afterward', () => {
+    const history = settledHistory();
     const leader = leaderOf(history.world);
     issueCommand(history, 'write', { ...WRITE, target: leader });
-    const taken = stepUntil(history, 'takesCommand');
-    const question = { about: 'event', event: taken.id } as const;
-    const { inFlight, effects } = explain(history, question);
+    const appended = stepUntil(history, 'takesCommand');
+    const query = { about: 'event', event: appended.id } as const;
+    const { inFlight, effects } = explain(history, query);
     expect(inFlight.map(({ kind, to }) => [kind, to])).toEqual(
       [1, 2, 3, 4, 5].filter((id) => id !== leader).map((id) => ['append', id]),
     );
     expect(effects).toEqual([]);
-    expect(explain(history, { about: 'message', message: inFlight[0]!.message }).event!.id).toBe(taken.id);
+    expect(explain(history, { about: 'message', message: inFlight[0]!.message }).event!.id).toBe(appended.id);
     advance(history, history.world.now + 30 * MS);
-    const later = explain(history, question);
+    const later = explain(history, query);
     expect(later.inFlight).toEqual([]);
     expect(later.effects.map(({ kind }) => kind)).toEqual(['deliver', 'deliver', 'deliver', 'deliver']);
-    expect(explain(history, { about: 'message', message: inFlight[0]!.message }).event!.id).toBe(taken.id);
+    expect(explain(history, { about: 'message', message: inFlight[0]!.message }).event!.id).toBe(appended.id);
   });
 });

@@ -1,4 +1,4 @@
-/** The causal chain of an event: its own causes back to where they began, and with them what else decided. */
+/** Builds the causal chain of an event: its direct causes, plus other events that decided its outcome. */
 import type { History } from '../../record/history.ts';
 import { cachedEventRow } from '../../record/event-rows.ts';
 import type { EventId, SimEvent } from '../../../sim/state/types.ts';
@@ -11,31 +11,31 @@ import { snapshotCauses } from './snapshots.ts';
 import type { CausalLink } from '../types.ts';
 import { findViolationCauses } from './violation.ts';
 
-/** With more a chain is no explanation any more. */
+/** A longer chain would be too long to read. */
 const MAX_LINKS = 16;
-/** How far back the beginning of a story is looked for. */
+/** The most steps that are followed back in search of the start of a chain. */
 const MAX_HOPS = 48;
-/** Kept free for the beginning of what a violation contradicts. */
-const FOR_THE_BEGINNING = 3;
+/** Links reserved for the causes of the events that a violation conflicts with. */
+const RESERVED_LINKS = 3;
 
 type Links = Map<EventId, CausalStep>;
 
-/** Oldest first, the event itself last; it begins at a timer, a client, a fault or an act. */
+/** Returns the chain oldest first, ending with `event`. It starts at a timer, a client, a fault or a command. */
 export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
   const links: Links = new Map([[event.id, { event, by: 'self' }]]);
   const contradicted = findViolationCauses(history, event);
-  const refused = findRejectionCauses(history, event);
-  const ofClient = contradicted.length > 0 ? [] : relatedClientEvents(history, event);
-  const most = MAX_LINKS - 1 - (contradicted.length > 0 ? contradicted.length + FOR_THE_BEGINNING : 0);
-  const path = mainPath(history, event, refused.length > 0 || ofClient.length > 0, most);
+  const rejectionCauses = findRejectionCauses(history, event);
+  const clientEvents = contradicted.length > 0 ? [] : relatedClientEvents(history, event);
+  const maxLength = MAX_LINKS - 1 - (contradicted.length > 0 ? contradicted.length + RESERVED_LINKS : 0);
+  const path = mainPath(history, event, rejectionCauses.length > 0 || clientEvents.length > 0, maxLength);
   for (const step of path) links.set(step.event.id, step);
-  for (const step of snapshotCauses(history, [event, ...path.map((one) => one.event)]))
+  for (const step of snapshotCauses(history, [event, ...path.map((link) => link.event)]))
     if (!links.has(step.event.id)) links.set(step.event.id, step);
   for (const other of contradicted) if (!links.has(other.id)) links.set(other.id, { event: other, by: 'state' });
-  for (const other of ofClient) addIfRoom(links, { event: other, by: 'client' }, 1);
-  beginAtAStart(history, links);
+  for (const other of clientEvents) addIfRoom(links, { event: other, by: 'client' }, 1);
+  ensureValidStart(history, links);
   for (const other of contradicted) addCauses(history, links, other);
-  for (const other of [...refused, ...decidingEvents(history, event)]) addBranch(history, links, other);
+  for (const other of [...rejectionCauses, ...decidingEvents(history, event)]) addBranch(history, links, other);
   addAside(history, links, event);
   for (const step of [...links.values()]) {
     const setting = findDegradationCause(history, step.event);
@@ -44,12 +44,12 @@ export function causalChainOf(history: History, event: SimEvent): CausalLink[] {
   return [...links.values()].sort((a, b) => a.event.id - b.event.id).map((step) => toCausalLink(history, step));
 }
 
-export const toCausalLink = (history: History, { event, ...how }: CausalStep): CausalLink => ({
+export const toCausalLink = (history: History, { event, ...details }: CausalStep): CausalLink => ({
   row: cachedEventRow(history, event),
-  ...how,
+  ...details,
 });
 
-/** What led to `event`, nearest first. Every cause is older than what it led to. */
+/** Returns the causes of `event`, nearest first. Every cause is older than its effect. */
 function pathTo(history: History, event: SimEvent): CausalStep[] {
   const path: CausalStep[] = [];
   let next: SimEvent | null = null;
@@ -64,55 +64,61 @@ function pathTo(history: History, event: SimEvent): CausalStep[] {
   return path;
 }
 
-/** A refusal or an answer is the story of the state that decided: of its messages the nearest beginning is enough. */
-function mainPath(history: History, event: SimEvent, isBrief: boolean, most: number): readonly CausalStep[] {
-  const path = fromItsStart(pathTo(history, event), most);
+/**
+ * With `isBrief`, the path stops at the nearest possible start. Rejections and client responses use this, because
+ * earlier state explains them better than messages do.
+ */
+function mainPath(history: History, event: SimEvent, isBrief: boolean, maxLength: number): readonly CausalStep[] {
+  const path = truncatePath(pathTo(history, event), maxLength);
   return isBrief ? upToStart(path) : path;
 }
 
 const upToStart = (path: readonly CausalStep[]): readonly CausalStep[] =>
   path.slice(0, path.findIndex(({ event }) => isChainStart(event)) + 1);
 
-/** As much of a path as there is room for, up to an event with which a story can begin. */
-function fromItsStart(path: readonly CausalStep[], most: number): readonly CausalStep[] {
-  if (path.length <= most) return path;
-  return path.slice(0, path.slice(0, most).findLastIndex(({ event }) => isChainStart(event)) + 1);
+/** Shortens a path to at most `maxLength` steps, so that its oldest event is still a valid start of a chain. */
+function truncatePath(path: readonly CausalStep[], maxLength: number): readonly CausalStep[] {
+  if (path.length <= maxLength) return path;
+  return path.slice(0, path.slice(0, maxLength).findLastIndex(({ event }) => isChainStart(event)) + 1);
 }
 
-/** Something else that decided, with its own causes as far as they are not told already. */
+/** Adds another deciding event, with those of its causes that are not in the chain yet. */
 function addBranch(history: History, links: Links, event: SimEvent): void {
   if (links.has(event.id) || links.size === MAX_LINKS) return;
-  const path = fromItsStart(pathTo(history, event), MAX_LINKS);
-  // Of what happens all the time, such as a heartbeat that is heard, the beginning nearest to it is enough.
-  const branch = untold(links, event.marks === 0 ? upToStart(path) : path);
+  const path = truncatePath(pathTo(history, event), MAX_LINKS);
+  // For a routine event such as a received heartbeat, the nearest possible start is enough.
+  const branch = newSteps(links, event.marks === 0 ? upToStart(path) : path);
   if (links.size + 1 + branch.length > MAX_LINKS && event.id < oldestOf(links).id) return;
   links.set(event.id, { event, by: 'state' });
   addSteps(links, branch);
 }
 
 function addCauses(history: History, links: Links, event: SimEvent): void {
-  addSteps(links, untold(links, fromItsStart(pathTo(history, event), MAX_LINKS)));
+  addSteps(links, newSteps(links, truncatePath(pathTo(history, event), MAX_LINKS)));
 }
 
-/** `spare`: how many places must stay free. */
+/** `spare` is the number of links that must remain available. */
 function addIfRoom(links: Links, step: CausalStep, spare: number): void {
   if (!links.has(step.event.id) && links.size + spare < MAX_LINKS) links.set(step.event.id, step);
 }
 
-/** The whole or none of it: half a story would begin nowhere. */
+/** Adds all of the steps or none, because a partial path would have no valid start. */
 function addSteps(links: Links, steps: readonly CausalStep[]): void {
   if (links.size + steps.length > MAX_LINKS) return;
   for (const step of steps) links.set(step.event.id, step);
 }
 
-/** Up to where the path meets what is told already. */
-function untold(links: Links, path: readonly CausalStep[]): readonly CausalStep[] {
-  const met = path.findIndex(({ event }) => links.has(event.id));
-  return met < 0 ? path : path.slice(0, met);
+/** Returns the part of the path before it joins the existing chain. */
+function newSteps(links: Links, path: readonly CausalStep[]): readonly CausalStep[] {
+  const joinIndex = path.findIndex(({ event }) => links.has(event.id));
+  return joinIndex < 0 ? path : path.slice(0, joinIndex);
 }
 
-/** What a violation contradicts may be older than its causes: its own beginning is told then, or it is left out. */
-function beginAtAStart(history: History, links: Links): void {
+/**
+ * Makes the chain begin at a valid start. An event that a violation conflicts with may be the oldest link, so its own
+ * causes are added, or it is dropped if they do not fit.
+ */
+function ensureValidStart(history: History, links: Links): void {
   for (let oldest = oldestOf(links); links.size > 1 && !isChainStart(oldest); oldest = oldestOf(links)) {
     const path = upToStart(pathTo(history, oldest));
     if (path.length > 0 && links.size + path.length <= MAX_LINKS) addSteps(links, path);
@@ -120,14 +126,17 @@ function beginAtAStart(history: History, links: Links): void {
   }
 }
 
-/** Steps that belong to the story but do not begin one, where there is room. */
+/** Adds the event from `asideOf` if there is room and it would not become the start of the chain. */
 function addAside(history: History, links: Links, event: SimEvent): void {
   const aside = asideOf(history, event);
   if (aside === null || links.size === MAX_LINKS || links.has(aside.id) || aside.id < oldestOf(links).id) return;
   links.set(aside.id, { event: aside, by: 'message' });
 }
 
-/** The sending of what died on a link that was cut before; the refusal that made a leader step back. */
+/**
+ * Returns useful context: the sending of a message lost on a cut link, or the rejection that made a leader lower
+ * nextIndex.
+ */
 function asideOf(history: History, { lost, envelope }: SimEvent): SimEvent | null {
   const sender = envelope === null ? null : eventOf(history, envelope.sentBy);
   if (lost !== null || sender === null) return lost === 'cut' ? sender : null;
@@ -138,7 +147,7 @@ function asideOf(history: History, { lost, envelope }: SimEvent): SimEvent | nul
 
 const oldestOf = (links: Links): SimEvent => links.get(Math.min(...links.keys()))!.event;
 
-/** Whether a story can begin here: a timer ran out, a client or the user acted, a server started, the network failed. */
+/** Whether a chain can start at this event: a timeout, a boot, a client request, a command or a random loss. */
 export function isChainStart({ kind, lost }: SimEvent): boolean {
   return kind === 'timeout' || kind === 'boot' || kind === 'client' || kind === 'command' || lost === 'loss';
 }

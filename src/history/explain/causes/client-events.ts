@@ -1,4 +1,4 @@
-/** What an answer, a retry or a command that is not executed rests on, besides the messages that brought it about. */
+/** Finds the earlier events that explain a client response, a retry or a skipped command, beyond its own messages. */
 import { isLeaseRead } from '../../../raft/clients/reads.ts';
 import { sessionEventOf } from '../../../raft/clients/sessions.ts';
 import { termAt } from '../../../raft/core/log.ts';
@@ -22,43 +22,44 @@ import { creationOf, electionOf, eventOf, lastEventAtServer, lastEventWhere, ter
 import { driftOf, findLinkDegradationEvent } from '../lookup/degradations.ts';
 import { firstExecutionIndex, logBeforeCompaction, explainStaleRead, writeObservedBy } from '../lookup/reads.ts';
 
-type Found = readonly (SimEvent | null)[];
+type Candidates = readonly (SimEvent | null)[];
 
-/** The rest of a chain needs room too. */
+/** Leaves room for the rest of the chain. */
 const MAX_STEPS = 8;
 
-/** Earlier events, the most telling first. */
+/** Returns earlier events, most important first. */
 export function relatedClientEvents(history: History, event: SimEvent): SimEvent[] {
-  const answering = serverResponseOf(history, event);
-  const operation = answering?.operation ?? operationIn(history, event);
-  const atServer = answering?.event ?? event;
+  const response = serverResponseOf(history, event);
+  const operation = response?.operation ?? operationIn(history, event);
+  const atServer = response?.event ?? event;
   const found = [
-    ...(answering === null ? [] : ofRead(history, answering)),
-    ...ofSkipped(history, atServer),
-    ...(isTimeout(event) ? ofUnanswered(history, event) : ofRetry(history, operation, event.id)),
-    ofLease(history, atServer),
-    ofTimeoutNow(history, answering?.arrival ?? event),
-    ...(operation?.retries ? [answering?.arrival ?? null, eventOf(history, operation.invokedBy)] : []),
+    ...(response === null ? [] : readCauses(history, response)),
+    ...skippedCommandCauses(history, atServer),
+    ...(isTimeout(event) ? timeoutCauses(history, event) : retryCauses(history, operation, event.id)),
+    lastLeaseRenewal(history, atServer),
+    timeoutNowEvent(history, response?.arrival ?? event),
+    ...(operation?.retries ? [response?.arrival ?? null, eventOf(history, operation.invokedBy)] : []),
   ];
   const earlier = found.filter((other): other is SimEvent => other !== null && other.id < event.id);
   return [...new Map(earlier.map((other) => [other.id, other])).values()].slice(0, MAX_STEPS);
 }
 
-function ofRead(history: History, answering: ServerResponse): Found {
-  const { event, arrival, operation } = answering;
+function readCauses(history: History, response: ServerResponse): Candidates {
+  const { event, arrival, operation } = response;
   if (!operation?.way) return [];
-  const own = [arrival, eventOf(history, operation.invokedBy), writeObservedBy(history, answering)];
-  const stale = explainStaleRead(history, answering);
+  const own = [arrival, eventOf(history, operation.invokedBy), writeObservedBy(history, response)];
+  const stale = explainStaleRead(history, response);
   if (stale === null) return own;
-  const { heard, elected } = stale;
+  const { heard: observed, elected } = stale;
   const { id, server } = event;
   const source = elected?.server ?? event.after!.volatile.leaderId;
-  const apart = source === server ? null : activeSeparation(history, (elected ?? heard ?? event).id, server, source);
-  const lease = elected !== null && event.fired.some(isLeaseRead) ? againstLease(history, event, elected) : [];
+  const separation =
+    source === server ? null : activeSeparation(history, (elected ?? observed ?? event).id, server, source);
+  const lease = elected !== null && event.fired.some(isLeaseRead) ? leaseViolationCauses(history, event, elected) : [];
   return [
-    heard,
+    observed,
     elected ?? (source === server ? electionOf(history, server, termAfter(event), id) : null),
-    apart ??
+    separation ??
       findLinkDegradationEvent(history, id, 'slowLink', source, server) ??
       findLinkDegradationEvent(history, id, 'flakyLink', source, server),
     ...lease,
@@ -66,31 +67,36 @@ function ofRead(history: History, answering: ServerResponse): Found {
   ];
 }
 
-/** LL-2: what let another be elected within a lease: a clock that is off, stands still or jumps, or a voter that forgot. */
-function againstLease(history: History, read: SimEvent, elected: SimEvent): Found {
-  const renewed = ofLease(history, read)?.id ?? 0;
-  const act = lastCommand(history, elected.id, ({ name, args }) => {
+/**
+ * Finds what allowed an election during a lease: clock drift, a pause, a forced timeout, or a voter that restarted and
+ * did not wait (LL-2).
+ */
+function leaseViolationCauses(history: History, read: SimEvent, elected: SimEvent): Candidates {
+  const renewed = lastLeaseRenewal(history, read)?.id ?? 0;
+  const commandEvent = lastCommand(history, elected.id, ({ name, args }) => {
     if (name === 'restart') return !read.options.rules.waitsAfterRestart();
     return name === 'pause' ? args['server'] === read.server : name === 'timeout' || name === 'silence';
   });
   const drifts = [read.server, elected.server].map((server) => driftOf(history, elected.id, server));
-  return [...drifts, act !== null && act.id > renewed ? act : null];
+  return [...drifts, commandEvent !== null && commandEvent.id > renewed ? commandEvent : null];
 }
 
-/** LL-1: the last renewal of the lease that a read has used, or found run out. */
-function ofLease(history: History, { fired, previous }: SimEvent): SimEvent | null {
+/** Returns the last renewal of the lease that a read used or found expired (LL-1). */
+function lastLeaseRenewal(history: History, { fired, previous }: SimEvent): SimEvent | null {
   const until = fired.find(({ facts }) => facts['now'] !== undefined)?.facts['leaseUntil'] ?? 0;
   return until === 0 ? null : lastEventAtServer(history, previous, (other) => other.fired.some(isLeaseRenewal));
 }
 
-/** LT-5: the first TimeoutNow of the term, which ended the lease that a read asked for. */
-function ofTimeoutNow(history: History, arrival: SimEvent): SimEvent | null {
+/** Returns the first TimeoutNow of the term, if it ended the lease that a read asked for (LT-5). */
+function timeoutNowEvent(history: History, arrival: SimEvent): SimEvent | null {
   if (noLeaseReasonOf(arrival) !== 'sentTimeoutNow') return null;
   return lastEventAtServer(history, arrival.previous, ({ before }) => before !== null && !hasSentTimeoutNow(before));
 }
 
-/** CL-3: the copy that was executed. CL-4: the entry that took the session's place. */
-function ofSkipped(history: History, event: SimEvent): Found {
+/**
+ * For a skipped command, returns the duplicate that was executed (CL-3) or the event that expired its session (CL-4).
+ */
+function skippedCommandCauses(history: History, event: SimEvent): Candidates {
   const skipped = describeEvent(event).happenings.find((happening) => happening.what === 'skipsCommand');
   if (skipped === undefined) return [];
   const reason = sessionEventOf({ rule: skipped.rule, verdict: 'refused' });
@@ -103,23 +109,23 @@ function ofSkipped(history: History, event: SimEvent): Found {
   return first === 0 ? [] : [creationOf(history, first, termAt(logBeforeCompaction(event), first), event.id)];
 }
 
-/** A client's patience has ended. */
+/** Whether the event is a client's request timeout. */
 const isTimeout = ({ kind, operation }: SimEvent): boolean =>
   kind === 'client' && (operation?.search === 'repeats' || operation?.outcome === 'unknown');
 
-/** The last time that the operation was sent again, and why. */
-function ofRetry(history: History, operation: SimOperation | null, before: EventId): Found {
+/** Returns the operation's most recent retry and the events that caused it. */
+function retryCauses(history: History, operation: SimOperation | null, before: EventId): Candidates {
   if (operation === null || operation.retries === 0) return [];
   const retry = lastEventWhere(history, before, EventMark.client, 0, ({ id, operation: other }) => {
     return (
       id <= operation.invokedBy || (other?.id === operation.id && other.search === 'repeats' && other.askedBy === id)
     );
   });
-  return [retry, ...(retry !== null && isTimeout(retry) ? ofUnanswered(history, retry) : [])];
+  return [retry, ...(retry !== null && isTimeout(retry) ? timeoutCauses(history, retry) : [])];
 }
 
-/** How far the request got for which a client has waited in vain, and what stopped it. */
-function ofUnanswered(history: History, { id, cause, operation }: SimEvent): Found {
+/** Returns the events that handled a request that timed out, and the fault that stopped it. */
+function timeoutCauses(history: History, { id, cause, operation }: SimEvent): Candidates {
   const { request, asked } = operationSentIn(history, cause, (sent) => sent.id === operation!.id)!;
   const steps: SimEvent[] = [];
   lastEventWhere(history, id, EventMark.client | EventMark.lost | EventMark.waits | EventMark.act, 0, (other) => {
@@ -132,7 +138,7 @@ function ofUnanswered(history: History, { id, cause, operation }: SimEvent): Fou
   return [...steps, ...awaitedBy(history, last).map((other) => activeSeparation(history, id, asked, other))];
 }
 
-/** A follower waits for its leader, a leader for all others. */
+/** Returns the servers that a request is waiting on: the leader for a follower read, and otherwise all servers. */
 function awaitedBy({ end }: History, { after }: SimEvent): readonly ServerId[] {
   const asksLeader = after !== null && waitingReadsOf(after).some(({ waitsFor }) => waitsFor === 'leader');
   return asksLeader ? [after.volatile.leaderId] : end.nodes.map(({ id }) => id);

@@ -1,4 +1,4 @@
-/** The earlier events that made the state which decided: whom it had voted for, what its log ended with, who counted. */
+/** Finds the earlier events that produced the state a decision depended on, such as a vote or the last log entry. */
 import { lastIndex, lastTerm, termAt } from '../../../raft/core/log.ts';
 import { NOBODY, type ServerId } from '../../../raft/core/types.ts';
 import type { Fired } from '../../../raft/core/reports.ts';
@@ -19,10 +19,10 @@ import {
   termAfter,
 } from '../lookup/events.ts';
 
-/** At most so many voters are named beside the one whose vote decided. */
+/** The most votes that are listed in addition to the deciding vote. */
 const MAX_VOTERS = 4;
 
-/** In the order of their importance; none of them need have a message to do with `event`. */
+/** Returns the events in order of importance. They need not be connected to `event` by any message. */
 export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
   const { envelope, lost, kind, at, id, server } = event;
   const waited = kind === 'deliver' && envelope !== null && envelope.deliverAt < at;
@@ -30,22 +30,22 @@ export function decidingEvents(history: History, event: SimEvent): SimEvent[] {
     lost === 'down' ? lastCrash(history, id, envelope!.to) : null,
     waited ? lastCommand(history, id, ({ name, args }) => name === 'resume' && args['server'] === server) : null,
     ...(becameLeader(event) ? voteEventsOf(history, event).slice(0, MAX_VOTERS) : []),
-    ofCommit(history, event),
+    committedEntryCreation(history, event),
     ...findMissingResponseCauses(history, event),
   ];
   return found.filter((other) => other !== null);
 }
 
-/** Of an event in which something was refused: what made the state that the refusing rules looked at. */
+/** For each rule that rejected something in the event, returns the event that produced the state the rule checked. */
 export function findRejectionCauses(history: History, event: SimEvent): SimEvent[] {
   return event.fired
     .filter(({ verdict }) => verdict === 'refused')
-    .map((fired) => ofRejection(history, event, fired))
+    .map((fired) => causeOfRejection(history, event, fired))
     .filter((other) => other !== null);
 }
 
-/** What the rule that said no looked at was made in an earlier event at the same server. */
-function ofRejection(history: History, event: SimEvent, { rule, facts }: Fired): SimEvent | null {
+/** Returns the earlier event at the same server that produced the state that this rule checked. */
+function causeOfRejection(history: History, event: SimEvent, { rule, facts }: Fired): SimEvent | null {
   const { before, id, server } = event;
   if (before === null) return null;
   const { log, currentTerm, votedFor } = before.persistent;
@@ -55,7 +55,7 @@ function ofRejection(history: History, event: SimEvent, { rule, facts }: Fired):
     case 'role':
       return lastEventWhere(history, id, EventMark.role, server, () => true);
     case 'vote':
-      return lastEventWhere(history, id, EventMark.vote, server, (other) => votes(other, votedFor));
+      return lastEventWhere(history, id, EventMark.vote, server, (other) => castsVoteFor(other, votedFor));
     case 'lastEntry':
       return writerOf(history, event, lastIndex(log));
     case 'prevEntry':
@@ -63,7 +63,7 @@ function ofRejection(history: History, event: SimEvent, { rule, facts }: Fired):
     case 'election':
       return electionOf(history, server, currentTerm, id);
     case 'leaderContact':
-      return leaderHeard(history, event, facts['leaderId']!);
+      return lastLeaderContact(history, event, facts['leaderId']!);
     case 'transfer':
       return lastCommand(history, id, ({ name, args }) => name === 'transfer' && args['server'] === server);
     case undefined:
@@ -71,8 +71,15 @@ function ofRejection(history: History, event: SimEvent, { rule, facts }: Fired):
   }
 }
 
-/** CQ-3, PV-2: the last word of the leader that a server takes for one; a leader's own election; the restart of LL-2. */
-function leaderHeard(history: History, { id, server, previous, before }: SimEvent, leader: ServerId): SimEvent | null {
+/**
+ * Returns why a server believes that it has a leader (CQ-3, PV-2): the last request from that leader, its own election,
+ * or the restart after which it honors a lease (LL-2).
+ */
+function lastLeaderContact(
+  history: History,
+  { id, server, previous, before }: SimEvent,
+  leader: ServerId,
+): SimEvent | null {
   if (leader === server) return electionOf(history, server, before!.persistent.currentTerm, id);
   if (leader === NOBODY) return lastEventAtServer(history, previous, startsHonoringLease);
   return lastEventAtServer(
@@ -82,19 +89,22 @@ function leaderHeard(history: History, { id, server, previous, before }: SimEven
   );
 }
 
-function votes({ before, after }: SimEvent, candidate: ServerId): boolean {
-  const [was, is] = [before?.persistent, after?.persistent];
-  return is?.votedFor === candidate && (was?.votedFor !== candidate || was.currentTerm !== is.currentTerm);
+function castsVoteFor({ before, after }: SimEvent, candidate: ServerId): boolean {
+  const [stateBefore, stateAfter] = [before?.persistent, after?.persistent];
+  return (
+    stateAfter?.votedFor === candidate &&
+    (stateBefore?.votedFor !== candidate || stateBefore.currentTerm !== stateAfter.currentTerm)
+  );
 }
 
-/** Where the server got the entry that it holds at `index`. */
+/** Returns the event in which the server appended the entry that it has at `index`. */
 function writerOf(history: History, { before, id, server }: SimEvent, index: number): SimEvent | null {
   if (index === 0) return null;
   const term = termAt(before!.persistent.log, index);
   return lastEventWhere(history, id, EventMark.append, server, (other) => gainedEntry(other, index, term));
 }
 
-/** The events that granted the votes which an election counted, the deciding one left out; newest first. */
+/** Returns the events that granted the votes of an election, newest first, without the deciding vote. */
 export function voteEventsOf(history: History, elected: SimEvent): SimEvent[] {
   const found: SimEvent[] = [];
   let event = eventOf(history, elected.previous);
@@ -109,14 +119,16 @@ export function voteEventsOf(history: History, elected: SimEvent): SimEvent[] {
   return found;
 }
 
-/** A vote leaves when the disk has it: then the write was issued where the vote was cast. */
+/**
+ * Returns the event that cast a vote. If the response waited for a disk write, that is the event that issued the write.
+ */
 export function voteGrantEvent(history: History, sentBy: number): number {
   const event = eventOf(history, sentBy);
   return event !== null && (event.kind === 'written' || event.written > 0) ? event.cause : sentBy;
 }
 
-/** An acknowledgement completes a majority for an entry that came into the world long before. */
-function ofCommit(history: History, { before, after, id }: SimEvent): SimEvent | null {
+/** If a leader advanced commitIndex, returns the event that created the newly committed entry. */
+function committedEntryCreation(history: History, { before, after, id }: SimEvent): SimEvent | null {
   if (before === null || after?.volatile.role.name !== 'leader') return null;
   if (after.volatile.commitIndex <= before.volatile.commitIndex) return null;
   const { log } = after.persistent;

@@ -1,4 +1,4 @@
-/** What an event led to so far, and what it sent that has not arrived yet. */
+/** Finds the effects of an event so far, and its messages that are still in flight. */
 import type { History } from '../../record/history.ts';
 import { cachedEventRow } from '../../record/event-rows.ts';
 import { messageKind } from '../../../sim/network/message-kind.ts';
@@ -10,20 +10,20 @@ import { findTimeoutCause } from './silence.ts';
 import type { Explanation } from '../types.ts';
 
 const MAX_EFFECTS = 8;
-/** What comes of an event comes soon, or not at all. */
-const FAR_AHEAD = 5000;
-/** A fault may be the reason of many a silence; the first of them make the point. */
-const MAX_SILENCES = 4;
+/** The number of later events that are searched. Direct effects follow soon after their cause. */
+const MAX_LOOKAHEAD = 5000;
+/** The most election timeouts that are checked against a fault. It may cause many, but the first few are enough. */
+const MAX_TIMEOUTS = 4;
 
 export function effectsOf(history: History, event: SimEvent): EventRow[] {
   const found: EventRow[] = [];
-  let silences = (event.marks & (EventMark.act | EventMark.lost)) === 0 ? MAX_SILENCES : 0;
-  for (let id = event.id + 1; id <= event.id + FAR_AHEAD && found.length < MAX_EFFECTS; id++) {
+  let timeoutsChecked = (event.marks & (EventMark.act | EventMark.lost)) === 0 ? MAX_TIMEOUTS : 0;
+  for (let id = event.id + 1; id <= event.id + MAX_LOOKAHEAD && found.length < MAX_EFFECTS; id++) {
     const other = eventOf(history, id);
     if (other === null) break;
     let follows = other.cause === event.id;
-    if (!follows && silences < MAX_SILENCES && other.timer === 'election') {
-      silences++;
+    if (!follows && timeoutsChecked < MAX_TIMEOUTS && other.timer === 'election') {
+      timeoutsChecked++;
       follows = findTimeoutCause(history, other)?.id === event.id;
     }
     if (follows) found.push(cachedEventRow(history, other));
@@ -31,7 +31,7 @@ export function effectsOf(history: History, event: SimEvent): EventRow[] {
   return found;
 }
 
-/** Messages of the event that are on their way at the present. */
+/** Returns the messages that the event sent and that are still in flight at the present. */
 export function messagesStillInFlight({ world }: History, event: SimEvent): Explanation['inFlight'] {
   return messagesInFlight(world)
     .filter(({ sentBy }) => sentBy === event.id)

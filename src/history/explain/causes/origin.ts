@@ -1,4 +1,4 @@
-/** The event that answers a question: it appended the entry, gave the role, sent the message, elected the leader. */
+/** Finds the event that a query is about, such as the one that appended an entry, set a role or sent a message. */
 import { type Index, NOBODY, type ServerId, type Term } from '../../../raft/core/types.ts';
 import { activeConfigurationIndex } from '../../../raft/core/configuration.ts';
 import { termAt } from '../../../raft/core/log.ts';
@@ -18,40 +18,40 @@ import { leaderOf } from '../lookup/leaders.ts';
 import { snapshotTransferStart, compactionOf } from './snapshots.ts';
 import type { ExplanationQuery } from '../types.ts';
 
-/** Null when no event up to the present answers it. */
-export function originOf(history: History, question: ExplanationQuery): SimEvent | null {
-  switch (question.about) {
+/** Returns null if there is no such event up to the present. */
+export function originOf(history: History, query: ExplanationQuery): SimEvent | null {
+  switch (query.about) {
     case 'event':
-      return eventOf(history, question.event);
+      return eventOf(history, query.event);
     case 'entry': {
-      const { server, index, term } = question;
+      const { server, index, term } = query;
       return isCompacted(history, server, index)
-        ? ofCompacted(history, server, index)
-        : ofEntry(history, server, index, term);
+        ? originOfCompacted(history, server, index)
+        : originOfEntry(history, server, index, term);
     }
     case 'unsent':
-      return isCompacted(history, question.server, question.index)
-        ? ofCompacted(history, question.server, question.index)
+      return isCompacted(history, query.server, query.index)
+        ? originOfCompacted(history, query.server, query.index)
         : null;
     case 'role':
-      return ofRole(history, question.server);
+      return originOfRole(history, query.server);
     case 'message':
-      return ofMessage(history, question.message);
+      return originOfMessage(history, query.message);
     case 'client':
     case 'operation':
-      return ofOperation(history, operationOf(history.world, question));
+      return originOfOperation(history, operationOf(history.world, query));
     case 'leader':
-      return ofLeader(history);
+      return originOfLeader(history);
     case 'change':
-      return ofChange(history);
+      return originOfChange(history);
     case 'voter':
     case 'members':
-      return ofMembers(history, question.server);
+      return originOfConfiguration(history, query.server);
   }
 }
 
-/** An entry may be as old as the run: first the segment in which the log got it is looked for, then the event. */
-function ofEntry(history: History, server: ServerId, index: Index, term: Term): SimEvent | null {
+/** An entry may be as old as the run, so a galloping search first finds the segment in which the log gained it. */
+function originOfEntry(history: History, server: ServerId, index: Index, term: Term): SimEvent | null {
   const { world, segmentSize } = history;
   const has = ({ nodes }: World) => holdsEntry(nodes[server - 1]!.server, index, term);
   let after = world.events;
@@ -74,73 +74,89 @@ function ofEntry(history: History, server: ServerId, index: Index, term: Term): 
 const isCompacted = ({ world }: History, server: ServerId, index: Index): boolean =>
   index <= nodeOf(world, server).server.persistent.log.base.index;
 
-/** SN-3: why the entry cannot be sent: where the snapshot went instead, or else what has put the entry within it. */
-function ofCompacted(history: History, server: ServerId, index: Index): SimEvent | null {
+/**
+ * For a compacted entry (SN-3), returns the start of the snapshot transfer that replaces it, or otherwise the
+ * compaction.
+ */
+function originOfCompacted(history: History, server: ServerId, index: Index): SimEvent | null {
   const { world } = history;
   const { volatile } = nodeOf(world, server).server;
   const sending = volatile.role.name === 'leader' ? volatile.role.extras.sending : [];
-  const now = sending.find(({ to }) => volatile.role.name === 'leader' && volatile.role.nextIndex[to]! <= index);
+  const activeTransfer = sending.find(
+    ({ to }) => volatile.role.name === 'leader' && volatile.role.nextIndex[to]! <= index,
+  );
   const installed = (event: SimEvent) => {
     const { body, from } = event.envelope ?? {};
-    const [was, is] = [event.before?.persistent.log.base.index ?? 0, event.after?.persistent.log.base.index ?? 0];
-    return body?.type === 'InstallSnapshotRequest' && from === server && was < index && is >= index;
+    const [baseBefore, baseAfter] = [
+      event.before?.persistent.log.base.index ?? 0,
+      event.after?.persistent.log.base.index ?? 0,
+    ];
+    return body?.type === 'InstallSnapshotRequest' && from === server && baseBefore < index && baseAfter >= index;
   };
-  const last = now === undefined ? lastEventWhere(history, world.events, EventMark.commit, 0, installed) : null;
-  const begun =
-    now === undefined
+  const last =
+    activeTransfer === undefined ? lastEventWhere(history, world.events, EventMark.commit, 0, installed) : null;
+  const transferStart =
+    activeTransfer === undefined
       ? last && snapshotTransferStart(history, eventOf(history, last.cause), last.server)
-      : snapshotTransferStart(history, eventOf(history, nodeOf(world, server).previous), now.to);
-  return begun ?? compactionOf(history, server, index, world.events);
+      : snapshotTransferStart(history, eventOf(history, nodeOf(world, server).previous), activeTransfer.to);
+  return transferStart ?? compactionOf(history, server, index, world.events);
 }
 
 const boundary = (events: number, interval: number): number => Math.floor(events / interval) * interval;
 
-/** The last event in which a leader changed the members, or gave up doing so. */
-function ofChange(history: History): SimEvent | null {
+/** Returns the last event in which a leader appended a configuration entry or aborted a membership change. */
+function originOfChange(history: History): SimEvent | null {
   const isChange = ({ fired }: SimEvent) =>
     fired.some((report) => configurationStepOf(report) !== undefined || report.facts['givenUp'] === 1);
   return lastEventWhere(history, history.world.events, EventMark.append | EventMark.refusal, 0, isChange);
 }
 
-/** Where the server's log got the entry by which it goes; null where it began so. */
-function ofMembers(history: History, server: ServerId): SimEvent | null {
+/**
+ * Returns the event that appended the server's active configuration entry; null for the initial or a compacted one.
+ */
+function originOfConfiguration(history: History, server: ServerId): SimEvent | null {
   const { world } = history;
   const node = nodeOf(world, server);
   const index = activeConfigurationIndex(node.server, world.options);
   const { log } = node.server.persistent;
-  return index <= log.base.index ? null : ofEntry(history, server, index, termAt(log, index));
+  return index <= log.base.index ? null : originOfEntry(history, server, index, termAt(log, index));
 }
 
-/** What made it what it is: a server that is down was crashed, one that is paused was paused. */
-function ofRole(history: History, server: ServerId): SimEvent | null {
+/** Returns the event that gave the server its role. For a crashed or paused server, that is the crash or the pause. */
+function originOfRole(history: History, server: ServerId): SimEvent | null {
   const { world } = history;
-  const lastThat = (marks: number, changes: (event: SimEvent) => boolean) =>
+  const findLast = (marks: number, changes: (event: SimEvent) => boolean) =>
     lastEventWhere(history, world.events, marks, server, changes);
   if (nodeOf(world, server).status !== 'up')
-    return lastThat(EventMark.act, (event) => stopsServer(event, server)) ?? bootOf(history, server);
-  const isTold = (event: SimEvent) => (event.marks & ELECTIONS) !== 0 || isCommand(event, 'restart');
-  const last = lastThat(ELECTIONS | EventMark.act, isTold) ?? bootOf(history, server);
+    return findLast(EventMark.act, (event) => stopsServer(event, server)) ?? bootOf(history, server);
+  const affectsRole = (event: SimEvent) => (event.marks & ELECTION_MARKS) !== 0 || isCommand(event, 'restart');
+  const last = findLast(ELECTION_MARKS | EventMark.act, affectsRole) ?? bootOf(history, server);
   return (last && leaderHeardSince(history, last)) ?? last;
 }
 
-/** Marks of what changes role, currentTerm and votedFor. */
-const ELECTIONS = EventMark.role | EventMark.term | EventMark.vote;
-/** A leader is heard soon after its election, or not at all. */
-const SOON = 5000;
+/** The marks of events that change a server's role, currentTerm or votedFor. */
+const ELECTION_MARKS = EventMark.role | EventMark.term | EventMark.vote;
+/** The number of events that are searched for something that follows soon, such as a new leader's first heartbeat. */
+const MAX_LOOKAHEAD = 5000;
 
-/** Its leader made itself known after the vote: the event has no mark of its own, so it is looked for one by one. */
+/**
+ * Finds the first contact with the leader after the given event. Such events have no mark, so they are scanned one by
+ * one.
+ */
 function leaderHeardSince(history: History, { id, server }: SimEvent): SimEvent | null {
   const { world } = history;
   const { leaderId, role } = nodeOf(world, server).server.volatile;
   if (leaderId === NOBODY || role.name !== 'follower') return null;
   for (const event of eventsFrom(history, id + 1)) {
-    if (event.id >= Math.min(world.events, id + SOON)) break;
+    if (event.id >= Math.min(world.events, id + MAX_LOOKAHEAD)) break;
     if (event.server === server && event.before?.volatile.leaderId !== event.after?.volatile.leaderId) return event;
   }
   return null;
 }
 
-/** Servers boot one after the other at the beginning; one that is added later, soon after the act that adds it. */
+/**
+ * The initial servers boot in order as the first events. An added server boots soon after the command that adds it.
+ */
 function bootOf(history: History, server: ServerId): SimEvent | null {
   const isBoot = (event: SimEvent | null) => event?.kind === 'boot' && event.server === server;
   const { commands, options } = history.end.run;
@@ -148,25 +164,28 @@ function bootOf(history: History, server: ServerId): SimEvent | null {
     const boot = eventOf(history, server - 1);
     return isBoot(boot) ? boot : null;
   }
-  for (const [place, act] of history.commandEvents.entries()) {
-    if (!ADDS_SERVERS.has(commands[place]!.name)) continue;
-    for (const event of eventsFrom(history, act)) {
+  for (const [position, commandEvent] of history.commandEvents.entries()) {
+    if (!ADDS_SERVERS.has(commands[position]!.name)) continue;
+    for (const event of eventsFrom(history, commandEvent)) {
       if (isBoot(event)) return event;
-      if (event.id > act + SOON) break;
+      if (event.id > commandEvent + MAX_LOOKAHEAD) break;
     }
   }
   return null;
 }
 const ADDS_SERVERS: ReadonlySet<CommandName> = new Set(['addServer', 'replaceServer', 'changeMembers']);
 
-/** Messages are numbered as they are sent, so halving finds the event of one that has ended. */
-function ofMessage(history: History, message: MessageId): SimEvent | null {
+/**
+ * Returns the event that sent the message. Ids increase over time, so a binary search finds one that is no longer in
+ * flight.
+ */
+function originOfMessage(history: History, message: MessageId): SimEvent | null {
   const { world } = history;
-  const flying = messageInFlight(world, message);
-  if (flying !== null) return eventOf(history, flying.sentBy);
-  const sooner = countWhile(history.checkpoints, (checkpoint) => checkpoint.world.nextMessage <= message);
-  let low: EventId = history.checkpoints[sooner - 1]?.world.events ?? 0;
-  let high: EventId = Math.min(history.checkpoints[sooner]?.world.events ?? Infinity, world.events) - 1;
+  const inFlight = messageInFlight(world, message);
+  if (inFlight !== null) return eventOf(history, inFlight.sentBy);
+  const earlierCheckpoints = countWhile(history.checkpoints, (checkpoint) => checkpoint.world.nextMessage <= message);
+  let low: EventId = history.checkpoints[earlierCheckpoints - 1]?.world.events ?? 0;
+  let high: EventId = Math.min(history.checkpoints[earlierCheckpoints]?.world.events ?? Infinity, world.events) - 1;
   while (low < high) {
     const middle = (low + high + 1) >>> 1;
     const event = eventOf(history, middle);
@@ -177,8 +196,8 @@ function ofMessage(history: History, message: MessageId): SimEvent | null {
   return event !== null && message >= event.firstSent && message < event.firstSent + event.sent ? event : null;
 }
 
-/** Its end, or how far its last request has got. */
-function ofOperation(history: History, operation: SimOperation | undefined): SimEvent | null {
+/** Returns the event that ended the operation or, while it is pending, the latest event that handled its request. */
+function originOfOperation(history: History, operation: SimOperation | undefined): SimEvent | null {
   if (operation === undefined) return null;
   const { outcome, returnedBy, askedBy, request } = operation;
   if (outcome !== 'pending') return eventOf(history, returnedBy);
@@ -192,7 +211,7 @@ function ofOperation(history: History, operation: SimOperation | undefined): Sim
   return last !== null && last.id > askedBy ? last : eventOf(history, askedBy);
 }
 
-function ofLeader(history: History): SimEvent | null {
+function originOfLeader(history: History): SimEvent | null {
   const { world } = history;
   const leader = leaderOf(world);
   return leader === null ? null : electionOf(history, leader.id, leader.server.persistent.currentTerm, world.events);

@@ -1,4 +1,4 @@
-/** Which two decisions exclude each other where a safety property falls, and who was in both. */
+/** Tests that a safety violation is explained by two conflicting decisions and the servers in both quorums. */
 import { expect, test } from 'vitest';
 import { majorityOf } from '../../../raft/core/configuration.ts';
 import { sameConfiguration } from '../../../raft/core/log.ts';
@@ -10,15 +10,15 @@ import { simulateFaultRun } from '../../../sim/random-runs/fault-runs.ts';
 import { explain } from '../index.ts';
 import type { QuorumConflict } from '../types.ts';
 
-/** Everything is chosen by hand. */
-function chosen(servers: number, ...unsafe: MutantId[]): History {
+/** Returns a history with the manual clock, so that the test chooses every event. */
+function manualHistory(servers: number, ...unsafe: MutantId[]): History {
   const run = defaultRun(1, servers);
   const history = createHistory({ ...run, clock: 'manual', options: { ...run.options, noop: false } }, { unsafe });
   advance(history, 1000);
   return history;
 }
 
-/** The newest message from one server to another arrives. */
+/** Delivers the newest message from one server to another. */
 function deliver(history: History, from: ServerId, to: ServerId): void {
   const message = messagesInFlight(history.world).findLast((other) => other.from === from && other.to === to)!;
   issueCommand(history, 'deliver', { message: message.id });
@@ -32,25 +32,25 @@ function elect(history: History, server: ServerId, voters: readonly ServerId[]):
   }
 }
 
-/** The first random life in which the broken rule breaks a property, up to there. */
-function firstBroken(off: MutantId): History {
+/** Returns the first random run in which the broken rule causes a violation, recorded up to that violation. */
+function firstViolatingRun(mutant: MutantId): History {
   for (let seed = 1; seed <= 100; seed++) {
-    const { run, violations } = simulateFaultRun(seed, { unsafe: [off] });
+    const { run, violations } = simulateFaultRun(seed, { unsafe: [mutant] });
     if (violations.length === 0) continue;
-    const history = createHistory(run, { unsafe: [off] });
+    const history = createHistory(run, { unsafe: [mutant] });
     advance(history, 1e12, { stopOnViolation: true });
     return history;
   }
-  throw new Error('No life breaks it.');
+  throw new Error('No random run violates a safety property.');
 }
 
-const clashesOf = (history: History, { event }: Violation): readonly QuorumConflict[] =>
+const conflictsOf = (history: History, { event }: Violation): readonly QuorumConflict[] =>
   explain(history, { about: 'event', event }).quorumConflicts;
 
-const members = (voters: readonly ServerId[]): Configuration => ({ voters, outgoing: [], learners: [] });
+const configurationWith = (voters: readonly ServerId[]): Configuration => ({ voters, outgoing: [], learners: [] });
 
-test('Figure 10: two majorities of one term that share nobody', () => {
-  const history = chosen(3, 'switchesDirectly', 'changesBeforeCommit', 'addsBehind');
+test('Figure 10: reports two elections in one term with disjoint majorities', () => {
+  const history = manualHistory(3, 'switchesDirectly', 'changesBeforeCommit', 'addsBehind');
   elect(history, 1, [2]);
   issueCommand(history, 'changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 });
   advance(history, history.world.now);
@@ -59,18 +59,21 @@ test('Figure 10: two majorities of one term that share nobody', () => {
   elect(history, 4, [1, 5]);
   const [violation] = toArray(history.world.violations);
   expect(violation).toMatchObject({ check: 'electionSafety', term: 2 });
-  const [clash, ...others] = clashesOf(history, violation!);
+  const [conflict, ...others] = conflictsOf(history, violation!);
   expect(others).toEqual([]);
-  expect(clash!.decisions).toMatchObject([
-    { kind: 'election', server: 2, term: 2, configuration: members([1, 2, 3]), agreed: [2, 3] },
-    { kind: 'election', server: 4, term: 2, configuration: members([1, 2, 3, 4, 5]), agreed: [1, 4, 5] },
+  expect(conflict!.decisions).toMatchObject([
+    { kind: 'election', server: 2, term: 2, configuration: configurationWith([1, 2, 3]), agreed: [2, 3] },
+    { kind: 'election', server: 4, term: 2, configuration: configurationWith([1, 2, 3, 4, 5]), agreed: [1, 4, 5] },
   ]);
-  expect(clash!.overlap).toEqual([]);
+  expect(conflict!.overlap).toEqual([]);
 });
 
-/** Two changes that began from the same members: each has its majority, and D and E are siblings (Ongaro, raft-dev, 2015). */
-test('the bug of 2015: a commit by one sibling, an election by the other', () => {
-  const history = chosen(4, 'changesBeforeCommit');
+/**
+ * Two single-server changes start from the same configuration, and their majorities are disjoint (Ongaro, raft-dev,
+ * 2015).
+ */
+test('the 2015 membership bug: reports a commit and an election under competing configurations', () => {
+  const history = manualHistory(4, 'changesBeforeCommit');
   elect(history, 1, [2, 3]);
   issueCommand(history, 'removeServer', { server: 2, leader: 1 });
   issueCommand(history, 'timeout', { server: 2 });
@@ -85,17 +88,17 @@ test('the bug of 2015: a commit by one sibling, an election by the other', () =>
   issueCommand(history, 'deliver', { message: late.id });
   elect(history, 1, [3]);
   const violation = toArray(history.world.violations).find(({ check }) => check === 'leaderCompleteness')!;
-  const [clash] = clashesOf(history, violation);
-  expect(clash).toMatchObject({
+  const [conflict] = conflictsOf(history, violation);
+  expect(conflict).toMatchObject({
     decisions: [
-      { kind: 'commit', server: 2, term: 2, configuration: members([2, 3, 4]), agreed: [2, 4] },
-      { kind: 'election', server: 1, term: 3, configuration: members([1, 3, 4]), agreed: [1, 3] },
+      { kind: 'commit', server: 2, term: 2, configuration: configurationWith([2, 3, 4]), agreed: [2, 4] },
+      { kind: 'election', server: 1, term: 3, configuration: configurationWith([1, 3, 4]), agreed: [1, 3] },
     ],
     overlap: [],
   });
 });
 
-/** Looked up in the events one by one, and without the rules. */
+/** Checks a vote by scanning the events, independently of the code under test. */
 const voted = (history: History, voter: ServerId, candidate: ServerId, term: number): boolean =>
   [...eventsBackFrom(history, history.end.events)].some(({ server, after }) => {
     return server === voter && after?.persistent.currentTerm === term && after.persistent.votedFor === candidate;
@@ -106,7 +109,7 @@ const hasMajorities = ({ voters, outgoing }: Configuration, agreed: readonly Ser
     return group.length === 0 || group.filter((id) => agreed.includes(id)).length >= majorityOf(group);
   });
 
-/** What somebody in both quorums did, or that a decision stood on too few. */
+/** The expected reason for each broken rule. `short` means that a decision had fewer servers than a majority. */
 const REASONS: readonly (readonly [MutantId, string])[] = [
   ['votesTwice', 'votedTwice'],
   ['votesForAnyLog', 'olderLog'],
@@ -116,11 +119,11 @@ const REASONS: readonly (readonly [MutantId, string])[] = [
 ];
 
 test.each(REASONS)(
-  '%s: majorities of the same members meet, and who was in both is known: %s',
-  (off, reason) => {
-    const history = firstBroken(off);
-    const clashes = toArray(history.world.violations).flatMap((violation) => clashesOf(history, violation));
-    const found = clashes.flatMap(({ decisions, overlap }) => {
+  'with broken rule %s, the conflict is explained by the reason "%s"',
+  (mutant, reason) => {
+    const history = firstViolatingRun(mutant);
+    const conflicts = toArray(history.world.violations).flatMap((violation) => conflictsOf(history, violation));
+    const found = conflicts.flatMap(({ decisions, overlap }) => {
       const enough = decisions.every(({ configuration, agreed }) => hasMajorities(configuration, agreed));
       const [first, second] = decisions;
       if (!enough) return ['short'];

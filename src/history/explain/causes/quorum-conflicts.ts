@@ -1,6 +1,6 @@
 /**
- * Why a safety property fell, told by who decided: majorities of the same members always share a server (§5.2), so where
- * two decisions exclude each other, either their quorums failed to meet, or whoever was in both broke its word.
+ * Explains a safety violation in terms of quorums. Two majorities of one configuration always overlap (§5.2). So if two
+ * decisions conflict, either their quorums were disjoint or a server in both behaved inconsistently.
  */
 import { votersAmong, isMajority } from '../../../raft/core/configuration.ts';
 import { type Entry, entryAt, lastIndex, lastTerm, sameEntry, termAt } from '../../../raft/core/log.ts';
@@ -22,25 +22,25 @@ export function findQuorumConflicts(history: History, event: SimEvent): readonly
   return bySeverity(violations).flatMap((violation) => quorumConflictOf(history, violation) ?? []);
 }
 
-/** Null where the property fell for another reason than what a majority decided. */
+/** Returns null if no quorum decision explains the violation. */
 function quorumConflictOf(history: History, violation: Violation): QuorumConflict | null {
   const decisions = decisionsBehind(history, violation)
     .filter((decision) => decision !== null)
     .sort((a, b) => a.event - b.event);
   const [first, second] = decisions;
-  // One alone that a majority has made is right: somebody else went wrong.
-  if (first === undefined || (second === undefined && isRightful(first))) return null;
-  const both = second === undefined ? [] : quorumOf(first).filter((id) => quorumOf(second).includes(id));
-  const inBoth = (server: ServerId): QuorumOverlap => ({
+  // A single decision by a real majority is correct, so the fault lies elsewhere.
+  if (first === undefined || (second === undefined && hasMajority(first))) return null;
+  const sharedServers = second === undefined ? [] : quorumOf(first).filter((id) => quorumOf(second).includes(id));
+  const toOverlap = (server: ServerId): QuorumOverlap => ({
     server,
     because: whyOverlapFailed(history, violation, server, first, second!),
   });
-  return { violation, decisions, overlap: both.map(inBoth) };
+  return { violation, decisions, overlap: sharedServers.map(toOverlap) };
 }
 
 const quorumOf = ({ agreed, configuration }: QuorumDecision): readonly ServerId[] => votersAmong(configuration, agreed);
 
-const isRightful = ({ agreed, configuration }: QuorumDecision): boolean =>
+const hasMajority = ({ agreed, configuration }: QuorumDecision): boolean =>
   isMajority(configuration, (id) => agreed.includes(id));
 
 function decisionsBehind(history: History, violation: Violation): readonly (QuorumDecision | null)[] {
@@ -49,7 +49,7 @@ function decisionsBehind(history: History, violation: Violation): readonly (Quor
     case 'electionSafety':
       return [electionIn(history, against), electionIn(history, event)];
     case 'logMatching': {
-      // Each of the two leaders of the term has made an entry of its own there.
+      // Two leaders of the same term each created a different entry at this index.
       const leaders = history.end.ghost === null ? [] : (termGhost(history.end.ghost, term)?.leaders ?? []);
       const [first, second] = leaders.map(({ electedBy }) => electionIn(history, electedBy));
       return second === undefined ? [] : [first!, second];
@@ -67,8 +67,8 @@ function decisionsBehind(history: History, violation: Violation): readonly (Quor
       const committed = ghost && itemAt(ghost.ledger, index - 1)?.entry;
       const { uncompacted = null, after = null } = eventOf(history, event) ?? {};
       const log = (uncompacted ?? after)?.persistent.log;
-      const taken = log && entryAt(log, index);
-      const entries = [committed, taken].filter((entry) => entry !== undefined && entry !== null);
+      const localEntry = log && entryAt(log, index);
+      const entries = [committed, localEntry].filter((entry) => entry !== undefined && entry !== null);
       const different = entries.length === 2 && sameEntry(entries[0]!, entries[1]!) ? entries.slice(1) : entries;
       return different.map((entry) => commitOf(history, entry, event));
     }
@@ -83,21 +83,26 @@ function electionIn(history: History, id: EventId): QuorumDecision | null {
   return event && quorumDecisionIn(event);
 }
 
-/** Who made `entry` a committed one, or took it for that, up to event `last`; null where no leader did. */
+/**
+ * Returns the decision by which a leader committed `entry`, rightly or not, up to event `last`; null if there is none.
+ */
 function commitOf(history: History, entry: Entry, last: EventId): QuorumDecision | null {
   const row = history.end.ghost && itemAt(history.end.ghost.ledger, entry.index - 1);
-  if (row && !row.claimed && sameEntry(row.entry, entry)) return trulyCommitted(history, entry, row.event);
-  const isIt = (event: SimEvent) =>
+  if (row && !row.claimed && sameEntry(row.entry, entry)) return actualCommitOf(history, entry, row.event);
+  const commitsEntry = (event: SimEvent) =>
     leaderAdvancesCommit(event) &&
     event.before!.volatile.commitIndex < entry.index &&
     event.after!.volatile.commitIndex >= entry.index &&
-    has((event.uncompacted ?? event.after!).persistent, entry.index, entry.term);
-  const event = lastEventWhere(history, last + 1, EventMark.commit, 0, isIt);
+    hasEntry((event.uncompacted ?? event.after!).persistent, entry.index, entry.term);
+  const event = lastEventWhere(history, last + 1, EventMark.commit, 0, commitsEntry);
   return event && quorumDecisionIn(event);
 }
 
-/** Copies count as soon as they are acknowledged, which may be long before the leader hears of it, or without that. */
-function trulyCommitted(history: History, entry: Entry, event: EventId): QuorumDecision | null {
+/**
+ * Returns the quorum that actually committed the entry. Replicas count once they are acknowledged, even if the leader
+ * receives the acknowledgment later or never.
+ */
+function actualCommitOf(history: History, entry: Entry, event: EventId): QuorumDecision | null {
   const { ghost } = worldAt(history, { events: event + 1, now: 0 });
   for (const { server, term, log, committed, acked, configuration } of ghost === null ? [] : allLeaders(ghost)) {
     const own = entryAt(log, entry.index);
@@ -123,22 +128,22 @@ function whyOverlapFailed(
   const entryTerm = facts['entryTerm'] ?? term;
   const [vote] = votes as readonly SimEvent[];
   const { persistent } = vote!.before!;
-  if (has(persistent, index, entryTerm)) return isNewer(vote!, persistent) ? 'newerLog' : 'olderLog';
-  const got = (before: EventId) => gotEntry(history, server, index, entryTerm, before);
-  if (got(vote!.id)) return 'lostEntry';
-  return got(history.end.events) ? 'votedBefore' : 'neverHad';
+  if (hasEntry(persistent, index, entryTerm)) return isUpToDate(vote!, persistent) ? 'newerLog' : 'olderLog';
+  const hadEntryBefore = (before: EventId) => gotEntry(history, server, index, entryTerm, before);
+  if (hadEntryBefore(vote!.id)) return 'lostEntry';
+  return hadEntryBefore(history.end.events) ? 'votedBefore' : 'neverHad';
 }
 
 function voteFor(history: History, voter: ServerId, { event, server, term }: QuorumDecision): SimEvent | null {
   return lastEventWhere(history, event + 1, EventMark.vote, voter, ({ before, after }) => {
-    const [was, is] = [before?.persistent, after?.persistent];
-    const voted = is?.votedFor === server && is.currentTerm === term;
-    return voted && (was?.votedFor !== server || was.currentTerm !== term);
+    const [stateBefore, stateAfter] = [before?.persistent, after?.persistent];
+    const voted = stateAfter?.votedFor === server && stateAfter.currentTerm === term;
+    return voted && (stateBefore?.votedFor !== server || stateBefore.currentTerm !== term);
   });
 }
 
-/** RV-3, as published. */
-function isNewer({ envelope }: SimEvent, { log }: Persistent): boolean {
+/** Whether the candidate's log passes the published election restriction (§5.4.1, RV-3). */
+function isUpToDate({ envelope }: SimEvent, { log }: Persistent): boolean {
   if (envelope?.body.type !== 'RequestVoteRequest') return false;
   const { lastLogTerm, lastLogIndex } = envelope.body;
   return published.upToDate(lastLogTerm, lastLogIndex, lastTerm(log), lastIndex(log));
@@ -146,11 +151,11 @@ function isNewer({ envelope }: SimEvent, { log }: Persistent): boolean {
 
 function gotEntry(history: History, server: ServerId, index: Index, term: Term, before: EventId): boolean {
   const start = history.checkpoints[0]!.world.nodes[server - 1];
-  if (start !== undefined && has(start.server.persistent, index, term)) return true;
-  const gets = (event: SimEvent) => event.after !== null && has(event.after.persistent, index, term);
+  if (start !== undefined && hasEntry(start.server.persistent, index, term)) return true;
+  const gets = (event: SimEvent) => event.after !== null && hasEntry(event.after.persistent, index, term);
   return lastEventWhere(history, before, EventMark.append, server, gets) !== null;
 }
 
-/** What a snapshot covers is there too. */
-const has = ({ log }: Persistent, index: Index, term: Term): boolean =>
+/** An entry that a snapshot covers counts as present. */
+const hasEntry = ({ log }: Persistent, index: Index, term: Term): boolean =>
   index <= lastIndex(log) && (index <= log.base.index || termAt(log, index) === term);

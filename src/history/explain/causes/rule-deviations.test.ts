@@ -1,5 +1,5 @@
 /** @module-tag slow */
-/** A rule is broken, a property falls: the chain of the violation leads to the step that Raft would not have taken. */
+/** Tests that the causal chain of a safety violation includes the step in which a server deviated from Raft. */
 import { describe, expect, test } from 'vitest';
 import { lastIndex, lastTerm, termAt } from '../../../raft/core/log.ts';
 import type { MutantId } from '../../../raft/mutants/index.ts';
@@ -8,18 +8,18 @@ import { defaultRun, messagesInFlight, type SimEvent, toArray } from '../../../s
 import { simulateFaultRun } from '../../../sim/random-runs/fault-runs.ts';
 import { explain } from '../index.ts';
 
-/** The history of the first random life in which the broken rule breaks a property, up to that event. */
-function firstBroken(off: MutantId): History {
+/** Returns the first random run in which the broken rule causes a violation, recorded up to that violation. */
+function firstViolatingRun(mutant: MutantId): History {
   for (let seed = 1; seed <= 400; seed++) {
-    const options = { unsafe: [off] };
-    // Figure 2 alone in a small cluster: there leaders change often enough.
+    const options = { unsafe: [mutant] };
+    // A small cluster without any extensions changes leaders often enough to expose the broken rule.
     const { run, violations } = simulateFaultRun(seed, { ...options, on: [], servers: 3 + (seed % 2), steps: 120 });
     if (violations.length === 0) continue;
     const history = createHistory(run, options);
     expect(advance(history, 1e12, { stopOnViolation: true }).stopped).toBe('violation');
     return history;
   }
-  throw new Error('No life breaks it.');
+  throw new Error('No random run violates a safety property.');
 }
 
 function chainOfViolation(history: History): SimEvent[] {
@@ -30,11 +30,15 @@ function chainOfViolation(history: History): SimEvent[] {
 
 const log = (server: SimEvent['before']) => server!.persistent.log;
 
-/** What each broken rule does wrong, said without the rules. */
-const WRONG: Partial<Record<MutantId, (event: SimEvent) => boolean>> = {
+/** Recognizes the faulty step of each broken rule, independently of the rule implementations. */
+const IS_FAULTY_STEP: Partial<Record<MutantId, (event: SimEvent) => boolean>> = {
   votesTwice: ({ before, after }) => {
-    const [was, is] = [before?.persistent, after?.persistent];
-    return was?.currentTerm === is?.currentTerm && was?.votedFor !== 0 && was?.votedFor !== is?.votedFor;
+    const [stateBefore, stateAfter] = [before?.persistent, after?.persistent];
+    return (
+      stateBefore?.currentTerm === stateAfter?.currentTerm &&
+      stateBefore?.votedFor !== 0 &&
+      stateBefore?.votedFor !== stateAfter?.votedFor
+    );
   },
   halfIsEnough: ({ after, before, fired }) => {
     const majority = ((after?.volatile.role.name === 'leader' ? after.volatile.role.nextIndex.length : 1) + 1) >>> 1;
@@ -72,15 +76,15 @@ function votesForOlderLog({ envelope, before, after }: SimEvent): boolean {
   return granted && (lastLogTerm < term || (lastLogTerm === term && lastLogIndex < index));
 }
 
-describe('the chain of a violation holds a broken step', () => {
-  test.each(Object.keys(WRONG) as MutantId[])('%s', { timeout: 120_000 }, (name) => {
-    const history = firstBroken(name);
-    expect(chainOfViolation(history).filter(WRONG[name]!).length).toBeGreaterThan(0);
+describe('the causal chain of a violation includes the faulty step', () => {
+  test.each(Object.keys(IS_FAULTY_STEP) as MutantId[])('with broken rule %s', { timeout: 120_000 }, (name) => {
+    const history = firstViolatingRun(name);
+    expect(chainOfViolation(history).filter(IS_FAULTY_STEP[name]!).length).toBeGreaterThan(0);
   });
 });
 
-/** M01: the voter has forgotten its vote in the crash, so the second one is correct by what it knows. */
-test('a forgotten vote: both votes of the term, and the restart that lost the first', () => {
+/** The voter loses its vote in the crash, so its second vote looks correct from its own state. */
+test('the chain of a forgotten vote includes both votes and the restart between them', () => {
   const run = { ...defaultRun(1, 3), clock: 'manual' as const };
   const history = createHistory(run, { unsafe: ['forgetsVote'] });
   advance(history, 1000);

@@ -1,6 +1,6 @@
 /**
- * The broken steps behind a violation: events in which a server did what Raft as published would not have done, along
- * everything that happened before. A server that comes back with less than its disk had is one too (PS-6).
+ * Searches the causal past of a violation for events in which a server deviated from published Raft. A restart that
+ * loses persisted state counts as a deviation too (PS-6).
  */
 import { isFault } from '../../../sim/commands/index.ts';
 import { describeEvent } from '../../describe/event-row.ts';
@@ -8,31 +8,34 @@ import type { History } from '../../record/history.ts';
 import { type EventId, NO_EVENT, type RunCommand, type SimEvent } from '../../../sim/state/types.ts';
 import { eventOf } from '../lookup/events.ts';
 
-/** How many events before the violation are looked at. */
-const FAR_BACK = 5000;
-/** The nearest broken steps say most. */
+/** The number of events before the violation that are searched. */
+const MAX_LOOKBACK = 5000;
+/** Only the most recent deviations are reported, because they are the most relevant. */
 const MAX_STEPS = 3;
 
-/** Newest first; none where all rules were on and no disk was lost. `roots`: the events that exclude each other. */
+/**
+ * Returns the deviations newest first, or none if all rules were on and no disk lost data. `roots` are the conflicting
+ * events.
+ */
 export function findRuleDeviations(history: History, roots: readonly EventId[]): SimEvent[] {
   if (!history.world.guaranteesVoid) return [];
   const found: SimEvent[] = [];
-  const before = new Set(roots.filter((id) => id !== NO_EVENT));
-  const newest = Math.max(...before);
-  for (let id = newest; id >= Math.max(0, newest - FAR_BACK) && found.length < MAX_STEPS; id--) {
-    if (!before.has(id)) continue;
+  const causalPast = new Set(roots.filter((id) => id !== NO_EVENT));
+  const newest = Math.max(...causalPast);
+  for (let id = newest; id >= Math.max(0, newest - MAX_LOOKBACK) && found.length < MAX_STEPS; id--) {
+    if (!causalPast.has(id)) continue;
     const event = eventOf(history, id);
     if (event === null) continue;
-    before.add(event.cause).add(event.previous);
+    causalPast.add(event.cause).add(event.previous);
     if (isBroken(event)) found.push(event);
   }
   return found;
 }
 
-/** A rule that is switched off, or a disk that loses something. */
+/** Whether the command turns a rule off or restarts a server with data loss. */
 const isUnsafe = ({ name, args }: RunCommand): boolean => /^(setRule|restart)$/.test(name) && isFault(name, args);
 
-/** What a published rule would have decided otherwise is told as such. */
+/** Whether the event is an unsafe command, or has a rule report that deviates from the published rule. */
 const isBroken = (event: SimEvent): boolean =>
   (event.command !== null && event.refusal === null && isUnsafe(event.command)) ||
   describeEvent(event).fired.some(({ off }) => off);

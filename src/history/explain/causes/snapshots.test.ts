@@ -1,4 +1,4 @@
-/** Why an entry cannot be sent, and what is sent instead (§7). */
+/** Tests the explanation of why a compacted entry cannot be sent, and of the snapshot that is sent instead (§7). */
 import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../../../raft/core/log.ts';
 import { MS } from '../../../sim/util/time.ts';
@@ -14,8 +14,8 @@ const write = (history: History, times: number) => {
   advance(history, history.world.now + 60 * MS);
 };
 
-/** One server of three is cut off while nine entries are written; its log ends with entry 1. */
-function leftBehind(compactAfter = 0) {
+/** Isolates one of three servers while nine entries are written, so its log ends at entry 1. */
+function laggingFollowerRun(compactAfter = 0) {
   const history = createHistory(runWith({ compactAfter }, 3));
   advance(history, 1000 * MS);
   const leader = leaderOf(history.world);
@@ -25,38 +25,38 @@ function leftBehind(compactAfter = 0) {
   return { history, leader, follower };
 }
 
-describe('an entry that a snapshot covers', () => {
-  test('cannot be sent: the cut, the snapshot, the healing, the sending', () => {
-    const { history, leader, follower } = leftBehind();
+describe('explaining an unsent entry', () => {
+  test('traces a compacted entry through the partition, the compaction, the healing and the transfer', () => {
+    const { history, leader, follower } = laggingFollowerRun();
     issueCommand(history, 'compact', { server: leader, upTo: 8 });
     const unsent = () => explain(history, { about: 'unsent', server: leader, index: 3 });
-    const packed = { kind: 'compacted', server: leader, index: 3, last: 8, leads: true };
-    expect(unsent().diagnosis).toEqual({ ...packed, missing: [{ server: follower, because: 'cut', at: Infinity }] });
+    const compacted = { kind: 'compacted', server: leader, index: 3, last: 8, leads: true };
+    expect(unsent().diagnosis).toEqual({ ...compacted, missing: [{ server: follower, because: 'cut', at: Infinity }] });
     expect(summarizeCauses(unsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
     expect(unsent().causes[0]!.left).toEqual({ server: follower, last: 1 });
     issueCommand(history, 'healAll', {});
     expect(summarizeCauses(unsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
     const sending = stepUntil(history, 'sendsPart');
-    const story = ['partition: behind', `S${leader} compact: state`, 'healAll: act'];
-    expect(summarizeCauses(unsent())).toEqual([...story, `S${leader} sendsPart: self`]);
+    const chain = ['partition: behind', `S${leader} compact: state`, 'healAll: act'];
+    expect(summarizeCauses(unsent())).toEqual([...chain, `S${leader} sendsPart: self`]);
     expect(unsent().event!.id).toBe(sending.id);
     expect(unsent().diagnosis).toEqual({
-      ...packed,
+      ...compacted,
       missing: [{ server: follower, because: 'snapshotFirst', at: Infinity }],
     });
 
     const { id } = stepUntil(history, 'installs');
-    const installed = [...story, `S${leader} sendsPart: message`, `S${follower} installs: self`];
+    const installed = [...chain, `S${leader} sendsPart: message`, `S${follower} installs: self`];
     expect(summarizeCauses(explain(history, { about: 'event', event: id }))).toEqual(installed);
-    // Long after it is over the answer is the same, and the follower's own entry 3 has come that way.
+    // The explanation stays the same long afterward, and the follower's entry 3 is traced to the installation.
     advance(history, history.world.now + 1000 * MS);
-    expect(unsent()).toMatchObject({ event: { id: sending.id }, diagnosis: { ...packed, missing: [] } });
-    const here = explain(history, { about: 'entry', server: follower, index: 3, term: 1 });
-    expect(here).toMatchObject({ event: { id }, diagnosis: { kind: 'compacted', leads: false, missing: [] } });
+    expect(unsent()).toMatchObject({ event: { id: sending.id }, diagnosis: { ...compacted, missing: [] } });
+    const atFollower = explain(history, { about: 'entry', server: follower, index: 3, term: 1 });
+    expect(atFollower).toMatchObject({ event: { id }, diagnosis: { kind: 'compacted', leads: false, missing: [] } });
   });
 
-  test('can be sent as long as the leader has it', () => {
-    const { history, leader } = leftBehind();
+  test('has nothing to explain while the leader still has the entry', () => {
+    const { history, leader } = laggingFollowerRun();
     issueCommand(history, 'compact', { server: leader, upTo: 8 });
     expect(explain(history, { about: 'unsent', server: leader, index: 9 })).toMatchObject({
       event: null,
@@ -65,8 +65,8 @@ describe('an entry that a snapshot covers', () => {
     expect(lastIndex(nodeOf(history.world, leader).server.persistent.log)).toBe(10);
   });
 
-  test('where servers take snapshots by themselves, the dial is told', () => {
-    const { history, leader, follower } = leftBehind();
+  test('includes the change of the compaction setting when the snapshot was automatic', () => {
+    const { history, leader, follower } = laggingFollowerRun();
     issueCommand(history, 'setDial', { dial: 'compactAfter', value: 4 });
     write(history, 1);
     issueCommand(history, 'healAll', {});
@@ -82,22 +82,22 @@ describe('an entry that a snapshot covers', () => {
   });
 });
 
-test('where the log of a server ended that was left behind is told as it was, whatever a new leader thinks', () => {
-  const { history, leader, follower } = leftBehind();
+test('reports where a lagging follower’s log really ended, regardless of a new leader’s nextIndex', () => {
+  const { history, leader, follower } = laggingFollowerRun();
   issueCommand(history, 'transfer', { server: leader, to: 6 - leader - follower });
   advance(history, history.world.now + 100 * MS);
-  const successor = leaderOf(history.world);
-  expect(successor).not.toBe(leader);
-  issueCommand(history, 'compact', { server: successor, upTo: 0 });
+  const newLeader = leaderOf(history.world);
+  expect(newLeader).not.toBe(leader);
+  issueCommand(history, 'compact', { server: newLeader, upTo: 0 });
   write(history, 1);
   issueCommand(history, 'healAll', {});
   stepUntil(history, 'installs');
-  const { causes } = explain(history, { about: 'unsent', server: successor, index: 3 });
+  const { causes } = explain(history, { about: 'unsent', server: newLeader, index: 3 });
   expect(causes.find(({ by }) => by === 'behind')!.left).toEqual({ server: follower, last: 1 });
 });
 
-test('a copy of a newer entry waits for the snapshot', () => {
-  const { history, leader, follower } = leftBehind();
+test('reports that a follower needs the snapshot before it can store a newer entry', () => {
+  const { history, leader, follower } = laggingFollowerRun();
   const other = 6 - leader - follower;
   issueCommand(history, 'compact', { server: leader, upTo: 0 });
   issueCommand(history, 'pause', { server: other });

@@ -1,6 +1,6 @@
 /**
- * Why a follower is sent a snapshot: the leader has dropped the entry that it needs (SN-3). Behind that lie the snapshot
- * that took the entry's place, what left the follower behind, and what let the two talk again.
+ * Explains why a follower is sent a snapshot (SN-3): the fault that made it fall behind, the compaction of the entry
+ * that it needs, and the command that reconnected it.
  */
 import { snapshotInFlightTo } from '../../../raft/replication/snapshot-chunks.ts';
 import type { Index, ServerId } from '../../../raft/core/types.ts';
@@ -12,7 +12,7 @@ import { creationOf, eventOf, lastEventWhere, logEndOf } from '../lookup/events.
 import type { CausalStep } from './cause.ts';
 import type { CausalLinkKind, MissingCopy } from '../types.ts';
 
-/** A snapshot that takes longer to send began too long ago to be looked for. */
+/** The most leader events that are searched for the start of a snapshot transfer. */
 const MAX_EVENTS = 4000;
 
 /** Whether a leader begins to send `to` a snapshot in this event. */
@@ -24,10 +24,13 @@ function isSending(server: SimEvent['after'], to: ServerId): boolean {
   return role?.name === 'leader' && snapshotInFlightTo(role.extras, to) !== undefined;
 }
 
-/** Where a leader has begun to send `to` the snapshot that it was sending after `event`; null where that is too long ago. */
+/**
+ * Returns the event that started the snapshot transfer to `to` that is in progress after `event`; null if it is too
+ * old.
+ */
 export function snapshotTransferStart(history: History, event: SimEvent | null, to: ServerId): SimEvent | null {
   let found = event;
-  for (let read = 0; found !== null && isSending(found.after, to) && read < MAX_EVENTS; read++) {
+  for (let scanned = 0; found !== null && isSending(found.after, to) && scanned < MAX_EVENTS; scanned++) {
     if (!isSending(found.before, to)) return found;
     found = eventOf(history, found.previous);
   }
@@ -35,20 +38,20 @@ export function snapshotTransferStart(history: History, event: SimEvent | null, 
 }
 
 /**
- * What led to the sending of a snapshot, where one belongs to a story. `path`: its events, each followed by its cause; the
- * one before a sending is where the snapshot went.
+ * Returns the causes of a snapshot transfer that starts on `path`. Each event in `path` is followed by its cause, so
+ * the element before a sending is the delivery, which identifies the follower.
  */
 export function snapshotCauses(history: History, path: readonly SimEvent[]): readonly CausalStep[] {
   for (const [i, event] of path.entries()) {
     const { volatile } = event.after ?? {};
     const sent = volatile?.role.name === 'leader' ? volatile.role.extras.sending : [];
-    const to = path[i - 1]?.envelope?.to ?? sent.find((one) => beginsSending(event, one.to))?.to;
-    if (to !== undefined && beginsSending(event, to)) return behindSnapshot(history, event, to);
+    const to = path[i - 1]?.envelope?.to ?? sent.find((transfer) => beginsSending(event, transfer.to))?.to;
+    if (to !== undefined && beginsSending(event, to)) return causesOfTransfer(history, event, to);
   }
   return [];
 }
 
-/** What has put the entry at `index` of a log within a snapshot, before `before`: taken there, or installed. */
+/** Returns the last event before `before` in which the server took or installed a snapshot that covers `index`. */
 export function compactionOf(history: History, server: ServerId, index: Index, before: number): SimEvent | null {
   const marks = EventMark.act | EventMark.commit | EventMark.apply;
   const base = (state: SimEvent['after']) => state?.persistent.log.base.index ?? 0;
@@ -61,50 +64,52 @@ export function compactionOf(history: History, server: ServerId, index: Index, b
   );
 }
 
-/**
- * What led to the event in which a leader begins to send a follower its snapshot: the act that left the follower behind, the
- * snapshot that took the place of what it needs, the act that let them talk again.
- */
-function behindSnapshot(history: History, { id, server, after }: SimEvent, to: ServerId): readonly CausalStep[] {
+/** Returns the causes of the start of a snapshot transfer: the fault, the compaction and the reconnection. */
+function causesOfTransfer(history: History, { id, server, after }: SimEvent, to: ServerId): readonly CausalStep[] {
   const role = after?.volatile.role;
   if (role?.name !== 'leader') return [];
   const needed = role.nextIndex[to]!;
-  const packing = compactionOf(history, server, needed, id + 1);
-  const apart = lastCommand(history, id, (command) => separates(command, to, server));
-  const again = lastCommand(history, id, (command) => reconnects(command, to, server));
+  const compaction = compactionOf(history, server, needed, id + 1);
+  const separation = lastCommand(history, id, (command) => separates(command, to, server));
+  const reconnection = lastCommand(history, id, (command) => reconnects(command, to, server));
   const term = entryHeldAt(history.world, after!.persistent.log, needed)?.term ?? 0;
   const created = creationOf(history, needed, term, id)?.id ?? NO_EVENT;
-  const reunited = apart !== null && again !== null && again.id > apart.id ? again : null;
-  // Where they could talk when the entry came, something else has kept it from the follower.
-  const keptApart = reunited === null || reunited.id > created;
-  // Whoever takes snapshots by itself was told to.
-  const dial = packing?.command === null ? lastCommand(history, packing.id, setsCompaction) : null;
+  const reconnected =
+    separation !== null && reconnection !== null && reconnection.id > separation.id ? reconnection : null;
+  // If the servers were connected again before the entry was created, this separation is not why the follower missed
+  // it.
+  const wasSeparated = reconnected === null || reconnected.id > created;
+  // An automatic compaction is traced to the command that changed the compaction setting.
+  const settingChange = compaction?.command === null ? lastCommand(history, compaction.id, setsCompaction) : null;
   const steps: readonly (readonly [SimEvent | null, CausalLinkKind])[] = [
-    [dial, 'act'],
-    [packing, 'state'],
-    [keptApart ? reunited : null, 'act'],
+    [settingChange, 'act'],
+    [compaction, 'state'],
+    [wasSeparated ? reconnected : null, 'act'],
   ];
   return [
-    ...(keptApart && apart !== null ? [leavingBehind(history, apart, to)] : []),
+    ...(wasSeparated && separation !== null ? [fallsBehindStep(history, separation, to)] : []),
     ...steps.flatMap(([event, by]) => (event === null ? [] : [{ event, by }])),
   ];
 }
 
-/** The act that kept one of `lacking` away when `packing` put what it needs within a snapshot. */
+/** Returns the command that kept one of the `lacking` servers away at the time of `compaction`. */
 export function findFaultCausingLag(
   history: History,
-  packing: SimEvent,
+  compaction: SimEvent,
   lacking: readonly MissingCopy[],
 ): CausalStep | null {
   for (const { server } of lacking) {
-    const apart = lastCommand(history, packing.id, (command) => separates(command, server, packing.server));
-    const again = lastCommand(history, packing.id, (command) => reconnects(command, server, packing.server));
-    if (apart !== null && (again === null || again.id < apart.id)) return leavingBehind(history, apart, server);
+    const separation = lastCommand(history, compaction.id, (command) => separates(command, server, compaction.server));
+    const reconnection = lastCommand(history, compaction.id, (command) =>
+      reconnects(command, server, compaction.server),
+    );
+    if (separation !== null && (reconnection === null || reconnection.id < separation.id))
+      return fallsBehindStep(history, separation, server);
   }
   return null;
 }
 
-const leavingBehind = (history: History, event: SimEvent, server: ServerId): CausalStep => ({
+const fallsBehindStep = (history: History, event: SimEvent, server: ServerId): CausalStep => ({
   event,
   by: 'behind',
   left: { server, last: logEndOf(history, server, event.id) },

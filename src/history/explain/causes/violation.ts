@@ -1,4 +1,4 @@
-/** What belongs to a broken safety property: the event it contradicts, the broken steps, the votes cast twice. */
+/** Finds the events behind a safety violation: the conflicting event, rule deviations and double votes. */
 import type { History } from '../../record/history.ts';
 import { toArray } from '../../../sim/util/append-only-list.ts';
 import { EventMark, type SimEvent, type Violation } from '../../../sim/state/types.ts';
@@ -6,10 +6,10 @@ import { findRuleDeviations } from './rule-deviations.ts';
 import { voteGrantEvent, voteEventsOf } from './deciding-events.ts';
 import { eventOf } from '../lookup/events.ts';
 
-/** Of a violation that shows in many places the first ones. */
+/** A violation can involve many events, so only the most important ones are kept. */
 const MAX_EVENTS = 6;
 
-/** In the order of their importance. */
+/** Returns the events in order of importance. */
 export function findViolationCauses(history: History, event: SimEvent): SimEvent[] {
   if ((event.marks & EventMark.violation) === 0) return [];
   const violations = toArray(history.end.violations).filter((violation) => violation.event === event.id);
@@ -24,7 +24,7 @@ export function findViolationCauses(history: History, event: SimEvent): SimEvent
   return [...new Map(earlier.map((other) => [other.id, other])).values()].slice(0, MAX_EVENTS);
 }
 
-/** Election Safety falls where somebody votes in both elections, unless a majority was not asked for. */
+/** For an Election Safety violation, returns both votes of every server that voted in both elections. */
 function doubleVotes(history: History, { check, event, against }: Violation): SimEvent[] {
   const elections = [eventOf(history, against), eventOf(history, event)];
   if (check !== 'electionSafety' || elections.includes(null)) return [];
@@ -35,7 +35,7 @@ function doubleVotes(history: History, { check, event, against }: Violation): Si
   });
 }
 
-/** Every vote that an election counted but the winner's own. */
+/** Returns the events of all votes that an election counted, except the winner's own. */
 function allVotes(history: History, elected: SimEvent): SimEvent[] {
   const { envelope } = elected;
   const deciding = envelope === null ? null : eventOf(history, voteGrantEvent(history, envelope.sentBy));

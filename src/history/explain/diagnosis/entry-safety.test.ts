@@ -14,7 +14,7 @@ const FIGURE_8_C = ['1 2', '1 2', '1 2', '1', '1 3'];
 
 function startFrom(logs: readonly string[], seed = 1): History {
   const { options, ...run } = defaultRun(seed, logs.length);
-  const initial = serverLogsFrom(logs).map((holder) => ({ ...holder, currentTerm: 4, votedFor: 0 }));
+  const initial = serverLogsFrom(logs).map((serverLog) => ({ ...serverLog, currentTerm: 4, votedFor: 0 }));
   const history = createHistory({ ...run, options: { ...options, noop: false, maxEntries: 1 }, initial });
   advance(history, 0);
   return history;
@@ -41,7 +41,7 @@ test('nothing is claimed for impossible logs, or after a rule was turned off', (
   expect(safetyAt(history, 3, 3, 2)).toBe('undecided');
 });
 
-test('once an entry is called safe, every later leader holds it', { tags: ['slow'] }, () => {
+test('once an entry is called safe, every later leader has it', { tags: ['slow'] }, () => {
   const verdicts = new Set<string>();
   for (let seed = 1; seed <= 40; seed++) {
     const logs = seed % 2 === 0 ? EXAM : FIGURE_8_C;
@@ -55,7 +55,7 @@ test('once an entry is called safe, every later leader holds it', { tags: ['slow
       if (after?.volatile.role.name === 'leader' && before?.volatile.role.name !== 'leader') {
         for (const [, index, term] of safe) expect(termAt(after.persistent.log, index)).toBe(term);
       }
-      for (const entry of step % 5 === 1 ? entries.filter((one) => !safe.has(one)) : []) {
+      for (const entry of step % 5 === 1 ? entries.filter((candidate) => !safe.has(candidate)) : []) {
         const safety = entrySafetyOf(history.world, entry[1], entry[2]);
         if (safety === 'safe') safe.add(entry);
         verdicts.add(`${safety} ${step === 1 ? 'at the start' : 'later'}`);

@@ -13,21 +13,21 @@ export function entrySafetyOf(world: World, index: Index, term: Term): EntrySafe
   const holds = ({ log }: ServerLog): boolean => log[index - 1] === term;
   // An entry that was safe at the start stays safe.
   if (isOnEveryServer(world, index, term) || futureLeadersAmong(startingLogs(world.run))?.every(holds)) return 'safe';
-  const leaders = hasPlainLogs(world) ? futureLeadersAmong(world.nodes.map(holderOf)) : null;
+  const leaders = hasPlainLogs(world) ? futureLeadersAmong(world.nodes.map(serverLogOf)) : null;
   if (leaders === null) return 'undecided';
   if (!leaders.every(holds)) return 'unsafe';
-  // Votes that were granted and entries that were sent earlier are not in the logs on disk.
+  // The logs on disk do not show votes already granted or entries still in flight, and either could change the outcome.
   const isSettled = ({ id, status, server, writes }: SimNode): boolean =>
     status === 'down' ||
     (writes.length === 0 && (server.volatile.role.name === 'follower' || leaders.some((leader) => leader.id === id)));
   return world.nodes.every(isSettled) && entriesOfFormerLeaders(world).length === 0 ? 'safe' : 'undecided';
 }
 
-/** Null for logs that no run of Raft produces. */
-const futureLeadersAmong = (holders: readonly ServerLog[]): readonly ServerLog[] | null =>
-  findLogProblems(holders).length === 0 ? possibleLeaders(holders) : null;
+/** Returns the servers that could win an election, or null for logs that no run of Raft can produce. */
+const futureLeadersAmong = (logs: readonly ServerLog[]): readonly ServerLog[] | null =>
+  findLogProblems(logs).length === 0 ? possibleLeaders(logs) : null;
 
-const holderOf = ({ id, durable: { currentTerm, log } }: SimNode): ServerLog => ({
+const serverLogOf = ({ id, durable: { currentTerm, log } }: SimNode): ServerLog => ({
   id,
   currentTerm,
   log: termsOf(log),

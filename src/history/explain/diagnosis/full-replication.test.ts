@@ -15,36 +15,39 @@ import { leaderOf } from '../../../sim/testing/fixtures.ts';
 import { simulateLeaderChurn } from '../../testing/random-histories.ts';
 import { cases } from '../../../dev/testing/cases.ts';
 
-const claimed = (world: World) => {
+const fullyReplicatedEntries = (world: World) => {
   const { entries, length } = world.nodes[0]!.durable.log;
   return entries.slice(0, length).filter(({ index, term }) => isOnEveryServer(world, index, term));
 };
 
-test('what every server has is never lost, whatever happens', { timeout: 60_000 }, () => {
-  let early = 0;
+test('an entry reported as being on every server is never lost in random runs', { timeout: 60_000 }, () => {
+  let uncommittedCount = 0;
   for (let seed = 1; seed <= cases(30); seed++) {
     const kept = new Map<number, number>();
     simulateLeaderChurn(seed, ({ world }) => {
       for (const { durable } of world.nodes)
         for (const [index, term] of kept)
           expect([seed, index, entryHeldAt(world, durable.log, index)?.term]).toEqual([seed, index, term]);
-      for (const { index, term } of claimed(world)) {
-        if (index > world.ghost!.ledger.length) early++;
+      for (const { index, term } of fullyReplicatedEntries(world)) {
+        if (index > world.ghost!.ledger.length) uncommittedCount++;
         kept.set(index, term);
       }
     });
   }
-  // Of entries that are committed it says nothing new.
-  expect(early).toBeGreaterThan(10);
+  // The test is meaningful only if it covered entries that were not committed yet.
+  expect(uncommittedCount).toBeGreaterThan(10);
 });
 
-/** S1 leads term 3 and sends its entry 1; S2 then brings its own to all, and the old message arrives. */
-test('a message of a leader that leads no more can still take away what all have', () => {
+/**
+ * S1 leads term 3 and sends its entry 1. S2 then replicates its own entry 1 everywhere, before S1's old message
+ * arrives.
+ */
+test('a message in flight from a former leader can still overwrite an entry that every server has', () => {
   const initial = [2, 5].map((id) => ({ id, currentTerm: 2, votedFor: 2, log: [2] }));
   const run = defaultRun(1);
   const world = createWorld({ ...run, options: { ...run.options, noop: false }, clock: 'manual', initial });
-  const deliver = (...ways: readonly (readonly [number, number])[]) => {
-    for (const [from, to] of ways) {
+  const deliver = (...links: readonly (readonly [number, number])[]) => {
+    for (const [from, to] of links) {
       const found = messagesInFlight(world).findLast((message) => message.from === from && message.to === to)!;
       executeCommand(world, 'deliver', { message: found.id });
     }
@@ -60,7 +63,7 @@ test('a message of a leader that leads no more can still take away what all have
   deliver([2, 3], [2, 4], [3, 2], [4, 2]);
   for (const to of [1, 3, 4]) {
     deliver([2, to], [to, 2]);
-    // Whoever lacks the entry refuses the first message, and gets it with the next.
+    // A follower without the entry rejects the first AppendEntries and gets the entry from the second.
     if (termAt(world.nodes[to - 1]!.durable.log, 1) !== 2) deliver([2, to], [to, 2]);
   }
   expect(world.nodes.map(({ durable }) => termAt(durable.log, 1))).toEqual([2, 2, 2, 2, 2]);

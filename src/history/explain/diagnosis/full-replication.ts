@@ -1,6 +1,6 @@
 /**
- * What every server has: whoever leads next then holds it, so it cannot be lost, although nobody may count it as
- * committed yet (§5.4.2). Four of five are not enough for that, and one message on its way can be too much.
+ * An entry that every server has cannot be lost, because any future leader has it, even if it is not committed yet
+ * (§5.4.2). Four of five servers are not enough, and a single message in flight can still overwrite the entry.
  */
 import type { Entry } from '../../../raft/core/log.ts';
 import type { Message } from '../../../raft/core/messages.ts';
@@ -10,7 +10,7 @@ import type { SimNode } from '../../../sim/state/node.ts';
 import { nodeOf, type World } from '../../../sim/state/world.ts';
 import { logMatchesAt } from '../lookup/events.ts';
 
-/** Every server has the entry, and nothing that is under way takes it away again. */
+/** Whether every server has the entry and no pending write or message can remove it. */
 export function isOnEveryServer(world: World, index: Index, term: Term): boolean {
   const { nodes, guaranteesVoid } = world;
   if (guaranteesVoid || !nodes.every((node) => versionsOf(node).every(({ log }) => logMatchesAt(log, index, term))))
@@ -21,19 +21,24 @@ export function isOnEveryServer(world: World, index: Index, term: Term): boolean
   );
 }
 
-/** Entries in flight from servers that no longer lead. They may replace newer entries; a current leader's are in its log. */
+/**
+ * Returns the entries in flight from former leaders, which may overwrite newer entries. A current leader's entries are
+ * in its log, so they need no check.
+ */
 export const entriesOfFormerLeaders = (world: World): readonly Entry[] =>
-  sentIn(world).flatMap(({ from, body }) =>
-    body.type !== 'AppendEntriesRequest' || leads(nodeOf(world, from), body.term) ? [] : body.entries,
+  unhandledMessages(world).flatMap(({ from, body }) =>
+    body.type !== 'AppendEntriesRequest' || isLeaderOf(nodeOf(world, from), body.term) ? [] : body.entries,
   );
 
-/** What a server holds, and what it may find on its disk after a crash. */
+/** Returns every persistent state that the server could have after a crash, as well as its state in memory. */
 function versionsOf({ status, server, durable, writes }: SimNode): readonly Persistent[] {
   return status === 'down' ? [durable] : [durable, ...writes.map(({ persistent }) => persistent), server.persistent];
 }
 
-/** All that servers have said and that has not been handled: under way, at the door of one that is paused, or held back. */
-function sentIn(world: World): readonly { readonly from: ServerId; readonly body: Message }[] {
+/**
+ * Returns all unhandled messages between servers: in flight, queued at a paused server, or waiting for a disk write.
+ */
+function unhandledMessages(world: World): readonly { readonly from: ServerId; readonly body: Message }[] {
   const { nodes } = world;
   const sent = [...messagesInFlight(world), ...nodes.flatMap((node) => messagesWaiting(world, node))];
   return [
@@ -44,6 +49,6 @@ function sentIn(world: World): readonly { readonly from: ServerId; readonly body
   ];
 }
 
-function leads({ status, server: { persistent, volatile } }: SimNode, term: Term): boolean {
+function isLeaderOf({ status, server: { persistent, volatile } }: SimNode, term: Term): boolean {
   return status !== 'down' && volatile.role.name === 'leader' && persistent.currentTerm === term;
 }

@@ -1,4 +1,7 @@
-/** Why the members are as they are: what a change waits for, why a server is no voter, why it goes by others (§6, diss. §4). */
+/**
+ * Diagnoses membership (§6, diss. §4): what a change is waiting for, why a server is not a voter, and why it uses a
+ * different configuration than the leader.
+ */
 import { catchUpBlockerOf, laggingServers } from '../../../raft/membership/catch-up.ts';
 import {
   changeIndexOf,
@@ -22,18 +25,18 @@ import { diagnoseMissingCopy } from './missing-acks.ts';
 import { progressOfLeader, leaderStateOf, replicatesTo } from '../lookup/leaders.ts';
 import type { Diagnosis, MembershipChangeWait } from '../types.ts';
 
-/** What the change of the members that is wanted or under way waits for; null where there is none. */
+/** Returns what the requested or ongoing membership change is waiting for; null if there is no such change. */
 export function membershipChangeWait(world: World): MembershipChangeWait | null {
   const leader = newestLeader(world);
-  if (leader === null) return unfinished(world);
+  if (leader === null) return waitWithoutLeader(world);
   const { extras } = leaderStateOf(leader)!;
   const { log } = leader.server.persistent;
   const index = changeIndexOf(log);
-  const about = { leader: leader.id, round: 0, servers: [] };
+  const common = { leader: leader.id, round: 0, servers: [] };
   if (extras.changes.length === 0) {
     const latest = latestConfiguration(log, world.options);
     if (!isJoint(latest) && index <= leader.server.volatile.commitIndex) return null;
-    return { ...about, rule: commitRuleOf(latest), index, missing: missingCopies(world, leader, index) };
+    return { ...common, rule: commitRuleOf(latest), index, missing: missingCopies(world, leader, index) };
   }
   const catchUpRule = catchUpBlockerOf(leaderStateOf(leader)!);
   if (catchUpRule !== null) {
@@ -46,14 +49,14 @@ export function membershipChangeWait(world: World): MembershipChangeWait | null 
   const rule = changeBlockerOf(leader.server, world.options);
   if (rule === null) return null;
   const awaited = awaitedEntryOf(rule);
-  if (awaited === 'configuration') return { ...about, rule, index, missing: missingCopies(world, leader, index) };
+  if (awaited === 'configuration') return { ...common, rule, index, missing: missingCopies(world, leader, index) };
   const progress = progressOfLeader(world, leader);
   const own = awaited === 'ownTerm' && 'next' in progress ? progress.next.index : 0;
-  return { ...about, rule, index: own, missing: own === 0 ? [] : missingCopies(world, leader, own) };
+  return { ...common, rule, index: own, missing: own === 0 ? [] : missingCopies(world, leader, own) };
 }
 
-/** Nobody leads, and the newest change in any log is not committed. */
-function unfinished(world: World): MembershipChangeWait | null {
+/** Without a leader, a change is pending if the newest configuration entry in any log is not committed. */
+function waitWithoutLeader(world: World): MembershipChangeWait | null {
   const changes = world.nodes.flatMap(({ server }) => server.persistent.log.change ?? []);
   const newest = changes.sort((a, b) => b.term - a.term || b.index - a.index)[0];
   if (newest === undefined || isCommitted(world, newest)) return null;
@@ -65,45 +68,51 @@ export function diagnoseMembershipChange(world: World): Diagnosis | null {
   return wait && { kind: 'changePending', wait };
 }
 
-/** Why the votes and copies of a server count for nothing; null where they count. */
+/** Explains why a server's votes and replicas do not count. Returns null for a voter. */
 export function diagnoseNonVoter(world: World, node: SimNode): Diagnosis | null {
-  const standing = memberStatusIn(currentConfiguration(world), node.id);
-  if (standing === 'voter' || standing === 'outgoing') return null;
+  const memberStatus = memberStatusIn(currentConfiguration(world), node.id);
+  if (memberStatus === 'voter' || memberStatus === 'outgoing') return null;
   const leader = newestLeader(world);
-  const wanted = leader === null ? [] : leaderStateOf(leader)!.extras.changes;
-  const isWanted = wanted.some(({ voters }) => voters.includes(node.id));
-  const as = standing === 'learner' ? 'learner' : wasMember(world, node) ? 'removed' : 'newcomer';
+  const requested = leader === null ? [] : leaderStateOf(leader)!.extras.changes;
+  const isRequested = requested.some(({ voters }) => voters.includes(node.id));
+  const as = memberStatus === 'learner' ? 'learner' : wasMember(world, node) ? 'removed' : 'newcomer';
   return {
     kind: 'noVoter',
     server: node.id,
     as,
-    wait: isWanted ? membershipChangeWait(world) : null,
-    disturbs: as === 'removed' ? disturbs(world, node) : '',
+    wait: isRequested ? membershipChangeWait(world) : null,
+    disturbs: as === 'removed' ? disruptionBy(world, node) : '',
   };
 }
 
-/** As far as any log that still tells of it. */
+/** Whether the server was an initial member or appears in a configuration that some log still contains. */
 function wasMember({ nodes, run, options }: World, { id }: SimNode): boolean {
   if (id <= run.options.servers) return true;
   return nodes.some(({ server }) => {
     const { entries, length, base } = server.persistent.log;
-    const said = entries.slice(0, length).flatMap(({ payload }) => {
+    const configurations = entries.slice(0, length).flatMap(({ payload }) => {
       return payload.kind === 'configuration' ? [payload.configuration] : [];
     });
-    return [...said, base.lastConfig ?? latestConfiguration(server.persistent.log, options)].some((members) =>
+    return [...configurations, base.lastConfig ?? latestConfiguration(server.persistent.log, options)].some((members) =>
       membersIn(members).includes(id),
     );
   });
 }
 
-/** MC-12: it has not been told that it is no member, and hears no leader. */
-function disturbs(world: World, node: SimNode): 'deposes' | 'ignored' | '' {
+/**
+ * Whether a server that is unaware of its removal starts elections, and whether they depose the leader (MC-12); '' if
+ * it starts none.
+ */
+function disruptionBy(world: World, node: SimNode): 'deposes' | 'ignored' | '' {
   const { options } = world;
   if (node.status !== 'up' || !canCampaign(node.server, options) || stillHearsLeader(world, node)) return '';
   return preventsDisruptiveServers(options) ? 'ignored' : 'deposes';
 }
 
-/** MC-2: why a server goes by other members than the leader; null where it does not, or nobody leads. */
+/**
+ * Explains why a server uses a different configuration than the leader (MC-2). Returns null if it does not, or if there
+ * is no leader.
+ */
 export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | null {
   const { options } = world;
   const leader = newestLeader(world);
@@ -114,7 +123,7 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
     activeConfigurationIndex(node.server, options),
     activeConfigurationIndex(leader.server, options),
   ];
-  const about = {
+  const common = {
     kind: 'configurationDiffers' as const,
     server: node.id,
     own,
@@ -123,13 +132,13 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
     now,
     leaderSince,
   };
-  const said = entryAt(node.server.persistent.log, since);
-  const same = entryAt(leader.server.persistent.log, since);
+  const ownEntry = entryAt(node.server.persistent.log, since);
+  const leaderEntry = entryAt(leader.server.persistent.log, since);
   const isSent = replicatesTo(world, leader, node.id);
-  const hasIt = sameConfiguration(latestConfiguration(node.server.persistent.log, options), now);
-  const because = hasIt
+  const hasLeaderConfiguration = sameConfiguration(latestConfiguration(node.server.persistent.log, options), now);
+  const because = hasLeaderConfiguration
     ? 'notApplied'
-    : said !== undefined && same !== undefined && !sameEntry(said, same)
+    : ownEntry !== undefined && leaderEntry !== undefined && !sameEntry(ownEntry, leaderEntry)
       ? 'diverged'
       : since > leaderSince
         ? 'diverged'
@@ -137,7 +146,7 @@ export function diagnoseConfiguration(world: World, node: SimNode): Diagnosis | 
           ? 'behind'
           : 'removed';
   return {
-    ...about,
+    ...common,
     because,
     missing: because === 'behind' ? diagnoseMissingCopy(world, leader, node, leaderSince) : null,
   };

@@ -1,4 +1,4 @@
-/** Why a leader does not have an acknowledgement, in the true state of the world. */
+/** Explains why a leader is missing an acknowledgment, using the global state that no single server can see. */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
 import type { Index, Persistent, Term } from '../../../raft/core/types.ts';
@@ -16,7 +16,7 @@ export interface WaitReason<Because extends string = MissingCopyReason> {
   readonly at: Micros;
 }
 
-/** Why `leader` has not heard that `node` holds its entry `index`. */
+/** Explains why `leader` has no acknowledgment of entry `index` from `node`. */
 export const diagnoseMissingCopy = (world: World, leader: SimNode, node: SimNode, index: Index): MissingCopy => ({
   server: node.id,
   ...whyNotAcknowledged(world, leader, node, index),
@@ -33,20 +33,20 @@ function whyNotAcknowledged(world: World, leader: SimNode, node: SimNode, index:
       body.lastIncludedIndex >= index);
   const obstacle = whyNotHeard(world, leader, node, acknowledges);
   if (obstacle !== null) return obstacle;
-  const isThere = logMatchesAt(node.server.persistent.log, index, termAt(log, index));
-  const written = isThere ? diskWriteWait(world, node, index) : null;
+  const hasEntry = logMatchesAt(node.server.persistent.log, index, termAt(log, index));
+  const written = hasEntry ? diskWriteWait(world, node, index) : null;
   if (written !== null) return written;
   const request = nextArrivalTime(world, leader, node, (envelope) => {
-    return reaches(envelope, currentTerm, index) && fits(node, envelope);
+    return coversIndex(envelope, currentTerm, index) && passesConsistencyCheck(node, envelope);
   });
   if (request !== null) return { because: 'onItsWay', at: request };
-  const differs = whyDiffering(leader, node);
-  if (differs !== null) return differs;
-  const hasLeft = leaderStateOf(leader)!.sentIndex[node.id]! >= index && leader.held.every(({ to }) => to !== node.id);
-  return indefiniteWait(hasLeft ? 'lost' : 'notSent');
+  const rejection = whyRejected(leader, node);
+  if (rejection !== null) return rejection;
+  const wasSent = leaderStateOf(leader)!.sentIndex[node.id]! >= index && leader.held.every(({ to }) => to !== node.id);
+  return indefiniteWait(wasSent ? 'lost' : 'notSent');
 }
 
-/** RI-3: why `leader` has no answer of `node` to this round of heartbeats, or a later one. */
+/** Explains why `leader` has no response from `node` to this heartbeat round or a later one (RI-3). */
 export function whyNoHeartbeatResponse(world: World, leader: SimNode, node: SimNode, round: number): WaitReason {
   const { currentTerm, log } = leader.server.persistent;
   const counts = (body: Envelope['body']) => 'round' in body && body.term === currentTerm && body.round >= round;
@@ -58,45 +58,48 @@ export function whyNoHeartbeatResponse(world: World, leader: SimNode, node: SimN
   return indefiniteWait(roundsOf(leader.server).round < round ? 'laterRound' : 'lost');
 }
 
-/** Such an answer is coming, or none can; null where that depends on what the leader sends. */
+/**
+ * Reports that a matching response is coming or cannot come. Returns null if that depends on what the leader sends
+ * next.
+ */
 function whyNotHeard(
   world: World,
   leader: SimNode,
   node: SimNode,
   counts: (body: Envelope['body']) => boolean,
 ): WaitReason | null {
-  // What it has said counts, whatever has become of it since.
-  const answer = nextArrivalTime(world, node, leader, ({ body }) => counts(body));
-  if (answer !== null) return { because: 'answerOnItsWay', at: answer };
-  const isHeard = !isCut(world, node.id, leader.id);
-  const answerWaits = node.held.find(({ to, message }) => to === leader.id && message !== null && counts(message));
-  if (node.status === 'up' && isHeard && answerWaits !== undefined)
-    return writtenBy(world, node, ({ write }) => write >= answerWaits.after);
+  // A response in flight counts even if its sender has crashed or changed terms since.
+  const responseTime = nextArrivalTime(world, node, leader, ({ body }) => counts(body));
+  if (responseTime !== null) return { because: 'answerOnItsWay', at: responseTime };
+  const canReachLeader = !isCut(world, node.id, leader.id);
+  const heldResponse = node.held.find(({ to, message }) => to === leader.id && message !== null && counts(message));
+  if (node.status === 'up' && canReachLeader && heldResponse !== undefined)
+    return writtenBy(world, node, ({ write }) => write >= heldResponse.after);
   const unreached = whyUnreached(world, leader, node);
   if (unreached !== null) return unreached;
   if (node.server.persistent.currentTerm > leader.server.persistent.currentTerm) return indefiniteWait('newerTerm');
-  return isHeard ? null : indefiniteWait('unheard');
+  return canReachLeader ? null : indefiniteWait('unheard');
 }
 
-/** Why `node` has not heard from `leader`, which knows it, that its entry `index` is committed. */
+/** Explains why `node` has not yet learned from `leader` that entry `index` is committed. */
 export function whyCommitUnknown(world: World, leader: SimNode, node: SimNode, index: Index): MissingCopy {
   if (leader.status !== 'up') return { server: leader.id, ...indefiniteWait(leader.status) };
-  return { server: node.id, ...whyNoNews(world, leader, node, index) };
+  return { server: node.id, ...whyCommitIndexBehind(world, leader, node, index) };
 }
 
-function whyNoNews(world: World, leader: SimNode, node: SimNode, index: Index): WaitReason {
+function whyCommitIndexBehind(world: World, leader: SimNode, node: SimNode, index: Index): WaitReason {
   const unreached = whyUnreached(world, leader, node);
   if (unreached !== null) return unreached;
   const { currentTerm } = leader.server.persistent;
   if (node.server.persistent.currentTerm > currentTerm) return indefiniteWait('newerTerm');
-  const news = nextArrivalTime(world, leader, node, (envelope) => {
+  const arrivalTime = nextArrivalTime(world, leader, node, (envelope) => {
     const { body } = envelope;
-    const tells = body.type === 'AppendEntriesRequest' && body.leaderCommit >= index;
-    return tells && reaches(envelope, currentTerm, index) && fits(node, envelope);
+    const carriesCommit = body.type === 'AppendEntriesRequest' && body.leaderCommit >= index;
+    return carriesCommit && coversIndex(envelope, currentTerm, index) && passesConsistencyCheck(node, envelope);
   });
-  if (news !== null) return { because: 'onItsWay', at: news };
-  const differs = whyDiffering(leader, node);
-  if (differs !== null) return isCut(world, node.id, leader.id) ? indefiniteWait('unheard') : differs;
+  if (arrivalTime !== null) return { because: 'onItsWay', at: arrivalTime };
+  const rejection = whyRejected(leader, node);
+  if (rejection !== null) return isCut(world, node.id, leader.id) ? indefiniteWait('unheard') : rejection;
   return { because: 'nextRound', at: world.manual ? Infinity : leader.heartbeat.deadline };
 }
 
@@ -105,13 +108,13 @@ export const indefiniteWait = <Because extends string>(because: Because): WaitRe
   at: Infinity,
 });
 
-/** Why nothing that is sent gets there, whatever it is. */
+/** Returns why no message from `sender` can reach `node`, or null if messages can. */
 function whyUnreached(world: World, sender: SimNode, node: SimNode): WaitReason | null {
   if (node.status !== 'up') return indefiniteWait(node.status);
   return isCut(world, sender.id, node.id) ? indefiniteWait('cut') : null;
 }
 
-/** The disk is still writing what the server has at `index` of its log, or for 0 its term and vote. */
+/** Reports a pending disk write of the entry at `index`, or of the term and vote if `index` is 0. */
 export function diskWriteWait(world: World, node: SimNode, index: Index): WaitReason<'writing'> | null {
   const { currentTerm, votedFor, log } = node.server.persistent;
   const has = (disk: Persistent) =>
@@ -122,49 +125,60 @@ export function diskWriteWait(world: World, node: SimNode, index: Index): WaitRe
   return writtenBy(world, node, ({ persistent }) => has(persistent));
 }
 
-/** Until the first such write is over; one that waits to be heard of by its server is. */
+/**
+ * Returns a wait until the first matching write completes. If none is pending, the write is done and the wait ends now.
+ */
 function writtenBy(
   { manual, now }: World,
   { writes }: SimNode,
-  is: (write: DiskWrite) => boolean,
+  matches: (write: DiskWrite) => boolean,
 ): WaitReason<'writing'> {
-  const write = writes.find(is);
+  const write = writes.find(matches);
   return { because: 'writing', at: manual ? Infinity : (write?.dueAt ?? now) };
 }
 
-/** When the first such message arrives; null when none will. One that is doomed is lost already. `from` null: anybody's. */
+/**
+ * Returns the arrival time of the first matching message, or null if none will arrive. Messages that the network is
+ * going to lose are ignored. A `from` of null matches any sender.
+ */
 export function nextArrivalTime(
   world: World,
   from: SimNode | null,
   to: SimNode,
-  is: (envelope: Envelope) => boolean,
+  matches: (envelope: Envelope) => boolean,
 ): Micros | null {
-  const flying = messagesInFlight(world).filter(({ fate }) => fate !== 'lose');
-  const waits = to.status === 'paused' ? Infinity : world.now;
+  const inFlight = messagesInFlight(world).filter(({ fate }) => fate !== 'lose');
+  const queuedArrival = to.status === 'paused' ? Infinity : world.now;
   const times = [
-    ...flying.map((envelope) => ({ envelope, at: envelope.deliverAt })),
-    ...messagesWaiting(world, to).map((envelope) => ({ envelope, at: waits })),
+    ...inFlight.map((envelope) => ({ envelope, at: envelope.deliverAt })),
+    ...messagesWaiting(world, to).map((envelope) => ({ envelope, at: queuedArrival })),
   ];
   const found = times.filter(({ envelope }) => {
-    return (from === null || envelope.from === from.id) && envelope.to === to.id && is(envelope);
+    return (from === null || envelope.from === from.id) && envelope.to === to.id && matches(envelope);
   });
   return found.length === 0 ? null : Math.min(...found.map(({ at }) => at));
 }
 
-/** Whoever accepts it agrees with the leader up to `index`, with or without new entries (AE-7). */
-function reaches({ body }: Envelope, currentTerm: Term, index: Index): boolean {
+/**
+ * Whether accepting this request makes a follower's log match the leader's up to `index`, even without new entries
+ * (AE-7).
+ */
+function coversIndex({ body }: Envelope, currentTerm: Term, index: Index): boolean {
   if (body.type !== 'AppendEntriesRequest' || body.term !== currentTerm) return false;
   return body.prevLogIndex + body.entries.length >= index;
 }
 
-function fits({ server }: SimNode, { body }: Envelope): boolean {
+function passesConsistencyCheck({ server }: SimNode, { body }: Envelope): boolean {
   return (
     body.type === 'AppendEntriesRequest' && logMatchesAt(server.persistent.log, body.prevLogIndex, body.prevLogTerm)
   );
 }
 
-/** AE-2: whether the server refuses what the leader sends it next. No leader steps back behind what was confirmed. */
-function whyDiffering(leader: SimNode, node: SimNode): WaitReason | null {
+/**
+ * Reports why the next AppendEntries would fail the consistency check (AE-2), or null if it would pass. A leader never
+ * lowers nextIndex to matchIndex or below.
+ */
+function whyRejected(leader: SimNode, node: SimNode): WaitReason | null {
   const { nextIndex, matchIndex } = leaderStateOf(leader)!;
   const index = nextIndex[node.id]! - 1;
   const own = node.server.persistent.log;

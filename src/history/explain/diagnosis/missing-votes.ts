@@ -1,4 +1,4 @@
-/** Why a candidate does not have a vote, or the yes that it asks for before it starts a term (PV-1). */
+/** Explains why a candidate is missing a vote, or why a pre-candidate is missing a pre-vote (PV-1). */
 import { configurationOf, allVotersIn, isVoterIn } from '../../../raft/core/configuration.ts';
 import { lastIndex, lastTerm } from '../../../raft/core/log.ts';
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
@@ -14,77 +14,84 @@ import { quorumStatusAt } from '../../../sim/analysis/connectivity.ts';
 import { replicatesTo } from '../lookup/leaders.ts';
 import type { Candidacy, MissingVote, MissingVoteReason } from '../types.ts';
 
-/** How a server stands that wants to be elected; nothing of the others. */
+/** Returns the state of a candidate's or pre-candidate's campaign, or an empty array for any other server. */
 export function candidacyOf(world: World, node: SimNode): readonly Candidacy[] {
   const { role } = node.server.volatile;
   if (node.status !== 'up' || role.name === 'follower' || role.name === 'leader') return [];
   const isPreVote = role.name === 'preCandidate';
   const term = node.server.persistent.currentTerm + (isPreVote ? 1 : 0);
   const members = configurationOf(node.server, world.options);
-  const asked = allVotersIn(members);
-  const missing = asked.flatMap((id): MissingVote[] => {
+  const voters = allVotersIn(members);
+  const missing = voters.flatMap((id): MissingVote[] => {
     const voter = nodeOf(world, id);
     if (id === node.id || role.votes[id] === 1) return [];
     const { persistent, volatile } = voter.server;
     const votedFor = persistent.currentTerm === term ? persistent.votedFor : 0;
     const why = isPreVote
-      ? whyNoYes(world, node, voter, term, role.votes[voter.id] === 2)
+      ? whyNoPreVote(world, node, voter, term, role.votes[voter.id] === 2)
       : whyNoVote(world, node, voter, term);
     return [{ server: voter.id, ...why, votedFor, leader: volatile.leaderId }];
   });
   const voted = role.votes.flatMap((vote, id) => (vote === 1 ? [id] : []));
   const { agreed: votes, needed, group } = quorumStatusAt(world, node, voted);
-  const possible = missing.filter(({ because, at }) => !NEVER.has(because) || at < Infinity).map((one) => one.server);
+  const possible = missing
+    .filter(({ because, at }) => !BLOCKING_REASONS.has(because) || at < Infinity)
+    .map((vote) => vote.server);
   const mayWin = hasQuorum(quorumStatusAt(world, node, [...voted, ...possible]));
   const own = isVoterIn(members, node.id) ? {} : { isNonVoter: true as const };
   return [{ server: node.id, isPreVote, term, votes, needed, ...(group && { group }), ...own, mayWin, missing }];
 }
-/** No vote comes from them unless something changes. */
-const NEVER: ReadonlySet<MissingVoteReason> = new Set<MissingVoteReason>([
+/** The reasons for which the vote will not come unless something changes. */
+const BLOCKING_REASONS: ReadonlySet<MissingVoteReason> = new Set<MissingVoteReason>([
   ...(['down', 'paused', 'cut', 'unheard', 'newerTerm', 'votedFor', 'log', 'logRuleOff'] as const),
   ...(['votedUnheard', 'voteLost', 'lost', 'sticky', 'unanswered', 'saidNo'] as const),
 ]);
 
 function whyNoVote(world: World, candidate: SimNode, node: SimNode, term: Term): WaitReason<MissingVoteReason> {
-  const answer = nextArrivalTime(world, node, candidate, ({ body }) => {
+  const responseTime = nextArrivalTime(world, node, candidate, ({ body }) => {
     return body.type === 'RequestVoteResponse' && body.voteGranted && body.term === term;
   });
-  if (answer !== null) return { because: 'answerOnItsWay', at: answer };
+  if (responseTime !== null) return { because: 'answerOnItsWay', at: responseTime };
   if (node.status !== 'up') return indefiniteWait(node.status);
   const own = node.server.persistent;
   if (own.currentTerm === term && own.votedFor === candidate.id)
     return isCut(world, node.id, candidate.id)
       ? indefiniteWait('votedUnheard')
       : (diskWriteWait(world, node, 0) ?? indefiniteWait('voteLost'));
-  return whyNever(world, candidate, node, term) ?? whyNotYet(world, candidate, node, term, 'RequestVoteRequest');
+  return whyCannotVote(world, candidate, node, term) ?? whyNotYet(world, candidate, node, term, 'RequestVoteRequest');
 }
 
-function whyNoYes(
+function whyNoPreVote(
   world: World,
-  asker: SimNode,
+  preCandidate: SimNode,
   node: SimNode,
   term: Term,
-  saidNo: boolean,
+  wasDenied: boolean,
 ): WaitReason<MissingVoteReason> {
-  const answer = nextArrivalTime(world, node, asker, ({ body }) => {
+  const responseTime = nextArrivalTime(world, node, preCandidate, ({ body }) => {
     return body.type === 'PreVoteResponse' && body.voteGranted && body.term === term;
   });
-  if (answer !== null) return { because: 'answerOnItsWay', at: answer };
+  if (responseTime !== null) return { because: 'answerOnItsWay', at: responseTime };
   if (node.status !== 'up') return indefiniteWait(node.status);
-  const never = whyNever(world, asker, node, term);
-  if (never !== null) return never;
-  return saidNo ? indefiniteWait('saidNo') : whyNotYet(world, asker, node, term, 'PreVoteRequest');
+  const obstacle = whyCannotVote(world, preCandidate, node, term);
+  if (obstacle !== null) return obstacle;
+  return wasDenied ? indefiniteWait('saidNo') : whyNotYet(world, preCandidate, node, term, 'PreVoteRequest');
 }
 
-/** What keeps `node` from voting for the candidate in `term`, as things stand; null for nothing. */
-function whyNever(world: World, candidate: SimNode, node: SimNode, term: Term): WaitReason<MissingVoteReason> | null {
+/** Returns what currently prevents `node` from voting for the candidate in `term`, or null if nothing does. */
+function whyCannotVote(
+  world: World,
+  candidate: SimNode,
+  node: SimNode,
+  term: Term,
+): WaitReason<MissingVoteReason> | null {
   const { rules } = world.options;
   const own = node.server.persistent;
   const { log } = candidate.server.persistent;
   if (isCut(world, candidate.id, node.id)) return indefiniteWait('cut');
   if (own.currentTerm > term) return indefiniteWait('newerTerm');
-  const loyal = stickyUntil(world, candidate, node, term);
-  if (loyal !== null) return { because: 'sticky', at: loyal };
+  const stickyEnd = stickyUntil(world, candidate, node, term);
+  if (stickyEnd !== null) return { because: 'sticky', at: stickyEnd };
   if (own.currentTerm === term && !rules.mayVote(own.votedFor, candidate.id)) return indefiniteWait('votedFor');
   const ends = [lastTerm(log), lastIndex(log), lastTerm(own.log), lastIndex(own.log)] as const;
   if (!rules.upToDate(...ends)) return indefiniteWait(published.upToDate(...ends) ? 'logRuleOff' : 'log');
@@ -102,29 +109,32 @@ function whyNotYet(
     return envelope.body.type === type && messageTerm(envelope) === term;
   });
   if (request !== null) return { because: 'onItsWay', at: request };
-  const asks = diskWriteWait(world, candidate, 0);
-  if (asks !== null) return { because: 'notAsked', at: asks.at };
-  // Who hears a leader may have let the request pass (CQ-3).
+  const pendingWrite = diskWriteWait(world, candidate, 0);
+  if (pendingWrite !== null) return { because: 'notAsked', at: pendingWrite.at };
+  // With leader stickiness, the server may have ignored the request without replying (CQ-3).
   return indefiniteWait(world.options.stickiness === true ? 'unanswered' : 'lost');
 }
 
-/** PV-2, CQ-3: until when the server wants no other leader; Infinity while it goes on hearing its own, null if it would. */
+/**
+ * Returns the time until which the server rejects other candidates (PV-2, CQ-3): Infinity while it keeps hearing from
+ * its leader, and null if it does not reject them.
+ */
 function stickyUntil(world: World, candidate: SimNode, node: SimNode, term: Term): Micros | null {
   const { preVote, stickiness } = world.options;
-  const asksFirst = candidate.server.volatile.role.name === 'preCandidate';
-  if (stickiness !== true && !(asksFirst && preVote === true)) return null;
-  const forced = nextArrivalTime(world, candidate, node, ({ body }) => {
+  const isPreVote = candidate.server.volatile.role.name === 'preCandidate';
+  if (stickiness !== true && !(isPreVote && preVote === true)) return null;
+  const transferRequest = nextArrivalTime(world, candidate, node, ({ body }) => {
     return body.type === 'RequestVoteRequest' && body.transfer === true && body.term === term;
   });
-  if (forced !== null) return null;
+  if (transferRequest !== null) return null;
   const { persistent, volatile } = node.server;
   if (!hasRecentLeaderContact(node.server)) {
-    return asksFirst && persistent.currentTerm === term && volatile.leaderId !== 0 ? Infinity : null;
+    return isPreVote && persistent.currentTerm === term && volatile.leaderId !== 0 ? Infinity : null;
   }
   return world.manual || stillHearsLeader(world, node) ? Infinity : node.silence.deadline;
 }
 
-/** Whether the leader that the server hears goes on speaking to it. */
+/** Whether the server's leader is up, in the same term and able to keep sending to it. */
 export function stillHearsLeader(world: World, node: SimNode): boolean {
   const { leaderId } = node.server.volatile;
   if (leaderId === 0 || leaderId === node.id) return leaderId === node.id;

@@ -1,4 +1,4 @@
-/** Why a client has no answer yet, in the true state of the world. */
+/** Explains why a client has no response yet, using the global state that no single server can see. */
 import { configurationOf, allVotersIn } from '../../../raft/core/configuration.ts';
 import { waitingReadsOf } from '../../../raft/clients/read-index.ts';
 import { roundsOf } from '../../../raft/replication/heartbeat-rounds.ts';
@@ -24,7 +24,7 @@ import type { OperationWait, PendingOperationDiagnosis } from '../types.ts';
 
 export function diagnosePendingOperation(history: History, operation: SimOperation): PendingOperationDiagnosis {
   const { client, command, asked, registers } = operation;
-  const until = patienceEnds(history.world, operation);
+  const until = timeoutOf(history.world, operation);
   const wait = waitOf(history, operation);
   const arrival = operation.way === 'lease' && wait.for === 'round' ? arrivalOf(history, operation) : null;
   const noLease = arrival && noLeaseReasonOf(arrival);
@@ -46,8 +46,10 @@ const arrivalOf = (history: History, { asked, request }: SimOperation): SimEvent
     isAboutRequest(envelope, request),
   );
 
-function patienceEnds({ queue: { heap, size, kind, data, time } }: World, { request }: SimOperation): Micros {
-  const slot = heap.slice(0, size).find((one) => kind[one] === DueKind.clientTimeout && data[one] === request);
+function timeoutOf({ queue: { heap, size, kind, data, time } }: World, { request }: SimOperation): Micros {
+  const slot = heap
+    .slice(0, size)
+    .find((candidate) => kind[candidate] === DueKind.clientTimeout && data[candidate] === request);
   return slot === undefined ? Infinity : time[slot]!;
 }
 
@@ -57,14 +59,14 @@ function waitOf(history: History, { client, asked: server, request, search, aske
   if (search === 'queued') return { server, for: 'session' };
   if (search === 'looks') return { server, for: 'pause' };
   if (clientOf(world.clients, client).cutFrom.includes(server)) return { server, for: 'cut' };
-  const message = travelling(world, request, 'ClientAnswer') ?? travelling(world, request, 'ClientRequest');
+  const message = messageWait(world, request, 'ClientAnswer') ?? messageWait(world, request, 'ClientRequest');
   if (message !== null) return message;
   if (!node.requests.some((open) => open.request === request))
     return { server, for: (lastCrash(history, world.events, server)?.id ?? 0) > askedBy ? 'crashed' : 'lost' };
-  const read = waitingReadsOf(node.server).find((one) => one.request === request);
-  if (read !== undefined) return ofRead(world, node, read);
+  const read = waitingReadsOf(node.server).find((candidate) => candidate.request === request);
+  if (read !== undefined) return readWait(world, node, read);
   if (node.status === 'paused') return { server, for: 'resume' };
-  const { index } = leaderStateOf(node)!.pending.find((one) => one.request === request)!;
+  const { index } = leaderStateOf(node)!.pending.find((candidate) => candidate.request === request)!;
   return { server, for: 'entry', number: index, leader: server, missing: missingCopies(world, node, index) };
 }
 
@@ -75,18 +77,18 @@ const LEGS = {
   ReadIndexResponse: 'readIndex',
 } as const;
 
-/** Null where no such message is going to be handled. */
-function travelling(world: World, request: number, type: keyof typeof LEGS): OperationWait | null {
-  const isIt = (envelope: Envelope) => envelope.body.type === type && isAboutRequest(envelope, request);
+/** Returns a wait for the request's message of this type, or null if no such message is going to be handled. */
+function messageWait(world: World, request: number, type: keyof typeof LEGS): OperationWait | null {
+  const isMatch = (envelope: Envelope) => envelope.body.type === type && isAboutRequest(envelope, request);
   const leg = ({ from, to }: Envelope, at: Micros): OperationWait => ({
     server: type.endsWith('Request') ? to : from,
     for: LEGS[type],
     at,
   });
-  const flying = messagesInFlight(world).find((envelope) => isIt(envelope) && envelope.fate !== 'lose');
-  if (flying !== undefined) return leg(flying, flying.deliverAt);
+  const inFlight = messagesInFlight(world).find((envelope) => isMatch(envelope) && envelope.fate !== 'lose');
+  if (inFlight !== undefined) return leg(inFlight, inFlight.deliverAt);
   for (const node of world.nodes) {
-    const waiting = messagesWaiting(world, node).find(isIt);
+    const waiting = messagesWaiting(world, node).find(isMatch);
     if (waiting !== undefined)
       return node.status === 'paused' ? { server: node.id, for: 'resume' } : leg(waiting, world.now);
     if (node.held.some(({ message }) => message?.type === type && message.request === request))
@@ -95,7 +97,7 @@ function travelling(world: World, request: number, type: keyof typeof LEGS): Ope
   return null;
 }
 
-function ofRead(world: World, node: SimNode, { waitsFor, request, round, readIndex }: WaitingRead): OperationWait {
+function readWait(world: World, node: SimNode, { waitsFor, request, round, readIndex }: WaitingRead): OperationWait {
   const server = node.id;
   if (node.status === 'paused') return { server, for: 'resume' };
   switch (waitsFor) {
@@ -118,22 +120,24 @@ function ofRead(world: World, node: SimNode, { waitsFor, request, round, readInd
       return { server, for: 'round', number: round, leader: server, missing };
     }
     case 'apply': {
-      const leader = leadersOf(world).find((one) => one.server.volatile.commitIndex >= readIndex);
+      const leader = leadersOf(world).find((candidate) => candidate.server.volatile.commitIndex >= readIndex);
       const missing = leader === undefined ? [] : [whyCommitUnknown(world, leader, node, readIndex)];
       return { server, for: 'apply', number: readIndex, leader: leader?.id ?? 0, missing };
     }
     case 'leader':
-      return ofQuestion(world, node, request);
+      return readIndexWait(world, node, request);
   }
 }
 
-/** RI-5: the follower's question is on its way there or back, waits at a leader, or is lost. */
-function ofQuestion(world: World, node: SimNode, request: number): OperationWait {
-  const back = travelling(world, request, 'ReadIndexResponse');
-  if (back !== null) return back;
+/** A follower's ReadIndex request (RI-5) is in flight, is waiting at a leader, has a reply in flight, or was lost. */
+function readIndexWait(world: World, node: SimNode, request: number): OperationWait {
+  const replyWait = messageWait(world, request, 'ReadIndexResponse');
+  if (replyWait !== null) return replyWait;
   for (const leader of leadersOf(world)) {
-    const read = waitingReadsOf(leader.server).find((one) => one.request === request && one.follower === node.id);
-    if (read !== undefined) return ofRead(world, leader, read);
+    const read = waitingReadsOf(leader.server).find(
+      (candidate) => candidate.request === request && candidate.follower === node.id,
+    );
+    if (read !== undefined) return readWait(world, leader, read);
   }
-  return travelling(world, request, 'ReadIndexRequest') ?? { server: node.id, for: 'questionLost' };
+  return messageWait(world, request, 'ReadIndexRequest') ?? { server: node.id, for: 'questionLost' };
 }

@@ -10,7 +10,7 @@ type NoLeader = Extract<Diagnosis, { kind: 'noLeader' }>;
 
 const ALL = [1, 2, 3, 4, 5];
 
-function settled(run: Run = defaultRun(1)): { history: History; leader: number; others: number[] } {
+function settledCluster(run: Run = defaultRun(1)): { history: History; leader: number; others: number[] } {
   const history = createHistory(run);
   advance(history, 1000 * MS);
   const leader = leaderOf(history.world);
@@ -25,10 +25,10 @@ function wait(history: History, time: number): void {
   advance(history, history.world.now + time);
 }
 
-/** The newest message of each way arrives. */
-function deliver(history: History, ...ways: readonly (readonly [number, number])[]): void {
-  for (const [from, to] of ways) {
-    const found = messagesInFlight(history.world).findLast((one) => one.from === from && one.to === to)!;
+/** Delivers the newest message on each of the given links. */
+function deliver(history: History, ...links: readonly (readonly [number, number])[]): void {
+  for (const [from, to] of links) {
+    const found = messagesInFlight(history.world).findLast((message) => message.from === from && message.to === to)!;
     issueCommand(history, 'deliver', { message: found.id });
   }
 }
@@ -38,23 +38,23 @@ const leaderIn = ({ world }: History, term: number): number =>
     return volatile.role.name === 'leader' && persistent.currentTerm === term;
   })!.id;
 
-/** What is missing for the last entry of a server's log. */
-function missingAt(history: History, server: number): Diagnosis | null {
+/** Returns the diagnosis of the last entry in a server's log. */
+function diagnoseLastEntry(history: History, server: number): Diagnosis | null {
   const { log } = nodeOf(history.world, server).server.persistent;
   const { index, term } = log.entries[log.length - 1]!;
   return explain(history, { about: 'entry', server, index, term }).diagnosis;
 }
 
-describe('an entry that is not committed', () => {
-  test('in a minority: whose acknowledgements are missing, and why', () => {
-    const { history, leader, others } = settled();
+describe('the diagnosis of an uncommitted entry', () => {
+  test('lists the missing acknowledgments and their reasons when the leader is in a minority', () => {
+    const { history, leader, others } = settledCluster();
     const [near, down, far] = others as [number, number, number];
     issueCommand(history, 'crash', { server: down });
     issueCommand(history, 'partition', { sides: [[leader, near, down]] });
     write(history, leader);
     wait(history, 60 * MS);
-    const cutOff = { because: 'cut', at: Infinity };
-    expect(missingAt(history, leader)).toEqual({
+    const isolated = { because: 'cut', at: Infinity };
+    expect(diagnoseLastEntry(history, leader)).toEqual({
       kind: 'notCommitted',
       index: 2,
       term: 1,
@@ -67,50 +67,50 @@ describe('an entry that is not committed', () => {
       own: 0,
       missing: [
         { server: down, because: 'down', at: Infinity },
-        ...others.filter((id) => id >= far).map((server) => ({ server, ...cutOff })),
+        ...others.filter((id) => id >= far).map((server) => ({ server, ...isolated })),
       ].sort((a, b) => a.server - b.server),
     });
   });
 
-  test('in a minority, where one that confirmed has crashed: one more answer is enough', () => {
-    const { history, leader, others } = settled();
+  test('counts the replica of a follower that crashed after acknowledging it', () => {
+    const { history, leader, others } = settledCluster();
     const [near, far, ...down] = others as [number, number, number, number];
     for (const server of down) issueCommand(history, 'crash', { server });
     issueCommand(history, 'cut', { a: leader, b: far });
     write(history, leader);
     wait(history, 60 * MS);
     issueCommand(history, 'crash', { server: near });
-    expect(missingAt(history, leader)).toMatchObject({ copies: 2, blocked: 'unreached' });
+    expect(diagnoseLastEntry(history, leader)).toMatchObject({ copies: 2, blocked: 'unreached' });
     issueCommand(history, 'healAll', {});
-    expect(missingAt(history, leader)).toMatchObject({ copies: 2, blocked: '' });
+    expect(diagnoseLastEntry(history, leader)).toMatchObject({ copies: 2, blocked: '' });
     wait(history, 100 * MS);
-    expect(missingAt(history, leader)).toBeNull();
+    expect(diagnoseLastEntry(history, leader)).toBeNull();
   });
 
-  test('step by step: the request, the disk, the answer, each with its time', () => {
-    const { history, leader, others } = settled(runWith({ latency: 20 * MS, jitter: 0, diskLatency: 4 * MS }));
-    const [one] = others as [number];
+  test('follows a replica through the request, the disk write and the response', () => {
+    const { history, leader, others } = settledCluster(runWith({ latency: 20 * MS, jitter: 0, diskLatency: 4 * MS }));
+    const [follower] = others as [number];
     write(history, leader);
     const reasons: string[] = [];
-    while (missingAt(history, leader)?.kind !== 'notCommitted') stepEvent(history);
-    for (let absence = missingAt(history, leader); absence?.kind === 'notCommitted';) {
-      const { because, at } = absence.missing.find(({ server }) => server === one) ?? { because: '', at: 0 };
+    while (diagnoseLastEntry(history, leader)?.kind !== 'notCommitted') stepEvent(history);
+    for (let diagnosis = diagnoseLastEntry(history, leader); diagnosis?.kind === 'notCommitted';) {
+      const { because, at } = diagnosis.missing.find(({ server }) => server === follower) ?? { because: '', at: 0 };
       if (because !== reasons.at(-1)) reasons.push(because);
       if (because !== '') expect(at).toBeGreaterThanOrEqual(history.world.now);
-      expect(absence.blocked).toBe('');
+      expect(diagnosis.blocked).toBe('');
       stepEvent(history);
-      absence = missingAt(history, leader);
+      diagnosis = diagnoseLastEntry(history, leader);
     }
     expect(reasons.filter(Boolean)).toEqual(['onItsWay', 'writing', 'answerOnItsWay']);
   });
 
-  test('the leader’s own disk counts like everybody’s', () => {
-    const { history, leader } = settled(runWith({ diskLatency: 50 * MS, heartbeatInterval: 20 * MS }));
+  test('reports the leader’s own pending disk write', () => {
+    const { history, leader } = settledCluster(runWith({ diskLatency: 50 * MS, heartbeatInterval: 20 * MS }));
     write(history, leader);
     while (nodeOf(history.world, leader).writes.length === 0) stepEvent(history);
-    const absence = missingAt(history, leader);
+    const diagnosis = diagnoseLastEntry(history, leader);
     const { dueAt } = nodeOf(history.world, leader).writes[0]!;
-    expect(absence).toMatchObject({
+    expect(diagnosis).toMatchObject({
       copies: 0,
       missing: expect.arrayContaining([{ server: leader, because: 'writing', at: dueAt }]),
     });
@@ -119,86 +119,86 @@ describe('an entry that is not committed', () => {
   test.each([
     ['pause', 'paused'],
     ['crash', 'down'],
-  ] as const)('%s', (name, because) => {
-    const { history, leader, others } = settled();
+  ] as const)('reports followers that were stopped by %s', (name, because) => {
+    const { history, leader, others } = settledCluster();
     for (const server of others.slice(0, 3)) issueCommand(history, name, { server });
     write(history, leader);
     wait(history, 60 * MS);
-    const absence = missingAt(history, leader);
-    expect(absence).toMatchObject({ blocked: 'unreached', copies: 2 });
-    expect(absence!.kind === 'notCommitted' && absence!.missing.map((missing) => missing.because)).toEqual(
+    const diagnosis = diagnoseLastEntry(history, leader);
+    expect(diagnosis).toMatchObject({ blocked: 'unreached', copies: 2 });
+    expect(diagnosis!.kind === 'notCommitted' && diagnosis!.missing.map((missing) => missing.because)).toEqual(
       Array(3).fill(because),
     );
   });
 
-  test('what was lost will be sent again', () => {
-    const { history, leader, others } = settled();
+  test('reports dropped requests as lost', () => {
+    const { history, leader, others } = settledCluster();
     write(history, leader);
     while (nodeOf(history.world, leader).server.persistent.log.length < 2) stepEvent(history);
     for (const { id, from } of messagesInFlight(history.world)) {
       if (from === leader) issueCommand(history, 'drop', { message: id });
     }
-    const absence = missingAt(history, leader);
-    expect(absence).toMatchObject({ missing: others.map((server) => ({ server, because: 'lost', at: Infinity })) });
+    const diagnosis = diagnoseLastEntry(history, leader);
+    expect(diagnosis).toMatchObject({ missing: others.map((server) => ({ server, because: 'lost', at: Infinity })) });
   });
 
-  test('what a disk lost after it was confirmed is not sent again', () => {
-    const { history, leader, others } = settled();
+  test('reports a follower that lost acknowledged entries, which the leader never resends', () => {
+    const { history, leader, others } = settledCluster();
     const [empty] = others as [number];
     issueCommand(history, 'crash', { server: empty });
     issueCommand(history, 'restart', { server: empty, lose: 'all' });
     wait(history, 100 * MS);
     write(history, leader);
-    while (missingAt(history, leader)?.kind !== 'notCommitted') stepEvent(history);
-    expect(missingAt(history, leader)).toMatchObject({
+    while (diagnoseLastEntry(history, leader)?.kind !== 'notCommitted') stepEvent(history);
+    expect(diagnoseLastEntry(history, leader)).toMatchObject({
       missing: expect.arrayContaining([{ server: empty, because: 'lacksConfirmed', at: Infinity }]),
     });
     wait(history, 1000 * MS);
     expect(nodeOf(history.world, empty).server.persistent.log.length).toBe(0);
   });
 
-  test('an answer that waits at a leader that stands still is not lost', () => {
-    const { history, leader } = settled(runWith({ latency: 20 * MS, jitter: 0 }));
+  test('does not report a response queued at a paused leader as lost', () => {
+    const { history, leader } = settledCluster(runWith({ latency: 20 * MS, jitter: 0 }));
     write(history, leader);
     wait(history, 45 * MS);
     issueCommand(history, 'pause', { server: leader });
     wait(history, 60 * MS);
-    const answers = (at: number) => ({
+    const waitingForResponses = (at: number) => ({
       ...{ kind: 'commitUnknown', leader, blocked: 'answers' },
       missing: expect.arrayContaining([expect.objectContaining({ because: 'answerOnItsWay', at })]),
     });
-    expect(missingAt(history, leader)).toMatchObject(answers(Infinity));
+    expect(diagnoseLastEntry(history, leader)).toMatchObject(waitingForResponses(Infinity));
     issueCommand(history, 'resume', { server: leader });
-    expect(missingAt(history, leader)).toMatchObject(answers(history.world.now));
+    expect(diagnoseLastEntry(history, leader)).toMatchObject(waitingForResponses(history.world.now));
   });
 
-  /** S3's disk still holds the entries of term 1 that the leader's replace. */
-  test('what is written over an older entry is being written, not lost', () => {
+  /** S3's disk still has the entries from term 1 that the leader's entries replace. */
+  test('reports a pending write when the new entry overwrites an older one', () => {
     const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 2, votedFor: 0, log: id < 3 ? [1, 2] : [1, 1, 1] }));
     const history = createHistory({ ...runWith({ diskLatency: 50 * MS }, 3), initial });
     const third = nodeOf(history.world, 3);
     const termAtTwo = () => third.server.persistent.log.entries[1]!.term;
     while (termAtTwo() === 1) stepEvent(history);
     expect(third.durable.log.entries[1]!.term).toBe(1);
-    expect(missingAt(history, leaderOf(history.world))).toMatchObject({
+    expect(diagnoseLastEntry(history, leaderOf(history.world))).toMatchObject({
       missing: expect.arrayContaining([{ server: 3, because: 'writing', at: third.writes.at(-1)!.dueAt }]),
     });
   });
 
-  test('the first round of a new leader is on its way to whoever holds the entry already', () => {
+  test('reports a new leader’s first heartbeat as in flight to a follower that already has the entry', () => {
     const run = defaultRun(1);
     const initial = [1, 2].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: [1, 1] }));
     const history = createHistory({ ...run, initial, options: { ...run.options, noop: false } });
     while (leaderOf(history.world) === 0) stepEvent(history);
     const leader = leaderOf(history.world);
     const other = 3 - leader;
-    expect(missingAt(history, leader)).toMatchObject({
+    expect(diagnoseLastEntry(history, leader)).toMatchObject({
       missing: expect.arrayContaining([expect.objectContaining({ server: other, because: 'onItsWay' })]),
     });
   });
 
-  /** Figure 8 (c): S1 leads term 4, and entry 2 of term 2 lies on S1, S2 and S3. */
-  test('of an older term on a majority: it waits for an entry of the leader’s own (CM-1)', () => {
+  /** As in Figure 8(c), entry 2 from term 2 is on S1, S2 and S3, and one of them leads a later term. */
+  test('says that an earlier-term entry on a majority needs an entry from the leader’s term (CM-1)', () => {
     const initial = ALL.map((id) => ({
       id,
       currentTerm: id === 5 ? 3 : 2,
@@ -219,7 +219,7 @@ describe('an entry that is not committed', () => {
       leader,
       blocked: 'olderTerm',
       own: 0,
-      // Its copies are enough, so nobody's is missing.
+      // The entry has enough replicas, so none is reported as missing.
       missing: [],
     });
     write(history, leader);
@@ -228,19 +228,20 @@ describe('an entry that is not committed', () => {
     });
   });
 
-  test('of an older term on a majority, where that rule is off: no copy is missing', () => {
+  test('reports no missing replicas for an earlier-term entry when that commit rule is off', () => {
     const run = defaultRun(1, 3);
     const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 2, votedFor: 0, log: [1, 2] }));
     const options = { ...run.options, noop: false, unsafe: ['commitsByCount'] as const };
     const history = createHistory({ ...run, initial, options });
-    const knowing = () => history.world.nodes.find(({ server }) => server.volatile.commitIndex === 2)?.id ?? 0;
-    while (knowing() === 0) stepEvent(history);
-    const leader = knowing();
-    const absence = { kind: 'notCommitted', copies: 3, leader, blocked: 'ruleOff', missing: [] };
-    expect(missingAt(history, (leader % 3) + 1)).toMatchObject(absence);
+    const findServerWithCommit = () =>
+      history.world.nodes.find(({ server }) => server.volatile.commitIndex === 2)?.id ?? 0;
+    while (findServerWithCommit() === 0) stepEvent(history);
+    const leader = findServerWithCommit();
+    const diagnosis = { kind: 'notCommitted', copies: 3, leader, blocked: 'ruleOff', missing: [] };
+    expect(diagnoseLastEntry(history, (leader % 3) + 1)).toMatchObject(diagnosis);
   });
 
-  test('committed by the leader before, and unknown to a new one: it waits for an entry of its own, not for answers', () => {
+  test('says that a new leader needs an entry of its own term to learn of its predecessor’s commit', () => {
     const run = runWith({ jitter: 0 });
     const history = createHistory({ ...run, options: { ...run.options, noop: false } });
     wait(history, 1000 * MS);
@@ -251,13 +252,14 @@ describe('an entry that is not committed', () => {
     wait(history, 800 * MS);
     const leader = leaderOf(history.world);
     const waits = { kind: 'commitUnknown', leader, leaderTerm: 2, term: 1, blocked: 'olderTerm', own: 0, missing: [] };
-    for (const server of ALL.filter((id) => id !== first)) expect(missingAt(history, server)).toMatchObject(waits);
+    for (const server of ALL.filter((id) => id !== first))
+      expect(diagnoseLastEntry(history, server)).toMatchObject(waits);
     write(history, leader);
     wait(history, 200 * MS);
-    expect(missingAt(history, leader)).toBeNull();
+    expect(diagnoseLastEntry(history, leader)).toBeNull();
   });
 
-  test('of a crashed leader: what arrived, what was lost, and who was never told', () => {
+  test('reports which followers never got the entry or the commitIndex of a crashed leader', () => {
     const run = runWith({ jitter: 0 }, 3);
     const history = createHistory({ ...run, options: { ...run.options, noop: false } });
     wait(history, 1000 * MS);
@@ -272,7 +274,7 @@ describe('an entry that is not committed', () => {
     issueCommand(history, 'drop', { message: sentFar()!.id });
     while (nodeOf(history.world, near).server.persistent.log.length === 0) stepEvent(history);
     issueCommand(history, 'crash', { server: leader });
-    expect(missingAt(history, near)).toMatchObject({
+    expect(diagnoseLastEntry(history, near)).toMatchObject({
       ...{ kind: 'commitUnknown', leader: 0, blocked: 'noLeader' },
       missing: [
         { server: near, because: 'untold' },
@@ -281,7 +283,7 @@ describe('an entry that is not committed', () => {
     });
   });
 
-  test('of a deposed leader: what is on its way to a server in a newer term will not be accepted', () => {
+  test('reports that servers in a newer term will reject the requests of a deposed leader', () => {
     const run = defaultRun(1);
     const history = createHistory({ ...run, options: { ...run.options, noop: false }, clock: 'manual' });
     advance(history, MS);
@@ -291,29 +293,46 @@ describe('an entry that is not committed', () => {
     deliver(history, [0, 1]);
     issueCommand(history, 'timeout', { server: 3 });
     deliver(history, [3, 4], [3, 5], [4, 3], [5, 3]);
-    expect(missingAt(history, 1)).toMatchObject({
+    expect(diagnoseLastEntry(history, 1)).toMatchObject({
       ...{ blocked: 'leaderLacksIt', leader: 3 },
       missing: [{ because: 'onItsWay' }, ...[3, 4, 5].map((server) => ({ server, because: 'refused' }))],
     });
   });
 
-  test('the leader does not hold it, and commits another in its place', () => {
+  test('reports the entry as superseded once a new leader commits another at its index', () => {
     const run = defaultRun(1);
-    const { history, leader } = settled({ ...run, options: { ...run.options, noop: false } });
+    const { history, leader } = settledCluster({ ...run, options: { ...run.options, noop: false } });
     issueCommand(history, 'partition', { sides: [[leader]] });
     write(history, leader);
     wait(history, 800 * MS);
-    expect(missingAt(history, leader)).toMatchObject({ index: 1, term: 1, copies: 1, blocked: 'leaderLacksIt' });
+    expect(diagnoseLastEntry(history, leader)).toMatchObject({
+      index: 1,
+      term: 1,
+      copies: 1,
+      blocked: 'leaderLacksIt',
+    });
     write(history, leaderIn(history, 2));
     wait(history, 100 * MS);
-    expect(missingAt(history, leader)).toEqual({ kind: 'superseded', index: 1, term: 1, other: 1, stays: false });
+    expect(diagnoseLastEntry(history, leader)).toEqual({
+      kind: 'superseded',
+      index: 1,
+      term: 1,
+      other: 1,
+      stays: false,
+    });
     write(history, leader);
     wait(history, 20 * MS);
-    expect(missingAt(history, leader)).toEqual({ kind: 'superseded', index: 2, term: 1, other: 1, stays: false });
+    expect(diagnoseLastEntry(history, leader)).toEqual({
+      kind: 'superseded',
+      index: 2,
+      term: 1,
+      other: 1,
+      stays: false,
+    });
   });
 
-  test('disks have lost the one that was committed: it may stay, and never should have come', () => {
-    const { history, leader, others } = settled();
+  test('says that a superseded entry may survive after disks lost the committed one', () => {
+    const { history, leader, others } = settledCluster();
     issueCommand(history, 'crash', { server: leader });
     for (const server of others) {
       issueCommand(history, 'crash', { server });
@@ -324,49 +343,49 @@ describe('an entry that is not committed', () => {
     expect(diagnosis).toEqual({ kind: 'superseded', index: 1, term: 2, other: 1, stays: true });
   });
 
-  test('nobody leads', () => {
-    const { history, leader, others } = settled();
+  test('reports that there is no leader', () => {
+    const { history, leader, others } = settledCluster();
     issueCommand(history, 'partition', { sides: [[leader]] });
     write(history, leader);
     wait(history, 60 * MS);
     issueCommand(history, 'crash', { server: leader });
-    const absence = missingAt(history, leader);
-    expect(absence).toMatchObject({ leader: 0, leaderTerm: 0, blocked: 'noLeader', copies: 1 });
-    expect(absence!.kind === 'notCommitted' && absence!.missing.map(({ server }) => server)).toEqual(others);
+    const diagnosis = diagnoseLastEntry(history, leader);
+    expect(diagnosis).toMatchObject({ leader: 0, leaderTerm: 0, blocked: 'noLeader', copies: 1 });
+    expect(diagnosis!.kind === 'notCommitted' && diagnosis!.missing.map(({ server }) => server)).toEqual(others);
   });
 });
 
-describe('an entry that is committed, but this server does not know', () => {
-  test('the answer that tells the leader, then the round that tells the others', () => {
-    const { history, leader, others } = settled(runWith({ latency: 20 * MS, jitter: 0 }));
+describe('the diagnosis of a committed entry that a server does not know is committed', () => {
+  test('follows the response to the leader, and then the heartbeat to the follower', () => {
+    const { history, leader, others } = settledCluster(runWith({ latency: 20 * MS, jitter: 0 }));
     const [follower] = others as [number];
     write(history, leader);
-    const told: string[] = [];
+    const reasons: string[] = [];
     for (let steps = 0; steps < 200; steps++) {
       stepEvent(history);
       if (nodeOf(history.world, follower).server.persistent.log.length < 2) continue;
-      const absence = missingAt(history, follower);
-      if (absence === null) break;
-      if (absence.kind !== 'commitUnknown') continue;
-      expect(absence).toMatchObject({ server: follower, index: 2, leader });
-      const [{ because, at }] = absence.missing as [MissingCopy];
+      const diagnosis = diagnoseLastEntry(history, follower);
+      if (diagnosis === null) break;
+      if (diagnosis.kind !== 'commitUnknown') continue;
+      expect(diagnosis).toMatchObject({ server: follower, index: 2, leader });
+      const [{ because, at }] = diagnosis.missing as [MissingCopy];
       expect(at).toBeLessThan(Infinity);
-      if (told.at(-1) !== because) told.push(because);
+      if (reasons.at(-1) !== because) reasons.push(because);
     }
-    expect(told).toEqual(['answerOnItsWay', 'nextRound', 'onItsWay']);
+    expect(reasons).toEqual(['answerOnItsWay', 'nextRound', 'onItsWay']);
   });
 
-  test('after a crash it has forgotten what it knew', () => {
-    const { history } = settled();
+  test('reports that commitIndex was lost in a crash', () => {
+    const { history } = settledCluster();
     for (const name of ['crash', 'restart'] as const) for (const server of ALL) issueCommand(history, name, { server });
     for (const server of ALL)
-      expect(missingAt(history, server)).toMatchObject({
+      expect(diagnoseLastEntry(history, server)).toMatchObject({
         ...{ kind: 'commitUnknown', blocked: 'noLeader' },
         missing: [{ server, because: 'forgotten' }],
       });
   });
 
-  test('a deposed leader that knows still tells its follower, and the new one waits for an entry of its own', () => {
+  test('distinguishes a deposed leader that knows of the commit from a new leader that does not', () => {
     const run = defaultRun(1);
     const history = createHistory({ ...run, options: { ...run.options, noop: false }, clock: 'manual' });
     advance(history, MS);
@@ -376,31 +395,31 @@ describe('an entry that is committed, but this server does not know', () => {
     deliver(history, [0, 1], [1, 2], [2, 1], [1, 3]);
     issueCommand(history, 'timeout', { server: 2 });
     deliver(history, [2, 4], [2, 5], [4, 2], [5, 2], [3, 1]);
-    expect(missingAt(history, 2)).toMatchObject({ kind: 'commitUnknown', leader: 2, blocked: 'olderTerm' });
-    expect(missingAt(history, 3)).toMatchObject({
+    expect(diagnoseLastEntry(history, 2)).toMatchObject({ kind: 'commitUnknown', leader: 2, blocked: 'olderTerm' });
+    expect(diagnoseLastEntry(history, 3)).toMatchObject({
       ...{ kind: 'commitUnknown', leader: 1, blocked: '' },
       missing: [{ server: 3, because: 'nextRound' }],
     });
   });
 
-  test('a cut keeps the news from it', () => {
-    const { history, leader, others } = settled();
+  test('reports a cut that blocks the leader’s heartbeats', () => {
+    const { history, leader, others } = settledCluster();
     const [follower] = others as [number];
     write(history, leader);
     while (nodeOf(history.world, leader).server.volatile.commitIndex < 2) stepEvent(history);
     issueCommand(history, 'cutOneWay', { from: leader, to: follower });
     wait(history, 80 * MS);
-    expect(missingAt(history, follower)).toMatchObject({
+    expect(diagnoseLastEntry(history, follower)).toMatchObject({
       kind: 'commitUnknown',
       missing: [{ server: follower, because: 'cut', at: Infinity }],
     });
-    expect(missingAt(history, leader)).toBeNull();
+    expect(diagnoseLastEntry(history, leader)).toBeNull();
   });
 });
 
-describe('no leader', () => {
-  test('a crashed majority: who is left in which group, and who tries next', () => {
-    const { history, leader, others } = settled();
+describe('the diagnosis of a missing leader', () => {
+  test('reports a crashed majority, and the server that times out next', () => {
+    const { history, leader, others } = settledCluster();
     const left = others.slice(0, 2);
     for (const server of [leader, ...others.slice(2)]) issueCommand(history, 'crash', { server });
     const { diagnosis, event } = explain(history, { about: 'leader' });
@@ -416,8 +435,8 @@ describe('no leader', () => {
     );
   });
 
-  test('a leader that no majority hears leads nobody', () => {
-    const { history, leader, others } = settled();
+  test('reports a leader that cannot reach a majority', () => {
+    const { history, leader, others } = settledCluster();
     issueCommand(history, 'partition', { sides: [[leader, others[0]!], [others[1]!, others[2]!], [others[3]!]] });
     const { diagnosis, event } = explain(history, { about: 'leader' });
     expect(event?.server).toBe(leader);
@@ -425,8 +444,8 @@ describe('no leader', () => {
     expect(explain(history, { about: 'role', server: leader }).diagnosis).toBeNull();
   });
 
-  test('the next timer is not that of a server that hears its leader', () => {
-    const { history, leader, others } = settled();
+  test('does not expect a timeout from a server that hears from its leader', () => {
+    const { history, leader, others } = settledCluster();
     const [near, ...far] = others as [number, number, number, number];
     issueCommand(history, 'partition', { sides: [[leader, near]] });
     const { next, at } = explain(history, { about: 'leader' }).diagnosis as NoLeader;
@@ -437,7 +456,7 @@ describe('no leader', () => {
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({ leader, next: 0, at: Infinity });
   });
 
-  test('a split vote: who has voted for somebody else, and whose log is ahead', () => {
+  test('reports for a split vote which servers voted otherwise and which have a newer log', () => {
     const history = createHistory({
       ...defaultRun(1, 3),
       clock: 'manual',
@@ -472,11 +491,11 @@ describe('no leader', () => {
         ],
       },
     ]);
-    // By hand no timer ends before it is told to.
+    // With the manual clock, no timer expires by itself.
     expect([next, at, manual]).toEqual([0, Infinity, true]);
   });
 
-  test('where votes, logs and half of the servers are asked for otherwise, what is missing is told by that', () => {
+  test('applies the broken voting rules when those are in use', () => {
     const start = defaultRun(1, 4);
     const history = createHistory({
       ...start,
@@ -492,7 +511,7 @@ describe('no leader', () => {
     expect(new Set(missing)).toEqual(new Set(['onItsWay']));
   });
 
-  test('a log that is up-to-date is not called behind where that rule is off', () => {
+  test('blames the broken rule when an up-to-date candidate is denied a vote', () => {
     const start = defaultRun(1, 3);
     const options = { ...start.options, unsafe: ['wantsLongerLog'] as const };
     const history = createHistory({ ...start, clock: 'manual', options });
@@ -502,20 +521,22 @@ describe('no leader', () => {
     expect(candidates[0]!.missing.map(({ because }) => because)).toEqual(['logRuleOff', 'logRuleOff']);
   });
 
-  test('votes that are given and do not get back, where links are cut one way', () => {
-    const { history, leader, others } = settled(defaultRun(1, 3));
-    const deaf = others.find((id) => id <= 3)!;
-    const rest = [1, 2, 3].filter((id) => id !== deaf);
-    for (const from of rest) issueCommand(history, 'cutOneWay', { from, to: deaf });
-    issueCommand(history, 'timeout', { server: deaf });
+  test('reports granted votes that a one-way cut keeps from the candidate', () => {
+    const { history, leader, others } = settledCluster(defaultRun(1, 3));
+    const cannotReceive = others.find((id) => id <= 3)!;
+    const rest = [1, 2, 3].filter((id) => id !== cannotReceive);
+    for (const from of rest) issueCommand(history, 'cutOneWay', { from, to: cannotReceive });
+    issueCommand(history, 'timeout', { server: cannotReceive });
     wait(history, 15 * MS);
     expect(leader).toBeGreaterThan(0);
-    expect(explain(history, { about: 'role', server: deaf }).diagnosis).toMatchObject({
-      candidates: [{ server: deaf, votes: 1, missing: rest.map((server) => ({ server, because: 'votedUnheard' })) }],
+    expect(explain(history, { about: 'role', server: cannotReceive }).diagnosis).toMatchObject({
+      candidates: [
+        { server: cannotReceive, votes: 1, missing: rest.map((server) => ({ server, because: 'votedUnheard' })) },
+      ],
     });
   });
 
-  test('disks that take longer than the timers wait', () => {
+  test('reports disks that are too slow for the election timeout', () => {
     const history = createHistory(runWith({ diskLatency: 200 * MS }));
     wait(history, 5000 * MS);
     expect(explain(history, { about: 'leader' }).diagnosis).toMatchObject({
@@ -523,8 +544,8 @@ describe('no leader', () => {
     });
   });
 
-  test('somebody leads a majority', () => {
-    const { history, leader } = settled();
+  test('is null when a leader can reach a majority', () => {
+    const { history, leader } = settledCluster();
     const { diagnosis, event } = explain(history, { about: 'leader' });
     expect([diagnosis, event?.server]).toEqual([null, leader]);
   });

@@ -1,4 +1,4 @@
-/** What is missing where something has not happened: a commitment, the news of it, a leader. */
+/** Diagnoses missing progress: an uncommitted entry, a lagging commitIndex, a pending transfer or a missing leader. */
 import { type Entry, lastIndex, NOOP } from '../../../raft/core/log.ts';
 import { configurationOf, allVotersIn } from '../../../raft/core/configuration.ts';
 import { hasRecentLeaderContact } from '../../../raft/roles/leader-stickiness.ts';
@@ -37,40 +37,42 @@ import {
 import { whyEntryNeverArrived, whyCommitNeverArrived } from './past-messages.ts';
 import type { Diagnosis, MissingCopy, MissingCopyReason } from '../types.ts';
 
-/** What `server` waits for with an entry; null when it knows that the entry is committed. */
+/**
+ * Explains what `server` is waiting for with an entry. Returns null if the server knows that the entry is committed.
+ */
 export function diagnoseCommit(history: History, server: ServerId, index: Index, term: Term): Diagnosis | null {
   const { world } = history;
   const node = nodeOf(world, server);
-  const isIt = (one: Entry | undefined) => one?.term === term;
+  const hasTerm = (item: Entry | undefined) => item?.term === term;
   const own = entryHeldAt(world, node.server.persistent.log, index);
-  if (index <= node.server.persistent.log.base.index && (own === undefined || isIt(own)))
-    return packed(world, node, index);
-  if (isIt(own) && node.server.volatile.commitIndex >= index) return null;
+  if (index <= node.server.persistent.log.base.index && (own === undefined || hasTerm(own)))
+    return diagnoseCompacted(world, node, index);
+  if (hasTerm(own) && node.server.volatile.commitIndex >= index) return null;
   const log = [node, ...world.nodes]
-    .flatMap((one) => [one.server.persistent.log, one.durable.log])
-    .find((one) => isIt(entryHeldAt(world, one, index)));
-  // Nobody has it any more.
+    .flatMap((item) => [item.server.persistent.log, item.durable.log])
+    .find((item) => hasTerm(entryHeldAt(world, item, index)));
+  // No server has the entry anymore.
   if (log === undefined) return notCommitted(history, leaderOf(world), { index, term, prevTerm: 0, payload: NOOP });
   const entry = entryHeldAt(world, log, index)!;
   if (isCommitted(world, entry)) return commitUnknown(history, node, entry);
   const other = committedConflictIn(world, log, index);
   if (other === index || willBeOverwritten(world, log, index))
     return { kind: 'superseded', index, term, other, stays: world.guaranteesVoid };
-  const absence = notCommitted(history, leaderOf(world), entry);
-  if (!isFromStartingLogs(world, entry)) return absence;
+  const diagnosis = notCommitted(history, leaderOf(world), entry);
+  if (!isFromStartingLogs(world, entry)) return diagnosis;
   // The entry may have been sent before the run began.
-  const missing = absence.missing.filter(({ because }) => because !== 'notSent');
-  return { ...absence, missing, safety: entrySafetyOf(world, index, term) };
+  const missing = diagnosis.missing.filter(({ because }) => because !== 'notSent');
+  return { ...diagnosis, missing, safety: entrySafetyOf(world, index, term) };
 }
 
-/** Why a server cannot send an entry; null where it can. */
+/** Explains why a server cannot send an entry. Returns null if it can. */
 export function diagnoseUnsentEntry(world: World, server: ServerId, index: Index): Diagnosis | null {
   const node = nodeOf(world, server);
-  return index <= node.server.persistent.log.base.index ? packed(world, node, index) : null;
+  return index <= node.server.persistent.log.base.index ? diagnoseCompacted(world, node, index) : null;
 }
 
-/** SN-3: a snapshot stands for the entry, so whoever lacks it is sent that. */
-function packed(world: World, node: SimNode, index: Index): Diagnosis {
+/** The entry has been compacted, so a follower that is missing it gets the snapshot instead (SN-3). */
+function diagnoseCompacted(world: World, node: SimNode, index: Index): Diagnosis {
   const { log } = node.server.persistent;
   const entry = entryHeldAt(world, log, index);
   const lacks = ({ status, durable, server }: SimNode) => {
@@ -88,52 +90,54 @@ function packed(world: World, node: SimNode, index: Index): Diagnosis {
   };
 }
 
-/** LT-1: what a transfer of leadership waits for; null where the server hands over to nobody. */
+/**
+ * Explains what a leadership transfer is waiting for (LT-1). Returns null if the server is not transferring leadership.
+ */
 export function diagnoseTransfer(world: World, node: SimNode): Diagnosis | null {
   const leader = leaderStateOf(node);
   const to = leader?.extras.transferee ?? 0;
   if (leader === null || to === 0) return null;
   const last = lastIndex(node.server.persistent.log);
-  const isLevel = leader.matchIndex[to] === last;
+  const isUpToDate = leader.matchIndex[to] === last;
   return {
     kind: 'handsOver',
     leader: node.id,
     to,
     at: world.manual ? Infinity : node.election.deadline,
-    missing: isLevel ? null : diagnoseMissingCopy(world, node, nodeOf(world, to), last),
+    missing: isUpToDate ? null : diagnoseMissingCopy(world, node, nodeOf(world, to), last),
   };
 }
 
-/** It is committed, and the server has not heard so. */
+/** Diagnoses a committed entry that this server does not yet know is committed. */
 function commitUnknown(history: History, node: SimNode, entry: Entry): Diagnosis {
   const { world } = history;
   const { index, term } = entry;
-  // One that is deposed and knows still tells its followers.
-  const leader = leadersOf(world).find((one) => tells(world, one, node, entry)) ?? leaderOf(world);
-  const about = { kind: 'commitUnknown' as const, server: node.id, index, term, ...leading(leader), own: 0 };
+  // A deposed leader that knows of the commit can still pass it on to its followers.
+  const leader = leadersOf(world).find((item) => willInform(world, item, node, entry)) ?? leaderOf(world);
+  const common = { kind: 'commitUnknown' as const, server: node.id, index, term, ...leaderFields(leader), own: 0 };
   if (leader === null || !isInLog(world, leader.server.persistent.log, entry)) {
     const lacking = clusterVoters(world).filter((other) => other !== node && !hasStored(world, other, entry));
     const missing = [
       whyCommitNeverArrived(history, node, index, term),
-      ...lacking.map((one) => whyEntryNeverArrived(history, one, index, term)),
+      ...lacking.map((item) => whyEntryNeverArrived(history, item, index, term)),
     ];
-    return { ...about, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', missing };
+    return { ...common, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', missing };
   }
   if (leader.server.volatile.commitIndex >= index) {
-    const blocked = tells(world, leader, node, entry) ? '' : 'unreached';
-    return { ...about, blocked, missing: [whyCommitUnknown(world, leader, node, index)] };
+    const blocked = willInform(world, leader, node, entry) ? '' : 'unreached';
+    return { ...common, blocked, missing: [whyCommitUnknown(world, leader, node, index)] };
   }
   const own = ownEntry(world, leader, index);
   return {
-    ...about,
+    ...common,
     blocked: own === null ? 'answers' : 'olderTerm',
     own: own ?? 0,
     missing: own === 0 ? [] : missingCopies(world, leader, own ?? index),
   };
 }
 
-/** Whether a leader knows that the entry is committed, and the server is about to hear so. */
-function tells(world: World, leader: SimNode, node: SimNode, entry: Entry): boolean {
+/** Whether the leader knows that the entry is committed and is about to inform the server. */
+function willInform(world: World, leader: SimNode, node: SimNode, entry: Entry): boolean {
   const { persistent, volatile } = leader.server;
   if (volatile.commitIndex < entry.index || !isInLog(world, persistent.log, entry)) return false;
   return ['onItsWay', 'nextRound', 'mismatch', 'snapshotFirst'].includes(
@@ -149,38 +153,38 @@ function notCommitted(
   const { world } = history;
   const { index, term } = entry;
   const { agreed: copies, needed, group } = clusterQuorumStatus(world, holdersOf(world, entry));
-  const about = {
+  const common = {
     ...{ kind: 'notCommitted' as const, index, term, copies, needed, ...(group && { group }) },
-    ...leading(leader),
+    ...leaderFields(leader),
     everywhere: isOnEveryServer(world, index, term),
   };
   if (leader === null || !isInLog(world, leader.server.persistent.log, entry)) {
     const missing = clusterVoters(world)
       .filter((node) => !hasStored(world, node, entry))
       .map((node) => whyEntryNeverArrived(history, node, index, term));
-    return { ...about, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', own: 0, missing };
+    return { ...common, blocked: leader === null ? 'noLeader' : 'leaderLacksIt', own: 0, missing };
   }
   const own = ownEntry(world, leader, index);
   const stuck = own !== 0 && mayConfirm(world, leader, own ?? index) ? '' : whyLeaderIsStuck(world, leader);
-  const isRuleOff = term < about.leaderTerm && world.unsafe.includes('commitsByCount');
-  // Copies of it are not what is missing where there are enough of them.
+  const isRuleOff = term < common.leaderTerm && world.unsafe.includes('commitsByCount');
+  // If the entry has enough replicas, report the missing replicas of the leader's own entry instead.
   const counted = copies < needed ? index : isRuleOff ? 0 : (own ?? index);
   return {
-    ...about,
+    ...common,
     blocked: stuck !== '' ? stuck : isRuleOff ? 'ruleOff' : own === null ? '' : 'olderTerm',
     own: own ?? 0,
     missing: counted === 0 ? [] : missingCopies(world, leader, counted),
   };
 }
 
-const leading = (leader: SimNode | null) => ({
+const leaderFields = (leader: SimNode | null) => ({
   leader: leader?.id ?? 0,
   leaderTerm: leader?.server.persistent.currentTerm ?? 0,
 });
 
 /**
- * The entry of its own term with which a leader may commit what it has inherited at `index` (CM-1, §5.4.2); 0 while it
- * has none, null where it may count copies.
+ * Returns the index of the current-term entry that would commit the inherited entry at `index` (§5.4.2, CM-1). Returns
+ * 0 if the leader has no such entry yet, and null if it can count replicas of `index` directly.
  */
 function ownEntry(world: World, leader: SimNode, index: Index): Index | null {
   const progress = progressOfLeader(world, leader);
@@ -188,13 +192,16 @@ function ownEntry(world: World, leader: SimNode, index: Index): Index | null {
   return 'next' in progress && progress.next.index > index ? progress.next.index : null;
 }
 
-/** Whether enough servers have confirmed an entry or still may, though a new one would find no majority. */
+/**
+ * Whether a majority has acknowledged the entry or still can. That may be true even if a new entry could not be
+ * committed.
+ */
 function mayConfirm(world: World, leader: SimNode, index: Index): boolean {
-  const never = missingCopies(world, leader, index).filter(({ because }) => NEVER.has(because));
-  const others = world.nodes.filter(({ id }) => never.every(({ server }) => server !== id)).map(({ id }) => id);
+  const blocked = missingCopies(world, leader, index).filter(({ because }) => BLOCKING_REASONS.has(because));
+  const others = world.nodes.filter(({ id }) => blocked.every(({ server }) => server !== id)).map(({ id }) => id);
   return leader.status === 'up' && hasQuorum(quorumStatusAt(world, leader, others));
 }
-const NEVER: ReadonlySet<MissingCopyReason> = new Set([
+const BLOCKING_REASONS: ReadonlySet<MissingCopyReason> = new Set([
   'down',
   'paused',
   'cut',
@@ -203,7 +210,7 @@ const NEVER: ReadonlySet<MissingCopyReason> = new Set([
   'lacksConfirmed',
 ]);
 
-/** Of those whose copy would count, and that the leader has no acknowledgement of; and the learners, which never count. */
+/** Lists the voters whose acknowledgment the leader is missing, and the learners, which never count. */
 export function missingCopies(world: World, leader: SimNode, index: Index): MissingCopy[] {
   const { matchIndex } = leaderStateOf(leader)!;
   const members = configurationOf(leader.server, world.options);
@@ -215,31 +222,34 @@ export function missingCopies(world: World, leader: SimNode, index: Index): Miss
   ];
 }
 
-/** Why nobody leads a majority; null when somebody does. */
+/** Explains why no leader can reach a majority. Returns null if one can. */
 export function diagnoseLeadership(world: World): Diagnosis | null {
   const leader = leaderOf(world);
   return leader !== null && whyLeaderIsStuck(world, leader) === '' ? null : diagnoseElection(world);
 }
 
-/** What the candidates wait for, and who comes next. `only`: the one that was asked about. */
+/**
+ * Reports what the candidates are waiting for and which server times out next. `only` limits the report to one
+ * candidate.
+ */
 export function diagnoseElection(world: World, only?: SimNode): Diagnosis {
   const { manual } = world;
   const network = connectivityOf(world);
   const up = world.nodes.filter(({ status }) => status === 'up');
-  const trying = only === undefined ? world.nodes : [only];
-  const candidates = trying.flatMap((node) => candidacyOf(world, node)).sort((a, b) => b.term - a.term);
+  const nodes = only === undefined ? world.nodes : [only];
+  const candidates = nodes.flatMap((node) => candidacyOf(world, node)).sort((a, b) => b.term - a.term);
   const leader = leaderOf(world);
   const stuck = leader !== null && whyLeaderIsStuck(world, leader) !== '' ? leader : null;
   const next = nextToTimeOut(world, up);
   const { agreed: running, needed, group } = clusterQuorumStatus(world, idsOf(up), world.options.rules);
-  const together = up.map((node) => quorumStatusAt(world, node, reachabilityOf(network, node.id).back));
+  const reachableQuorums = up.map((node) => quorumStatusAt(world, node, reachabilityOf(network, node.id).back));
   const deadlock = findElectionDeadlock(world);
   return {
     kind: 'noLeader',
     ...{ needed, ...(group && { group }), ...(deadlock && { deadlock }) },
-    ...leading(leader),
+    ...leaderFields(leader),
     up: running,
-    most: Math.max(0, ...together.map(({ agreed }) => agreed)),
+    most: Math.max(0, ...reachableQuorums.map(({ agreed }) => agreed)),
     candidates,
     stickyVoters: idsOf(up.filter((node) => sticksToLeader(world, node, stuck))),
     checksQuorum: stuck !== null && isOvertaken(world, stuck) ? 'newerTerm' : checksQuorum(world),
@@ -257,7 +267,7 @@ function checksQuorum({ options, unsafe }: World) {
   return unsafe.includes('leadsUnheard') ? 'ruleOff' : 'on';
 }
 
-/** TM-1: somebody in a newer term can answer the leader, which ends its leadership. */
+/** Whether a server in a newer term can respond to the leader, which makes the leader step down (TM-1). */
 function isOvertaken(world: World, leader: SimNode): boolean {
   const { currentTerm } = leader.server.persistent;
   const { back } = reachabilityOf(connectivityOf(world), leader.id);
@@ -265,7 +275,7 @@ function isOvertaken(world: World, leader: SimNode): boolean {
   return back.some(isNewer) && !world.unsafe.includes('ignoresTermOfReplies');
 }
 
-/** PV-2, CQ-3: it goes on hearing this leader, and wants no other. */
+/** Whether the server keeps hearing from this leader, and therefore rejects other candidates (PV-2, CQ-3). */
 const sticksToLeader = (world: World, node: SimNode, leader: SimNode | null): boolean =>
   leader !== null &&
   node !== leader &&
@@ -273,18 +283,21 @@ const sticksToLeader = (world: World, node: SimNode, leader: SimNode | null): bo
   hasRecentLeaderContact(node.server) &&
   stillHearsLeader(world, node);
 
-/** EL-7: how long a candidate may wait for votes, both disks and both ways, where a timer may end before. */
-function slowVotes({ dials, run, manual }: World) {
-  const { latency, jitter, diskLatency, electionTimeoutMin: shortest, electionTimeoutMax, timerJitter } = dials;
+/**
+ * Reports a vote round (two disk writes and a round trip) that can outlast the minimum election timeout (EL-7). Returns
+ * null if it cannot.
+ */
+function slowVotes({ dials: settings, run, manual }: World) {
+  const { latency, jitter, diskLatency, electionTimeoutMin: shortest, electionTimeoutMax, timerJitter } = settings;
   const write = diskLatency === 0 ? 0 : diskLatency + (run.options.writeJitter ?? 0);
   const round = (run.options.askWithin ?? write) + write + 2 * (latency + jitter);
   return manual || round <= shortest ? null : { round, shortest, longest: electionTimeoutMax + timerJitter };
 }
 
-/** Whoever hears a leader starts its timer anew before it ends. */
+/** Skips servers that hear from a leader, because heartbeats keep resetting their timers. */
 function nextToTimeOut(world: World, up: readonly SimNode[]): SimNode | null {
   const leaders = up.filter((node) => leaderStateOf(node) !== null);
-  const hears = ({ id, server }: SimNode) =>
+  const hearsLeader = ({ id, server }: SimNode) =>
     leaders.some((leader) => {
       return (
         replicatesTo(world, leader, id) &&
@@ -292,7 +305,7 @@ function nextToTimeOut(world: World, up: readonly SimNode[]): SimNode | null {
         leader.server.persistent.currentTerm >= server.persistent.currentTerm
       );
     });
-  const waiting = up.filter((node) => node.election.deadline !== Infinity && !hears(node));
+  const waiting = up.filter((node) => node.election.deadline !== Infinity && !hearsLeader(node));
   return (
     waiting.sort((a, b) => a.election.deadline - b.election.deadline || a.election.seq - b.election.seq)[0] ?? null
   );

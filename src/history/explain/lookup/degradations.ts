@@ -1,11 +1,14 @@
-/** Faults that stop nothing outright: a clock that drifts, a link that is flaky or slow. */
+/** Finds faults that degrade the cluster without stopping anything: clock drift, and flaky or slow links. */
 import type { ServerId } from '../../../raft/core/types.ts';
 import type { History } from '../../record/history.ts';
 import { ACCURATE_CLOCK } from '../../../sim/state/node.ts';
 import type { EventId, RunCommand, SimEvent } from '../../../sim/state/types.ts';
 import { lastCommand, reconnects } from './faults.ts';
 
-/** The act that this event has felt: its timer ran by that clock, its message took that link. */
+/**
+ * Returns the command that made this event's clock drift, or made its message's link flaky or slow; null if there is
+ * none.
+ */
 export function findDegradationCause(
   history: History,
   { id, kind, server, envelope, lost }: SimEvent,
@@ -17,13 +20,15 @@ export function findDegradationCause(
   return kind === 'deliver' ? findLinkDegradationEvent(history, sentBy, 'slowLink', from, to) : null;
 }
 
-/** Null where the server's clock ran right just before `before`. */
+/** Returns the drift command that was in effect just before `before`; null if the server's clock was accurate. */
 export function driftOf(history: History, before: EventId, server: ServerId): SimEvent | null {
-  const act = lastCommand(history, before, ({ name, args }) => name === 'drift' && args['server'] === server);
-  return act?.command!.args['rate'] === ACCURATE_CLOCK.rate ? null : act;
+  const event = lastCommand(history, before, ({ name, args }) => name === 'drift' && args['server'] === server);
+  return event?.command!.args['rate'] === ACCURATE_CLOCK.rate ? null : event;
 }
 
-/** Null where that direction has been healed since. */
+/**
+ * Returns the command that made the link flaky or slow; null if there is none or that direction has been healed since.
+ */
 export function findLinkDegradationEvent(
   history: History,
   before: EventId,
@@ -31,10 +36,10 @@ export function findLinkDegradationEvent(
   from: ServerId,
   to: ServerId,
 ): SimEvent | null {
-  const act = lastCommand(history, before, (command: RunCommand) => {
+  const event = lastCommand(history, before, (command: RunCommand) => {
     const { name, args } = command;
     if (name === fault || name === 'healOneWay') return args['from'] === from && args['to'] === to;
     return name.startsWith('heal') && reconnects(command, from, to);
   });
-  return act?.command!.name === fault ? act : null;
+  return event?.command!.name === fault ? event : null;
 }

@@ -1,4 +1,4 @@
-/** How explanations read a history: by number, and backwards by what an event holds. */
+/** Helpers that look up events by id, or search backward by event marks. */
 import { allLeaders, allTerms, createdAt } from '../../../sim/state/ghost.ts';
 import { findLastEvent } from '../../queries/event-search.ts';
 import type { History } from '../../record/history.ts';
@@ -7,26 +7,29 @@ import { type EventId, EventMark, NO_EVENT, type SimEvent } from '../../../sim/s
 import { entryAt, lastIndex, type Log, termAt } from '../../../raft/core/log.ts';
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
 
-/** A search ends after so many segments with the right marks and the wrong events: made again, each takes its time. */
+/** A search gives up after this many segments without a match, because each segment may have to be replayed. */
 const MAX_SEGMENTS = 40;
 
 export function eventOf(history: History, id: EventId): SimEvent | null {
   return id === NO_EVENT ? null : (eventById(history, id) ?? null);
 }
 
-/** The last event before `before` that has one of `marks` and `fits`; at `server` alone unless that is 0. */
+/**
+ * Returns the last event before `before` that has one of `marks` and satisfies `matches`. A `server` of 0 means any
+ * server.
+ */
 export function lastEventWhere(
   history: History,
   before: EventId,
   marks: number,
   server: ServerId,
-  fits: (event: SimEvent) => boolean,
+  matches: (event: SimEvent) => boolean,
 ): SimEvent | null {
   let segments = 0;
   let segment = -1;
   let event = findLastEvent(history, before, marks, server);
   while (event !== null) {
-    if ((server === 0 || event.server === server) && fits(event)) return event;
+    if ((server === 0 || event.server === server) && matches(event)) return event;
     event = findLastEvent(history, event.id, marks, server);
     if (event === null || segmentOf(history, event.id) === segment) continue;
     segment = segmentOf(history, event.id);
@@ -35,24 +38,24 @@ export function lastEventWhere(
   return null;
 }
 
-/** So many of a server's own events are looked through. */
-const LATELY = 2000;
+/** The most events of one server that are scanned. */
+const MAX_SCANNED = 2000;
 
-/** The last event that `fits` at the server of event `from`, that one included. For what has no mark to be found by. */
+/** Scans one server's events backward from `from`, inclusive. Use this for events that have no mark to search by. */
 export function lastEventAtServer(
   history: History,
   from: EventId,
-  fits: (event: SimEvent) => boolean,
+  matches: (event: SimEvent) => boolean,
 ): SimEvent | null {
   let event = eventOf(history, from);
-  for (let read = 0; event !== null && read < LATELY; read++) {
-    if (fits(event)) return event;
+  for (let scanned = 0; event !== null && scanned < MAX_SCANNED; scanned++) {
+    if (matches(event)) return event;
     event = eventOf(history, event.previous);
   }
   return null;
 }
 
-/** The election that made `server` leader of `term`, before `before`. */
+/** Returns the event before `before` in which `server` became the leader of `term`. */
 export function electionOf(history: History, server: ServerId, term: Term, before: EventId): SimEvent | null {
   const { ghost } = history.end;
   for (const leader of ghost === null ? [] : allLeaders(ghost)) {
@@ -69,7 +72,7 @@ export function electionOf(history: History, server: ServerId, term: Term, befor
   );
 }
 
-/** The event in which the entry came into the world, at the leader of its term; null for those a run starts with. */
+/** Returns the event in which the leader of `term` created the entry; null for entries from the starting logs. */
 export function creationOf(history: History, index: Index, term: Term, before: EventId): SimEvent | null {
   const { ghost } = history.end;
   for (const record of ghost === null ? [] : allTerms(ghost)) {
@@ -79,7 +82,7 @@ export function creationOf(history: History, index: Index, term: Term, before: E
   return lastEventWhere(history, before, EventMark.append, 0, (event) => gainedEntry(event, index, term));
 }
 
-/** Whether the server's log held the entry after the event and not before it. */
+/** Whether the event added the entry to the server's log. */
 export function gainedEntry({ before, after }: SimEvent, index: Index, term: Term): boolean {
   return before !== null && after !== null && holdsEntry(after, index, term) && !holdsEntry(before, index, term);
 }
@@ -88,7 +91,7 @@ export function holdsEntry({ persistent }: NonNullable<SimEvent['after']>, index
   return entryAt(persistent.log, index) !== undefined && termAt(persistent.log, index) === term;
 }
 
-/** Where the server's log ended just before `before`. */
+/** Returns the server's last log index just before the event `before`. */
 export function logEndOf(history: History, server: ServerId, before: EventId): Index {
   const changed = lastEventWhere(
     history,
@@ -101,7 +104,7 @@ export function logEndOf(history: History, server: ServerId, before: EventId): I
   return history.world.run.initial?.find(({ id }) => id === server)?.log.length ?? 0;
 }
 
-/** SN-9: what a snapshot covers is committed, so it agrees with whatever a leader has there. */
+/** Entries that a snapshot covers are committed, so they match any leader's log (SN-9). */
 export const logMatchesAt = (log: Log, index: Index, term: Term): boolean =>
   index < log.base.index || termAt(log, index) === term;
 

@@ -1,4 +1,4 @@
-/** What the user's acts do to a link or a server, read off the commands themselves. */
+/** Finds the commands that cut, heal, stop or restart links and servers. */
 import { FIRST_CLIENT } from '../../../sim/commands/params.ts';
 import { clientOfEnvelope } from '../../../sim/state/envelope.ts';
 import type { History } from '../../record/history.ts';
@@ -7,9 +7,9 @@ import { CLIENT, type EventId, type RunCommand, type SimEvent } from '../../../s
 import type { ServerId } from '../../../raft/core/types.ts';
 import { eventOf } from './events.ts';
 
-/** Whether the event is the user's cutting of the way from one server to another. */
-export function cutsLink({ command, refusal }: SimEvent, from: ServerId, to: ServerId): boolean {
-  return command !== null && refusal === null && cutsBetween(command, from, to);
+/** Whether the event is a command that cut the link from one server to another. */
+export function cutsLink({ command, refusal: rejection }: SimEvent, from: ServerId, to: ServerId): boolean {
+  return command !== null && rejection === null && cutsBetween(command, from, to);
 }
 
 function cutsBetween({ name, args }: Pick<RunCommand, 'name' | 'args'>, from: ServerId, to: ServerId): boolean {
@@ -27,16 +27,16 @@ function cutsBetween({ name, args }: Pick<RunCommand, 'name' | 'args'>, from: Se
   }
 }
 
-/** Whether the act opens the way between two servers, or brings `server` back, which was left behind. */
+/** Whether the command restores the link between the two servers, or restarts or resumes `server`. */
 export function reconnects({ name, args }: RunCommand, server: ServerId, other: ServerId): boolean {
-  const are = (a: unknown, b: unknown) => (a === server && b === other) || (a === other && b === server);
+  const isPair = (a: unknown, b: unknown) => (a === server && b === other) || (a === other && b === server);
   switch (name) {
     case 'healAll':
       return true;
     case 'healLink':
-      return are(args['a'], args['b']);
+      return isPair(args['a'], args['b']);
     case 'healOneWay':
-      return are(args['from'], args['to']);
+      return isPair(args['from'], args['to']);
     case 'partition':
       return !separates({ name, args }, server, other);
     case 'restart':
@@ -47,32 +47,32 @@ export function reconnects({ name, args }: RunCommand, server: ServerId, other: 
   }
 }
 
-/** Whether the act keeps `server` from talking with the other one: it cuts a way between them, or stops the server. */
+/** Whether the command cuts a link between the two servers, or stops `server`. */
 export const separates = (command: Pick<RunCommand, 'name' | 'args'>, server: ServerId, other: ServerId): boolean =>
   cutsBetween(command, server, other) ||
   cutsBetween(command, other, server) ||
   (/^(crash|pause|stall)$/.test(command.name) && command.args['server'] === server);
 
-/** Servers that a partition leaves out are on one side more. */
+/** Servers that a partition does not list form one additional side, with index -1. */
 const sideOf = (sides: readonly (readonly ServerId[])[], server: ServerId): number =>
   sides.findIndex((side) => side.includes(server));
 
-/** Whether the event took `server` out: it went down, or stands still. */
+/** Whether the event crashed, paused or stalled `server`. */
 export function stopsServer(event: SimEvent, server: ServerId): boolean {
   return isCommand(event, 'crash', 'pause', 'stall') && event.server === server;
 }
 
-/** Whether the event is one of these acts, carried out. */
-export function isCommand({ command, refusal }: SimEvent, ...names: readonly string[]): boolean {
-  return command !== null && refusal === null && names.includes(command.name);
+/** Whether the event is one of the named commands and was not rejected. */
+export function isCommand({ command, refusal: rejection }: SimEvent, ...names: readonly string[]): boolean {
+  return command !== null && rejection === null && names.includes(command.name);
 }
 
-/** The last act before `before` that cut the way. */
+/** Returns the last command before `before` that cut the link. */
 export function lastCut(history: History, before: EventId, from: ServerId, to: ServerId): SimEvent | null {
   return lastCommand(history, before, (command) => cutsBetween(command, from, to));
 }
 
-/** The act that cut the link on which this event's message is lost, a client's link too. */
+/** Returns the command that cut the link on which this event's message was lost, including a client's link. */
 export function cutThatDropped(history: History, { id, envelope }: SimEvent): SimEvent | null {
   const { from, to } = envelope!;
   if (from !== CLIENT && to !== CLIENT) return lastCut(history, id, from, to);
@@ -83,32 +83,35 @@ export function cutThatDropped(history: History, { id, envelope }: SimEvent): Si
   );
 }
 
-/** The act that kept two servers from talking just before `before`; null where the last such act is undone. */
+/** Returns the command that kept two servers from communicating just before `before`; null if it had been reversed. */
 export function activeSeparation(history: History, before: EventId, a: ServerId, b: ServerId): SimEvent | null {
-  const act = lastCommand(history, before, (command) => separates(command, a, b) || separates(command, b, a));
-  if (act === null) return null;
-  const isStop = stopsServer(act, act.server);
-  const undone = lastCommand(history, before, (command) => {
+  const separation = lastCommand(history, before, (command) => separates(command, a, b) || separates(command, b, a));
+  if (separation === null) return null;
+  const isStop = stopsServer(separation, separation.server);
+  const reversal = lastCommand(history, before, (command) => {
     const isStart = command.name === 'restart' || command.name === 'resume';
-    return isStop ? isStart && command.args['server'] === act.server : !isStart && reconnects(command, a, b);
+    return isStop ? isStart && command.args['server'] === separation.server : !isStart && reconnects(command, a, b);
   });
-  return undone !== null && undone.id > act.id ? null : act;
+  return reversal !== null && reversal.id > separation.id ? null : separation;
 }
 
-/** The crash that a server had not come back from at `before`. */
+/** Returns the server's last crash before `before`. */
 export function lastCrash(history: History, before: EventId, server: ServerId): SimEvent | null {
   return lastCommand(history, before, ({ name, args }) => name === 'crash' && args['server'] === server);
 }
 
-/** The last such act before `before` that was carried out. The run lists them all, so no segment is made again to look. */
+/**
+ * Returns the last matching command before `before` that was not rejected. It searches the run's command list, so only
+ * matching events have to be replayed.
+ */
 export function lastCommand(
   history: History,
   before: EventId,
-  fits: (command: RunCommand) => boolean,
+  matches: (command: RunCommand) => boolean,
 ): SimEvent | null {
   const { end, commandEvents } = history;
-  for (let place = countWhile(commandEvents, (id) => id < before) - 1; place >= 0; place--) {
-    const event = fits(end.run.commands[place]!) ? eventOf(history, commandEvents[place]!) : null;
+  for (let position = countWhile(commandEvents, (id) => id < before) - 1; position >= 0; position--) {
+    const event = matches(end.run.commands[position]!) ? eventOf(history, commandEvents[position]!) : null;
     if (event !== null && event.refusal === null) return event;
   }
   return null;

@@ -1,4 +1,4 @@
-/** Who leads, whom a server can talk to, and what a leader needs, in the true state of the world. */
+/** Finds the leaders and what they need in order to commit, using the global state that no single server can see. */
 import { allVotersIn, receiversOf } from '../../../raft/core/configuration.ts';
 import { entryAt, lastIndex, termAt } from '../../../raft/core/log.ts';
 import { type Leader, NOBODY, type ServerId } from '../../../raft/core/types.ts';
@@ -12,20 +12,26 @@ import { type CommitProgress, commitProgressOf } from '../../../sim/analysis/com
 import { type IsolationReason, isolationReason } from '../../../sim/analysis/reachability.ts';
 import type { World } from '../../../sim/state/world.ts';
 
-/** Whether these servers are enough for the cluster as a whole. By the published rules: what truly commits an entry. */
+/**
+ * Whether these servers form a quorum of the cluster's current configuration. It defaults to the published rules, which
+ * define what is really committed.
+ */
 export const clusterQuorumStatus = (
   world: World,
   agreed: readonly ServerId[],
   rules: Rules = published,
 ): QuorumStatus => quorumStatusOf(rules, currentConfiguration(world), NOBODY, agreed);
 
-/** Whose agreement matters to the cluster as a whole. */
+/** Returns the voters of the cluster's current configuration. */
 export function clusterVoters(world: World): readonly SimNode[] {
-  const deciders = allVotersIn(currentConfiguration(world));
-  return world.nodes.filter(({ id }) => deciders.includes(id));
+  const voters = allVotersIn(currentConfiguration(world));
+  return world.nodes.filter(({ id }) => voters.includes(id));
 }
 
-/** All who lead: first whoever can commit, then the others that run, then those that are paused; newest terms first. */
+/**
+ * Returns all leaders: those that can commit, then other running leaders, then paused ones. Newer terms come first in
+ * each group.
+ */
 export function leadersOf(world: World): readonly SimNode[] {
   const rank = (node: SimNode) => (node.status === 'paused' ? 2 : whyLeaderIsStuck(world, node) === '' ? 0 : 1);
   return world.nodes
@@ -33,10 +39,10 @@ export function leadersOf(world: World): readonly SimNode[] {
     .sort((a, b) => rank(a) - rank(b) || b.server.persistent.currentTerm - a.server.persistent.currentTerm);
 }
 
-/** Who leads, if anybody does. */
+/** Returns the first leader in the order of `leadersOf`, or null if there is none. */
 export const leaderOf = (world: World): SimNode | null => leadersOf(world)[0] ?? null;
 
-/** What keeps a leader from committing anything; '' when nothing does. */
+/** Returns why a leader cannot commit anything, or '' if it can. */
 export function whyLeaderIsStuck(world: World, { id, status, server }: SimNode): IsolationReason | 'paused' {
   if (status === 'paused') return 'paused';
   return isolationReason(connectivityOf(world), { id, currentTerm: server.persistent.currentTerm });
@@ -47,13 +53,13 @@ export function leaderStateOf({ server }: SimNode): Leader | null {
   return role.name === 'leader' ? role : null;
 }
 
-/** MC-8: whoever is no member is sent nothing. */
+/** Whether the leader sends to the server. It sends nothing to non-members (MC-8). */
 export function replicatesTo({ options }: World, leader: SimNode, server: ServerId): boolean {
   const role = leaderStateOf(leader);
   return role !== null && receiversOf(leader.server, role, options).includes(server);
 }
 
-/** What a leader needs before it commits more. */
+/** Returns what a leader needs before it can commit more entries. */
 export function progressOfLeader(world: World, leader: SimNode): CommitProgress {
   const { server } = leader;
   const { log, currentTerm } = server.persistent;

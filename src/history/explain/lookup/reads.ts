@@ -1,4 +1,4 @@
-/** Where the value of a read comes from, and what it should have shown where it is stale. */
+/** Finds the write that a read observed, and the write that a stale read missed. */
 import { entryAt, type Log, termAt } from '../../../raft/core/log.ts';
 import type { Index } from '../../../raft/core/types.ts';
 import { allLeaders } from '../../../sim/state/ghost.ts';
@@ -13,28 +13,33 @@ import type { ServerResponse } from './operations.ts';
 import { creationOf, eventOf, termAfter } from './events.ts';
 import type { StaleReadDiagnosis } from '../types.ts';
 
-/** With the entries that a snapshot took in the same event. */
+/** Returns the log after the event, including any entries that the same event compacted. */
 export const logBeforeCompaction = ({ uncompacted, after }: SimEvent): Log => (uncompacted ?? after!).persistent.log;
 
-/** Where a leader took the last write of the key that this answer shows. Null for none, or one within a snapshot. */
+/**
+ * Returns the event that created the last write that this read observed; null if there is none or it has been
+ * compacted.
+ */
 export function writeObservedBy(history: History, { event, place }: ServerResponse): SimEvent | null {
-  const answer = responseHappenings(event)[place]!;
-  if (answer.what !== 'answersRead') return null;
+  const response = responseHappenings(event)[place]!;
+  if (response.what !== 'answersRead') return null;
   const log = logBeforeCompaction(event);
   let machine = stateMachineAt(log, log.base.index);
   let last = 0;
-  // Only the state machine knows which entries sessions have kept from being executed.
-  for (const entry of log.entries.slice(0, Math.min(log.length, Math.max(0, answer.index - log.base.index)))) {
+  // The entries are applied again, because only the state machine knows which commands the sessions skipped.
+  for (const entry of log.entries.slice(0, Math.min(log.length, Math.max(0, response.index - log.base.index)))) {
     const { values } = machine;
     machine = applyEntry(machine, entry);
     const { payload } = entry;
-    if (machine.values !== values && payload.kind === 'command' && payload.command['key'] === answer.key)
+    if (machine.values !== values && payload.kind === 'command' && payload.command['key'] === response.key)
       last = entry.index;
   }
   return last === 0 ? null : creationOf(history, last, termAt(log, last), event.id);
 }
 
-/** CL-3: the earlier entry with the same session and number; 0 where a snapshot has taken it. */
+/**
+ * Returns the index of the earlier entry with the same session and sequence number (CL-3); 0 if it has been compacted.
+ */
 export function firstExecutionIndex(log: Log, repeat: Index): Index {
   const payload = entryAt(log, repeat)?.payload;
   if (payload?.kind !== 'command') return 0;
@@ -46,7 +51,7 @@ export function firstExecutionIndex(log: Log, repeat: Index): Index {
 
 export interface StaleReadExplanation {
   readonly diagnosis: StaleReadDiagnosis;
-  /** Where a client heard of the newer state, and where the server's successor was elected. */
+  /** The events in which a client saw the newer state, and in which the newer leader was elected. */
   readonly heard: SimEvent | null;
   readonly elected: SimEvent | null;
 }
@@ -56,11 +61,11 @@ export function explainStaleRead(
   history: History,
   { event, place, operation: read }: ServerResponse,
 ): StaleReadExplanation | null {
-  const answer = responseHappenings(event)[place]!;
-  if (answer.what !== 'answersRead' || read === null) return null;
+  const response = responseHappenings(event)[place]!;
+  if (response.what !== 'answersRead' || read === null) return null;
   const evidence = findStaleReadEvidence(
     history.end,
-    { ...answer, invokedBy: read.invokedBy },
+    { ...response, invokedBy: read.invokedBy },
     { executedAt: (operation) => tookEffectAt(history, operation) },
   );
   if (evidence === null) return null;
@@ -71,7 +76,7 @@ export function explainStaleRead(
   const elected = electionAfter(history, event);
   const newer = { client: other.client, isRead: other.way !== null, value, index };
   return {
-    diagnosis: { kind: 'stale', server: event.server, answer, newer, successor: elected?.server ?? 0 },
+    diagnosis: { kind: 'stale', server: event.server, answer: response, newer, successor: elected?.server ?? 0 },
     heard: eventOf(history, other.returnedBy),
     elected,
   };
@@ -81,7 +86,7 @@ function tookEffectAt(history: History, { remark, index, answeredBy }: SimOperat
   return remark === 'repeated' ? firstExecutionIndex(logBeforeCompaction(eventOf(history, answeredBy)!), index) : index;
 }
 
-/** The first election of a term that the server of this event knows nothing of. */
+/** Returns the first election in a term later than the term of this event's server. */
 function electionAfter(history: History, event: SimEvent): SimEvent | null {
   const { ghost } = history.end;
   const later = [...(ghost === null ? [] : allLeaders(ghost))].filter(
