@@ -1,4 +1,4 @@
-/** Files of every kind for tests that go wrong with them: those of the library, and every block of the README. */
+/** Valid scenario files for tests: the built-in scenarios, and the complete examples in the manual. */
 import { readdirSync, readFileSync } from 'node:fs';
 
 const libraryFolder = new URL('../../../../content/scenarios/', import.meta.url);
@@ -6,9 +6,12 @@ const library = readdirSync(libraryFolder, { recursive: true, encoding: 'utf8' }
   .filter((name) => name.endsWith('.json'))
   .map((name) => readFileSync(new URL(name, libraryFolder), 'utf8'));
 
-/** Of the README: whole files, each under what it shows. */
-export const readmeExamples: readonly string[] = [
-  ...readFileSync(new URL('../../README.md', import.meta.url), 'utf8').matchAll(/```json\n(\{\n.*?\n\})\n```/gs),
-].map(([, text]) => text!);
+/** The Markdown of the manual's page on scenario files. */
+export const manualPage = readFileSync(new URL('../../../../../docs/scenarios.md', import.meta.url), 'utf8');
 
-export const examples: readonly string[] = [...library, ...readmeExamples];
+export const manualExamples: readonly string[] = Array.from(
+  manualPage.matchAll(/```json\n(\{\n.*?\n\})\n```/gs),
+  ([, text]) => text!,
+);
+
+export const examples: readonly string[] = [...library, ...manualExamples];

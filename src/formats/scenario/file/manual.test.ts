@@ -1,0 +1,74 @@
+/** Checks that the examples in docs/scenarios.md can be copied as they are, and that its reference tables are complete. */
+import { describe, expect, test } from 'vitest';
+import { MUTANT_IDS } from '../../../raft/mutants/index.ts';
+import { CONDITIONS } from '../../../sim/conditions/index.ts';
+import { OPTIONS, SETTINGS } from '../../../sim/index.ts';
+import { STANDARD_NAMES, standardName } from '../../former-names.ts';
+import { EXPECTATIONS } from '../expectations/index.ts';
+import { runScenario } from '../runner/runner.ts';
+import { toMilliseconds } from '../values/schemas.ts';
+import { readScenario } from './reader.ts';
+import { STEP_KINDS } from './schema.ts';
+import { manualExamples, manualPage } from './testing/examples.ts';
+
+const fragments = Array.from(manualPage.matchAll(/`(\{ .+? \})`/g), ([, text]) => text!);
+const valuesOfField = (field: string): string[] =>
+  fragments.map((text) => new RegExp(`^\\{.*"${field}": "(\\w+)"`).exec(text)?.[1] ?? '');
+
+/** Wraps a condition or an expectation in a step. A fragment that is already a step is returned unchanged. */
+function toStep(fragment: string): string {
+  if (/^\{ "(at|after|when|do)"/.test(fragment)) return fragment;
+  return fragment.startsWith('{ "condition"') ? `{ "when": ${fragment} }` : `{ "expect": ${fragment} }`;
+}
+
+/** The page without the spaces that align its tables. */
+const compactPage = manualPage.replaceAll(/ +/g, ' ');
+
+test('finds the complete files and the inline examples', () => {
+  expect(manualExamples.length).toBe(5);
+  expect(fragments.length).toBeGreaterThan(100);
+});
+
+test.each(manualExamples)('complete example %# is valid and meets its expectations', (text) => {
+  const read = readScenario(text);
+  expect(read.ok ? [] : read.problems).toEqual([]);
+  if (read.ok) expect(runScenario(read.scenario).failures).toEqual([]);
+});
+
+test.each(fragments)('%s is valid', (text) => {
+  const read = readScenario(`{ "raftarium": 1, "title": "T", "steps": [${toStep(text)}] }`);
+  expect(read.ok ? [] : read.problems).toEqual([]);
+});
+
+describe('the reference', () => {
+  test.each(STEP_KINDS.map(({ id }) => standardName(id)))('has an example of the action %s', (name) =>
+    expect(valuesOfField('do')).toContain(name),
+  );
+
+  test.each(CONDITIONS.map(({ id }) => standardName(id)))('has an example of the condition %s', (name) =>
+    expect(valuesOfField('condition')).toContain(name),
+  );
+
+  test.each(EXPECTATIONS.map(({ id }) => id))('has an example of the expectation %s', (name) =>
+    expect(compactPage).toContain(`| \`{ "${name}": `),
+  );
+
+  test('lists every option and every broken rule', () => {
+    const names = [...OPTIONS.map(({ id }) => id), ...MUTANT_IDS].map(standardName);
+    const [reference = ''] = manualPage.split('## Compatibility');
+    expect(names.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
+  });
+
+  test.each(SETTINGS)('gives the range and the default of the setting $id', (setting) => {
+    const [min, max, initial] = [setting.min, setting.max, setting.default].map((value) =>
+      setting.unit === 'ms' ? toMilliseconds(value) : value,
+    );
+    const row = compactPage.split('\n').find((line) => line.startsWith(`| \`${standardName(setting.id)}\` |`));
+    expect(row).toContain(`| ${min} to ${max} | ${initial} |`);
+  });
+
+  test('lists every former name next to its standard name', () => {
+    const pairs = Array.from(STANDARD_NAMES, ([former, standard]) => `| \`${former}\` | \`${standard}\` |`);
+    expect(pairs.filter((pair) => !compactPage.includes(pair))).toEqual([]);
+  });
+});
