@@ -81,10 +81,11 @@ describe('the commands in the manual', () => {
 });
 
 describe('the links in the manual', () => {
-  // The bare `#1` is how the manual refers to the format of run links.
+  // Patterns are not links: the bare `#1`, and anything with a placeholder such as `<id>`.
   const links = codeExamples
     .filter(({ marker }) => marker !== 'output')
-    .flatMap(({ text }) => text.match(/(?<=^|example\.org\S*)#(?:[a-z]|1\w)[^\s"']*/g) ?? []);
+    .flatMap(({ text }) => text.match(/(?<=^|example\.org\S*)#(?:[a-z]|1\w)[^\s"']*/g) ?? [])
+    .filter((text) => !text.includes('<'));
 
   test('are found', () => expect(links.length).toBeGreaterThan(15));
 
