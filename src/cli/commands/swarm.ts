@@ -194,7 +194,7 @@ const RECOVERY_FAILURES: Readonly<Record<RandomRunResult['missing'], string>> = 
   '': 'the cluster recovered',
   leader: 'no leader was elected',
   commit: 'no write was committed',
-  stability: 'the leader kept changing',
+  stability: 'the leader changed again',
   copies: 'a server did not catch up with the leader',
   members: 'a membership change neither finished nor was aborted',
   read: 'a read received no response',

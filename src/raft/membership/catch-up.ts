@@ -55,8 +55,9 @@ function beginRound(turn: Turn, leader: Leader, servers: readonly ServerId[], ro
 }
 
 /**
- * The round's timer has expired, so the round is slow. The change is aborted if none of the servers that the round is waiting
- * for has made progress. A server that has finished the round still acknowledges new entries, which must not hide a dead one.
+ * The round's timer has expired, so the round is slow. The change is aborted if none of the servers that the round is
+ * waiting for has made progress. A server that has finished the round still acknowledges new entries, which must not
+ * hide a dead one.
  */
 export function handleCatchUpTimeout(turn: Turn, leader: Leader, { rules }: Options): void {
   const { catchUp } = extrasIn(leader);

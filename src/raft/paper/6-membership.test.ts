@@ -179,29 +179,26 @@ describe('a removed server', () => {
   test.each([
     ['removed', []],
     ['demoted to learner', [1]],
-  ])(
-    'MC-10: in a two-server cluster, a leader that is %s may have to win another election to commit that change',
-    (_, learners) => {
-      const cluster = createCluster(2);
-      cluster.changeMembers(1, [2], learners);
-      cluster.take(() => true);
-      cluster.crash(1);
-      cluster.restart(1);
-      // S2 has not received the change, and cannot win because S1's log is longer.
-      cluster.timeout(2);
-      cluster.settle();
-      expect(cluster.isLeader(2)).toBe(false);
-      for (let tries = 0; tries < 2; tries++) cluster.timeout(1);
-      expect(cluster.isLeader(1)).toBe(false);
-      cluster.settle();
-      expect(cluster.isLeader(1)).toBe(true);
-      cluster.client(1);
-      cluster.settle();
-      expect([cluster.isLeader(1), cluster.members(2)]).toEqual([false, cluster.members(1)]);
-      cluster.timeout(2);
-      expect(cluster.isLeader(2)).toBe(true);
-    },
-  );
+  ])('MC-10: a leader that is %s may need reelection to commit that change', (_, learners) => {
+    const cluster = createCluster(2);
+    cluster.changeMembers(1, [2], learners);
+    cluster.take(() => true);
+    cluster.crash(1);
+    cluster.restart(1);
+    // S2 has not received the change, and cannot win because S1's log is longer.
+    cluster.timeout(2);
+    cluster.settle();
+    expect(cluster.isLeader(2)).toBe(false);
+    for (let tries = 0; tries < 2; tries++) cluster.timeout(1);
+    expect(cluster.isLeader(1)).toBe(false);
+    cluster.settle();
+    expect(cluster.isLeader(1)).toBe(true);
+    cluster.client(1);
+    cluster.settle();
+    expect([cluster.isLeader(1), cluster.members(2)]).toEqual([false, cluster.members(1)]);
+    cluster.timeout(2);
+    expect(cluster.isLeader(2)).toBe(true);
+  });
 
   test.each([
     ['deposes the leader', {}, 2],
