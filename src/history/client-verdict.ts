@@ -76,7 +76,7 @@ export type AnomalyCause = { readonly event: EventId; readonly at: Micros; reado
       readonly applied: Index;
       readonly missingIndex: Index;
       /** The newer leader, if the server still believed that it was the leader; otherwise 0. */
-      readonly successor: ServerId;
+      readonly newLeader: ServerId;
       readonly reason: AnomalyReason | null;
     }
   | {
@@ -110,12 +110,12 @@ export interface LinearizationTail {
   readonly nextViolation: EventId | null;
 }
 
-/** The results of replaying one branch with each read mode (`ways`), up to the time `until`. */
+/** The results of replaying one branch with each read mode, up to the time `until`. */
 export interface ReadModeComparison {
   readonly until: Micros;
   /** The read to compare; null if it does not occur in every replay. */
   readonly read: OperationBar | null;
-  readonly ways: readonly ReadModeOutcome[];
+  readonly outcomes: readonly ReadModeOutcome[];
 }
 
 export interface ReadModeOutcome {

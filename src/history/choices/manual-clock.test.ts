@@ -86,10 +86,10 @@ test('produces a split vote when two candidates get two votes each and the fifth
   deliver(world, 'voteRequest', 5, 4);
   deliver(world, 'voteGranted', 2, 1);
   deliver(world, 'voteGranted', 4, 5);
-  expect(happeningsOf(deliver(world, 'voteRequest', 1, 4))).toContain('refusesVote');
-  expect(happeningsOf(deliver(world, 'voteRequest', 5, 2))).toContain('refusesVote');
-  expect(happeningsOf(deliver(world, 'voteRequest', 5, 1))).toContain('refusesVote');
-  expect(happeningsOf(deliver(world, 'voteRequest', 1, 5))).toContain('refusesVote');
+  expect(happeningsOf(deliver(world, 'voteRequest', 1, 4))).toContain('deniesVote');
+  expect(happeningsOf(deliver(world, 'voteRequest', 5, 2))).toContain('deniesVote');
+  expect(happeningsOf(deliver(world, 'voteRequest', 5, 1))).toContain('deniesVote');
+  expect(happeningsOf(deliver(world, 'voteRequest', 1, 5))).toContain('deniesVote');
   const [s1, , s3, , s5] = world.nodes.map(({ server }) => server);
   expect([s1, s5].map((server) => server!.volatile.role)).toMatchObject([
     { name: 'candidate', votes: [0, 1, 1, 0, 0, 0] },
@@ -179,9 +179,9 @@ describe('availability extensions', () => {
 
   test('with PreVote, a server denies pre-votes until the user expires its leader-contact timer', () => {
     const world = worldWithLeader(['preVote']);
-    expect(happeningsOf(fire(world, 3))).toContain('asksFirst');
-    expect(happeningsOf(deliver(world, 'preVoteRequest', 3, 2))).toContain('refusesPreVote');
-    expect(happeningsOf(fire(world, 2, 'silence'))).toContain('missesLeader');
+    expect(happeningsOf(fire(world, 3))).toContain('startsPreVote');
+    expect(happeningsOf(deliver(world, 'preVoteRequest', 3, 2))).toContain('deniesPreVote');
+    expect(happeningsOf(fire(world, 2, 'silence'))).toContain('losesLeaderContact');
     fire(world, 3);
     const granted = listChoices(world).filter(({ then }) => then.happenings.some(({ what }) => what === 'wouldVote'));
     expect(granted.length).toBeGreaterThan(0);
@@ -202,7 +202,7 @@ describe('availability extensions', () => {
       deliver(world, 'stored', 2, 1);
       advanceTo(world, world.now + MANUAL_STEP_TIME);
       executeCommand(world, 'transfer', { server: 1, to: 3 });
-      expect(happeningsOf(fire(world, 1))).toContain('leadsOn');
+      expect(happeningsOf(fire(world, 1))).toContain('abortsTransfer');
       expect(leaderOf(world)).toBe(1);
     },
   );
@@ -264,8 +264,8 @@ test('transfers a snapshot chunk by chunk', () => {
   executeCommand(world, 'drop', { message: lost.id });
   fire(world, 1, 'heartbeat');
   // An empty state machine serializes to two characters, so the snapshot has two chunks.
-  expect(happeningsOf(deliver(world, 'snapshot', 1, 3))).toContain('takesPart');
-  expect(happeningsOf(deliver(world, 'snapshotPart', 3, 1))).toContain('sendsPart');
+  expect(happeningsOf(deliver(world, 'snapshot', 1, 3))).toContain('receivesChunk');
+  expect(happeningsOf(deliver(world, 'snapshotPart', 3, 1))).toContain('sendsChunk');
   expect(happeningsOf(deliver(world, 'snapshot', 1, 3))).toContain('installs');
   deliver(world, 'stored', 3, 1);
   expect(world.nodes.map(({ server }) => server.persistent.log.base.index)).toEqual([1, 0, 1]);

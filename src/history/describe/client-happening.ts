@@ -85,7 +85,7 @@ export type ServingHappening =
       readonly by: ReadModeId | 'applying';
     }
   | {
-      readonly what: 'refusesRead';
+      readonly what: 'rejectsRead';
       readonly client: number;
       readonly leader: ServerId;
       readonly because: 'notLeader' | 'noReadIndex' | 'tooMany';
@@ -115,7 +115,7 @@ export type ServingHappening =
   /** The leader extends its lease (LL-1). `until` is a time on the leader's own clock. */
   | { readonly what: 'renewsLease'; readonly round: number; readonly until: Micros }
   /** The server ignores candidates although it knows no leader, because a lease may still depend on it (LL-2). */
-  | { readonly what: 'honoursLease' }
+  | { readonly what: 'honorsLease' }
   /** A session opens (CL-2) or expires (CL-5). Its id is the index of the entry that opened it. */
   | { readonly what: 'opensSession'; readonly session: Index }
   | { readonly what: 'expiresSession'; readonly session: Index }

@@ -44,7 +44,7 @@ test('describes each event of an election', () => {
   ]);
   expect(execute(world, 'timeout', { server: 3 })[0]).toMatchObject({ what: 'startsElection', term: 1 });
   expect(deliver(world, 'voteRequest', 3, 2)).toEqual([
-    { what: 'refusesVote', candidate: 3, term: 1, rule: 'RV-2', facts: { votedFor: 1, term: 1 } },
+    { what: 'deniesVote', candidate: 3, term: 1, rule: 'RV-2', facts: { votedFor: 1, term: 1 } },
   ]);
   expect(deliver(world, 'voteGranted', 2, 1)).toEqual([
     { what: 'becomesLeader', term: 1, votes: 2, of: 3 },
@@ -73,7 +73,7 @@ test('describes each event of a write', () => {
     { what: 'clientHears', client: 1, from: 2, command: 'x=1', answer: 'notLeader' },
   ]);
   expect(deliver(world, 'clientRequest', 0, 1)).toEqual([
-    { what: 'takesCommand', index: 1, command: 'x=1', term: 1, client: 1 },
+    { what: 'appendsCommand', index: 1, command: 'x=1', term: 1, client: 1 },
   ]);
   expect(deliver(world, 'append', 1, 2)).toEqual([{ what: 'stores', leader: 1, first: 1, last: 1 }]);
   deliver(world, 'stored', 2, 1);
@@ -99,7 +99,7 @@ test('describes a log conflict: the rejection, the lower nextIndex and the delet
   deliver(world, 'voteGranted', 3, 1);
   expect(deliver(world, 'heartbeat', 1, 2)).toEqual([
     {
-      what: 'refusesEntries',
+      what: 'rejectsEntries',
       leader: 1,
       rule: 'AE-2',
       facts: { prevLogIndex: 2, prevLogTerm: 3, ownTerm: 2, ownLastIndex: 3 },
@@ -107,7 +107,7 @@ test('describes a log conflict: the rejection, the lower nextIndex and the delet
     { what: 'followsLeader', leader: 1, term: 4, was: 'follower' },
     { what: 'adoptsTerm', term: 4, from: 1, was: 'follower' },
   ]);
-  expect(deliver(world, 'mismatch', 2, 1)).toEqual([{ what: 'stepsBack', follower: 2, nextIndex: 2, was: 3 }]);
+  expect(deliver(world, 'mismatch', 2, 1)).toEqual([{ what: 'lowersNextIndex', follower: 2, nextIndex: 2, was: 3 }]);
   expect(deliver(world, 'append', 1, 2)).toEqual([
     { what: 'removes', first: 2, last: 3, terms: [2, 2] },
     { what: 'stores', leader: 1, first: 2, last: 2 },
@@ -141,7 +141,7 @@ test('MC-9: a removed leader responds to the last command it commits before step
   const last = messagesInFlight(world).findLast((message) => messageKind(message) === 'stored' && message.from === 3);
   expect(execute(world, 'deliver', { message: last!.id })).toEqual(
     expect.arrayContaining([
-      { what: 'leavesOffice', index: 2 },
+      { what: 'stepsDownAfterRemoval', index: 2 },
       { what: 'answersClient', client: 1, command: 'x=2', status: 'applied', result: '2' },
       { what: 'applies', index: 3, command: 'x=2' },
     ]),

@@ -101,7 +101,7 @@ test('reports the actual time since the last leader contact when the user expire
   const sinceContact = world.now - nodeOf(world, followerOf(world)).silence.setAt;
   expect(sinceContact).toBeLessThan(world.dials.electionTimeoutMin);
   expect(happenings).toContainEqual({
-    what: 'missesLeader',
+    what: 'losesLeaderContact',
     leader: leaderOf(world),
     waited: sinceContact,
     rule: 'CQ-3',

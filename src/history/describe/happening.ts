@@ -43,7 +43,7 @@ export type Happening =
   | { readonly what: 'sendsHeartbeats'; readonly term: Term; readonly entries: number; readonly alone?: true }
   | { readonly what: 'votes'; readonly candidate: ServerId; readonly term: Term; readonly again: boolean }
   | {
-      readonly what: 'refusesVote';
+      readonly what: 'deniesVote';
       readonly candidate: ServerId;
       readonly term: Term;
       readonly rule: RuleId;
@@ -88,8 +88,8 @@ export type Happening =
     }
   | { readonly what: 'stores'; readonly leader: ServerId; readonly first: Index; readonly last: Index }
   /** The follower already had every entry in the request, because of a duplicate or an overlap (AE-8). */
-  | { readonly what: 'hasAlready'; readonly leader: ServerId; readonly last: Index }
-  | { readonly what: 'refusesEntries'; readonly leader: ServerId; readonly rule: RuleId; readonly facts: Facts }
+  | { readonly what: 'alreadyHasEntries'; readonly leader: ServerId; readonly last: Index }
+  | { readonly what: 'rejectsEntries'; readonly leader: ServerId; readonly rule: RuleId; readonly facts: Facts }
   | { readonly what: 'removes'; readonly first: Index; readonly last: Index; readonly terms: readonly Term[] }
   | ({
       readonly what: 'countsCopy';
@@ -100,7 +100,7 @@ export type Happening =
       /** Set if this replica does not count, because its server is a learner (LN-1) or is not a member. */
       readonly as?: 'learner' | 'none';
     } & CountedGroup)
-  | { readonly what: 'stepsBack'; readonly follower: ServerId; readonly nextIndex: Index; readonly was: Index }
+  | { readonly what: 'lowersNextIndex'; readonly follower: ServerId; readonly nextIndex: Index; readonly was: Index }
   | {
       readonly what: 'commits';
       readonly first: Index;
@@ -125,14 +125,14 @@ export type Happening =
    * previous role.
    */
   | {
-      readonly what: 'asksFirst';
+      readonly what: 'startsPreVote';
       readonly term: Term;
       readonly waited: Micros;
       readonly was: Exclude<RoleName, 'leader'>;
     }
   | { readonly what: 'wouldVote'; readonly candidate: ServerId; readonly term: Term }
   | {
-      readonly what: 'refusesPreVote';
+      readonly what: 'deniesPreVote';
       readonly candidate: ServerId;
       readonly term: Term;
       readonly rule: RuleId;
@@ -151,12 +151,12 @@ export type Happening =
    * Leader stickiness (CQ-3): the server ignores `candidate` and its term. `leader` is 0 if the reason is a lease that
    * may still be valid (LL-2).
    */
-  | { readonly what: 'staysLoyal'; readonly candidate: ServerId; readonly term: Term; readonly leader: ServerId }
+  | { readonly what: 'ignoresCandidate'; readonly candidate: ServerId; readonly term: Term; readonly leader: ServerId }
   /**
    * The server has not heard from its leader for `waited`. That is the minimum election timeout, unless the user
    * expired the timer early.
    */
-  | { readonly what: 'missesLeader'; readonly leader: ServerId; readonly waited: Micros; readonly rule: RuleId }
+  | { readonly what: 'losesLeaderContact'; readonly leader: ServerId; readonly waited: Micros; readonly rule: RuleId }
   /**
    * The result of CheckQuorum (CQ-1). `heard` counts the servers that responded since the last check, including the
    * leader.
@@ -164,12 +164,12 @@ export type Happening =
   | ({ readonly what: 'checksQuorum' } & QuorumCheck)
   | ({ readonly what: 'resigns'; readonly term: Term } & QuorumCheck)
   /**
-   * The three steps of a leadership transfer, in order: it starts, the leader sends TimeoutNow, or it times out (LT-1
+   * The steps of a leadership transfer: it starts, the leader sends TimeoutNow, or it times out (LT-1
    * to LT-4).
    */
-  | { readonly what: 'handsOver'; readonly to: ServerId }
-  | { readonly what: 'letsLead'; readonly to: ServerId }
-  | { readonly what: 'leadsOn'; readonly to: ServerId }
+  | { readonly what: 'transfersLeadership'; readonly to: ServerId }
+  | { readonly what: 'sendsTimeoutNow'; readonly to: ServerId }
+  | { readonly what: 'abortsTransfer'; readonly to: ServerId }
   /** The leader delays a membership change (MC-4, MC-5, LT-1). `index` is the latest configuration entry. */
   | { readonly what: 'waitsToChange'; readonly rule: ChangeBlocker; readonly index: Index }
   /** New servers start a round of catching up to entry `upTo`, or finish the last round in time (MC-7). */
@@ -184,7 +184,7 @@ export type Happening =
    * slow.
    */
   | {
-      readonly what: 'givesUpChange';
+      readonly what: 'abortsChange';
       readonly servers: readonly ServerId[];
       readonly round: number;
       readonly silent: boolean;
@@ -194,7 +194,7 @@ export type Happening =
    * C_new.
    */
   | {
-      readonly what: 'changesMembers';
+      readonly what: 'appendsConfiguration';
       readonly index: Index;
       readonly configuration: Configuration;
       readonly step: ConfigurationStep;
@@ -203,18 +203,18 @@ export type Happening =
    * The latest configuration in a follower's log changed (MC-2). `index` is 0 if it reverted because an entry was
    * deleted.
    */
-  | { readonly what: 'learnsMembers'; readonly index: Index; readonly configuration: Configuration }
+  | { readonly what: 'learnsConfiguration'; readonly index: Index; readonly configuration: Configuration }
   /** The leader steps down because entry `index`, which removes it from the voters, is committed (MC-9). */
-  | { readonly what: 'leavesOffice'; readonly index: Index }
+  | { readonly what: 'stepsDownAfterRemoval'; readonly index: Index }
   /**
    * The election timer was forced to expire, but the server is not a voter and starts no election (LN-1). `newcomer` is
    * a new server that has no configuration yet.
    */
-  | { readonly what: 'doesNotStand'; readonly because: 'learner' | 'removed' | 'newcomer' }
+  | { readonly what: 'doesNotCampaign'; readonly because: 'learner' | 'removed' | 'newcomer' }
   /** A snapshot replaced all entries up to `last` (SN-1). */
   | { readonly what: 'compacts'; readonly last: Index }
   /** The follower received a snapshot chunk that is not the last (SN-5). `part` counts from 1. */
-  | { readonly what: 'takesPart'; readonly leader: ServerId; readonly last: Index; readonly part: number }
+  | { readonly what: 'receivesChunk'; readonly leader: ServerId; readonly last: Index; readonly part: number }
   /** The follower installed a snapshot that ends at `last` and discarded `removed` entries from its log (SN-8). */
   | { readonly what: 'installs'; readonly leader: ServerId; readonly last: Index; readonly removed: number }
   /** The follower already has every entry that the snapshot covers (SN-6, SN-7). */
@@ -223,7 +223,7 @@ export type Happening =
    * The leader sends a snapshot chunk because it has compacted entry `next`, which the follower needs (SN-3, SN-5).
    */
   | {
-      readonly what: 'sendsPart';
+      readonly what: 'sendsChunk';
       readonly to: ServerId;
       readonly next: Index;
       readonly last: Index;
@@ -233,7 +233,7 @@ export type Happening =
       readonly again: boolean;
     }
   | {
-      readonly what: 'takesCommand';
+      readonly what: 'appendsCommand';
       readonly index: Index;
       readonly command: string;
       readonly term: Term;

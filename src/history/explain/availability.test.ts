@@ -26,13 +26,13 @@ describe('the causal chain', () => {
   test('of an election includes its pre-vote', () => {
     const { history, leader } = settledCluster(ETCD);
     issueCommand(history, 'partition', { sides: [[leader]] });
-    const preVote = stepUntil(history, 'asksFirst', ({ server }) => server !== leader);
+    const preVote = stepUntil(history, 'startsPreVote', ({ server }) => server !== leader);
     const s = preVote.server;
-    expect(chainOf(history, preVote.id)).toEqual(['partition: silence', `S${s} asksFirst: self`]);
+    expect(chainOf(history, preVote.id)).toEqual(['partition: silence', `S${s} startsPreVote: self`]);
     const election = stepUntil(history, 'startsElection');
     expect(chainOf(history, election.id)).toEqual([
       'partition: silence',
-      `S${s} asksFirst: message`,
+      `S${s} startsPreVote: message`,
       `S${election.envelope!.from} wouldVote: message`,
       `S${s} startsElection: self`,
     ]);
@@ -73,12 +73,12 @@ describe('the causal chain', () => {
     const { history, leader, others } = settledCluster(ETCD);
     const [unreachable] = others;
     issueCommand(history, 'cutOneWay', { from: leader, to: unreachable });
-    const { id, server } = stepUntil(history, 'staysLoyal', (event) => event.server !== leader);
+    const { id, server } = stepUntil(history, 'ignoresCandidate', (event) => event.server !== leader);
     expect(chainOf(history, id)).toEqual([
       `S${leader} sendsHeartbeats: message`,
       `S${server} hearsHeartbeat: state`,
-      `S${unreachable} asksFirst: message`,
-      `S${server} staysLoyal: self`,
+      `S${unreachable} startsPreVote: message`,
+      `S${server} ignoresCandidate: self`,
     ]);
   });
 
@@ -105,8 +105,8 @@ describe('the causal chain', () => {
     const [to] = others;
     issueCommand(history, 'pause', { server: to });
     issueCommand(history, 'transfer', { server: leader, to });
-    const { id } = stepUntil(history, 'leadsOn');
-    expect(chainOf(history, id)).toEqual([`S${leader} transfer: timer`, `S${leader} leadsOn: self`]);
+    const { id } = stepUntil(history, 'abortsTransfer');
+    expect(chainOf(history, id)).toEqual([`S${leader} transfer: timer`, `S${leader} abortsTransfer: self`]);
   });
 });
 
@@ -119,10 +119,15 @@ describe('the diagnosis', () => {
     wait(history, 40 * MS);
     issueCommand(history, 'transfer', { server: leader, to });
     const diagnose = () => explain(history, { about: 'role', server: leader }).diagnosis;
-    const transfer = { kind: 'handsOver', leader, to, at: history.world.nodes[leader - 1]!.election.deadline };
+    const transfer = {
+      kind: 'transfersLeadership',
+      leader,
+      to,
+      at: history.world.nodes[leader - 1]!.election.deadline,
+    };
     expect(diagnose()).toEqual({ ...transfer, missing: { server: to, because: 'cut', at: Infinity } });
     issueCommand(history, 'healAll', {});
-    stepUntil(history, 'letsLead');
+    stepUntil(history, 'sendsTimeoutNow');
     expect(diagnose()).toEqual({ ...transfer, missing: null });
     stepUntil(history, 'becomesLeader');
     expect(diagnose()).toBeNull();
@@ -133,7 +138,7 @@ describe('the diagnosis', () => {
       const { history, leader, others } = settledCluster(options);
       const [unreachable, ...connected] = others;
       issueCommand(history, 'cutOneWay', { from: leader, to: unreachable });
-      stepUntil(history, 'asksFirst');
+      stepUntil(history, 'startsPreVote');
       wait(history, 30 * MS);
       const { diagnosis } = explain(history, { about: 'role', server: unreachable });
       const sticky = { because: 'sticky', at: Infinity, votedFor: 0, leader };

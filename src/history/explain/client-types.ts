@@ -55,5 +55,5 @@ export interface StaleReadDiagnosis {
     readonly index: Index;
   };
   /** The leader of a later term than the server knew of; 0 if there is none. */
-  readonly successor: ServerId;
+  readonly newLeader: ServerId;
 }

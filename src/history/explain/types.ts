@@ -206,7 +206,7 @@ export type Diagnosis =
    * `at`.
    */
   | {
-      readonly kind: 'handsOver';
+      readonly kind: 'transfersLeadership';
       readonly leader: ServerId;
       readonly to: ServerId;
       readonly at: Micros;

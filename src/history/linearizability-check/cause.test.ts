@@ -114,7 +114,7 @@ test('reports the write that a stale read missed, and its value only while the k
       { client: 1, op: 'get', value: '1' },
     ],
     newer: '2',
-    cause: { kind: 'stale', successor: 3, applied: 2, missingIndex: 4 },
+    cause: { kind: 'stale', newLeader: 3, applied: 2, missingIndex: 4 },
   });
   expect(conflictIn(playScript(history, [set('3', 3, 2), 60]))).toMatchObject({ missed: { value: '2' }, newer: null });
 });

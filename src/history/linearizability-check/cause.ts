@@ -42,7 +42,7 @@ export function findStaleReadCause(
     const missedEntry = writesTo(history, operationKey(read), read.index, seenIndex).at(-1)?.entry;
     if (missedEntry === undefined) continue;
     const response = eventOf(history, read.answeredBy)!;
-    const facts = { applied: read.index, missingIndex: missedEntry.index, successor: newerLeaderOf(history, response) };
+    const facts = { applied: read.index, missingIndex: missedEntry.index, newLeader: newerLeaderOf(history, response) };
     const reason = findStaleReadReason(history, read, response, missedEntry);
     return { read, cause: { kind: 'stale', ...locationOf(response), ...facts, reason } };
   }

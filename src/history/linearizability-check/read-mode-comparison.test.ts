@@ -6,7 +6,7 @@ import { compareReadModes } from './read-mode-comparison.ts';
 
 const never = () => false;
 const table = (steps: Parameters<typeof scriptedHistory>[0]) =>
-  compareReadModes(scriptedHistory(steps), never)!.ways.map(({ way: readMode, read, verdict }) => [
+  compareReadModes(scriptedHistory(steps), never)!.outcomes.map(({ way: readMode, read, verdict }) => [
     readMode,
     read!.value,
     read!.stale === true,
@@ -31,13 +31,13 @@ test('at a deposed leader, the two local read modes are stale, and the others wa
 test('marks the branch’s own read mode and leaves the branch unchanged', () => {
   const history = scriptedHistory([set('1', 1), 60, get('usual', 1), 60]);
   const before = stateHash(history.end);
-  const { ways: outcomes } = compareReadModes(history, never)!;
+  const { outcomes } = compareReadModes(history, never)!;
   expect(outcomes.filter(({ isShown }) => isShown).map(({ way: readMode }) => readMode)).toEqual(['readIndex']);
   expect(stateHash(history.end)).toBe(before);
 });
 
 test('compares busy clients by totals, in which local reads are faster than ReadIndex but can be stale', () => {
-  const { read, ways: outcomes } = compareReadModes(scriptedHistory(busyClients('any', 0)), never)!;
+  const { read, outcomes } = compareReadModes(scriptedHistory(busyClients('any', 0)), never)!;
   const [any, , , readIndex] = outcomes;
   expect([read, any!.stale > 0, readIndex!.stale, any!.wait! < readIndex!.wait!]).toEqual([null, true, 0, true]);
 });

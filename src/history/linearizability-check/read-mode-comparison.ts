@@ -35,7 +35,7 @@ export function compareReadModes(history: History, exhausted: () => boolean): Re
   }
   // Automatic clients issue different operations when responses come earlier or later, so the read may not recur.
   const isInAll = read !== undefined && outcomes.every((outcome) => outcome.read !== null);
-  return { until, read: isInAll ? toOperationBar(read) : null, ways: outcomes };
+  return { until, read: isInAll ? toOperationBar(read) : null, outcomes };
 }
 
 function forkUnchanged(history: History): History {

@@ -7,7 +7,7 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const STICKINESS_SENTENCES = {
-  staysLoyal: ({ candidate, leader }, me) =>
+  ignoresCandidate: ({ candidate, leader }, me) =>
     hollowMarkSentence(
       'CQ-3',
       say`${S(me)} ignores ${S(candidate)}'s RequestVote`,
@@ -15,7 +15,7 @@ export const STICKINESS_SENTENCES = {
         ? say`${S(me)} does not vote yet, because a leader may still hold a lease that depends on ${S(me)}.`
         : say`${whyNoOtherLeader(me, leader)}, so leader stickiness applies.`,
     ),
-  missesLeader: ({ leader, waited, rule }, me, { isForced }) =>
+  losesLeaderContact: ({ leader, waited, rule }, me, { isForced }) =>
     leader === 0
       ? solidMarkSentence(
           rule,
@@ -66,6 +66,6 @@ export const STICKINESS_RULE_TEXT: RuleNarrations = {
       (me, candidate, leader) =>
         say`${leader === 0 ? 'A leader' : S(leader)} sent TimeoutNow to ${S(candidate)}, but ${S(me)} ignores ${S(candidate)}'s RequestVote. ${ruleIsOff('ignoresSuccessor')}`,
     ),
-    decides: ['staysLoyal'],
+    decides: ['ignoresCandidate'],
   },
 };

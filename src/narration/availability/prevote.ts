@@ -16,7 +16,7 @@ import { hollowMarkSentence, type Sentence, type SentenceWriters, solidMarkSente
 import { LEADER_SILENT, whyNoOtherLeader } from './leader-stickiness.ts';
 
 export const PREVOTE_SENTENCES = {
-  asksFirst: ({ term, waited, was }, me, { isForced }) => {
+  startsPreVote: ({ term, waited, was }, me, { isForced }) => {
     const time = formatSpan(waited);
     const timedReasons = {
       follower: say`${S(me)} timed out after ${time} without hearing from a current leader, and it needs a majority of pre-votes to start an election.`,
@@ -37,7 +37,7 @@ export const PREVOTE_SENTENCES = {
       say`${S(me)} grants ${S(candidate)} a pre-vote`,
       say`${S(me)} has not heard from a leader recently, and ${S(candidate)}'s log is at least as up-to-date as its own.`,
     ),
-  refusesPreVote: (rejection, me, { reasonFor }) =>
+  deniesPreVote: (rejection, me, { reasonFor }) =>
     hollowMarkSentence(
       rejection.rule,
       say`${S(me)} rejects ${S(rejection.candidate)}'s PreVote request`,
@@ -150,7 +150,7 @@ export const PREVOTE_RULE_TEXT: RuleNarrations = {
           say`${S(me)} has only ${votes} of ${voters} pre-votes, which is not a majority. ${ruleIsOff('halfIsEnough')}`,
       ),
     ],
-    decides: ['wouldVote', 'refusesPreVote', 'startsElection'],
+    decides: ['wouldVote', 'deniesPreVote', 'startsElection'],
   },
 };
 

@@ -8,19 +8,19 @@ import { type RuleNarrations, template } from '../core/rule-templates.ts';
 import { hollowMarkSentence, type Sentence, type SentenceWriters, solidMarkSentence } from '../core/sentence.ts';
 
 export const TRANSFER_SENTENCES = {
-  handsOver: ({ to }, me) =>
+  transfersLeadership: ({ to }, me) =>
     solidMarkSentence(
       'LT-1',
       say`${S(me)} starts transferring leadership to ${S(to)}`,
       say`${S(me)} does not accept client commands during the transfer.`,
     ),
-  letsLead: ({ to }, me) =>
+  sendsTimeoutNow: ({ to }, me) =>
     solidMarkSentence(
       'LT-3',
       say`${S(me)} sends TimeoutNow to ${S(to)}`,
       say`${S(to)} has every entry in ${S(me)}'s log, so it is ready to start an election.`,
     ),
-  leadsOn: ({ to }, me) =>
+  abortsTransfer: ({ to }, me) =>
     solidMarkSentence('LT-4', say`${S(me)} aborts the leadership transfer`, transferTimedOut(me, to)),
 } satisfies Partial<SentenceWriters>;
 

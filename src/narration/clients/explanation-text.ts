@@ -73,7 +73,7 @@ export const CLIENT_EXPLANATION_TEXT = {
       : [say`The client will time out ${formatDue(until - now)}.`]),
   ],
   stale: ({ answer: { client, key } }: StaleReadDiagnosis): RichText => say`C${client}'s read of ${key} is stale`,
-  whyStale: ({ server, answer, newer, successor: newLeader }: StaleReadDiagnosis): readonly RichText[] => [
+  whyStale: ({ server, answer, newer, newLeader }: StaleReadDiagnosis): readonly RichText[] => [
     say`Before this read began, C${newer.client} knew from its own ${newer.isRead ? 'read' : 'write'} that ${valueText(answer.key, newer.value)}.`,
     say`The newer value reflects the log through entry ${newer.index}, but ${S(server)} had ${answer.index === 0 ? 'not applied any entries' : `applied its log only through entry ${answer.index}`}.`,
     ...whyBehind(server, newLeader, answer),

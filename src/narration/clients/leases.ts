@@ -15,7 +15,7 @@ export const LEASE_SENTENCES = {
       say`${S(me)} now holds a lease until ${time(until)} on its own clock`,
       say`A majority has acknowledged heartbeat round ${round}.`,
     ),
-  honoursLease: (_, me) =>
+  honorsLease: (_, me) =>
     solidMarkSentence(
       'LL-2',
       say`${S(me)} will not vote until the minimum election timeout has passed`,

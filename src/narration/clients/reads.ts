@@ -40,7 +40,7 @@ export const READ_SENTENCES = {
       why[by],
     );
   },
-  refusesRead: ({ client, leader, because }, me) => {
+  rejectsRead: ({ client, leader, because }, me) => {
     const why = {
       notLeader: notLeaderReasonText(me, leader),
       noReadIndex: say`${S(me)} could not get a readIndex for this read.`,

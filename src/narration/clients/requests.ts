@@ -12,7 +12,7 @@ export const notLeaderReasonText = (me: ServerId, leader: ServerId): RichText =>
     : say`${S(me)} is not the leader and believes that ${S(leader)} is.`;
 
 export const REQUEST_SENTENCES = {
-  takesCommand: ({ index, command, term, client }, me) =>
+  appendsCommand: ({ index, command, term, client }, me) =>
     command === ''
       ? solidMarkSentence(
           'EL-6',

@@ -53,7 +53,7 @@ export const SESSION_RULE_TEXT: RuleNarrations = {
       (me, id, number) =>
         say`${S(me)} leaves the session ID (${id}) and the sequence number (${number}) out of the log entry. ${ruleIsOff('executesRepeats')}`,
     ),
-    decides: ['takesCommand'],
+    decides: ['appendsCommand'],
   },
   'CL-4': {
     refused: template(

@@ -43,8 +43,8 @@ export const LEADER_CONTACT: readonly Happening['what'][] = [
   'hearsHeartbeat',
   'followsLeader',
   'stores',
-  'hasAlready',
-  'takesPart',
+  'alreadyHasEntries',
+  'receivesChunk',
 ];
 
 /** Fills in the first template whose facts are all present. Returns undefined if there is no such template. */

@@ -55,7 +55,7 @@ export const TERM_RULE_TEXT: RuleNarrations = {
       (me, sender, term, currentTerm) =>
         say`${S(sender)}'s reply carries term ${T(term)}, but ${S(me)} stays in term ${T(currentTerm)}. ${ruleIsOff('ignoresTermOfReplies')}`,
     ),
-    decides: ['countsCopy', 'stepsBack', 'ignores'],
+    decides: ['countsCopy', 'lowersNextIndex', 'ignores'],
   },
   'TM-3': {
     refused: template(['term', 'currentTerm', 'sender'], (me, term, currentTerm, sender) =>
@@ -75,7 +75,7 @@ export const TERM_RULE_TEXT: RuleNarrations = {
       (me, sender, term, currentTerm) =>
         say`${S(sender)}'s reply is from term ${T(term)}, but ${S(me)} counts it in term ${T(currentTerm)}. The check for stale replies is turned off.`,
     ),
-    decides: ['countsVote', 'becomesLeader', 'countsCopy', 'stepsBack', 'ignores', 'commits', 'mustNotCommit'],
+    decides: ['countsVote', 'becomesLeader', 'countsCopy', 'lowersNextIndex', 'ignores', 'commits', 'mustNotCommit'],
   },
   'RO-1': { acted: template(['currentTerm'], (me, term) => say`${S(me)} starts as a follower in term ${T(term)}.`) },
   'RO-2': {

@@ -18,7 +18,7 @@ export const VOTER_SENTENCES = {
           // A server that restarted with data loss may have voted before, so the text says only what it has on record.
           say`${S(me)} has no record of another vote in term ${T(term)}, and ${S(candidate)}'s log is at least as up-to-date as its own.`,
         ),
-  refusesVote: (rejection, me, { reasonFor }) =>
+  deniesVote: (rejection, me, { reasonFor }) =>
     hollowMarkSentence(
       rejection.rule,
       say`${S(me)} rejects ${S(rejection.candidate)}'s RequestVote`,
@@ -80,7 +80,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
             ? say`${S(candidate)}'s log is empty, so it is less up-to-date than ${S(me)}'s, which ends in term ${T(ownTerm)}.`
             : say`${S(candidate)}'s log ends in term ${T(term)}, so it is less up-to-date than ${S(me)}'s, which ends in term ${T(ownTerm)}.`,
     ),
-    rejectedAfter: ['stores', 'takesCommand'],
+    rejectedAfter: ['stores', 'appendsCommand'],
     broken: [
       ...template(
         LOG_ENDS,
@@ -93,7 +93,7 @@ export const VOTER_RULE_TEXT: RuleNarrations = {
           say`${S(candidate)}'s log is at least as up-to-date as ${S(me)}'s, but ${S(me)} denies its vote. The standard log comparison is turned off.`,
       ),
     ],
-    decides: ['votes', 'refusesVote', 'wouldVote', 'refusesPreVote'],
+    decides: ['votes', 'deniesVote', 'wouldVote', 'deniesPreVote'],
   },
   'RV-4': {
     acted: template(

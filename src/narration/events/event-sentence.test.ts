@@ -15,23 +15,23 @@ const configuration = (voters: readonly number[], outgoing: readonly number[] = 
 
 /** Test cases for every kind of happening, all at S3. The file does not compile if a kind has no case. */
 const cases: Readonly<Record<What, readonly Case[]>> = {
-  asksFirst: [
+  startsPreVote: [
     [
-      { what: 'asksFirst', term: 4, waited: 176_400, was: 'follower' },
+      { what: 'startsPreVote', term: 4, waited: 176_400, was: 'follower' },
       'S3 sends PreVote requests for term 4',
       'S3 timed out after 176 ms without hearing from a current leader, and it needs a majority of pre-votes to start an election.',
       'PV-1',
       'solid',
     ],
     [
-      { what: 'asksFirst', term: 4, waited: 176_400, was: 'preCandidate' },
+      { what: 'startsPreVote', term: 4, waited: 176_400, was: 'preCandidate' },
       'S3 sends PreVote requests for term 4',
       'S3 did not get a majority of pre-votes within 176 ms.',
       'PV-1',
       'solid',
     ],
     [
-      { what: 'asksFirst', term: 4, waited: 176_400, was: 'candidate' },
+      { what: 'startsPreVote', term: 4, waited: 176_400, was: 'candidate' },
       'S3 sends PreVote requests for term 4',
       'S3 did not win the election for term 3 within 176 ms.',
       'PV-1',
@@ -47,16 +47,16 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'solid',
     ],
   ],
-  refusesPreVote: [
+  deniesPreVote: [
     [
-      { what: 'refusesPreVote', candidate: 4, term: 4, rule: 'PV-2', facts: { leaderId: 1, term: 4 } },
+      { what: 'deniesPreVote', candidate: 4, term: 4, rule: 'PV-2', facts: { leaderId: 1, term: 4 } },
       "S3 rejects S4's PreVote request",
       'S3 still considers S1 the leader.',
       'PV-2',
       'hollow',
     ],
     [
-      { what: 'refusesPreVote', candidate: 4, term: 4, rule: 'PV-2', facts: { term: 4, currentTerm: 6, votedFor: 0 } },
+      { what: 'deniesPreVote', candidate: 4, term: 4, rule: 'PV-2', facts: { term: 4, currentTerm: 6, votedFor: 0 } },
       "S3 rejects S4's PreVote request",
       'The request is for term 4, but S3 is already in term 6.',
       'PV-2',
@@ -64,7 +64,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     ],
     [
       {
-        what: 'refusesPreVote',
+        what: 'deniesPreVote',
         candidate: 4,
         term: 4,
         rule: 'RV-3',
@@ -99,25 +99,25 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'hollow',
     ],
   ],
-  staysLoyal: [
+  ignoresCandidate: [
     [
-      { what: 'staysLoyal', candidate: 5, term: 4, leader: 1 },
+      { what: 'ignoresCandidate', candidate: 5, term: 4, leader: 1 },
       "S3 ignores S5's RequestVote",
       'S3 has recently heard from its leader, S1, so leader stickiness applies.',
       'CQ-3',
       'hollow',
     ],
     [
-      { what: 'staysLoyal', candidate: 5, term: 4, leader: 3 },
+      { what: 'ignoresCandidate', candidate: 5, term: 4, leader: 3 },
       "S3 ignores S5's RequestVote",
       'S3 is the leader, so leader stickiness applies.',
       'CQ-3',
       'hollow',
     ],
   ],
-  missesLeader: [
+  losesLeaderContact: [
     [
-      { what: 'missesLeader', leader: 1, waited: 150_000, rule: 'CQ-3' },
+      { what: 'losesLeaderContact', leader: 1, waited: 150_000, rule: 'CQ-3' },
       'S3 is free to vote for a new leader',
       'S3 has not heard from S1 for 150 ms.',
       'CQ-3',
@@ -142,27 +142,27 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'hollow',
     ],
   ],
-  handsOver: [
+  transfersLeadership: [
     [
-      { what: 'handsOver', to: 2 },
+      { what: 'transfersLeadership', to: 2 },
       'S3 starts transferring leadership to S2',
       'S3 does not accept client commands during the transfer.',
       'LT-1',
       'solid',
     ],
   ],
-  letsLead: [
+  sendsTimeoutNow: [
     [
-      { what: 'letsLead', to: 2 },
+      { what: 'sendsTimeoutNow', to: 2 },
       'S3 sends TimeoutNow to S2',
       "S2 has every entry in S3's log, so it is ready to start an election.",
       'LT-3',
       'solid',
     ],
   ],
-  leadsOn: [
+  abortsTransfer: [
     [
-      { what: 'leadsOn', to: 2 },
+      { what: 'abortsTransfer', to: 2 },
       'S3 aborts the leadership transfer',
       'S2 did not take over in time, so S3 accepts client commands again.',
       'LT-4',
@@ -210,94 +210,94 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'solid',
     ],
   ],
-  givesUpChange: [
+  abortsChange: [
     [
-      { what: 'givesUpChange', servers: [4], round: 1, silent: true },
+      { what: 'abortsChange', servers: [4], round: 1, silent: true },
       'S3 aborts the membership change',
       'S4 stopped making progress in catch-up round 1.',
       'MC-7',
       'hollow',
     ],
     [
-      { what: 'givesUpChange', servers: [4], round: 10, silent: false },
+      { what: 'abortsChange', servers: [4], round: 10, silent: false },
       'S3 aborts the membership change',
       'S4 still has not caught up after 10 rounds.',
       'MC-7',
       'hollow',
     ],
   ],
-  changesMembers: [
+  appendsConfiguration: [
     [
-      { what: 'changesMembers', index: 5, configuration: configuration([1, 2, 3, 4]), step: 'single' },
+      { what: 'appendsConfiguration', index: 5, configuration: configuration([1, 2, 3, 4]), step: 'single' },
       'S3 appends configuration {S1, S2, S3, S4} as entry 5',
       'The change adds or removes at most one voter, so it does not need joint consensus.',
       'MC-1',
       'solid',
     ],
     [
-      { what: 'changesMembers', index: 5, configuration: configuration([3, 4, 5], [1, 2, 3]), step: 'both' },
+      { what: 'appendsConfiguration', index: 5, configuration: configuration([3, 4, 5], [1, 2, 3]), step: 'both' },
       'S3 appends C_old,new as entry 5',
       'During joint consensus, decisions need separate majorities of {S1, S2, S3} and {S3, S4, S5}.',
       'JC-1',
       'solid',
     ],
     [
-      { what: 'changesMembers', index: 6, configuration: configuration([3, 4, 5]), step: 'new' },
+      { what: 'appendsConfiguration', index: 6, configuration: configuration([3, 4, 5]), step: 'new' },
       'S3 appends C_new as entry 6',
       'C_old,new is committed, so the cluster can move on to configuration {S3, S4, S5}.',
       'JC-2',
       'solid',
     ],
   ],
-  learnsMembers: [
+  learnsConfiguration: [
     [
-      { what: 'learnsMembers', index: 5, configuration: configuration([1, 2, 3, 4]) },
+      { what: 'learnsConfiguration', index: 5, configuration: configuration([1, 2, 3, 4]) },
       'S3 learns about configuration {S1, S2, S3, S4}',
       "Entry 5 is now the latest configuration entry in S3's log.",
       'MC-2',
       'solid',
     ],
     [
-      { what: 'learnsMembers', index: 0, configuration: configuration([1, 2, 3]) },
+      { what: 'learnsConfiguration', index: 0, configuration: configuration([1, 2, 3]) },
       'S3 falls back to configuration {S1, S2, S3}',
       'S3 has deleted the configuration entry that it was using.',
       'MC-2',
       'solid',
     ],
     [
-      { what: 'learnsMembers', index: 0, configuration: configuration([]) },
+      { what: 'learnsConfiguration', index: 0, configuration: configuration([]) },
       'S3 no longer has a configuration',
       'S3 has deleted the configuration entry that it was using.',
       'MC-2',
       'solid',
     ],
   ],
-  leavesOffice: [
+  stepsDownAfterRemoval: [
     [
-      { what: 'leavesOffice', index: 6 },
+      { what: 'stepsDownAfterRemoval', index: 6 },
       'S3 steps down',
       'Configuration entry 6 is committed, and S3 is not a voter in that configuration.',
       'MC-9',
       'solid',
     ],
   ],
-  doesNotStand: [
+  doesNotCampaign: [
     [
-      { what: 'doesNotStand', because: 'learner' },
+      { what: 'doesNotCampaign', because: 'learner' },
       'S3 does not start an election',
       'S3 is a learner, and a learner cannot become the leader.',
       'LN-1',
       'hollow',
     ],
     [
-      { what: 'doesNotStand', because: 'removed' },
+      { what: 'doesNotCampaign', because: 'removed' },
       'S3 does not start an election',
       'S3 is no longer a member of the cluster.',
       'LN-1',
       'hollow',
     ],
     [
-      { what: 'doesNotStand', because: 'newcomer' },
+      { what: 'doesNotCampaign', because: 'newcomer' },
       'S3 does not start an election',
       'S3 does not have a configuration yet.',
       'LN-1',
@@ -313,32 +313,32 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'solid',
     ],
   ],
-  sendsPart: [
+  sendsChunk: [
     [
-      { what: 'sendsPart', to: 2, next: 3, last: 8, part: 1, of: 4, again: false },
+      { what: 'sendsChunk', to: 2, next: 3, last: 8, part: 1, of: 4, again: false },
       'S3 sends InstallSnapshot to S2',
       "S2's nextIndex is 3, but S3 has compacted entries 1 to 8 into a snapshot.",
       'SN-3',
       'solid',
     ],
     [
-      { what: 'sendsPart', to: 2, next: 3, last: 8, part: 3, of: 4, again: false },
+      { what: 'sendsChunk', to: 2, next: 3, last: 8, part: 3, of: 4, again: false },
       'S3 sends snapshot chunk 3 of 4 to S2',
       'S2 has acknowledged the previous chunk.',
       'SN-5',
       'solid',
     ],
     [
-      { what: 'sendsPart', to: 2, next: 3, last: 8, part: 1, of: 4, again: true },
+      { what: 'sendsChunk', to: 2, next: 3, last: 8, part: 1, of: 4, again: true },
       'S3 resends snapshot chunk 1 of 4 to S2',
       'S3 has not received an acknowledgment for chunk 1.',
       'SN-5',
       'solid',
     ],
   ],
-  takesPart: [
+  receivesChunk: [
     [
-      { what: 'takesPart', leader: 1, last: 8, part: 2 },
+      { what: 'receivesChunk', leader: 1, last: 8, part: 2 },
       "S3 receives chunk 2 of S1's snapshot",
       'S3 does not change its log until the last chunk arrives.',
       'SN-5',
@@ -447,23 +447,23 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'solid',
     ],
   ],
-  refusesVote: [
+  deniesVote: [
     [
-      { what: 'refusesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 4, term: 1 } },
+      { what: 'deniesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 4, term: 1 } },
       "S3 rejects S2's RequestVote",
       'S3 has already voted for S4 in term 1.',
       'RV-2',
       'hollow',
     ],
     [
-      { what: 'refusesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 3, term: 1 } },
+      { what: 'deniesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 3, term: 1 } },
       "S3 rejects S2's RequestVote",
       'S3 has already voted for itself in term 1.',
       'RV-2',
       'hollow',
     ],
     [
-      { what: 'refusesVote', candidate: 1, term: 3, rule: 'RV-1', facts: { term: 3, currentTerm: 4 } },
+      { what: 'deniesVote', candidate: 1, term: 3, rule: 'RV-1', facts: { term: 3, currentTerm: 4 } },
       "S3 rejects S1's RequestVote",
       'The request is from term 3, but S3 is already in term 4.',
       'RV-1',
@@ -471,7 +471,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     ],
     [
       {
-        what: 'refusesVote',
+        what: 'deniesVote',
         candidate: 5,
         term: 6,
         rule: 'RV-3',
@@ -484,7 +484,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     ],
     [
       {
-        what: 'refusesVote',
+        what: 'deniesVote',
         candidate: 5,
         term: 6,
         rule: 'RV-3',
@@ -497,7 +497,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     ],
     [
       {
-        what: 'refusesVote',
+        what: 'deniesVote',
         candidate: 5,
         term: 6,
         rule: 'RV-3',
@@ -605,18 +605,18 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'solid',
     ],
   ],
-  hasAlready: [
+  alreadyHasEntries: [
     [
-      { what: 'hasAlready', leader: 4, last: 6 },
+      { what: 'alreadyHasEntries', leader: 4, last: 6 },
       'S3 leaves its log unchanged',
       "S3 already has the leader's entries through index 6.",
       'AE-8',
       'solid',
     ],
   ],
-  refusesEntries: [
+  rejectsEntries: [
     [
-      { what: 'refusesEntries', leader: 4, rule: 'SN-4', facts: { term: 3, currentTerm: 5 } },
+      { what: 'rejectsEntries', leader: 4, rule: 'SN-4', facts: { term: 3, currentTerm: 5 } },
       "S3 rejects S4's InstallSnapshot",
       'The request is from term 3, but S3 is already in term 5.',
       'SN-4',
@@ -624,7 +624,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     ],
     [
       {
-        what: 'refusesEntries',
+        what: 'rejectsEntries',
         leader: 4,
         rule: 'AE-2',
         facts: { prevLogIndex: 4, prevLogTerm: 3, ownTerm: 0, ownLastIndex: 2 },
@@ -636,7 +636,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     ],
     [
       {
-        what: 'refusesEntries',
+        what: 'rejectsEntries',
         leader: 4,
         rule: 'AE-2',
         facts: { prevLogIndex: 4, prevLogTerm: 3, ownTerm: 2, ownLastIndex: 6 },
@@ -647,7 +647,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'hollow',
     ],
     [
-      { what: 'refusesEntries', leader: 1, rule: 'AE-1', facts: { term: 3, currentTerm: 4 } },
+      { what: 'rejectsEntries', leader: 1, rule: 'AE-1', facts: { term: 3, currentTerm: 4 } },
       "S3 rejects S1's AppendEntries",
       'The request is from term 3, but S3 is already in term 4.',
       'AE-1',
@@ -679,9 +679,9 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'solid',
     ],
   ],
-  stepsBack: [
+  lowersNextIndex: [
     [
-      { what: 'stepsBack', follower: 5, nextIndex: 4, was: 5 },
+      { what: 'lowersNextIndex', follower: 5, nextIndex: 4, was: 5 },
       'S3 decreases nextIndex for S5 to 4',
       "S5's log failed the consistency check at prevLogIndex 4.",
       'LR-5',
@@ -731,16 +731,16 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'solid',
     ],
   ],
-  takesCommand: [
+  appendsCommand: [
     [
-      { what: 'takesCommand', index: 6, command: 'x=8', term: 4, client: 1 },
+      { what: 'appendsCommand', index: 6, command: 'x=8', term: 4, client: 1 },
       'S3 appends x=8 as entry 6',
       "S3 is the leader of term 4, so it accepts C1's request.",
       'LR-1',
       'solid',
     ],
     [
-      { what: 'takesCommand', index: 1, command: '', term: 4, client: 1 },
+      { what: 'appendsCommand', index: 1, command: '', term: 4, client: 1 },
       'S3 appends a no-op as entry 1',
       'A new leader starts by appending an entry from its own term.',
       'EL-6',
@@ -936,9 +936,9 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'solid',
     ],
   ],
-  refusesRead: [
+  rejectsRead: [
     [
-      { what: 'refusesRead', client: 2, leader: 3, because: 'tooMany' },
+      { what: 'rejectsRead', client: 2, leader: 3, because: 'tooMany' },
       "S3 rejects C2's request",
       'S3 has too many pending reads, and this read is the oldest.',
       'CL-1',
@@ -990,9 +990,9 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
       'solid',
     ],
   ],
-  honoursLease: [
+  honorsLease: [
     [
-      { what: 'honoursLease' },
+      { what: 'honorsLease' },
       'S3 will not vote until the minimum election timeout has passed',
       'A leader may still hold a lease that depends on S3.',
       'LL-2',
@@ -1174,17 +1174,17 @@ describe('the text of an event', () => {
       'S3 timed out before winning the election for term 1.',
     ],
     [
-      { what: 'asksFirst', term: 2, waited: 1000, was: 'preCandidate' },
+      { what: 'startsPreVote', term: 2, waited: 1000, was: 'preCandidate' },
       'S3 timed out before getting a majority of pre-votes.',
     ],
-    [{ what: 'missesLeader', leader: 1, waited: 1000, rule: 'CQ-3' }, "S3's minimum election timeout expired."],
+    [{ what: 'losesLeaderContact', leader: 1, waited: 1000, rule: 'CQ-3' }, "S3's minimum election timeout expired."],
   ])('gives no duration for a timer that the user fired: %j', (happening, reason) => {
     expect(plainText(sentenceOf(row([happening], { kind: 'command' })).reason)).toBe(reason);
   });
 
   test('cites fast log backtracking (LR-6) when the leader skipped a whole term', () => {
     const event = {
-      ...row([{ what: 'stepsBack', follower: 5, nextIndex: 2, was: 6 }]),
+      ...row([{ what: 'lowersNextIndex', follower: 5, nextIndex: 2, was: 6 }]),
       fired: [{ rule: 'LR-6', verdict: 'acted', facts: {} }],
     } as const;
     expect(sentenceOf(event).rule).toBe('LR-6');
@@ -1216,7 +1216,7 @@ describe('the spoken form', () => {
 
   test('joins the headline and a one-sentence reason with a colon', () => {
     const rejection = sentenceOf(
-      row([{ what: 'refusesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 4, term: 1 } }]),
+      row([{ what: 'deniesVote', candidate: 2, term: 1, rule: 'RV-2', facts: { votedFor: 4, term: 1 } }]),
     );
     expect(plainText(spokenSentence(rejection))).toBe(
       "S3 rejects S2's RequestVote: S3 has already voted for S4 in term 1.",

@@ -43,7 +43,7 @@ export function absenceText(
       return commitUnknown(absence, now, strings);
     case 'compacted':
       return compacted(absence, now, strings);
-    case 'handsOver':
+    case 'transfersLeadership':
       return transferInProgress(absence, now, strings);
     case 'changePending':
       return changePending(absence, now, strings);
@@ -100,7 +100,7 @@ function compacted(
 }
 
 function transferInProgress(
-  { leader, to, at, missing }: DiagnosisOf<'handsOver'>,
+  { leader, to, at, missing }: DiagnosisOf<'transfersLeadership'>,
   now: Micros,
   strings: ExplanationMessages,
 ): AbsenceText {

@@ -68,7 +68,7 @@ describe('the text of a causal chain', () => {
     [
       'a leader that steps down',
       [
-        { what: 'refusesVote', candidate: 5, term: 3, rule: 'RV-3', facts: {} },
+        { what: 'deniesVote', candidate: 5, term: 3, rule: 'RV-3', facts: {} },
         { ...adopts, was: 'leader' },
       ],
       'S2 steps down and moves to term 4. S2 stops sending heartbeats.',
@@ -89,7 +89,7 @@ describe('the text of a causal chain', () => {
 
   test('describes an event with several happenings by the one that caused the next event', () => {
     const rejects = (rule: 'RV-1' | 'RV-2'): CausalLink =>
-      link(3, [{ what: 'refusesVote', candidate: 5, term: 3, rule, facts: {} }], 'self');
+      link(3, [{ what: 'deniesVote', candidate: 5, term: 3, rule, facts: {} }], 'self');
     const voted = link(3, [votes, adopts], 'state');
     expect(chainText([voted, rejects('RV-1')])[0]).toBe(
       'S3 moves to term 4: it received a message with a higher term from S4.',
@@ -102,7 +102,7 @@ describe('the text of a causal chain', () => {
       row: { ...original, id, cause },
       by,
     });
-    const rejects: Happening = { what: 'refusesEntries', leader: 1, rule: 'AE-1', facts: { term: 3, currentTerm: 4 } };
+    const rejects: Happening = { what: 'rejectsEntries', leader: 1, rule: 'AE-1', facts: { term: 3, currentTerm: 4 } };
     const chain = [
       withIds(5, 0, link(3, [votes, adopts], 'state')),
       withIds(6, 0, link(1, [{ what: 'sendsHeartbeats', term: 3, entries: 0 }], 'message')),
@@ -341,7 +341,13 @@ test('explains that an entry has been compacted into a snapshot', () => {
 });
 
 test('explains that a leader accepts no commands during a leadership transfer', () => {
-  const transfer: DiagnosisOf<'handsOver'> = { kind: 'handsOver', leader: 1, to: 2, at: 120_000, missing: null };
+  const transfer: DiagnosisOf<'transfersLeadership'> = {
+    kind: 'transfersLeadership',
+    leader: 1,
+    to: 2,
+    at: 120_000,
+    missing: null,
+  };
   expect(plainText(absenceText(transfer, 0).headline)).toBe('S1 is not accepting commands');
   expect(diagnosisLines(transfer)).toEqual([
     [

@@ -31,7 +31,7 @@ export function causalChainText(
  * event.
  */
 function findEffect({ row, by }: CausalLink, later: readonly CausalLink[]): CausalLink | undefined {
-  if (by === 'behind') return later.find((other) => other.row.happenings.some(({ what }) => what === 'sendsPart'));
+  if (by === 'behind') return later.find((other) => other.row.happenings.some(({ what }) => what === 'sendsChunk'));
   // Other steps may come between a fault and the timeout that it caused.
   if (by === 'silence')
     return later.find(
@@ -95,30 +95,30 @@ export function inFlightText(
 
 type What = Happening['what'];
 
-const TIMEOUT_HAPPENINGS: readonly What[] = ['startsElection', 'asksFirst', 'missesLeader', 'resigns'];
+const TIMEOUT_HAPPENINGS: readonly What[] = ['startsElection', 'startsPreVote', 'losesLeaderContact', 'resigns'];
 
 /** For each kind of happening, the earlier happenings that can cause it, most relevant first. */
 const CAUSES: Partial<Record<What, readonly What[]>> = {
-  startsElection: ['votes', 'hearsHeartbeat', 'stores', 'hasAlready', 'boots'],
+  startsElection: ['votes', 'hearsHeartbeat', 'stores', 'alreadyHasEntries', 'boots'],
   becomesLeader: ['votes', 'countsVote'],
-  countsVote: ['votes', 'refusesVote'],
+  countsVote: ['votes', 'deniesVote'],
   sendsHeartbeats: ['becomesLeader'],
-  stores: ['takesCommand', 'becomesLeader', 'stepsBack'],
-  hasAlready: ['takesCommand'],
-  countsCopy: ['stores', 'hasAlready', 'hearsHeartbeat', 'takesCommand'],
-  commits: ['stores', 'hasAlready', 'takesCommand'],
-  mustNotCommit: ['stores', 'hasAlready'],
+  stores: ['appendsCommand', 'becomesLeader', 'lowersNextIndex'],
+  alreadyHasEntries: ['appendsCommand'],
+  countsCopy: ['stores', 'alreadyHasEntries', 'hearsHeartbeat', 'appendsCommand'],
+  commits: ['stores', 'alreadyHasEntries', 'appendsCommand'],
+  mustNotCommit: ['stores', 'alreadyHasEntries'],
   learnsCommit: ['commits'],
   applies: ['commits', 'learnsCommit'],
-  stepsBack: ['refusesEntries'],
-  sendsPart: ['compacts', 'refusesEntries'],
-  takesPart: ['sendsPart'],
-  installs: ['sendsPart'],
-  staysLoyal: [...LEADER_CONTACT, 'honoursLease'],
-  missesLeader: ['honoursLease'],
+  lowersNextIndex: ['rejectsEntries'],
+  sendsChunk: ['compacts', 'rejectsEntries'],
+  receivesChunk: ['sendsChunk'],
+  installs: ['sendsChunk'],
+  ignoresCandidate: [...LEADER_CONTACT, 'honorsLease'],
+  losesLeaderContact: ['honorsLease'],
   answersRead: ['answersFollower', 'holdsRead', 'renewsLease'],
   holdsRead: ['answersFollower', 'renewsLease'],
-  skipsCommand: ['stores', 'takesCommand'],
+  skipsCommand: ['stores', 'appendsCommand'],
 };
 
 function relevantSentence(row: EventRow, next: EventRow): Sentence {
@@ -162,7 +162,7 @@ function explainTimeout(
   const stepsDown = next.happenings.some(({ what }) => what === 'resigns');
   const [first] = happenings;
   if (first?.what === 'lost') return silence.notReceived(listener);
-  if (happenings.some(({ what }) => what === 'changesMembers')) return silence.removed(listener);
+  if (happenings.some(({ what }) => what === 'appendsConfiguration')) return silence.removed(listener);
   if (happenings.some((h) => h.what === 'adoptsTerm' && h.was === 'leader')) return silence.deposed(me);
   if (first?.what !== 'commanded') return null;
   const { server, a, b, from } = first.args as Partial<Record<string, number>>;

@@ -26,7 +26,7 @@ export function conflictDetail({ cause }: LinearizabilityConflict): string {
   if (cause === null) return 'A single copy of the data could not have returned these results.';
   if (cause.kind === 'twice')
     return `The request arrived twice and was appended as entries ${cause.entries.join(' and ')}.`;
-  const { server, successor: newLeader, missingIndex, reason } = cause;
+  const { server, newLeader, missingIndex, reason } = cause;
   const isLease = reason?.kind === 'lease' || (reason?.kind === 'rule' && LEASE_RULES.includes(reason.rule));
   const how = isLease ? 'relied on its lease' : 'read from its local state';
   const why =

@@ -35,7 +35,7 @@ export const MEMBERSHIP_SENTENCES = {
       say`${namesOf(servers)} ${hasOrHave(servers)} caught up`,
       say`${roundFinished(round, upTo)}.`,
     ),
-  givesUpChange: ({ servers, round, silent }, me) =>
+  abortsChange: ({ servers, round, silent }, me) =>
     hollowMarkSentence(
       'MC-7',
       say`${S(me)} aborts the membership change`,
@@ -43,7 +43,7 @@ export const MEMBERSHIP_SENTENCES = {
         ? say`${namesOf(servers)} stopped making progress in catch-up round ${round}.`
         : say`${namesOf(servers)} still ${hasOrHave(servers)} not caught up after ${round} rounds.`,
     ),
-  changesMembers: ({ index, configuration, step }, me) => {
+  appendsConfiguration: ({ index, configuration, step }, me) => {
     const { voters, outgoing } = configuration;
     if (step === 'both')
       return solidMarkSentence(
@@ -63,7 +63,7 @@ export const MEMBERSHIP_SENTENCES = {
       say`The change adds or removes at most one voter, so it does not need joint consensus.`,
     );
   },
-  learnsMembers: ({ index, configuration }, me) => {
+  learnsConfiguration: ({ index, configuration }, me) => {
     const deleted = say`${S(me)} has deleted the configuration entry that it was using.`;
     if (configuration.voters.length === 0)
       return solidMarkSentence('MC-2', say`${S(me)} no longer has a configuration`, deleted);
@@ -76,13 +76,13 @@ export const MEMBERSHIP_SENTENCES = {
           say`Entry ${index} is now the latest configuration entry in ${S(me)}'s log.`,
         );
   },
-  leavesOffice: ({ index }, me) =>
+  stepsDownAfterRemoval: ({ index }, me) =>
     solidMarkSentence(
       'MC-9',
       say`${S(me)} steps down`,
       say`Configuration entry ${index} is committed, and ${S(me)} is not a voter in that configuration.`,
     ),
-  doesNotStand: ({ because }, me) => {
+  doesNotCampaign: ({ because }, me) => {
     const why = {
       learner: say`${S(me)} is a learner, and a learner cannot become the leader.`,
       removed: say`${S(me)} is no longer a member of the cluster.`,
@@ -170,7 +170,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       (me, index) =>
         say`${S(me)} adds or removes several voters in entry ${index} without using joint consensus. ${ruleIsOff('switchesDirectly')}`,
     ),
-    decides: ['changesMembers'],
+    decides: ['appendsConfiguration'],
   },
   'MC-4': {
     refused: template(
@@ -183,7 +183,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       (me, index, commitIndex) =>
         say`${S(me)} starts another membership change, although its commitIndex is ${commitIndex} and has not reached configuration entry ${index}. ${ruleIsOff('changesAgainAtOnce')}`,
     ),
-    decides: ['changesMembers'],
+    decides: ['appendsConfiguration'],
   },
   'MC-5': {
     refused: template(
@@ -196,7 +196,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       (me, term) =>
         say`${S(me)} changes the configuration before its commitIndex reaches an entry from term ${T(term)}. ${ruleIsOff('changesBeforeCommit')}`,
     ),
-    decides: ['changesMembers'],
+    decides: ['appendsConfiguration'],
   },
   'MC-6': {
     acted: template([], (me) => say`${S(me)} is the leader, so it accepts the request for a membership change.`),
@@ -232,7 +232,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       ['server'],
       (_, server) => say`${S(server)} becomes a voter before it has caught up. ${ruleIsOff('addsBehind')}`,
     ),
-    decides: ['changesMembers'],
+    decides: ['appendsConfiguration'],
   },
   'MC-8': {
     refused: template(
@@ -248,7 +248,7 @@ export const MEMBERSHIP_RULE_TEXT: RuleNarrations = {
       (me, index) =>
         say`${S(me)} gives up leadership before its commitIndex reaches entry ${index}, which removes it as a voter. ${ruleIsOff('resignsEarly')}`,
     ),
-    decides: ['leavesOffice'],
+    decides: ['stepsDownAfterRemoval'],
   },
   'MC-9': {
     acted: template(

@@ -146,7 +146,7 @@ export const COMMITMENT_RULE_TEXT: RuleNarrations = {
       (me, was, commitIndex) =>
         say`${S(me)}'s commitIndex decreases from ${was} to ${commitIndex}. ${ruleIsOff('lowersCommitIndex')}`,
     ),
-    decides: ['hearsHeartbeat', 'stores', 'hasAlready'],
+    decides: ['hearsHeartbeat', 'stores', 'alreadyHasEntries'],
   },
   'AP-1': {
     acted: template(

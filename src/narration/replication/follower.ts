@@ -25,7 +25,7 @@ export const FOLLOWER_SENTENCES = {
         ? say`No entry precedes entry 1, so the consistency check passes.`
         : say`${S(me)}'s log matches the leader's through entry ${first - 1}, so the consistency check passes.`,
     ),
-  hasAlready: ({ last }, me) =>
+  alreadyHasEntries: ({ last }, me) =>
     solidMarkSentence(
       'AE-8',
       say`${S(me)} leaves its log unchanged`,
@@ -33,7 +33,7 @@ export const FOLLOWER_SENTENCES = {
         ? say`The AppendEntries request contains no entries.`
         : say`${S(me)} already has the leader's entries through index ${last}.`,
     ),
-  refusesEntries: (rejection, me, { reasonFor }) =>
+  rejectsEntries: (rejection, me, { reasonFor }) =>
     hollowMarkSentence(
       rejection.rule,
       say`${S(me)} rejects ${S(rejection.leader)}'s ${rejection.rule === 'SN-4' ? 'InstallSnapshot' : 'AppendEntries'}`,
@@ -86,9 +86,9 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
     decides: [
       'followsLeader',
       'hearsHeartbeat',
-      'refusesEntries',
+      'rejectsEntries',
       'stores',
-      'hasAlready',
+      'alreadyHasEntries',
       'removes',
       'learnsCommit',
       'ignores',
@@ -117,7 +117,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
         ? say`${S(me)} has no entry at prevLogIndex ${index}.`
         : say`${otherTermAt(me, index, term, ownTerm)}.`,
     ),
-    rejectedAfter: ['stores', 'removes', 'takesCommand'],
+    rejectedAfter: ['stores', 'removes', 'appendsCommand'],
     broken: [
       ...template(
         ['prevLogIndex', 'prevLogTerm', 'ownTerm'],
@@ -128,7 +128,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
         (me, index, term, last) => say`${noEntryAt(me, index, term, last)}. ${CHECK_IS_OFF}`,
       ),
     ],
-    decides: ['hearsHeartbeat', 'stores', 'hasAlready', 'removes', 'learnsCommit'],
+    decides: ['hearsHeartbeat', 'stores', 'alreadyHasEntries', 'removes', 'learnsCommit'],
   },
   'AE-3': {
     acted: template(
@@ -144,7 +144,7 @@ export const FOLLOWER_RULE_TEXT: RuleNarrations = {
           say`${S(me)} deletes its log from entry ${from} onward, although that entry does not conflict with the request. ${ruleIsOff('truncatesAlways')}`,
       ),
     ],
-    decides: ['hearsHeartbeat', 'stores', 'hasAlready', 'removes', 'learnsCommit'],
+    decides: ['hearsHeartbeat', 'stores', 'alreadyHasEntries', 'removes', 'learnsCommit'],
   },
   'AE-4': {
     acted: template(

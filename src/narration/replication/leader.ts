@@ -26,7 +26,7 @@ export const LEADER_SENTENCES = {
           say`At least one follower has not yet acknowledged all of ${S(me)}'s entries.`,
         );
   },
-  stepsBack: ({ follower, nextIndex, was }, me, { fired }) =>
+  lowersNextIndex: ({ follower, nextIndex, was }, me, { fired }) =>
     solidMarkSentence(
       fired.some(({ rule }) => rule === 'LR-6') ? 'LR-6' : 'LR-5',
       say`${S(me)} decreases nextIndex for ${S(follower)} to ${nextIndex}`,

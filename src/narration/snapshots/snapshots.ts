@@ -15,7 +15,7 @@ export const SNAPSHOT_SENTENCES = {
       say`${S(me)} saves the state machine's data and discards the log ${last === 1 ? 'entry' : 'entries'} that the snapshot covers.`,
     ),
   // The text doesn't say that the follower is missing entry `next`: it may have the entry if its reply hasn't arrived.
-  sendsPart: ({ to, next, last, part, of: chunkCount, again }, me) =>
+  sendsChunk: ({ to, next, last, part, of: chunkCount, again }, me) =>
     part === 1 && !again
       ? solidMarkSentence(
           'SN-3',
@@ -29,7 +29,7 @@ export const SNAPSHOT_SENTENCES = {
             ? say`${S(me)} has not received an acknowledgment for chunk ${part}.`
             : say`${S(to)} has acknowledged the previous chunk.`,
         ),
-  takesPart: ({ leader, part }, me) =>
+  receivesChunk: ({ leader, part }, me) =>
     solidMarkSentence(
       'SN-5',
       say`${S(me)} receives chunk ${part} of ${S(leader)}'s snapshot`,
@@ -128,7 +128,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
       (me, last, commitIndex) =>
         say`${S(me)} accepts a snapshot that ends at entry ${last}, although its commitIndex is already ${commitIndex}. ${ruleIsOff('installsOlder')}`,
     ),
-    decides: ['takesPart', 'installs', 'needsNoSnapshot'],
+    decides: ['receivesChunk', 'installs', 'needsNoSnapshot'],
   },
   'SN-7': {
     acted: template(
@@ -141,7 +141,7 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
       (me, last) =>
         say`${S(me)} lets the snapshot replace its entire log, although the log contains entry ${last}, the last entry in the snapshot. ${ruleIsOff('dropsLogForSnapshot')}`,
     ),
-    decides: ['takesPart', 'installs'],
+    decides: ['receivesChunk', 'installs'],
   },
   'SN-8': {
     acted: template(
@@ -156,6 +156,6 @@ export const SNAPSHOT_RULE_TEXT: RuleNarrations = {
       (me, index, last) =>
         say`${S(me)} fails the consistency check at prevLogIndex ${index}, although its snapshot covers the log through entry ${last}. ${ruleIsOff('refusesBelowSnapshot')}`,
     ),
-    decides: ['refusesEntries'],
+    decides: ['rejectsEntries'],
   },
 };

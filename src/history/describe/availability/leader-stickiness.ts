@@ -11,14 +11,14 @@ import type { Happening } from '../happening.ts';
  */
 export function stickinessHappenings(delivery: MessageDelivery, candidate: ServerId, term: Term): Happening[] | null {
   const rejection = rejectionBy(delivery, 'CQ-3');
-  return rejection && [{ what: 'staysLoyal', candidate, term, leader: rejection.facts['leaderId'] ?? 0 }];
+  return rejection && [{ what: 'ignoresCandidate', candidate, term, leader: rejection.facts['leaderId'] ?? 0 }];
 }
 
 export function silenceHappenings({ before, at, since, fired }: SimEvent): Happening[] {
   const { leaderId: leader, role } = before!.volatile;
   // A leader uses this timer for the catch-up rounds of new servers instead (MC-7).
   if (role.name === 'leader') return [];
-  return fired.map(({ rule }) => ({ what: 'missesLeader', leader, waited: at - since, rule }));
+  return fired.map(({ rule }) => ({ what: 'losesLeaderContact', leader, waited: at - since, rule }));
 }
 
 /** Reads the id of the leader that the server has stopped hearing from. */

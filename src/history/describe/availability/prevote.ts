@@ -16,7 +16,12 @@ export function preCampaignHappenings({ before, after, at, since, fired }: SimEv
   if (previousRole === 'leader' || !fired.some(({ rule }) => rule === 'PV-1')) return null;
   const previousTerm = before!.persistent.currentTerm;
   const term = after!.persistent.currentTerm;
-  const preVoteStart: Happening = { what: 'asksFirst', term: previousTerm + 1, waited: at - since, was: previousRole };
+  const preVoteStart: Happening = {
+    what: 'startsPreVote',
+    term: previousTerm + 1,
+    waited: at - since,
+    was: previousRole,
+  };
   // A cluster's only voter needs no replies, so its election starts in the same event.
   return term > previousTerm
     ? [preVoteStart, { what: 'startsElection', term, waited: 0, again: false, preVoted: true }]
@@ -29,7 +34,7 @@ export function preVoteRequestHappenings(
 ): Happening[] {
   const rejection = rejectionBy(delivery, 'PV-2') ?? delivery.fired.find(isVoteRejection);
   if (rejection === undefined) return [{ what: 'wouldVote', candidate, term }];
-  return [{ what: 'refusesPreVote', candidate, term, rule: rejection.rule, facts: rejection.facts }];
+  return [{ what: 'deniesPreVote', candidate, term, rule: rejection.rule, facts: rejection.facts }];
 }
 
 export function preVoteResponseHappenings(

@@ -14,13 +14,13 @@ import type { Happening } from '../happening.ts';
 export function transferStartHappenings({ fired, command }: SimEvent): Happening[] {
   if (command?.name !== 'transfer') return [];
   const to = Number(command.args['to']);
-  const started: Happening = { what: 'handsOver', to };
-  return fired.some(({ rule }) => rule === 'LT-3') ? [started, { what: 'letsLead', to }] : [started];
+  const started: Happening = { what: 'transfersLeadership', to };
+  return fired.some(({ rule }) => rule === 'LT-3') ? [started, { what: 'sendsTimeoutNow', to }] : [started];
 }
 
 /** Describes the TimeoutNow that the leader sends when a response shows that the target is up to date (LT-3). */
 export const timeoutNowSent = ({ fired, from }: MessageDelivery): Happening[] =>
-  fired.some(({ rule }) => rule === 'LT-3') ? [{ what: 'letsLead', to: from }] : [];
+  fired.some(({ rule }) => rule === 'LT-3') ? [{ what: 'sendsTimeoutNow', to: from }] : [];
 
 /** An accepted TimeoutNow is described by the election that it starts. */
 export const timeoutNowHappenings = (delivery: MessageDelivery): Happening[] =>
@@ -29,7 +29,7 @@ export const timeoutNowHappenings = (delivery: MessageDelivery): Happening[] =>
 /** Describes a transfer that was aborted because the leader's election timer expired (LT-4). */
 export function transferTimeoutHappenings(event: SimEvent): Happening[] {
   const report = reportOf(event, 'LT-4');
-  return report === undefined ? [] : [{ what: 'leadsOn', to: report.facts['transferee'] ?? NOBODY }];
+  return report === undefined ? [] : [{ what: 'abortsTransfer', to: report.facts['transferee'] ?? NOBODY }];
 }
 
 /**

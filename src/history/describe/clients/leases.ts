@@ -11,7 +11,7 @@ export function leaseHappenings({ fired }: SimEvent): Happening[] {
   return fired.flatMap(({ rule, verdict, facts }): Happening[] => {
     if (verdict !== 'acted') return [];
     if (rule === 'LL-1') return [{ what: 'renewsLease', round: facts['round']!, until: facts['leaseUntil']! }];
-    return rule === 'LL-2' ? [{ what: 'honoursLease' }] : [];
+    return rule === 'LL-2' ? [{ what: 'honorsLease' }] : [];
   });
 }
 

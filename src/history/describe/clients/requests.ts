@@ -12,7 +12,7 @@ export function clientRequestHappenings(delivery: MessageDelivery, { client, com
   const { role } = after.volatile;
   const { log, currentTerm: term } = after.persistent;
   if (role.name !== 'leader' || log === before.persistent.log || lastTerm(log) !== term) return [];
-  return [{ what: 'takesCommand', index: lastIndex(log), command: clientCommandText(command), term, client }];
+  return [{ what: 'appendsCommand', index: lastIndex(log), command: clientCommandText(command), term, client }];
 }
 
 export const REQUEST_READERS: RuleReaders = {

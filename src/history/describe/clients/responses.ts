@@ -18,7 +18,7 @@ function describeResponse(event: SimEvent, served: ServedRequest): ServingHappen
   const text = clientCommandText(command);
   if (answer.status === 'notLeader') {
     const leader = answer.leaderId;
-    if (readMode !== undefined) return { what: 'refusesRead', client, leader, because: rejectionReason(event, served) };
+    if (readMode !== undefined) return { what: 'rejectsRead', client, leader, because: rejectionReason(event, served) };
     const transferee = blockingTransferTarget(event);
     return { what: 'redirectsClient', client, leader, command: text, ...(transferee !== undefined && { transferee }) };
   }
@@ -56,7 +56,7 @@ function servedBy(event: SimEvent, served: ServedRequest): HappeningOf<'answersR
   return readMode === 'follower' || (readMode === 'lease' && !event.fired.some(isLeaseRead)) ? 'readIndex' : readMode;
 }
 
-function rejectionReason(event: SimEvent, served: ServedRequest): HappeningOf<'refusesRead'>['because'] {
+function rejectionReason(event: SimEvent, served: ServedRequest): HappeningOf<'rejectsRead'>['because'] {
   const waited = waitedFor(event, served);
   if (waited !== undefined && waitingReadsOf(event.after!).length === MAX_WAITING_READS) return 'tooMany';
   return waited === 'leader' ? 'noReadIndex' : 'notLeader';

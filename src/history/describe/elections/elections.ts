@@ -24,7 +24,7 @@ export function voteRequestHappenings(
 ): Happening[] {
   const rejection = rejectionBy(delivery, 'RV-1', 'RV-2', 'RV-3');
   if (rejection !== null)
-    return [{ what: 'refusesVote', candidate, term, rule: rejection.rule, facts: rejection.facts }];
+    return [{ what: 'deniesVote', candidate, term, rule: rejection.rule, facts: rejection.facts }];
   const { currentTerm, votedFor } = delivery.before.persistent;
   const again = votedFor === candidate && currentTerm === delivery.after.persistent.currentTerm;
   return [{ what: 'votes', candidate, term, again }];
@@ -149,7 +149,7 @@ export const ELECTION_READERS: RuleReaders = {
     acted: onRequestVote(({ candidateId }) => ({ candidateId })),
     refused: candidate,
     broken: onRequestVote((_, scene) => {
-      const deniesVote = scene.happenings.some(({ what }) => what === 'refusesVote');
+      const deniesVote = scene.happenings.some(({ what }) => what === 'deniesVote');
       return deniesVote && didRuleAct(scene, 'RV-5') ? {} : undefined;
     }),
   },

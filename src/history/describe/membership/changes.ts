@@ -36,7 +36,7 @@ function describeReport(event: SimEvent, report: Fired, before: Server, after: S
   if (step !== undefined) {
     const payload = entryAt(after.persistent.log, index)?.payload;
     if (payload?.kind !== 'configuration') return [];
-    return [{ what: 'changesMembers', index, configuration: payload.configuration, step }];
+    return [{ what: 'appendsConfiguration', index, configuration: payload.configuration, step }];
   }
   switch (rule) {
     case 'MC-4':
@@ -45,16 +45,16 @@ function describeReport(event: SimEvent, report: Fired, before: Server, after: S
     case 'MC-7': {
       if (givenUp === 1) {
         return [
-          { what: 'givesUpChange', servers: failedServers(event, before), round, silent: event.envelope === null },
+          { what: 'abortsChange', servers: failedServers(event, before), round, silent: event.envelope === null },
         ];
       }
       const servers = newServersOf(before) ?? newServersOf(after) ?? [];
       return [{ what: verdict === 'acted' ? 'endsRounds' : 'beginsRound', servers, round, upTo }];
     }
     case 'MC-9':
-      return [{ what: 'leavesOffice', index }];
+      return [{ what: 'stepsDownAfterRemoval', index }];
     case 'LN-1':
-      return [{ what: 'doesNotStand', because: nonVoterReason(event) }];
+      return [{ what: 'doesNotCampaign', because: nonVoterReason(event) }];
     default:
       return [];
   }
@@ -77,7 +77,7 @@ function nonVoterReason(event: SimEvent): 'learner' | 'removed' | 'newcomer' {
 }
 
 /**
- * Describes a change to the latest configuration in a follower's log. A leader's own change is `changesMembers`
+ * Describes a change to the latest configuration in a follower's log. A leader's own change is `appendsConfiguration`
  * instead.
  */
 function learnedConfiguration({ options }: SimEvent, before: Server, after: Server): Happening[] {
@@ -89,7 +89,7 @@ function learnedConfiguration({ options }: SimEvent, before: Server, after: Serv
   const [entryBefore, entryAfter] = [entryAt(logBefore, index), entryAt(logAfter, index)];
   const isReverted =
     index === 0 || (entryBefore !== undefined && entryAfter !== undefined && sameEntry(entryBefore, entryAfter));
-  return [{ what: 'learnsMembers', index: isReverted ? 0 : index, configuration }];
+  return [{ what: 'learnsConfiguration', index: isReverted ? 0 : index, configuration }];
 }
 
 export const MEMBERSHIP_READERS: RuleReaders = {

@@ -17,7 +17,7 @@ export function appendRequestHappenings(
   const rejection = rejectionBy(delivery, 'AE-1', 'AE-2');
   const followed = followsLeader(delivery, leader, term);
   if (rejection !== null)
-    return [...followed, { what: 'refusesEntries', leader, rule: rejection.rule, facts: rejection.facts }];
+    return [...followed, { what: 'rejectsEntries', leader, rule: rejection.rule, facts: rejection.facts }];
   if (rejectionBy(delivery, 'RO-2') !== null) return ignoredMessageHappenings(delivery);
   // A heartbeat changes the log, or identical entries are rewritten, only if a rule is broken.
   const changes = before.persistent.log === after.persistent.log ? [] : changesOfLog(delivery, leader);
@@ -26,7 +26,7 @@ export function appendRequestHappenings(
     return [...followed, ...changes, { what: 'hearsHeartbeat', leader, term, ...untimed }];
   }
   if (changes.length > 0) return [...followed, ...changes];
-  return [...followed, { what: 'hasAlready', leader, last: entries[entries.length - 1]!.index }];
+  return [...followed, { what: 'alreadyHasEntries', leader, last: entries[entries.length - 1]!.index }];
 }
 
 /** Describes the entries that were deleted and stored, starting at the first index where the two logs differ. */

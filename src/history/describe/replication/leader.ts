@@ -36,7 +36,7 @@ export function appendResponseHappenings(
     return [...timeoutNowSent(delivery), countsCopy(delivery, Math.max(matchIndex, roleAfter.matchIndex[from]!))];
   const nextIndex = roleAfter.nextIndex[from]!;
   if (nextIndex === roleBefore.nextIndex[from]) return ignoredMessageHappenings(delivery);
-  return [{ what: 'stepsBack', follower: from, nextIndex, was: roleBefore.nextIndex[from]! }];
+  return [{ what: 'lowersNextIndex', follower: from, nextIndex, was: roleBefore.nextIndex[from]! }];
 }
 
 /** Whether the leader ignored a response because its sender is not a member (MC-8). */

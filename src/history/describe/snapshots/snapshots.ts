@@ -23,7 +23,7 @@ export function snapshotRequestHappenings(delivery: MessageDelivery, request: In
   const { leaderId: leader, lastIncludedIndex: last, term, offset, data } = request;
   const { before, fired } = delivery;
   const rejection = rejectionBy(delivery, 'SN-4');
-  if (rejection !== null) return [{ what: 'refusesEntries', leader, rule: rejection.rule, facts: rejection.facts }];
+  if (rejection !== null) return [{ what: 'rejectsEntries', leader, rule: rejection.rule, facts: rejection.facts }];
   if (rejectionBy(delivery, 'RO-2') !== null) return ignoredMessageHappenings(delivery);
   const followed = followsLeader(delivery, leader, term);
   const needless = fired.find(({ rule }) => rule === 'SN-6' || rule === 'SN-7');
@@ -34,7 +34,7 @@ export function snapshotRequestHappenings(delivery: MessageDelivery, request: In
   }
   if (rejectionBy(delivery, 'SN-5') !== null) return [...followed, ...ignoredMessageHappenings(delivery)];
   // All chunks have the same length except the last, which was handled above as an installation.
-  return [...followed, { what: 'takesPart', leader, last, part: offset / data.length + 1 }];
+  return [...followed, { what: 'receivesChunk', leader, last, part: offset / data.length + 1 }];
 }
 
 export function snapshotResponseHappenings(
@@ -61,7 +61,7 @@ export function chunkHappenings(event: SimEvent): Happening[] {
     const chunkCount = Math.max(1, Math.ceil(snapshot.data.length / size));
     const again = leaderRoleIn(before)?.extras.sending.includes(sending) === true;
     const next = leader.nextIndex[to]!;
-    return [{ what: 'sendsPart', to, next, last: snapshot.index, part: offset / size + 1, of: chunkCount, again }];
+    return [{ what: 'sendsChunk', to, next, last: snapshot.index, part: offset / size + 1, of: chunkCount, again }];
   });
 }
 
@@ -110,7 +110,7 @@ export const SNAPSHOT_READERS: RuleReaders = {
 
 /** One report covers all chunks sent in an event, so it describes the follower that is furthest behind. */
 function chunkFacts(scene: EventScene): Facts | undefined {
-  const chunks = scene.happenings.filter((happening) => happening.what === 'sendsPart');
+  const chunks = scene.happenings.filter((happening) => happening.what === 'sendsChunk');
   const [last] = chunks.sort((a, b) => a.next - b.next);
   return last && { follower: last.to, nextIndex: last.next, lastIncludedIndex: last.last };
 }

@@ -117,7 +117,7 @@ describe('the causal chain of a client write', () => {
     const follower = commit.envelope!.from;
     expect(chainOf(history, commit.id)).toEqual([
       'write: act',
-      `S${leader} takesCommand: message`,
+      `S${leader} appendsCommand: message`,
       `S${follower} stores: message`,
       `S${leader} commits: self`,
     ]);
@@ -155,8 +155,8 @@ describe('the causal chain of a client write', () => {
     const history = settledHistory();
     const leader = leaderOf(history.world);
     issueCommand(history, 'write', { ...WRITE, target: leader === 1 ? 2 : 1 });
-    const { id } = stepUntil(history, 'takesCommand');
-    expect(chainOf(history, id)).toEqual(['write: act', 'clientSends: message', `S${leader} takesCommand: self`]);
+    const { id } = stepUntil(history, 'appendsCommand');
+    expect(chainOf(history, id)).toEqual(['write: act', 'clientSends: message', `S${leader} appendsCommand: self`]);
   });
 
   test('leads back to the write when a follower gets the entry in a later round', () => {
@@ -164,13 +164,13 @@ describe('the causal chain of a client write', () => {
     const leader = leaderOf(history.world);
     const lagging = leader === 1 ? 2 : 1;
     issueCommand(history, 'write', { ...WRITE, target: leader });
-    stepUntil(history, 'takesCommand');
+    stepUntil(history, 'appendsCommand');
     const message = messagesInFlight(history.world).findLast(({ from, to }) => from === leader && to === lagging)!;
     issueCommand(history, 'drop', { message: message.id });
     const { id } = stepUntil(history, 'stores', ({ server }) => server === lagging);
     expect(chainOf(history, id)).toEqual([
       'write: act',
-      `S${leader} takesCommand: state`,
+      `S${leader} appendsCommand: state`,
       `S${leader} sendsHeartbeats: message`,
       `S${lagging} stores: self`,
     ]);
@@ -189,7 +189,7 @@ test('the causal chain of a log repair includes the rejection and the lower next
   issueCommand(history, 'restart', { server: lagging });
   const { id } = stepUntil(history, 'stores', ({ server }) => server === lagging);
   const lines = chainOf(history, id);
-  expect(lines.slice(-3).map((line) => line.split(' ')[1])).toEqual(['refusesEntries:', 'stepsBack:', 'stores:']);
+  expect(lines.slice(-3).map((line) => line.split(' ')[1])).toEqual(['rejectsEntries:', 'lowersNextIndex:', 'stores:']);
   expect(lines[0]).toMatch(/crash: silence$/);
 });
 
@@ -244,7 +244,7 @@ describe('the causal chain of a rejection or loss', () => {
       'S1 timeout: message',
       'S2 timeout: message',
       'S3 votes: state',
-      'S3 refusesVote: self',
+      'S3 deniesVote: self',
     ]);
   });
 
@@ -254,11 +254,11 @@ describe('the causal chain of a rejection or loss', () => {
     const behind = leader === 1 ? 2 : 1;
     issueCommand(history, 'cut', { a: leader, b: behind });
     issueCommand(history, 'write', { ...WRITE, target: leader });
-    const rejection = stepUntil(history, 'refusesVote', ({ fired }) => fired.some(({ rule }) => rule === 'RV-3'));
+    const rejection = stepUntil(history, 'deniesVote', ({ fired }) => fired.some(({ rule }) => rule === 'RV-3'));
     const lines = chainOf(history, rejection.id);
-    const stored = rejection.server === leader ? 'takesCommand' : 'stores';
+    const stored = rejection.server === leader ? 'appendsCommand' : 'stores';
     expect(lines).toContain(`S${rejection.server} ${stored}: state`);
-    expect(lines.slice(-2)).toEqual([`S${behind} startsElection: message`, `S${rejection.server} refusesVote: self`]);
+    expect(lines.slice(-2)).toEqual([`S${behind} startsElection: message`, `S${rejection.server} deniesVote: self`]);
   });
 
   test('includes the adoption of the newer term when the sender’s term is stale', () => {
@@ -267,7 +267,7 @@ describe('the causal chain of a rejection or loss', () => {
     issueCommand(history, 'partition', { sides: [[oldLeader]] });
     stepUntil(history, 'becomesLeader');
     issueCommand(history, 'healAll', {});
-    const rejection = stepUntil(history, 'refusesEntries', ({ envelope }) => envelope?.from === oldLeader);
+    const rejection = stepUntil(history, 'rejectsEntries', ({ envelope }) => envelope?.from === oldLeader);
     const { causes } = explain(history, { about: 'event', event: rejection.id });
     const adopted = causes.findLast(({ by }) => by === 'state')!.row;
     expect(adopted.server).toBe(rejection.server);
@@ -306,7 +306,7 @@ describe('the effects of an event', () => {
     const history = settledHistory();
     const leader = leaderOf(history.world);
     issueCommand(history, 'write', { ...WRITE, target: leader });
-    const appended = stepUntil(history, 'takesCommand');
+    const appended = stepUntil(history, 'appendsCommand');
     const query = { about: 'event', event: appended.id } as const;
     const { inFlight, effects } = explain(history, query);
     expect(inFlight.map(({ kind, to }) => [kind, to])).toEqual(

@@ -50,7 +50,7 @@ function readCauses(history: History, response: ServerResponse): Candidates {
   const own = [arrival, eventOf(history, operation.invokedBy), writeObservedBy(history, response)];
   const stale = explainStaleRead(history, response);
   if (stale === null) return own;
-  const { heard: observed, elected } = stale;
+  const { observed, elected } = stale;
   const { id, server } = event;
   const source = elected?.server ?? event.after!.volatile.leaderId;
   const separation =

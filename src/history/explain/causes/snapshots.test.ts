@@ -36,9 +36,9 @@ describe('explaining an unsent entry', () => {
     expect(unsent().causes[0]!.left).toEqual({ server: follower, last: 1 });
     issueCommand(history, 'healAll', {});
     expect(summarizeCauses(unsent())).toEqual(['partition: behind', `S${leader} compact: self`]);
-    const sending = stepUntil(history, 'sendsPart');
+    const sending = stepUntil(history, 'sendsChunk');
     const chain = ['partition: behind', `S${leader} compact: state`, 'healAll: act'];
-    expect(summarizeCauses(unsent())).toEqual([...chain, `S${leader} sendsPart: self`]);
+    expect(summarizeCauses(unsent())).toEqual([...chain, `S${leader} sendsChunk: self`]);
     expect(unsent().event!.id).toBe(sending.id);
     expect(unsent().diagnosis).toEqual({
       ...compacted,
@@ -46,7 +46,7 @@ describe('explaining an unsent entry', () => {
     });
 
     const { id } = stepUntil(history, 'installs');
-    const installed = [...chain, `S${leader} sendsPart: message`, `S${follower} installs: self`];
+    const installed = [...chain, `S${leader} sendsChunk: message`, `S${follower} installs: self`];
     expect(summarizeCauses(explain(history, { about: 'event', event: id }))).toEqual(installed);
     // The explanation stays the same long afterward, and the follower's entry 3 is traced to the installation.
     advance(history, history.world.now + 1000 * MS);
@@ -76,7 +76,7 @@ describe('explaining an unsent entry', () => {
       'setDial: act',
       `S${leader} compacts: state`,
       'healAll: act',
-      `S${leader} sendsPart: message`,
+      `S${leader} sendsChunk: message`,
       `S${follower} installs: self`,
     ]);
   });
@@ -102,9 +102,9 @@ test('reports that a follower needs the snapshot before it can store a newer ent
   issueCommand(history, 'compact', { server: leader, upTo: 0 });
   issueCommand(history, 'pause', { server: other });
   issueCommand(history, 'healAll', {});
-  stepUntil(history, 'sendsPart');
+  stepUntil(history, 'sendsChunk');
   issueCommand(history, 'write', { op: 'set', key: 'x', value: '1', target: leader });
-  stepUntil(history, 'takesCommand');
+  stepUntil(history, 'appendsCommand');
   const { diagnosis } = explain(history, { about: 'entry', server: leader, index: 11, term: 1 });
   const missing = [
     { server: other, because: 'paused', at: Infinity },

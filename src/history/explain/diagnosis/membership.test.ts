@@ -29,7 +29,7 @@ describe('the diagnosis of a pending membership change', () => {
     issueCommand(history, 'crash', { server: 5 });
     runFor(history, 400);
     const { event } = explain(history, { about: 'change' });
-    expect(event!.happenings[0]).toMatchObject({ what: 'givesUpChange', servers: [5], silent: true });
+    expect(event!.happenings[0]).toMatchObject({ what: 'abortsChange', servers: [5], silent: true });
   });
 
   test('reports a new server’s catch-up, and the abort when that server stops responding', () => {
@@ -42,7 +42,7 @@ describe('the diagnosis of a pending membership change', () => {
     runFor(history, 400);
     const { diagnosis, event } = explain(history, { about: 'change' });
     expect(diagnosis).toBeNull();
-    expect(event!.happenings[0]).toMatchObject({ what: 'givesUpChange', servers: [4], silent: true });
+    expect(event!.happenings[0]).toMatchObject({ what: 'abortsChange', servers: [4], silent: true });
   });
 
   test('reports an uncommitted previous change and the servers that block it', () => {
@@ -102,7 +102,7 @@ describe('the diagnosis of a non-voter', () => {
     runFor(history, 1500);
     // The removal is the root cause of the server's election timeouts.
     const { causes } = explain(history, { about: 'role', server: 3 });
-    expect(causes[0]!.row.happenings.map(({ what }) => what)).toContain('changesMembers');
+    expect(causes[0]!.row.happenings.map(({ what }) => what)).toContain('appendsConfiguration');
     const isTermUnchanged = history.world.nodes[0]!.server.persistent.currentTerm === currentTerm;
     expect(isTermUnchanged).toBe(disturbs === 'ignored');
   });

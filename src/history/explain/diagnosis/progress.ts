@@ -100,7 +100,7 @@ export function diagnoseTransfer(world: World, node: SimNode): Diagnosis | null 
   const last = lastIndex(node.server.persistent.log);
   const isUpToDate = leader.matchIndex[to] === last;
   return {
-    kind: 'handsOver',
+    kind: 'transfersLeadership',
     leader: node.id,
     to,
     at: world.manual ? Infinity : node.election.deadline,

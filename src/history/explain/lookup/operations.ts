@@ -35,7 +35,7 @@ export const arrivalOf = (history: History, from: EventId, request: RequestId): 
 export interface ServerResponse {
   readonly event: SimEvent;
   /** The index of the request in `event.served`. */
-  readonly place: number;
+  readonly servedIndex: number;
   readonly arrival: SimEvent | null;
   /** The operation as it was when the client sent the request. */
   readonly operation: SimOperation | null;
@@ -57,7 +57,7 @@ export function serverResponseOf(history: History, subject: SimEvent): ServerRes
   // A response that the user duplicated was not sent by any server.
   if (event === null || place < 0) return null;
   const arrival = arrivalOf(history, event.id, response.request);
-  return { event, place, arrival, operation: arrival && operationIn(history, arrival) };
+  return { event, servedIndex: place, arrival, operation: arrival && operationIn(history, arrival) };
 }
 
 /** Returns the operation of the client that acts in this event, or whose request the event delivers. */

@@ -20,7 +20,7 @@ export const logBeforeCompaction = ({ uncompacted, after }: SimEvent): Log => (u
  * Returns the event that created the last write that this read observed; null if there is none or it has been
  * compacted.
  */
-export function writeObservedBy(history: History, { event, place }: ServerResponse): SimEvent | null {
+export function writeObservedBy(history: History, { event, servedIndex: place }: ServerResponse): SimEvent | null {
   const response = responseHappenings(event)[place]!;
   if (response.what !== 'answersRead') return null;
   const log = logBeforeCompaction(event);
@@ -52,14 +52,14 @@ export function firstExecutionIndex(log: Log, repeat: Index): Index {
 export interface StaleReadExplanation {
   readonly diagnosis: StaleReadDiagnosis;
   /** The events in which a client saw the newer state, and in which the newer leader was elected. */
-  readonly heard: SimEvent | null;
+  readonly observed: SimEvent | null;
   readonly elected: SimEvent | null;
 }
 
 /** Null unless the response is that of a stale read. */
 export function explainStaleRead(
   history: History,
-  { event, place, operation: read }: ServerResponse,
+  { event, servedIndex: place, operation: read }: ServerResponse,
 ): StaleReadExplanation | null {
   const response = responseHappenings(event)[place]!;
   if (response.what !== 'answersRead' || read === null) return null;
@@ -76,8 +76,8 @@ export function explainStaleRead(
   const elected = electionAfter(history, event);
   const newer = { client: other.client, isRead: other.way !== null, value, index };
   return {
-    diagnosis: { kind: 'stale', server: event.server, answer: response, newer, successor: elected?.server ?? 0 },
-    heard: eventOf(history, other.returnedBy),
+    diagnosis: { kind: 'stale', server: event.server, answer: response, newer, newLeader: elected?.server ?? 0 },
+    observed: eventOf(history, other.returnedBy),
     elected,
   };
 }

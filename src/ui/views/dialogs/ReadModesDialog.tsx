@@ -48,7 +48,7 @@ export function ReadModesDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function Table({
-  compared: { read, ways },
+  compared: { read, outcomes },
   onClose,
 }: {
   readonly compared: ReadModeComparison;
@@ -66,7 +66,7 @@ function Table({
           </tr>
         </thead>
         <tbody>
-          {ways.map((outcome) => {
+          {outcomes.map((outcome) => {
             const { way, verdict, isShown } = outcome;
             const { label, how, description } = catalog.readModes.find(({ id }) => id === way)!;
             const replay = () => {

@@ -69,9 +69,9 @@ export const longExplanation: Explanation = {
 export const notCommittedExplanation: Explanation = {
   query: { about: 'entry', server: 1, index: 6, term: 3 },
   now: scene.clock,
-  event: makeEventRow(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3, client: 1 }),
+  event: makeEventRow(70, 1010, 1, { what: 'appendsCommand', index: 6, command: 'x=4', term: 3, client: 1 }),
   causes: [
-    link(makeEventRow(70, 1010, 1, { what: 'takesCommand', index: 6, command: 'x=4', term: 3, client: 1 }), 'self'),
+    link(makeEventRow(70, 1010, 1, { what: 'appendsCommand', index: 6, command: 'x=4', term: 3, client: 1 }), 'self'),
   ],
   effects: [],
   inFlight: [],
