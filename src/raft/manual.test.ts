@@ -36,13 +36,18 @@ test('the first example in docs/package.md makes a candidate that sends four Req
 });
 
 test('the examples produce the results that their comments state', () => {
-  expect(example).toMatchObject({ commitIndex: 1, reasons: ['LR-4 acted', 'CM-1 refused'], answers: 0, claimed: 2 });
+  expect(example).toMatchObject({
+    commitIndex: 1,
+    reasons: ['LR-4 acted', 'CM-1 refused'],
+    effectCount: 0,
+    unsafeCommitIndex: 2,
+  });
   expect(extensions).toMatchObject({
-    kept: [0, 3],
+    logAfterCompaction: [0, 3],
     restored: 'x=1 y=2',
-    told: 'TimeoutNowRequest',
-    refused: 1,
-    taken: ['persist', 'send'],
+    sentToTarget: 'TimeoutNowRequest',
+    effectsDuringTransfer: 1,
+    effectsAfterAbort: ['persist', 'send'],
   });
   expect(clients).toMatchObject({
     waitsFor: 'round',
@@ -51,8 +56,8 @@ test('the examples produce the results that their comments state', () => {
     response: '1',
   });
   expect(members).toMatchObject({
-    meanwhile: [1, 2, 3],
-    then: [1, 2, 3, 4],
+    votersDuringCatchUp: [1, 2, 3],
+    votersAfterCatchUp: [1, 2, 3, 4],
     roles: ['candidate', 'leader'],
     result: 'lost',
     committed: 5,

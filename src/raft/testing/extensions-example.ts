@@ -17,20 +17,20 @@ const messageTo = (server: number, effects: readonly Effect[]): Message | undefi
 
 // S1's driver takes a snapshot of the state machine as of entry 3, in a format of its own choosing.
 feed({ type: 'compact', index: 3, data: 'x=1 y=2' });
-export const kept = [s1.persistent.log.length, lastIndex(s1.persistent.log)]; // 0 entries; the last index is still 3
+export const logAfterCompaction = [s1.persistent.log.length, lastIndex(s1.persistent.log)]; // 0 entries; the last index is still 3
 
 // Entry 2 is compacted, so at the next heartbeat S1 sends S3 the snapshot. S3's driver gets a `restore` effect.
-const part = messageTo(3, feed({ type: 'timeout', timer: 'heartbeat' }))!;
+const chunk = messageTo(3, feed({ type: 'timeout', timer: 'heartbeat' }))!;
 const s3 = serverFromSpec({ id: 3, currentTerm: 1, log: [1] }, options);
-const received = step(s3, { type: 'message', from: 1, message: part }, options);
+const received = step(s3, { type: 'message', from: 1, message: chunk }, options);
 const restore = received.effects.find((effect) => effect.type === 'restore')!;
 export const restored = restore.snapshot.data; // 'x=1 y=2'
 
 // S1 transfers leadership to S2. S2's log is up to date, so S1 sends TimeoutNow immediately.
-export const told = messageTo(2, feed({ type: 'transfer', to: 2 }))!.type; // 'TimeoutNowRequest'
+export const sentToTarget = messageTo(2, feed({ type: 'transfer', to: 2 }))!.type; // 'TimeoutNowRequest'
 
 // S2 does not respond. S1 rejects commands until its election timer expires, and then aborts the transfer.
 const write: Input = { type: 'clientRequest', request: 1, command: { op: 'set' } };
-export const refused = feed(write).length; // 1: the rejection
+export const effectsDuringTransfer = feed(write).length; // 1: the rejection
 feed({ type: 'timeout', timer: 'election' });
-export const taken = feed(write).map((effect) => effect.type); // 'persist', 'send'
+export const effectsAfterAbort = feed(write).map((effect) => effect.type); // 'persist', 'send'

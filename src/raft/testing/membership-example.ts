@@ -15,25 +15,25 @@ const options = defaultOptions(3);
 // S1 is the leader of {S1, S2, S3} and is asked to add S4. S4 must catch up first, so the configuration stays the same.
 let s1 = serverFromSpec({ id: 1, role: 'leader', currentTerm: 1, log: [1, 1], commitIndex: 2 }, options);
 s1 = step(s1, { type: 'changeMembers', voters: [1, 2, 3, 4], learners: [] }, options).server;
-export const meanwhile = configurationOf(s1, options).voters; // S1 to S3
+export const votersDuringCatchUp = configurationOf(s1, options).voters; // S1 to S3
 
 // Once S4 has caught up, S1 appends the entry that makes it a voter. The entry takes effect as soon as it is appended.
-const holdsAll = { type: 'AppendEntriesResponse', term: 1, success: true, matchIndex: 2, prevLogIndex: 2 } as const;
-const refusesNothing = { conflictTerm: 0, conflictIndex: 0, oldTerm: false };
-s1 = step(s1, { type: 'message', from: 4, message: { ...holdsAll, ...refusesNothing } }, options).server;
-export const then = configurationOf(s1, options).voters; // S1 to S4
+const success = { type: 'AppendEntriesResponse', term: 1, success: true, matchIndex: 2, prevLogIndex: 2 } as const;
+const noConflict = { conflictTerm: 0, conflictIndex: 0, oldTerm: false };
+s1 = step(s1, { type: 'message', from: 4, message: { ...success, ...noConflict } }, options).server;
+export const votersAfterCatchUp = configurationOf(s1, options).voters; // S1 to S4
 
 // S3 is a candidate during the change from {S1, S2, S3} to {S3, S4, S5}. Its entry 2 is C_old,new.
-const both = { voters: [3, 4, 5], outgoing: [1, 2, 3] };
-const s3 = serverFromSpec({ id: 3, role: 'candidate', currentTerm: 2, log: [1, { term: 1, ...both }] }, options);
-const yes = { type: 'RequestVoteResponse', term: 2, voteGranted: true } as const;
-const vote = (from: number): Input => ({ type: 'message', from, message: yes });
+const joint = { voters: [3, 4, 5], outgoing: [1, 2, 3] };
+const s3 = serverFromSpec({ id: 3, role: 'candidate', currentTerm: 2, log: [1, { term: 1, ...joint }] }, options);
+const granted = { type: 'RequestVoteResponse', term: 2, voteGranted: true } as const;
+const vote = (from: number): Input => ({ type: 'message', from, message: granted });
 const withS4 = step(s3, vote(4), options).server;
 const withS2 = step(withS4, vote(2), options).server;
 export const roles = [withS4, withS2].map(({ volatile }) => volatile.role.name); // 'candidate', 'leader'
 
 // The same decisions without a server: the result of an election, the highest replicated index, the next configuration.
-export const result = voteResult(both, { 3: true, 4: true, 1: false, 2: false }); // 'lost': no majority of C_old
-export const committed = committedIndex(both, { 1: 7, 2: 7, 3: 5, 4: 9 }); // 5: on a majority of both configurations
-const members = (...voters: number[]) => ({ voters, outgoing: [], learners: [] });
-export const next = nextConfiguration(members(1, 2, 3), members(3, 4, 5), rules); // `both`, and no learners
+export const result = voteResult(joint, { 3: true, 4: true, 1: false, 2: false }); // 'lost': no majority of C_old
+export const committed = committedIndex(joint, { 1: 7, 2: 7, 3: 5, 4: 9 }); // 5: on a majority of both configurations
+const configuration = (...voters: number[]) => ({ voters, outgoing: [], learners: [] });
+export const next = nextConfiguration(configuration(1, 2, 3), configuration(3, 4, 5), rules); // `joint`, and no learners
