@@ -94,7 +94,7 @@ export default defineConfig(({ mode }) => {
       isolate: false,
       restoreMocks: true,
       maxWorkers: availableParallelism(),
-      // No test measures time, so a slow machine must not fail one.
+      // No test asserts on speed, so the timeout is long enough for a slow machine.
       testTimeout: 120_000,
       tags: [{ name: 'slow', description: 'Deep searches and long random runs. `npm run test:extended` runs them.' }],
     },

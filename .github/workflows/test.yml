@@ -21,7 +21,7 @@ jobs:
         script: [test, 'test:extended']
     runs-on: ubuntu-latest
     timeout-minutes: 30
-    # The oldest supported Node. As root on Debian, the tests install the browsers they need.
+    # Use the oldest supported version of Node. When run as root on Debian, the tests install the browsers they need.
     container:
       image: node:20-bookworm
       options: --init
@@ -29,5 +29,5 @@ jobs:
       - uses: actions/checkout@v7
       - run: npm run ${{ matrix.script }}
         env:
-          # Firefox refuses to run as root in a home folder that belongs to another user.
+          # Firefox won't run as root in a home folder that belongs to another user.
           HOME: /root

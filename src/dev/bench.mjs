@@ -1,6 +1,5 @@
-// npm run bench [part ...]: every figure beside its reference, measured in one go.
-// A benchmark, not a test: what falls short is printed as such and the exit code stays 0.
-// Only a part that fails or times out makes it 1.
+// `npm run bench [part ...]` runs the benchmarks and prints each result next to its reference and its target. A missed
+// target is only reported. The exit code is 1 only if a part fails or times out.
 import { spawnSync } from 'node:child_process';
 import { install, requireNode } from './setup/install.mjs';
 
@@ -18,25 +17,25 @@ const parts = {
   phone: './bench/page/phone.mjs',
   size: './bench/page/size.mjs',
 };
-const wanted = process.argv.slice(2);
-const unknown = wanted.filter((name) => !(name in parts));
+const requested = process.argv.slice(2);
+const unknown = requested.filter((name) => !(name in parts));
 if (unknown.length > 0) {
-  console.error(`Unknown part ${unknown.join(', ')}. The parts are ${Object.keys(parts).join(', ')}.`);
+  console.error(`Unknown benchmark: ${unknown.join(', ')}. Choose from: ${Object.keys(parts).join(', ')}.`);
   process.exit(1);
 }
-const lscpu = spawnSync('sh', ['-c', "grep -m1 'model name' /proc/cpuinfo | cut -d: -f2"], { encoding: 'utf8' });
+const cpuModel = spawnSync('sh', ['-c', "grep -m1 'model name' /proc/cpuinfo | cut -d: -f2"], { encoding: 'utf8' });
 console.log(
-  `Node ${process.version}, ${process.platform} ${process.arch}, ${lscpu.stdout?.trim() || 'processor unknown'}\n`,
+  `Node ${process.version}, ${process.platform} ${process.arch}, ${cpuModel.stdout?.trim() || 'unknown CPU'}\n`,
 );
 
 for (const [name, file] of Object.entries(parts)) {
-  if (wanted.length > 0 && !wanted.includes(name)) continue;
+  if (requested.length > 0 && !requested.includes(name)) continue;
   const { title, measure } = await import(file);
   console.log(title);
   try {
     printTable(await measure());
   } catch (error) {
-    console.error(`  The part ${name} failed: ${error instanceof Error ? error.message : error}`);
+    console.error(`  The ${name} benchmark failed: ${error instanceof Error ? error.message : error}`);
     process.exitCode = 1;
   }
   console.log('');
@@ -49,9 +48,9 @@ function printTable(rows) {
     value,
     reference ?? '',
     bound ?? '',
-    met === undefined ? '' : met ? 'yes' : 'SHORT',
+    met === undefined ? '' : met ? 'yes' : 'NO',
   ]);
-  const table = [['figure', 'measured', 'reference', 'bound', 'met'], ...cells];
+  const table = [['metric', 'measured', 'reference', 'target', 'met'], ...cells];
   const widths = table[0]?.map((_, column) => Math.max(...table.map((row) => (row[column] ?? '').length))) ?? [];
   for (const row of table)
     console.log(`  ${row.map((cell, column) => cell.padEnd(widths[column] ?? 0)).join('  ')}`.trimEnd());

@@ -1,4 +1,5 @@
-// npm runs this as `prepare`, before it packs the package or installs it from a git URL: neither has built files.
+// npm runs this `prepare` script before it packs the package or installs it from a git URL. It builds the files to
+// ship.
 import { isDevelopmentInstall, root } from './setup/install.mjs';
 
 if (!isDevelopmentInstall(process.env)) {

@@ -1,5 +1,5 @@
-// npm run raftarium -- <command>: Raft without a browser. The sources are bundled first, whenever one of them is newer than
-// the bundle.
+// `npm run raftarium -- <command>` runs the CLI from a checkout. It rebuilds the bundle first if a source file has
+// changed.
 import { mkdirSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { missingPackages, requireNode, root } from './setup/install.mjs';
@@ -19,40 +19,40 @@ const layers = [
   'cli',
 ].map((layer) => `${root}/src/${layer}`);
 
-if (newest() > timeOf(bundle)) await make();
+if (newestSourceTime() > modifiedTime(bundle)) await rebuild();
 await import(pathToFileURL(bundle).href);
 
-function newest() {
+function newestSourceTime() {
   const sources = layers.flatMap((layer) =>
     readdirSync(layer, { recursive: true, encoding: 'utf8' })
       .filter((path) => /\.(ts|mjs|json)$/.test(path) && !path.includes('.test.'))
       .map((path) => `${layer}/${path}`),
   );
-  const here = fileURLToPath(import.meta.url);
-  return Math.max(...[here, `${root}/package-lock.json`, ...sources].map(timeOf));
+  const thisFile = fileURLToPath(import.meta.url);
+  return Math.max(...[thisFile, `${root}/package-lock.json`, ...sources].map(modifiedTime));
 }
 
 /** @param {string} path */
-function timeOf(path) {
+function modifiedTime(path) {
   return statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
 }
 
-/** Beside the old bundle, then in its place: somebody else may be reading that. */
-async function make() {
+/** Builds into a temporary folder and then renames the file, because another process may be reading the old bundle. */
+async function rebuild() {
   if (missingPackages().length > 0) {
-    console.error('Packages are missing. `npm ci` installs them; then run the same command again.');
+    console.error('Some dependencies are not installed. Run `npm ci`, then try again.');
     process.exit(2);
   }
   const { bundleForNode } = await import('./build/node-bundle.mjs');
-  const made = `${cache}.${process.pid}`;
+  const tempFolder = `${cache}.${process.pid}`;
   try {
-    await bundleForNode('src/cli/main.ts', made, 'main.js');
+    await bundleForNode('src/cli/main.ts', tempFolder, 'main.js');
     mkdirSync(cache, { recursive: true });
-    renameSync(`${made}/main.js`, bundle);
+    renameSync(`${tempFolder}/main.js`, bundle);
   } catch (error) {
-    console.error(`The command line cannot be built: ${error instanceof Error ? error.message : error}`);
+    console.error(`Could not build the CLI: ${error instanceof Error ? error.message : error}`);
     process.exit(2);
   } finally {
-    rmSync(made, { recursive: true, force: true });
+    rmSync(tempFolder, { recursive: true, force: true });
   }
 }

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { createTempFolder, scenario } from '../cli/testing/session.ts';
 
-// The command line as it is called, in a process of its own: bundling, exit codes, and what goes where.
+// Runs the CLI in a separate process, to test bundling, exit codes, and the use of stdout and stderr.
 
 const files = createTempFolder();
 afterAll(() => {
@@ -16,18 +16,18 @@ function raftarium(...args: readonly string[]) {
   return { status, stdout, stderr };
 }
 
-test('plays a scenario: the result on one stream, and nothing on the other', () => {
+test('prints the result of a scenario to stdout and nothing to stderr', () => {
   const { status, stdout, stderr } = raftarium('run', 'figure-8-with-rule');
   expect([status, stderr]).toEqual([0, '']);
   expect(stdout).toContain('Violations: none');
 });
 
-test('ends with 1 where an expectation fails, and with 2 where a file cannot be read', () => {
+test('exits with 1 if an expectation fails, and with 2 if a file cannot be read', () => {
   const failing = files.file('failing.json', scenario({ leader: 'S2' }));
   expect(raftarium('check', failing)).toMatchObject({ status: 1, stdout: '' });
   const unreadable = raftarium('check', files.file('broken.json', '{'));
   expect(unreadable.status).toBe(2);
-  // Plain lines where there is no terminal.
+  // The output has no color codes when it is not a terminal.
   expect(unreadable.stderr).not.toContain('\u001b');
   expect(raftarium('run', 'nothing').status).toBe(2);
 });

@@ -1,4 +1,4 @@
-// npm run screenshot: makes the picture of the README from the running page, by keyboard, as a reader would.
+// `npm run screenshot` takes the README's screenshot by driving the built app with the keyboard.
 import { buildApp } from './build/app.mjs';
 import { install, requireNode, root } from './setup/install.mjs';
 import { withPage } from './browser/with-page.mjs';
@@ -6,12 +6,12 @@ import { withPage } from './browser/with-page.mjs';
 requireNode();
 install();
 await buildApp();
-await withPage(`${root}/dist`, { width: 1440, height: 900 }, async (page, address) => {
+await withPage(`${root}/dist`, { width: 1440, height: 900 }, async (page, url) => {
   /** @param {...string} keys */
   const press = async (...keys) => {
     for (const key of keys) await page.keyboard.press(key);
   };
-  const sign = (/** @type {RegExp} */ text) => page.getByRole('heading', { level: 1, name: text }).waitFor();
+  const waitForHeadline = (/** @type {RegExp} */ text) => page.getByRole('heading', { level: 1, name: text }).waitFor();
   /** @param {string} value */
   const write = async (value) => {
     const dialog = page.getByRole('dialog', { name: 'Client write' });
@@ -21,20 +21,20 @@ await withPage(`${root}/dist`, { width: 1440, height: 900 }, async (page, addres
     await dialog.waitFor({ state: 'hidden' });
   };
 
-  await page.goto(`${address}#cluster?seed=7&servers=5`);
+  await page.goto(`${url}#cluster?seed=7&servers=5`);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await sign(/leads term 1/);
+  await waitForHeadline(/is the leader of term 1/);
   for (const value of ['3', '8', '5']) await write(value);
   await press('0');
   await page.waitForTimeout(700);
-  // The leader with one follower on one side, the others elect among themselves.
+  // Partition the leader and one follower from the majority, which then elects a new leader.
   await press('a', 'l', '1', '2', 'Enter');
   await write('4');
-  await sign(/leads term [2-9]/);
+  await waitForHeadline(/is the leader of term [2-9]/);
   await page.waitForTimeout(500);
   await press('Space');
   await page.mouse.move(0, 0);
   await page.waitForTimeout(500);
   await page.screenshot({ path: `${root}/docs/images/screenshot.png` });
 });
-console.log('docs/images/screenshot.png is new.');
+console.log('Saved docs/images/screenshot.png.');

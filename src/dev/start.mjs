@@ -1,4 +1,4 @@
-// npm start: from a fresh clone to a running page.
+// `npm start` installs missing packages and starts the development server, so it works in a fresh clone.
 import { errorLine } from '../cli/escape-controls.mjs';
 import { install, requireNode, root } from './setup/install.mjs';
 import { restoreNpmArguments, readListenOptions } from '../cli/server/listen-options.mjs';
@@ -11,15 +11,15 @@ const { createServer } = await import('vite');
 try {
   const server = await createServer({
     root,
-    // A port that is taken is named in a line of its own, and the next free one serves.
+    // If the port is in use, Vite says so and uses the next free one.
     server: { port, ...(host !== undefined && { host }) },
   });
   await server.listen();
   server.printUrls();
-  console.log('\n  Open the address in a browser. Ctrl+C stops.');
-  if (host === undefined) console.log('  `npm start -- --host` lets other devices in your network open it, too.');
+  console.log('\n  Open the URL in a browser. Press Ctrl+C to stop the server.');
+  if (host === undefined) console.log('  To let other devices on your network connect, run `npm start -- --host`.');
 } catch (error) {
-  console.error(`The page cannot be served: ${errorLine(error)}`);
+  console.error(`Could not start the development server: ${errorLine(error)}`);
   process.exit(1);
 }
 
@@ -28,7 +28,7 @@ function readArguments() {
     return readListenOptions(restoreNpmArguments(process.argv.slice(2), process.env));
   } catch (error) {
     console.error(errorLine(error));
-    console.error('Use: npm start [-- [--host [ADDRESS]] [--port NUMBER]]');
+    console.error('Usage: npm start [-- [--host [ADDRESS]] [--port NUMBER]]');
     process.exit(2);
   }
 }

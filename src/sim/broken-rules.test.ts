@@ -1,4 +1,4 @@
-/** A rule that is off is part of the run, from the start or from a command on, and part of the state. */
+/** Tests that broken rules are part of the run and of the world's state, whether set at the start or by a command. */
 import { describe, expect, test } from 'vitest';
 import { rulesWith } from '../raft/mutants/index.ts';
 import { rules } from '../raft/core/rules.ts';
@@ -36,19 +36,19 @@ const withUnsafe = (unsafe: unknown): unknown => ({
   ...defaultRun(1),
   options: { ...defaultRun(1).options, unsafe },
 });
-const broken = (run: Run): number => {
+const countViolations = (run: Run): number => {
   const world = createWorld(run);
   advanceTo(world, 60_000 * MS);
   return world.violations.length;
 };
 
-describe('a run says which rules are off', () => {
+describe('broken rules in a run’s options', () => {
   const problem = (unsafe: unknown): string => {
     const parsed = parseRun(withUnsafe(unsafe));
     return parsed.ok ? '' : parsed.problem;
   };
 
-  test('and what was stored comes back; none is the same as nothing said', () => {
+  test('are parsed into registry order without duplicates, and an empty list is omitted', () => {
     const run = withUnsafe(['commitsByCount', 'forgetsVote']);
     const parsed = parseRun(JSON.parse(JSON.stringify(run)));
     expect(parsed).toMatchObject({ ok: true, run: { options: { unsafe: ['forgetsVote', 'commitsByCount'] } } });
@@ -72,44 +72,44 @@ describe('a run says which rules are off', () => {
     expect(problem(unsafe)).toMatch(sentence);
   });
 
-  test('the world of a run obeys the rules that are on', () => {
+  test('determine the rules that the world uses', () => {
     expect(createWorld(defaultRun(1)).options.rules).toBe(rules);
     const { options, unsafe } = createWorld(withUnsafe(['halfIsEnough']) as Run);
     expect(options.rules).toEqual(rulesWith(['halfIsEnough']));
     expect(unsafe).toEqual(['halfIsEnough']);
   });
 
-  test('the same run breaks with the rule off and not with it on', () => {
+  test('cause a violation that the same run does not have with the rule on', () => {
     for (let seed = 1; seed <= 400; seed++) {
       const { run } = simulateFaultRun(seed, { unsafe: ['votesTwice'] });
-      if (broken(run) === 0) continue;
-      const { unsafe: _, ...published } = run.options;
-      expect(broken({ ...run, options: published })).toBe(0);
+      if (countViolations(run) === 0) continue;
+      const { unsafe: _, ...safeOptions } = run.options;
+      expect(countViolations({ ...run, options: safeOptions })).toBe(0);
       return;
     }
-    throw new Error('No life breaks it.');
+    throw new Error('No random run caused a violation.');
   });
 });
 
-describe('a rule is switched during the run', () => {
+describe('switching a rule during a run', () => {
   const off = { rule: 'commitsByCount', state: 'off' } as const;
   const on = { rule: 'commitsByCount', state: 'on' } as const;
 
-  test('off is a fault, on an act; what is so already is refused', () => {
+  test('marks turning it off as a fault and turning it on as an action, and rejects a switch that changes nothing', () => {
     const world = settledWorld();
-    const said = (args: CommandInput<'setRule'>) => {
+    const switchRule = (args: CommandInput<'setRule'>) => {
       const { refusal, marks } = executeCommand(world, 'setRule', args);
       return refusal === null ? marks & (EventMark.act | EventMark.fault) : commandRejectionText(refusal);
     };
-    expect(said(on)).toBe('The current-term commit rule (CM-1) is already on.');
-    expect(said(off)).toBe(EventMark.act | EventMark.fault);
-    expect(said(off)).toBe('The current-term commit rule (CM-1) is already off.');
+    expect(switchRule(on)).toBe('The current-term commit rule (CM-1) is already on.');
+    expect(switchRule(off)).toBe(EventMark.act | EventMark.fault);
+    expect(switchRule(off)).toBe('The current-term commit rule (CM-1) is already off.');
     expect(world.options.rules).toEqual(rulesWith(['commitsByCount']));
-    expect(said(on)).toBe(EventMark.act);
+    expect(switchRule(on)).toBe(EventMark.act);
     expect(world.options.rules).toBe(rules);
   });
 
-  test('two that would change one decision are not off at once', () => {
+  test('rejects turning off two rules that affect the same decision', () => {
     const world = settledWorld();
     executeCommand(world, 'setRule', { rule: 'comparesTerm', state: 'off' });
     const { refusal } = executeCommand(world, 'setRule', { rule: 'votesForAnyLog', state: 'off' });
@@ -119,15 +119,15 @@ describe('a rule is switched during the run', () => {
     expect(world.unsafe).toEqual(['comparesTerm']);
   });
 
-  test('the digest tells whether it is off', () => {
+  test('changes the state hash', () => {
     const [a, b] = [settledWorld(), settledWorld()];
     expect(stateHash(a)).toBe(stateHash(b));
     b.unsafe = ['commitsByCount'];
     expect(stateHash(a)).not.toBe(stateHash(b));
   });
 
-  /** Off from 2 s to 40 s, with work to do and several checkpoints in between. */
-  function lived(): History {
+  /** Creates a history with writes and several checkpoints, in which a rule is off from 2 s to 40 s. */
+  function historyWithRuleOff(): History {
     const history = createHistory(defaultRun(3));
     const at = (ms: number, name: CommandName, args: Parameters<typeof issueCommand>[2]) => {
       advance(history, ms * MS);
@@ -145,8 +145,8 @@ describe('a rule is switched during the run', () => {
     return history.world.unsafe;
   };
 
-  test('every moment that is sought knows the rules in force then, and replays to the same state', () => {
-    const history = lived();
+  test('restores the rules of that time when seeking, and replays to the same state', () => {
+    const history = historyWithRuleOff();
     expect(history.checkpoints.length).toBeGreaterThan(3);
     const end = stateHash(history.world);
     expect([1999, 2001, 20_000, 39_999, 40_001].map((ms) => unsafeAt(history, ms))).toEqual([
@@ -156,16 +156,16 @@ describe('a rule is switched during the run', () => {
       ['halfIsEnough'],
       [],
     ]);
-    for (const { world, hash: proof } of history.checkpoints) expect(stateHash(world)).toBe(proof);
+    for (const { world, hash: expectedHash } of history.checkpoints) expect(stateHash(world)).toBe(expectedHash);
     seekTime(history, 60_000 * MS);
     expect(stateHash(history.world)).toBe(end);
-    const again = createWorld(history.world.run);
-    advanceTo(again, 60_000 * MS);
-    expect(stateHash(again)).toBe(end);
+    const replayed = createWorld(history.world.run);
+    advanceTo(replayed, 60_000 * MS);
+    expect(stateHash(replayed)).toBe(end);
   });
 
-  test('a branch has the rules of the moment at which it forks', () => {
-    const branches = createBranches(lived());
+  test('gives a branch the rules that were in effect where it forked', () => {
+    const branches = createBranches(historyWithRuleOff());
     seekTime(shownHistory(branches), 20_000 * MS);
     issueOnBranch(branches, 'crash', { server: 1 });
     expect(shownHistory(branches).world.unsafe).toEqual(['halfIsEnough']);
@@ -175,12 +175,12 @@ describe('a rule is switched during the run', () => {
     expect(shownHistory(branches).world.unsafe).toEqual(['halfIsEnough']);
   });
 
-  test('what breaks after it is explained by a step that only the broken rule makes', async () => {
+  test('explains a later violation with the step that only the broken rule allowed', async () => {
     const { explain } = await import('../history/explain/index.ts');
     const history = createHistory({ ...defaultRun(1, 3), clock: 'manual' });
     advance(history, 0);
     const deliver = (from: number, to: number) => {
-      const { id } = history.world.held.find((one) => one.from === from && one.to === to)!;
+      const { id } = history.world.held.find((message) => message.from === from && message.to === to)!;
       return issueCommand(history, 'deliver', { message: id }).id;
     };
     issueCommand(history, 'timeout', { server: 1 });

@@ -19,36 +19,36 @@ import { MS } from './util/time.ts';
 
 const SEEDS = [1, 2, 3, 4, 5, 6];
 
-describe('a run is the same for ever', () => {
-  test.each(SEEDS)('what was done live replays to the same digest, seed %i', (seed) => {
+describe('a run is deterministic', () => {
+  test.each(SEEDS)('a stored run replays to the same state hash as the live run (seed %i)', (seed) => {
     const history = busyHistory(seed);
     const { world } = history;
-    // Up to the end of an instant: the last command stands in the middle of one.
+    // The last command may be followed by events at the same time, so advance past them.
     advance(history, world.now + MS);
     const stored: unknown = JSON.parse(JSON.stringify(world.run));
     const parsed = parseRun(stored);
     if (!parsed.ok) throw new Error(parsed.problem);
-    const again = createWorld(parsed.run);
-    advanceTo(again, world.now);
-    expect(stateHash(again)).toBe(stateHash(world));
-    expect(again.events).toBe(world.events);
+    const replayed = createWorld(parsed.run);
+    advanceTo(replayed, world.now);
+    expect(stateHash(replayed)).toBe(stateHash(world));
+    expect(replayed.events).toBe(world.events);
   });
 
-  test.each(SEEDS)('every checkpoint leads to the same end, seed %i', (seed) => {
+  test.each(SEEDS)('replaying from any checkpoint gives the same final state (seed %i)', (seed) => {
     const history = busyHistory(seed + 20);
     advance(history, history.world.now + 90_000 * MS);
     expect(history.checkpoints.length).toBeGreaterThan(1);
     for (const checkpoint of history.checkpoints) {
       expect(stateHash(checkpoint.world)).toBe(checkpoint.hash);
       const world = forkWorld(checkpoint.world);
-      // A checkpoint knows the commands of its time; the later ones are the history's.
+      // A checkpoint has only the commands up to its time, so use the full run.
       world.run = history.world.run;
       advanceTo(world, history.world.now);
       expect(stateHash(world)).toBe(stateHash(history.world));
     }
   });
 
-  test('the steps taken at once or one by one, with or without checks, make no difference', () => {
+  test('the state does not depend on the step size or on whether the checks are on', () => {
     const run = busyHistory(9).world.run;
     const [whole, pieces, bare] = [createWorld(run), createWorld(run), createWorld(run, { checks: false })];
     advanceTo(whole, 20_000 * MS);
@@ -58,7 +58,7 @@ describe('a run is the same for ever', () => {
     expect([stateHash(pieces), stateHash(bare)]).toEqual([stateHash(whole), stateHash(whole)]);
   });
 
-  test('a fork goes its own way and leaves the other alone', () => {
+  test('advancing a fork does not affect the original world', () => {
     const world = createWorld(defaultRun(3));
     advanceTo(world, 1000 * MS);
     const fork = forkWorld(world);
@@ -73,14 +73,14 @@ describe('a run is the same for ever', () => {
   });
 });
 
-describe('streams are separate', () => {
+describe('random streams', () => {
   const arrivals = (run: Run): string[] => {
     const world = createWorld(run);
     advanceTo(world, 168 * MS);
     return messagesInFlight(world).map(({ from, to, sentAt, deliverAt }) => `${from}>${to} ${sentAt} ${deliverAt}`);
   };
 
-  test('a dial for loss or duplication does not change when messages arrive', () => {
+  test('turning on duplication does not change when the original messages arrive', () => {
     const plain = arrivals(runWith({}));
     expect(plain.length).toBeGreaterThan(0);
     const duplicated = arrivals(runWith({ duplication: 1000 }));
@@ -88,13 +88,15 @@ describe('streams are separate', () => {
     expect(duplicated.length).toBeGreaterThan(plain.length);
   });
 
-  test('another seed is another run', () => {
+  test('a different seed gives different arrival times', () => {
     expect(arrivals(runWith({}, 5, 2))).not.toEqual(arrivals(runWith({}, 5, 1)));
   });
 });
 
-/** Changes only with `SIMULATOR_VERSION`: links and stored runs of this version must mean the same for ever. */
-test('the digest of simulator version 1', () => {
+/**
+ * This hash may change only with `SIMULATOR_VERSION`, because existing links and stored runs must replay unchanged.
+ */
+test('a run with faults has the state hash recorded for simulator version 1', () => {
   const commands: RunCommand[] = [
     { at: 1000 * MS, after: 0, name: 'write', args: { op: 'set', key: 'x', value: '1', target: 0 } },
     { at: 1500 * MS, after: 0, name: 'crash', args: { server: 1 } },
@@ -117,7 +119,7 @@ test('the digest of simulator version 1', () => {
   `);
 });
 
-test('the digest of a run in which snapshots are sent', () => {
+test('a run with InstallSnapshot has its recorded state hash', () => {
   const world = createWorld(runWith({ compactAfter: 5, loss: 150, writeRate: 20 }, 5, 3));
   while (world.now < 20_000 * MS) takeEvent(world);
   expect([world.events, stateHash(world)]).toEqual([5974, 3834091255]);

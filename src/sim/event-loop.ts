@@ -1,4 +1,7 @@
-/** Takes the next event: the clock jumps to it, somebody handles it, and what happened is returned as data. */
+/**
+ * The event loop. It advances the clock to the next event, calls the event's handler, and returns what happened as
+ * data.
+ */
 import { timeOutRequest, findOpenOperation, retryOperation, startWorkloadOperation } from './clients/client.ts';
 import { clientOf } from './state/clients.ts';
 import { executeNextCommand } from './command-handlers/execution.ts';
@@ -17,18 +20,18 @@ const TIMER_OF = {
   [DueKind.silence]: 'silence',
 } as const;
 
-/** When the next event is due, a command of the run included; Infinity when nothing is. */
+/** Returns the time of the next event or command, or Infinity if there is none. */
 export function nextEventTime(world: World): Micros {
   dropStale(world);
   return Math.min(nextDue(world), commandTime(world));
 }
 
-/** Takes the next event in (time, sequence) order, commands at their position; null when nothing is due. */
+/** Processes the next event or command in (time, sequence) order and returns it. Returns null if there is none. */
 export function takeEvent(world: World): SimEvent | null {
   return takeEventDueBy(world, Infinity) ? world.draft : null;
 }
 
-/** Takes the next event if it is due up to `time`, and leaves it in the draft; false when there is none. */
+/** Processes the next event if it is due by `time`, and leaves it in `world.draft`. Returns false if there is none. */
 export function takeEventDueBy(world: World, time: Micros): boolean {
   dropStale(world);
   const { queue } = world;
@@ -51,7 +54,7 @@ export function takeEventDueBy(world: World, time: Micros): boolean {
   return true;
 }
 
-/** Lets what was due happen, and names its kind. `envelope` is there when the kind has one. */
+/** Handles a dequeued event and returns its kind. `envelope` is set only for events that involve a message. */
 function dispatchEvent(world: World, kind: DueKind, data: number, envelope: Envelope): EventKind {
   switch (kind) {
     case DueKind.message:
@@ -91,7 +94,10 @@ function dispatchEvent(world: World, kind: DueKind, data: number, envelope: Enve
   }
 }
 
-/** Takes every event up to and including `time`, at most `budget` of them; the clock then stands at `time`. */
+/**
+ * Processes up to `budget` events that are due by `time`, and returns their number. If none remain, the clock advances
+ * to `time`.
+ */
 export function advanceTo(world: World, time: Micros, budget = Infinity): number {
   let taken = 0;
   while (taken < budget && takeEventDueBy(world, time)) taken++;
@@ -99,14 +105,14 @@ export function advanceTo(world: World, time: Micros, budget = Infinity): number
   return taken;
 }
 
-/** Whether what comes next is a message that the event `id` stopped by cutting its link. */
+/** Whether the next event is the loss of a message whose link was cut by the event `id`. */
 export function nextIsConsequenceOf({ queue, now }: World, id: EventId): boolean {
   if (queue.size === 0) return false;
   const slot = firstSlot(queue);
   return queue.kind[slot] === DueKind.cut && queue.data[slot] === id && queue.time[slot] === now;
 }
 
-/** Lets time pass; it never goes back. */
+/** Advances the clock to `time`. Does nothing if that is in the past. */
 export function passTimeTo(world: World, time: Micros): void {
   if (time <= world.now) return;
   world.now = time;
@@ -117,19 +123,25 @@ function nextDue({ queue }: World): Micros {
   return queue.size === 0 ? Infinity : queue.time[firstSlot(queue)]!;
 }
 
-/** When the next command of the run is to be carried out; Infinity when there is none. */
+/** Returns the time of the run's next command, or Infinity if there is none. */
 function commandTime({ run, nextCommand, now }: World): Micros {
   return nextCommand === run.commands.length ? Infinity : Math.max(now, run.commands[nextCommand]!.at);
 }
 
-/** Whether the next command, at `due` or earlier, comes before what is due then: after `after` events of its instant. */
+/**
+ * Whether the next command precedes the event at `due`. If their times are equal, the command waits for `after` events
+ * at that time.
+ */
 function commandIsNext({ run, nextCommand, now, takenNow }: World, due: Micros): boolean {
   if (nextCommand === run.commands.length) return false;
   const { at, after } = run.commands[nextCommand]!;
   return at < due || after <= (now === at ? takenNow : 0);
 }
 
-/** Removes entries from the front of the queue that will never be events, so that the first one is. */
+/**
+ * Removes obsolete entries, such as postponed timers, from the front of the queue until the first entry is a real
+ * event.
+ */
 function dropStale(world: World): void {
   const { queue } = world;
   while (queue.size > 0) {

@@ -12,7 +12,7 @@ const problem = (raw: unknown): string => {
 const changed = (change: object): unknown => ({ ...plain(defaultRun(1)), ...change });
 const withOptions = (change: object): unknown => changed({ options: { ...defaultRun(1).options, ...change } });
 
-test('what was stored comes back', () => {
+test('parses a serialized run back to an equal run', () => {
   for (const seed of [1, 2, 3]) {
     for (const run of [busyHistory(seed).world.run, simulateFaultRun(seed, { steps: 20 }).run]) {
       expect(parseRun(plain(run))).toStrictEqual({ ok: true, run });
@@ -20,7 +20,7 @@ test('what was stored comes back', () => {
   }
 });
 
-describe('what is wrong is said in a sentence', () => {
+describe('an invalid run is rejected with an error message', () => {
   test.each([
     [null, 'A run must be an object.'],
     [{}, 'The run must have a simulatorVersion that is a positive whole number.'],
@@ -55,6 +55,10 @@ describe('what is wrong is said in a sentence', () => {
       'The run has an initial state for S9, but server numbers must be from 1 to 5.',
     ],
     [
+      changed({ initial: [{ id: 1, currentTerm: 0, votedFor: 0, log: [1] }] }),
+      'S1 has log entries, so its currentTerm must be at least 1.',
+    ],
+    [
       changed({ initial: [{ id: 1, currentTerm: 1, votedFor: 0, log: [1, 2] }] }),
       /^S1’s entry 2 must have a term from 1 to 1,/,
     ],
@@ -62,12 +66,12 @@ describe('what is wrong is said in a sentence', () => {
       changed({ initial: [1, 2].map((id) => ({ id, currentTerm: 3, votedFor: 0, log: id === 1 ? [1, 3] : [2, 3] })) }),
       'The logs of S1 and S2 agree at index 2 but not at index 1, which violates Log Matching.',
     ],
-  ])('%j', (raw, sentence) => {
+  ])('for %j', (raw, sentence) => {
     if (typeof sentence === 'string') expect(problem(raw)).toBe(sentence);
     else expect(problem(raw)).toMatch(sentence);
   });
 
-  test('whatever is thrown at it', () => {
+  test('for arbitrary input, without throwing', () => {
     fc.assert(
       fc.property(fc.anything(), (raw) => {
         expect(problem(raw)).toMatch(/\.$/);
@@ -83,7 +87,7 @@ describe('what is wrong is said in a sentence', () => {
   });
 });
 
-test('servers start with the history they are given', () => {
+test('servers start with the given term, vote and log', () => {
   const run = { ...defaultRun(1, 3), initial: [{ id: 2, currentTerm: 5, votedFor: 3, log: [1, 1, 4] }] };
   const [fresh, given] = createWorld(run).nodes;
   expect(fresh!.server.persistent.log.length).toBe(0);

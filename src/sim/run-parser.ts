@@ -23,8 +23,8 @@ const MAX_COMMANDS = 100_000;
 const MAX_INITIAL_LOG_LENGTH = 1000;
 const MAX_TERM = 1_000_000;
 
-/** Options that may be absent, each from its lowest value to its highest. */
-const NUMBERS = [
+/** The optional numeric options, each with its minimum and maximum. */
+const NUMERIC_OPTIONS = [
   ['writeJitter', 0, SECOND],
   ['askWithin', 0, SECOND],
   ['snapshotParts', 1, 100],
@@ -78,7 +78,7 @@ function readOptions(raw: unknown): RunOptions {
     maxEntries,
     dials: readSettings(raw['dials']),
   };
-  for (const [name, min, max] of NUMBERS) {
+  for (const [name, min, max] of NUMERIC_OPTIONS) {
     const value = raw[name];
     if (value === undefined) continue;
     if (!isInteger(value, min, max))
@@ -109,10 +109,10 @@ function readUnsafe(raw: unknown): readonly MutantId[] {
     );
   });
   for (const id of ids) {
-    const rival = conflictingMutant(id, ids);
-    if (rival !== undefined)
+    const conflicting = conflictingMutant(id, ids);
+    if (conflicting !== undefined)
       throw new Problem(
-        `The option “unsafe” cannot list both ${id} and ${rival}, because they change the same decision.`,
+        `The option “unsafe” cannot list both ${id} and ${conflicting}, because they change the same decision.`,
       );
   }
   return sortMutants(ids);
@@ -120,19 +120,19 @@ function readUnsafe(raw: unknown): readonly MutantId[] {
 
 function readSettings(raw: unknown): RunSettings {
   if (!isRecord(raw)) throw new Problem('The run’s settings (“dials”) must be an object.');
-  const dials: Record<string, number> = {};
-  for (const dial of SETTINGS) {
-    const value = raw[dial.id] ?? dial.default;
-    const problem = settingProblem(dial, value);
+  const settings: Record<string, number> = {};
+  for (const setting of SETTINGS) {
+    const value = raw[setting.id] ?? setting.default;
+    const problem = settingProblem(setting, value);
     if (problem !== null) throw new Problem(problem);
-    dials[dial.id] = value as number;
+    settings[setting.id] = value as number;
   }
-  const problem = settingsProblem(dials as unknown as Settings);
+  const problem = settingsProblem(settings as unknown as Settings);
   if (problem !== null) throw new Problem(problem);
-  return toRunSettings(dials);
+  return toRunSettings(settings);
 }
 
-/** In the order of their positions, as a world takes them. */
+/** Parses the commands, which must be in the order in which they are executed. */
 function readCommands(raw: unknown): RunCommand[] {
   if (!Array.isArray(raw)) throw new Problem('The run’s commands must be a list.');
   if (raw.length > MAX_COMMANDS)
@@ -182,6 +182,9 @@ function readInitial(raw: unknown, servers: number): InitialServer[] {
 function readLog(id: number, currentTerm: number, raw: unknown): number[] {
   if (!Array.isArray(raw) || raw.length > MAX_INITIAL_LOG_LENGTH) {
     throw new Problem(`S${id}’s log must be a list of at most ${MAX_INITIAL_LOG_LENGTH} terms.`);
+  }
+  if (currentTerm === 0 && raw.length > 0) {
+    throw new Problem(`S${id} has log entries, so its currentTerm must be at least 1.`);
   }
   raw.forEach((term: unknown, i) => {
     const before = i === 0 ? 1 : (raw[i - 1] as number);

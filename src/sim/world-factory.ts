@@ -1,4 +1,4 @@
-/** How a world begins: from a run, everything else follows. */
+/** Creates the initial world of a run. */
 import { append, bootServer, defaultOptions, emptyLog, type Log, type Server } from '../raft/index.ts';
 import type { Rules } from '../raft/core/rules.ts';
 import { type Configuration, NOBODY, type ServerId } from '../raft/core/types.ts';
@@ -25,13 +25,13 @@ import { type InitialServer, NO_EVENT, type Run, type RunOptions, SIMULATOR_VERS
 import type { World } from './state/world.ts';
 
 export interface WorldOptions {
-  /** Rules that are off besides those that are off in the run: for tests, which look for what breaks then. */
+  /** Rules to turn off in addition to those in the run's options. Used by tests. */
   readonly unsafe?: readonly MutantId[];
-  /** False: the five safety properties are not watched. */
+  /** Set to false to skip the safety checks. */
   readonly checks?: boolean;
 }
 
-/** Raft as it comes: `servers` of them, every dial at its default, nothing done yet. */
+/** Returns a run with the preset's options, default settings and no commands. */
 export function defaultRun(seed: number, servers = 5, preset: PresetId = 'paper'): Run {
   const { switches } = presetNamed(preset);
   const on = PRESET_OPTIONS.map(({ id }) => id).filter((id) => switches[id]);
@@ -44,15 +44,15 @@ export function defaultRun(seed: number, servers = 5, preset: PresetId = 'paper'
   };
 }
 
-/** The world of a run before its first event. The run must be valid: `parseRun` sees to that. */
-export function createWorld(run: Run, { unsafe: more = [], checks = true }: WorldOptions = {}): World {
+/** Returns the world before the run's first event. The run must be valid, which `parseRun` ensures. */
+export function createWorld(run: Run, { unsafe: extraUnsafe = [], checks = true }: WorldOptions = {}): World {
   const { servers, dials } = run.options;
   const ids = defaultOptions(servers).voters;
   const queue = createQueue();
   ids.forEach((id, position) => enqueue(queue, 0, position, DueKind.boot, id, null));
-  const unsafe = sortMutants([...(run.options.unsafe ?? []), ...more]);
+  const unsafe = sortMutants([...(run.options.unsafe ?? []), ...extraUnsafe]);
   const links = (servers + 1) * (servers + 1);
-  const members: Configuration = { voters: ids, outgoing: [], learners: [] };
+  const configuration: Configuration = { voters: ids, outgoing: [], learners: [] };
   const options = optionsOf(run.options, ids, rulesWith(unsafe));
   const world: World = {
     run,
@@ -69,7 +69,7 @@ export function createWorld(run: Run, { unsafe: more = [], checks = true }: Worl
     nextMessage: 1,
     seq: servers,
     queue,
-    nodes: ids.map((id) => createNode(initialServer(id, run.initial ?? [], members))),
+    nodes: ids.map((id) => createNode(initialServer(id, run.initial ?? [], configuration))),
     cut: new Uint8Array(links),
     poorLinks: [],
     sentOn: new Int32Array(links),
@@ -100,14 +100,14 @@ function optionsOf(given: RunOptions, voters: readonly ServerId[], rules: Rules)
   return snapshotParts === undefined ? options : { ...options, snapshotParts };
 }
 
-function initialServer(id: number, initial: readonly InitialServer[], members: Configuration): Server {
+function initialServer(id: number, initial: readonly InitialServer[], configuration: Configuration): Server {
   const given = initial.find((server) => server.id === id);
   const { currentTerm, votedFor, log } = given ?? { currentTerm: 0, votedFor: NOBODY, log: [] };
-  return bootServer(id, { currentTerm, votedFor, log: logOfTerms(log, members) });
+  return bootServer(id, { currentTerm, votedFor, log: logOfTerms(log, configuration) });
 }
 
-function logOfTerms(terms: readonly number[], members: Configuration): Log {
+function logOfTerms(terms: readonly number[], configuration: Configuration): Log {
   return terms.reduce<Log>((log, term, i) => {
     return append(log, term, { kind: 'command', command: { op: 'set', key: 'x', value: String(i + 1) } });
-  }, emptyLog(members));
+  }, emptyLog(configuration));
 }

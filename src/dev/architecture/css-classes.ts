@@ -9,25 +9,27 @@ interface TextFile {
  * is indexed dynamically (`styles[kind]`) or passed on as a whole.
  */
 export function findMismatchedClasses(sources: readonly TextFile[], sheets: readonly TextFile[]): string[] {
-  const named = new Map(sheets.map(({ path }) => [path, new Set<string>()]));
-  const whole = new Set<string>();
+  const usedClasses = new Map(sheets.map(({ path }) => [path, new Set<string>()]));
+  const skippedSheets = new Set<string>();
   const missing = sources.flatMap(({ path, text }) =>
     [...text.matchAll(/import (\w+) from '([^']+\.module\.css)';/g)].flatMap(([line, name, specifier]) => {
       const sheet = new URL(specifier!, `file:///${path}`).pathname.slice(1);
       const rest = text.replace(line, '');
-      const classes = [...rest.matchAll(new RegExp(`\\b${name}\\.(\\w+)`, 'g'))].map(([, one]) => one!);
-      if (new RegExp(`(?<![./\\w])${name}\\b(?!\\.\\w)`).test(rest)) whole.add(sheet);
-      for (const one of classes) named.get(sheet)?.add(one);
-      const has = classesOf(sheets.find((other) => other.path === sheet)?.text ?? '');
+      const classes = [...rest.matchAll(new RegExp(`\\b${name}\\.(\\w+)`, 'g'))].map(([, className]) => className!);
+      if (new RegExp(`(?<![./\\w])${name}\\b(?!\\.\\w)`).test(rest)) skippedSheets.add(sheet);
+      for (const className of classes) usedClasses.get(sheet)?.add(className);
+      const defined = classesOf(sheets.find((other) => other.path === sheet)?.text ?? '');
       return classes
-        .filter((one) => !has.has(one))
-        .map((one) => `${path} uses .${one}, which ${sheet} does not define`);
+        .filter((className) => !defined.has(className))
+        .map((className) => `${path} uses .${className}, which ${sheet} does not define`);
     }),
   );
   const unused = sheets.flatMap(({ path, text }) =>
-    whole.has(path)
+    skippedSheets.has(path)
       ? []
-      : [...classesOf(text)].filter((one) => !named.get(path)!.has(one)).map((one) => `${path}: .${one} is not used`),
+      : [...classesOf(text)]
+          .filter((className) => !usedClasses.get(path)!.has(className))
+          .map((className) => `${path}: .${className} is not used`),
   );
   return [...new Set(missing), ...unused];
 }

@@ -1,7 +1,7 @@
 /** Finds import cycles between files and between folders. Tests and their helpers are ignored. */
 import { isTestFile, type SourceImport } from './imports.ts';
 
-/** For each node, the nodes that it imports, each with one import that shows it. */
+/** Maps each file or folder to the ones that it imports, with one example import for each edge. */
 type ImportGraph = Map<string, Map<string, SourceImport>>;
 
 /** Cycles between files that exist at run time. Type imports don't count. */

@@ -30,7 +30,7 @@ const LARGE_OPTIONS: Partial<Record<OptionId, string>> = {
 
 const sources = textFiles.filter(({ path }) => /^src\/.*\.(tsx?|mjs)$/.test(path) && !isTestFile(path));
 
-/** Each name with the files that contain it, unless there are between 1 and `MAX_FILES` of them. */
+/** Returns the names that occur in no file or in more than `MAX_FILES` files, each with the files that contain it. */
 function findOutOfBounds(names: readonly string[], patternOf: (name: string) => RegExp): Record<string, string[]> {
   const spreads = names.map((name): [string, string[]] => {
     const pattern = patternOf(name);

@@ -1,6 +1,9 @@
 import ts from 'typescript';
 
-/** The functions of Math that every engine computes to the same bit: integers, and what IEEE 754 rounds exactly. */
+/**
+ * The members of Math that give identical results in every engine: constants, integer functions and exactly rounded
+ * ones.
+ */
 const exactMath = /^(abs|ceil|floor|round|trunc|min|max|sign|imul|clz32|fround|sqrt|[A-Z0-9_]+)$/;
 
 /** Globals that depend on the real clock, randomness, the locale or the machine. */
@@ -21,13 +24,13 @@ export function findNondeterminism(path: string, source: ts.SourceFile): string[
     }
     if (isPowerOfVariables(node)) return '** of anything but two literals';
     if (!ts.isIdentifier(node)) return undefined;
-    // `message.performance` is a field of ours, not the browser's clock.
+    // A property such as `message.performance` is not the global of the same name.
     if (ts.isPropertyAccessExpression(node.parent) && node.parent.name === node) return undefined;
     if (ts.isPropertyAssignment(node.parent) && node.parent.name === node) return undefined;
     if (ts.isPropertySignature(node.parent)) return undefined;
     if (node.text === 'Math') return ts.isPropertyAccessExpression(node.parent) ? undefined : 'destructuring Math';
     return impureNames.test(node.text) ? node.text : undefined;
-  }).map((what) => `${path}: ${what} is not deterministic`);
+  }).map((finding) => `${path}: ${finding} is not deterministic`);
 }
 
 function isPowerOfVariables(node: ts.Node): boolean {
@@ -48,7 +51,7 @@ export function findColorLiterals(path: string, source: ts.SourceFile): string[]
     }
     const isText = ts.isStringLiteralLike(node) || ts.isTemplateHead(node) || ts.isTemplateMiddleOrTemplateTail(node);
     return isText ? colors.exec(node.text)?.[0] : undefined;
-  }).map((what) => `${path}: the color ${what} belongs in a token in src/ui/kit`);
+  }).map((finding) => `${path}: the color ${finding} belongs in a token in src/ui/kit`);
 }
 
 /** Colors in a style sheet, which should use the design tokens instead. */
@@ -63,9 +66,9 @@ export function findStyleColors(path: string, css: string): string[] {
 
 /** Markers of unfinished work, and absolute paths that exist only on one machine. */
 export function findLeftovers(path: string, text: string): string[] {
-  // Written so that this line does not find itself.
-  const words = [...text.matchAll(/\bFIX[M]E\b|\bXX[X]\b|(?<![\w.])\/(?:work|root|tmp|home|Users)\//g)];
-  return words.map(([word]) => `${path}: '${word}' does not belong here`);
+  // The brackets keep the pattern from matching its own source.
+  const matches = [...text.matchAll(/\bFIX[M]E\b|\bXX[X]\b|(?<![\w.])\/(?:work|root|tmp|home|Users)\//g)];
+  return matches.map(([word]) => `${path}: '${word}' does not belong here`);
 }
 
 /** A longer file almost always has more than one job. */
@@ -79,8 +82,8 @@ export function findLongFile(path: string, text: string): string[] {
 function everyNode(source: ts.SourceFile, examine: (node: ts.Node) => string | undefined): string[] {
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
-    const what = examine(node);
-    if (what !== undefined) found.push(what);
+    const finding = examine(node);
+    if (finding !== undefined) found.push(finding);
     ts.forEachChild(node, visit);
   };
   ts.forEachChild(source, visit);

@@ -1,4 +1,4 @@
-/** Starts the benchmarks' workers when asked and hands their answers to whoever drives the page. */
+/** The benchmark page. It exposes functions that Playwright calls to run each benchmark in a worker. */
 import { connectWorker } from '../../workers/rpc/client.ts';
 import type { SimulationApi, SimulationErrorKind } from '../../workers/simulation/protocol.ts';
 import { type NavigationTimes, measureNavigation } from './history/navigation.ts';
@@ -10,15 +10,15 @@ declare global {
     runEngineBenchmark(): Promise<unknown>;
     runLinearizabilityBenchmark(): Promise<unknown>;
     runHistoryBenchmark(): Promise<unknown>;
-    /** The same, asked from the page: with the channel and its structured cloning. */
+    /** Runs the history benchmark from the page, so the times include messaging and structured cloning. */
     runChannelBenchmark(): Promise<readonly NavigationTimes[]>;
-    /** Simulates on the page, where the heap can be measured. */
+    /** Simulates a long run on the main thread, where the heap size can be measured. */
     simulateLongRun(): void;
     longSession?: LongSession;
   }
 }
 
-function answerOf(worker: Worker): Promise<unknown> {
+function runWorker(worker: Worker): Promise<unknown> {
   return new Promise((resolve, reject) => {
     worker.onmessage = (event) => resolve(event.data);
     worker.onerror = (event) => reject(new Error(event.message));
@@ -27,20 +27,20 @@ function answerOf(worker: Worker): Promise<unknown> {
 }
 
 window.runEngineBenchmark = () =>
-  answerOf(new Worker(new URL('./engine/engine.worker.ts', import.meta.url), { type: 'module' }));
+  runWorker(new Worker(new URL('./engine/engine.worker.ts', import.meta.url), { type: 'module' }));
 window.runLinearizabilityBenchmark = () =>
-  answerOf(new Worker(new URL('./linearizability/linearizability.worker.ts', import.meta.url), { type: 'module' }));
+  runWorker(new Worker(new URL('./linearizability/linearizability.worker.ts', import.meta.url), { type: 'module' }));
 window.runHistoryBenchmark = () =>
-  answerOf(new Worker(new URL('./history/navigation.worker.ts', import.meta.url), { type: 'module' }));
+  runWorker(new Worker(new URL('./history/navigation.worker.ts', import.meta.url), { type: 'module' }));
 window.runChannelBenchmark = async () => {
-  const done: NavigationTimes[] = [];
-  for (const { servers, events, times } of CHANNEL_WORKLOADS) {
+  const results: NavigationTimes[] = [];
+  for (const { servers, events, times: repetitions } of CHANNEL_WORKLOADS) {
     const worker = new Worker(new URL('../../workers/simulation/entry.ts', import.meta.url), { type: 'module' });
     const client = connectWorker<SimulationApi, SimulationErrorKind>(worker);
-    done.push(await measureNavigation(client.request, servers, events, times));
+    results.push(await measureNavigation(client.request, servers, events, repetitions));
     client.close();
   }
-  return done;
+  return results;
 };
 window.simulateLongRun = () => {
   window.longSession = simulateHours(5, MEMORY_RUN_HOURS);

@@ -1,16 +1,18 @@
-// Finds a Chromium that starts, and installs one where it can. Used by the browser tests and the benchmark.
+// Finds a working Chromium for the browser tests and benchmarks, and installs one if necessary.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../setup/install.mjs';
 import { findOnPath, installDebianPackages } from './system-programs.mjs';
 
-/** The environment variable that names a browser to use; the tests find the chosen one there. */
+/**
+ * The environment variable with the path of the browser to use. The browser tests also read the chosen path from it.
+ */
 export const CHROMIUM_VARIABLE = 'RAFTARIUM_BROWSER';
 
 /** Turns off background traffic and name resolution, so a page that needs the network fails instead of using it. */
 export const CHROMIUM_ARGUMENTS = [
-  // Containers give /dev/shm 64 MB.
+  // Containers limit /dev/shm to 64 MB, which is too little for Chromium.
   '--disable-dev-shm-usage',
   '--disable-background-networking',
   '--disable-component-update',
@@ -27,15 +29,14 @@ const INSTALLERS = [
 ];
 
 /**
- * The path of a Chromium that was seen to start, installed if there was none.
- * Throws with a sentence that says what to do.
+ * Returns the path of a Chromium that launches, installing one if necessary. Throws with instructions if that fails.
  * @returns {Promise<string>}
  */
 export async function ensureChromium() {
   const chosen = process.env[CHROMIUM_VARIABLE];
   if (chosen) {
-    if (await starts(chosen)) return chosen;
-    throw new Error(`${CHROMIUM_VARIABLE} names '${chosen}', which does not start as a Chromium.`);
+    if (await canLaunch(chosen)) return chosen;
+    throw new Error(`${CHROMIUM_VARIABLE} is set to '${chosen}', but that program could not be launched as Chromium.`);
   }
   const found = await findBrowser();
   if (found) return found;
@@ -45,24 +46,24 @@ export async function ensureChromium() {
     if (installed) return installed;
   }
   throw new Error(
-    'No Chromium starts on this machine and none could be installed. Install Chrome, Edge or Chromium, ' +
-      `or set ${CHROMIUM_VARIABLE} to the path of one, and run the same command again.`,
+    'Could not find or install a working Chromium. Install Chrome, Edge or Chromium, ' +
+      `or set ${CHROMIUM_VARIABLE} to the path of such a browser, then try again.`,
   );
 }
 
 async function findBrowser() {
   const { chromium } = await import('playwright');
   for (const path of [chromium.executablePath(), ...systemBrowsers()]) {
-    if (existsSync(path) && (await starts(path))) return path;
+    if (existsSync(path) && (await canLaunch(path))) return path;
   }
   return undefined;
 }
 
 /**
- * To be there is not enough: Ubuntu's chromium is a stub that asks for a snap.
+ * Tries to launch the browser. That the file exists is not enough: Ubuntu's `chromium` is a stub for a snap package.
  * @param {string} executablePath
  */
-async function starts(executablePath) {
+async function canLaunch(executablePath) {
   try {
     const { chromium } = await import('playwright');
     const browser = await chromium.launch({ executablePath, args: CHROMIUM_ARGUMENTS, timeout: 30_000 });

@@ -1,4 +1,4 @@
-// A built folder served on a free port and a Chromium looking at it, both gone afterwards.
+// Serves a built folder on a free port, launches Chromium, and shuts both down when the callback has finished.
 import { chromium } from 'playwright';
 import { preview } from 'vite';
 import { CHROMIUM_ARGUMENTS, ensureChromium } from './chromium.mjs';
@@ -7,7 +7,7 @@ import { CHROMIUM_ARGUMENTS, ensureChromium } from './chromium.mjs';
  * @template T
  * @param {string} folder the build to serve
  * @param {{ width: number, height: number }} viewport
- * @param {(page: import('playwright').Page, address: string) => Promise<T>} use
+ * @param {(page: import('playwright').Page, url: string) => Promise<T>} use
  * @returns {Promise<T>}
  */
 export async function withPage(folder, viewport, use) {
@@ -24,9 +24,9 @@ export async function withPage(folder, viewport, use) {
   try {
     const page = await browser.newPage({ viewport });
     page.setDefaultTimeout(600_000);
-    const address = server.resolvedUrls?.local[0];
-    if (!address) throw new Error('The preview server has no address.');
-    return await use(page, address);
+    const url = server.resolvedUrls?.local[0];
+    if (!url) throw new Error('The preview server has no URL.');
+    return await use(page, url);
   } finally {
     await browser.close();
     await server.close();

@@ -1,4 +1,4 @@
-// The product's own build, made once per benchmark run.
+// Builds the app for scripts such as the benchmarks, at most once per process.
 import { build } from 'vite';
 import { root } from '../setup/install.mjs';
 

@@ -1,4 +1,4 @@
-/** What a build may run, load and connect to. */
+/** The Content Security Policy of the hosted build. */
 import type { Plugin } from 'vite';
 
 /** Allows only files from the site's own origin. */
@@ -18,7 +18,9 @@ export const SITE_POLICY = [
 export const policyTag = (content: string) =>
   ({ tag: 'meta', attrs: { 'http-equiv': 'Content-Security-Policy', content }, injectTo: 'head-prepend' }) as const;
 
-/** Builds only: the development server's refresh preamble is an inline script. */
+/**
+ * Adds the policy to production builds only, because the development server needs an inline script for hot reloading.
+ */
 export const contentSecurityPolicy: Plugin = {
   name: 'content-security-policy',
   apply: 'build',

@@ -1,12 +1,12 @@
-// The command line as a program: Node 20 does not strip types, so the sources are bundled with all that they need.
+// Bundles a TypeScript entry point and its dependencies into a program for Node 20, which can't run TypeScript.
 import { join } from 'node:path';
 import { build } from 'vite';
 import { root } from '../setup/install.mjs';
 
 /**
  * @param {string} entry a source file, relative to the repository
- * @param {string} folder is emptied
- * @param {string} name of the program in it
+ * @param {string} folder the output folder, which is emptied first
+ * @param {string} name the file name of the bundle
  */
 export async function bundleForNode(entry, folder, name) {
   await build({
@@ -18,7 +18,7 @@ export async function bundleForNode(entry, folder, name) {
       outDir: folder,
       emptyOutDir: true,
       copyPublicDir: false,
-      // A busy machine is no fault of the code: no word about how long it took.
+      // Turn off the warning about slow builds, which a busy machine would trigger.
       rolldownOptions: { output: { entryFileNames: name }, checks: { bundlerTimings: false } },
     },
     ssr: { noExternal: true },

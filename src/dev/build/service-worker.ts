@@ -1,4 +1,4 @@
-/** Makes the service worker of a build: `src/workers/service-worker` with the hash of every file that the page may ask for. */
+/** A Vite plugin that builds `src/workers/service-worker` into `sw.js`, with the hash of every file in the build. */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,7 +17,7 @@ export function serviceWorker(): Plugin {
       publicFolder = config.publicDir;
     },
     generateBundle: {
-      // After the page, the workers and all else that has a place in the bundle.
+      // Run last, so that the bundle already contains the page, the workers and all other files.
       order: 'post',
       async handler(_, bundle) {
         const built = Object.values(bundle)
@@ -27,7 +27,7 @@ export function serviceWorker(): Plugin {
           .map(([path, content]) => [path === 'index.html' ? '' : path, integrityOf(content)] as const)
           .sort(([a], [b]) => (a < b ? -1 : 1));
         const version = createHash('sha256').update(JSON.stringify(files)).digest('hex').slice(0, 16);
-        this.emitFile({ type: 'asset', fileName: 'sw.js', source: await bundled(root, { version, files }) });
+        this.emitFile({ type: 'asset', fileName: 'sw.js', source: await bundleWorker(root, { version, files }) });
       },
     },
   };
@@ -41,13 +41,13 @@ const publicFiles = (folder: string) =>
 
 const integrityOf = (content: string | Uint8Array) => `sha256-${createHash('sha256').update(content).digest('base64')}`;
 
-/** One script without imports: what every browser that knows service workers can start. */
-async function bundled(root: string, known: PrecacheManifest): Promise<string> {
-  const made = await build({
+/** Builds one classic script without imports, because not every browser supports module service workers. */
+async function bundleWorker(root: string, manifest: PrecacheManifest): Promise<string> {
+  const result = await build({
     root,
     configFile: false,
     logLevel: 'warn',
-    define: { BUILD: JSON.stringify(known) },
+    define: { BUILD: JSON.stringify(manifest) },
     build: {
       write: false,
       target: 'es2022',
@@ -59,6 +59,6 @@ async function bundled(root: string, known: PrecacheManifest): Promise<string> {
       },
     },
   });
-  if (!('output' in made)) throw new Error('The service worker was built as something else than one bundle.');
-  return made.output[0].code;
+  if (!('output' in result)) throw new Error('Expected the service worker build to produce a single bundle.');
+  return result.output[0].code;
 }

@@ -1,6 +1,6 @@
 /**
- * The page as one file for a stick or an e-mail: style sheet, script, fonts and the worker's text are in it, and no
- * browser asks for anything beside it. From `file:` no script and no worker may be loaded, but text that is there runs.
+ * Builds the app as one HTML file that can be shared on a USB drive or by email. The styles, script, fonts and workers
+ * are all inlined, because browsers don't load module scripts or workers from `file:` URLs.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { policyTag } from './content-security-policy.ts';
 
 export const SINGLE_FILE = 'raftarium.html';
 
-/** Only these two texts run and dress the page, by their hashes; the worker is made of the page's own memory. */
+/** Allows only the inlined script and style sheet, identified by their hashes, and workers created from blobs. */
 const policy = (script: string, style: string) =>
   [
     "default-src 'none'",
@@ -29,7 +29,7 @@ export function singleFile(): Plugin[] {
   return [inlineWorker, inlineIcon, inlineAll];
 }
 
-/** `workers.ts` names files of their own; its neighbour has the workers inside. */
+/** Replaces `workers.ts`, which loads workers by URL, with `workers.single.ts`, which inlines them. */
 const inlineWorker: Plugin = {
   name: 'single-worker',
   enforce: 'pre',
@@ -39,7 +39,7 @@ const inlineWorker: Plugin = {
   },
 };
 
-/** The icon travels along; nobody installs a file. */
+/** Inlines the favicon, and removes the manifest and touch icon, because a local file can't be installed as an app. */
 const inlineIcon: Plugin = {
   name: 'single-icon',
   transformIndexHtml: {
@@ -64,8 +64,10 @@ const inlineAll: Plugin = {
       const [chunk, ...moreChunks] = files.filter((file) => file.type === 'chunk');
       const [sheet, ...moreSheets] = files.filter(({ fileName }) => fileName.endsWith('.css'));
       if (page?.type !== 'asset' || !chunk || sheet?.type !== 'asset' || moreChunks.length + moreSheets.length > 0)
-        this.error(`The page was built of ${files.map(({ fileName }) => fileName).join(', ')}, not of one of each.`);
-      const source = oneFile(textOf(page), safeScript(chunk.code), textOf(sheet).trim());
+        this.error(
+          `Expected one HTML file, one script and one style sheet, but got ${files.map(({ fileName }) => fileName).join(', ')}.`,
+        );
+      const source = assembleHtml(textOf(page), escapeScript(chunk.code), textOf(sheet).trim());
       for (const { fileName } of files) Reflect.deleteProperty(bundle, fileName);
       this.emitFile({ type: 'asset', fileName: SINGLE_FILE, source });
     },
@@ -75,11 +77,14 @@ const inlineAll: Plugin = {
 const textOf = ({ source }: Rolldown.OutputAsset) =>
   typeof source === 'string' ? source : Buffer.from(source).toString();
 
-/** Nothing in a script may end it, or look like a comment of HTML. */
-const safeScript = (code: string) => code.trim().replace(/<(?=\/script|!--)/gi, '\\x3C');
+/** Escapes the sequences that would end the script element or start an HTML comment. */
+const escapeScript = (code: string) => code.trim().replace(/<(?=\/script|!--)/gi, '\\x3C');
 
-/** The script comes last: what it draws into is there by then. */
-function oneFile(html: string, script: string, style: string): string {
+/**
+ * Inlines the styles and the script. The script goes at the end of the body, so that the root element exists when it
+ * runs.
+ */
+function assembleHtml(html: string, script: string, style: string): string {
   const bare = html.replace(/\s*<(script|link)[^>]*(src|href)="\.\/assets\/[^>]*>(<\/script>)?/g, '');
   const { tag, attrs } = policyTag(policy(script, style));
   const meta = `<${tag} http-equiv="${attrs['http-equiv']}" content="${attrs.content}">`;

@@ -1,18 +1,18 @@
-// What an installed package consists of: the page, the command line, and the core with its types.
+// Builds the npm package: the page, the CLI, and the Raft library with its type declarations.
 import { spawnSync } from 'node:child_process';
 import { build } from 'vite';
 import { bundleForNode } from '../build/node-bundle.mjs';
 import { root } from '../setup/install.mjs';
 
-/** @param {string} folder is emptied */
+/** @param {string} folder the output folder, which is emptied first */
 export async function buildPackage(folder) {
   await buildPackageCode(folder);
   await build({ root, logLevel: 'warn', build: { outDir: `${folder}/page`, emptyOutDir: true } });
 }
 
 /**
- * All but the page.
- * @param {string} folder is emptied
+ * Builds the CLI and the Raft library, but not the page.
+ * @param {string} folder the output folder, which is emptied first
  */
 export async function buildPackageCode(folder) {
   await bundleForNode('src/cli/bin.ts', folder, 'raftarium.js');
@@ -34,5 +34,5 @@ export async function buildPackageCode(folder) {
     ],
     { encoding: 'utf8' },
   );
-  if (status !== 0) throw new Error(`The core cannot be compiled:\n${stdout}`);
+  if (status !== 0) throw new Error(`Could not compile src/raft:\n${stdout}`);
 }

@@ -8,30 +8,30 @@ test.each([
   ['*', ['0.10.0', '24.1.0'], []],
   ['>= 10', ['10.0.0', '24.1.0'], ['8.17.0']],
   ['^10 || ^13.7', ['10.1.0', '13.7.0'], ['11.0.0', '13.6.9', '14.0.0']],
-])('%s', (range, inside, outside) => {
+])('accepts only the Node versions in the range %s', (range, inside, outside) => {
   expect([...inside, ...outside].filter((version) => satisfiesVersionRange(range, version))).toEqual(inside);
 });
 
-test('engines admits no Node that a package of the tools refuses', () => {
+test('every Node version that package.json allows is supported by all dependencies', () => {
   const { packages } = JSON.parse(readFileSync(new URL('../../../package-lock.json', import.meta.url), 'utf8')) as {
     packages: Record<string, { engines?: { node?: string } }>;
   };
   const ranges = Object.entries(packages).map(([path, { engines }]) => [path, engines?.node ?? '>=0'] as const);
   const versions = Array.from({ length: 30 }, (_, major) => [0, 5, 12, 13, 19].map((minor) => `${major}.${minor}.0`));
-  const [[, own]] = ranges as [(typeof ranges)[number]];
-  const admitted = versions.flat().filter((version) => satisfiesVersionRange(own, version));
-  expect(admitted).toContain('20.19.0');
-  expect(admitted.flatMap((version) => ranges.filter(([, range]) => !satisfiesVersionRange(range, version)))).toEqual(
+  const [[, ownRange]] = ranges as [(typeof ranges)[number]];
+  const allowed = versions.flat().filter((version) => satisfiesVersionRange(ownRange, version));
+  expect(allowed).toContain('20.19.0');
+  expect(allowed.flatMap((version) => ranges.filter(([, range]) => !satisfiesVersionRange(range, version)))).toEqual(
     [],
   );
 });
 
 test.each([
-  ['npm ci in the sources', { npm_command: 'ci', INIT_CWD: join(root) }, true],
-  ['npm install in a folder of them', { npm_command: 'install', INIT_CWD: join(root, 'src') }, true],
+  ['npm ci in a checkout', { npm_command: 'ci', INIT_CWD: join(root) }, true],
+  ['npm install in a subfolder', { npm_command: 'install', INIT_CWD: join(root, 'src') }, true],
   ['npm pack', { npm_command: 'pack', INIT_CWD: join(root) }, false],
   ['npm install of a git URL', { npm_command: 'install', INIT_CWD: join(root, '..') }, false],
   ['npm install -g .', { npm_command: 'install', INIT_CWD: join(root), npm_config_global: 'true' }, false],
-])('%s', (_, variables, expected) => {
+])('decides whether %s is a development install', (_, variables, expected) => {
   expect(isDevelopmentInstall(variables)).toBe(expected);
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 
-// `npm ci` on another platform needs more than this one used: a lock file can be whole here and broken there.
+// Other platforms need other optional packages, so a lock file that works on this machine can still be broken there.
 
 interface Entry {
   resolved?: string;
@@ -10,59 +10,61 @@ interface Entry {
 }
 type Packages = Record<string, Entry>;
 
-/** What would keep the lock file from installing anywhere, from any registry; one sentence each. */
-function lockFaults(packages: Packages): string[] {
+/** Returns a message for each problem that would stop the lock file from installing on some platform or registry. */
+function findLockProblems(packages: Packages): string[] {
   return Object.entries(packages).flatMap(([path, entry]) => {
-    const faults: string[] = [];
-    if (path !== '' && !entry.integrity) faults.push(`${path} has no integrity`);
-    if (entry.resolved) faults.push(`${path} is tied to one registry`);
+    const problems: string[] = [];
+    if (path !== '' && !entry.integrity) problems.push(`${path} has no integrity hash`);
+    if (entry.resolved) problems.push(`${path} is tied to one registry`);
     for (const name of Object.keys(entry.optionalDependencies ?? {})) {
-      if (!isLocked(packages, path, name)) faults.push(`${path} lacks ${name}, which another platform needs`);
+      if (!isLocked(packages, path, name)) problems.push(`${path} is missing ${name}, which another platform needs`);
     }
-    return faults;
+    return problems;
   });
 }
 
-/** Node's lookup: a package finds another in its own node_modules or in that of any folder above. */
+/**
+ * Whether `name` resolves from the package at `from`. Like Node, this searches the node_modules of every parent folder.
+ */
 function isLocked(packages: Packages, from: string, name: string): boolean {
-  const below = from === '' ? `node_modules/${name}` : `${from}/node_modules/${name}`;
-  if (packages[below]) return true;
+  const nestedPath = from === '' ? `node_modules/${name}` : `${from}/node_modules/${name}`;
+  if (packages[nestedPath]) return true;
   if (from === '') return false;
   return isLocked(packages, from.slice(0, Math.max(0, from.lastIndexOf('/node_modules/'))), name);
 }
 
 describe('lock file', () => {
-  test('faults are found', () => {
-    const whole = { integrity: 'sha512-' };
+  test('the check reports missing platform packages, missing hashes and registry URLs', () => {
+    const valid = { integrity: 'sha512-' };
     expect(
-      lockFaults({
+      findLockProblems({
         '': {},
-        'node_modules/a': { ...whole, optionalDependencies: { 'a-linux': '1', 'a-mac': '1' } },
-        'node_modules/a/node_modules/a-linux': whole,
+        'node_modules/a': { ...valid, optionalDependencies: { 'a-linux': '1', 'a-mac': '1' } },
+        'node_modules/a/node_modules/a-linux': valid,
         'node_modules/b': {},
-        'node_modules/c': { ...whole, resolved: 'https://registry.example/c.tgz' },
+        'node_modules/c': { ...valid, resolved: 'https://registry.example/c.tgz' },
       }),
     ).toEqual([
-      'node_modules/a lacks a-mac, which another platform needs',
-      'node_modules/b has no integrity',
+      'node_modules/a is missing a-mac, which another platform needs',
+      'node_modules/b has no integrity hash',
       'node_modules/c is tied to one registry',
     ]);
   });
 
-  test('a package of the top folder counts for one deep below', () => {
-    const whole = { integrity: 'sha512-' };
-    const deep = { ...whole, optionalDependencies: { d: '1' } };
-    expect(lockFaults({ 'node_modules/a/node_modules/b': deep, 'node_modules/d': whole })).toEqual([]);
+  test('the check resolves a nested package’s dependency from the top-level node_modules', () => {
+    const valid = { integrity: 'sha512-' };
+    const deep = { ...valid, optionalDependencies: { d: '1' } };
+    expect(findLockProblems({ 'node_modules/a/node_modules/b': deep, 'node_modules/d': valid })).toEqual([]);
   });
 
-  test('ours installs everywhere', () => {
+  test('package-lock.json can be installed on every platform and from any registry', () => {
     const lock = JSON.parse(readFileSync(new URL('../../../package-lock.json', import.meta.url), 'utf8')) as {
       packages: Packages;
     };
-    expect(lockFaults(lock.packages)).toEqual([]);
+    expect(findLockProblems(lock.packages)).toEqual([]);
   });
 
-  test('every version is exact', () => {
+  test('package.json pins every dependency to an exact version', () => {
     const { dependencies, devDependencies } = JSON.parse(
       readFileSync(new URL('../../../package.json', import.meta.url), 'utf8'),
     ) as Record<string, Record<string, string>>;

@@ -1,5 +1,5 @@
 /**
- * The number of cases for a randomized test: the usual number, times the environment variable `RAFTARIUM_TIMES`. Cases
- * are numbered, so a longer run starts with the usual ones, and a failing case has the same number in both.
+ * Returns the number of cases for a randomized test: `count` times the environment variable `RAFTARIUM_TIMES`. Cases
+ * are numbered, so a longer test run starts with the default cases, and a failing case has the same number in both.
  */
-export const cases = (usual: number): number => usual * Number(process.env['RAFTARIUM_TIMES'] ?? 1);
+export const cases = (count: number): number => count * Number(process.env['RAFTARIUM_TIMES'] ?? 1);

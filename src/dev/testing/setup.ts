@@ -1,4 +1,6 @@
-/** Before each test file: what random tests draw is the same in every run, or a change would not know what it broke. */
+/**
+ * Runs before each test file. The fixed seed makes property tests repeatable, so a failure points to a code change.
+ */
 import fc from 'fast-check';
 import { cases } from './cases.ts';
 

@@ -1,25 +1,26 @@
 /**
- * What a leader needs before it commits more (CM-1), judged here for the page and for explanations alike: an entry of its
- * own term on enough disks, and to have heard so. Copies alone never commit what it has inherited (Figure 8).
+ * Determines what a leader still needs before it can advance commitIndex (CM-1), for both the page and the
+ * explanations. The leader must know that a majority has stored an entry from its own term. Counting replicas never
+ * commits an entry from an earlier term (Figure 8).
  */
 import type { Index, Term } from '../../raft/core/types.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import { type QuorumStatus } from './quorum-status.ts';
 
-/** A leader's log as far as it is known: in a world or in what a page shows of one. */
+/** A view of a leader's log, built either from a world or from the part of the log that the page has. */
 export interface LeaderLog {
   readonly currentTerm: Term;
   readonly commitIndex: Index;
   readonly lastIndex: Index;
-  /** Of its entry at an index; 0 where that is not known. */
+  /** Returns the term of the entry at an index, or 0 if it is not known. */
   readonly termAt: (index: Index) => Term;
-  /** On how many disks that entry is, and how many commit it. */
+  /** Returns how many servers have stored the entry at an index, and how many are needed. */
   readonly copiesAt: (index: Index) => QuorumStatus;
-  /** CM-1 is off: copies of any term will do. */
+  /** Whether the current-term commit rule (CM-1) is off, so that replicas of an entry from any term count. */
   readonly anyTerm: boolean;
 }
 
-/** An entry, and who has agreed to it by storing it. */
+/** An entry and the number of servers that have stored it. */
 export interface EntryReplication extends QuorumStatus {
   readonly index: Index;
   readonly term: Term;
@@ -27,13 +28,17 @@ export interface EntryReplication extends QuorumStatus {
 
 export type CommitProgress =
   | { readonly needs: 'nothing' }
-  /** Its newest entries are not shown. */
+  /** The leader's newest entries are outside the known part of the log. */
   | { readonly needs: 'unknown' }
-  /** An entry of its own term, which it does not have. `inherited`: the last that has enough copies, or else the last. */
+  /**
+   * The leader has no entry from its own term. `inherited` is the last earlier-term entry that is on a majority, or the
+   * last entry if there is none.
+   */
   | { readonly needs: 'ownEntry'; readonly inherited: EntryReplication }
   /**
-   * Copies of `next`, or to hear of those there are; with it, all before it is committed. `inherited`: likewise what
-   * waits for it; null for nothing.
+   * The leader needs more replicas of `next` ('copies'), or the replies for replicas that already exist ('answers').
+   * Committing `next` commits all earlier entries. `inherited` is chosen as above, and is null if no earlier-term entry
+   * is waiting.
    */
   | {
       readonly needs: 'copies' | 'answers';
@@ -45,7 +50,7 @@ export function commitProgressOf(leader: LeaderLog): CommitProgress {
   const { currentTerm, commitIndex, lastIndex, anyTerm, termAt, copiesAt } = leader;
   let next: EntryReplication | null = null;
   let inherited: EntryReplication | null = null;
-  // Copies grow towards the beginning of a log, so the first with enough of them ends the search.
+  // Earlier entries have at least as many replicas, so the search can stop at the first inherited entry on a majority.
   for (let index = lastIndex; index > commitIndex && termAt(index) > 0; index--) {
     const entry = { index, term: termAt(index), ...copiesAt(index) };
     if (anyTerm || entry.term === currentTerm) next = entry;

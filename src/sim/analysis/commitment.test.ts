@@ -17,7 +17,7 @@ import { simulateFaultRun } from '../random-runs/fault-runs.ts';
 import { followerOf, leaderOf, settledWorld, write } from '../testing/fixtures.ts';
 import { simulateLeaderChurn } from '../../history/testing/random-histories.ts';
 
-test('the four facts come one after the other', () => {
+test('an entry is committed before the leader knows it, and is finally applied by leader and follower', () => {
   const world = settledWorld();
   const leader = leaderOf(world);
   const follower = followerOf(world);
@@ -39,13 +39,13 @@ test('the four facts come one after the other', () => {
   }
   expect(seen[0]).toBe('- | -');
   expect(seen).toContain(' | -');
-  // Its copies commit it when the third server acknowledges, before the leader hears of it.
+  // The entry is committed when the third server sends its acknowledgment, before the leader receives it.
   expect(seen.findIndex((facts) => facts.startsWith('majority committed |'))).toBeGreaterThan(0);
   expect(seen.at(-1)).toBe('majority committed known applied | majority committed known applied');
 });
 
-/** Figure 8 (c): an entry of an older term, brought to a majority by a later leader. */
-test('an entry that lies on a majority need not be committed', () => {
+/** Figure 8 (c): a later leader replicates an entry from an earlier term on a majority. */
+test('an entry that is stored on a majority is not necessarily committed', () => {
   const log = [[1, 2], [1, 2], [1], [1], [1, 3]];
   const initial = log.map((terms, i) => ({ id: i + 1, currentTerm: 3, votedFor: 0, log: terms }));
   const run = defaultRun(1);
@@ -59,7 +59,7 @@ test('an entry that lies on a majority need not be committed', () => {
   for (const voter of [2, 3]) deliver(1, voter);
   for (const voter of [2, 3]) deliver(voter, 1);
   expect(leaderOf(world)).toBe(1);
-  // Two refusals later S3 holds entry 2, and the leader knows.
+  // After rejecting two AppendEntries requests, S3 stores entry 2 and acknowledges it.
   for (let i = 0; i < 4; i++) exchange(world, deliver);
   expect(commitmentAt(world, 3, 2)).toEqual({ majority: true, committed: false, known: false, applied: false });
   expect(commitmentAt(world, 1, 3)).toBeNull();
@@ -74,8 +74,10 @@ function exchange(world: World, deliver: (from: number, to: number) => void): vo
   }
 }
 
-/** How many entries are said to go; none of them may be in the log of a leader that came after the other was committed. */
-function doomedIn(world: World): number {
+/**
+ * Counts the entries that `willBeOverwritten` reports, and asserts that no leader of a term after all commits has one.
+ */
+function checkDoomedEntries(world: World): number {
   const { items, length } = world.ghost!.ledger;
   const doomed = world.nodes.flatMap(({ server: { persistent } }) => {
     const { entries, length: end } = persistent.log;
@@ -90,10 +92,10 @@ function doomedIn(world: World): number {
   return doomed.length;
 }
 
-test('what is said to go is never what stays, whatever a disk loses and whichever rule is off', () => {
+test('an entry reported as doomed is never in a later leader’s log, even with disk loss or a broken rule', () => {
   let doomed = 0;
   const watch = (world: World) => {
-    doomed += doomedIn(world);
+    doomed += checkDoomedEntries(world);
   };
   for (let seed = 1; seed <= cases(30); seed++) {
     for (const unsafe of [[], ['votesTwice']] as const) simulateFaultRun(seed, { servers: 3, unsafe, watch });

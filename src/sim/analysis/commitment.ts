@@ -1,4 +1,4 @@
-/** The four facts about an entry that stay apart: on a majority, committed, known to be committed, applied. */
+/** Four separate facts about an entry at a server, which are easily confused. */
 import { isMajority } from '../../raft/core/configuration.ts';
 import { type Entry, entryAt, type Log, sameEntry } from '../../raft/core/log.ts';
 import type { Index, ServerId } from '../../raft/core/types.ts';
@@ -9,17 +9,17 @@ import { itemAt } from '../util/append-only-list.ts';
 import { nodeOf, type World } from '../state/world.ts';
 
 export interface Commitment {
-  /** Stored at a majority. That alone commits nothing (Figure 8). */
+  /** The entry is stored on a majority, which by itself doesn't make it committed (Figure 8). */
   readonly majority: boolean;
-  /** Every later leader holds it, whether or not anybody knows. False when the world is not watched. */
+  /** The entry is committed, whether or not any server knows it. Always false when the safety checks are off. */
   readonly committed: boolean;
-  /** This server knows. */
+  /** This server's commitIndex has reached the entry. */
   readonly known: boolean;
-  /** This server has applied it. */
+  /** This server has applied the entry. */
   readonly applied: boolean;
 }
 
-/** Of the entry that `server` holds at `index`; null when it holds none. */
+/** Returns the status of the server's entry at `index`, or null if it has no entry there. */
 export function commitmentAt(world: World, server: ServerId, index: Index): Commitment | null {
   const { persistent, volatile } = nodeOf(world, server).server;
   const entry = entryHeldAt(world, persistent.log, index);
@@ -32,31 +32,34 @@ export function commitmentAt(world: World, server: ServerId, index: Index): Comm
   };
 }
 
-/** Whether a server has stored the entry: it is on its disk, and nothing else is about to take its place there. */
+/** Whether the entry is on the server's disk and is not about to be overwritten by a pending write. */
 export function hasStored(world: World, { status, durable, server }: SimNode, entry: Entry): boolean {
   return isInLog(world, durable.log, entry) && (status === 'down' || isInLog(world, server.persistent.log, entry));
 }
 
-/** Index and term alone name an entry only as long as no term has two leaders. */
+/** Compares whole entries, because index and term identify an entry only as long as no term has two leaders. */
 export function isInLog(world: World, log: Log, entry: Entry): boolean {
   const own = entryHeldAt(world, log, entry.index);
   return own !== undefined && sameEntry(own, entry);
 }
 
 /**
- * What a log has at `index`, as an entry or within its snapshot (SN-10). A snapshot stands for what is committed; that is
- * not known where servers have applied different entries.
+ * Returns the log's entry at `index`, even if it was compacted (SN-10). A compacted entry is looked up in the list of
+ * committed entries, so it is unknown when the checks are off or after a safety violation.
  */
 export function entryHeldAt({ ghost, violations }: World, log: Log, index: Index): Entry | undefined {
   if (index > log.base.index) return entryAt(log, index);
   return ghost === null || violations.length > 0 ? undefined : itemAt(ghost.ledger, index - 1)?.entry;
 }
 
-/** Members or not. */
+/** The servers that have stored the entry, including servers that are not members. */
 export const holdersOf = (world: World, entry: Entry): readonly ServerId[] =>
   world.nodes.filter((node) => hasStored(world, node, entry)).map(({ id }) => id);
 
-/** JC-1: of the members, and while they change, of the old ones as well. */
+/**
+ * Whether a majority has stored the entry. During joint consensus, that takes majorities of both C_old and C_new
+ * (JC-1).
+ */
 export const isOnMajority = (world: World, entry: Entry): boolean =>
   isMajority(currentConfiguration(world), (id) => hasStored(world, nodeOf(world, id), entry));
 
@@ -76,13 +79,19 @@ export function isCommitted({ ghost }: World, entry: Entry): boolean {
 export const isFromStartingLogs = ({ run }: World, { index, term }: Pick<Entry, 'index' | 'term'>): boolean =>
   run.initial?.some(({ log }) => log[index - 1] === term) === true;
 
-/** At `index` of a log, or else last before it: where another entry is committed, or was taken for that; 0 for nowhere. */
+/**
+ * Returns the index at which the log conflicts with an entry that is committed or was treated as committed, or 0 if
+ * there is no conflict. It compares the entry at `index`, or at the last committed index if that is lower.
+ */
 export function committedConflictIn({ ghost }: World, log: Log, index: Index): Index {
   const last = Math.min(index, ghost?.ledger.length ?? 0);
   const entry = entryAt(log, last);
   return entry === undefined || sameEntry(itemAt(ghost!.ledger, last - 1)!.entry, entry) ? 0 : last;
 }
 
-/** Every later leader holds the other entry that is committed, and removes this one with all that follow (AE-3). */
+/**
+ * Whether the log conflicts with a committed entry at or before `index`, so that a later leader will delete the entry
+ * (AE-3).
+ */
 export const willBeOverwritten = (world: World, log: Log, index: Index): boolean =>
   !world.guaranteesVoid && committedConflictIn(world, log, index) > 0;

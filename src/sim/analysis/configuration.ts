@@ -1,4 +1,4 @@
-/** The members of the cluster as the whole world knows them, and how they are written. */
+/** Finds the configuration of the cluster as a whole, and formats configurations as text. */
 import { configurationOf, latestConfiguration } from '../../raft/core/configuration.ts';
 import type { Entry } from '../../raft/core/log.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
@@ -8,8 +8,8 @@ import type { World } from '../state/world.ts';
 import { serversText } from '../util/english.ts';
 
 /**
- * Who decides next: whom the leader of the newest term goes by. While nobody leads, the newest configuration in any log.
- * Others may go by an older one, so this is for what is said of the cluster as a whole.
+ * Returns the configuration of the leader with the highest term, or the newest configuration in any log if there is no
+ * leader. Individual servers may use an older one, so use this only for statements about the whole cluster.
  */
 export function currentConfiguration(world: World): Configuration {
   const { nodes, options } = world;
@@ -37,7 +37,10 @@ const changeOf = ({ server: { persistent } }: SimNode): Change =>
 const NO_CHANGE: Change = { index: 0, term: 0 };
 const isNewer = (a: Change, b: Change): boolean => a.term > b.term || (a.term === b.term && a.index > b.index);
 
-/** An old member, while old and new ones both decide, is `outgoing`; who does not belong to the cluster is `none`. */
+/**
+ * `outgoing` is a voter that is in C_old but not in C_new during joint consensus. `none` is a server that is not a
+ * member.
+ */
 export type MemberStatus = 'voter' | 'outgoing' | 'learner' | 'none';
 
 export function memberStatusIn({ voters, outgoing, learners }: Configuration, id: ServerId): MemberStatus {
@@ -46,14 +49,15 @@ export function memberStatusIn({ voters, outgoing, learners }: Configuration, id
   return learners.includes(id) ? 'learner' : 'none';
 }
 
-/** `S1–3`; `S1–3 and S3–5` while both must agree; `S1–3, learner S4`. */
+/** Formats a configuration: `S1–3`, `S1–3, learner S4`, or `S1–3 and S3–5` during joint consensus. */
 export function configurationText({ voters, outgoing, learners }: Configuration): string {
-  const deciding = outgoing.length === 0 ? serversText(voters) : `${serversText(outgoing)} and ${serversText(voters)}`;
-  if (learners.length === 0) return deciding;
-  return `${deciding}, ${learners.length === 1 ? 'learner' : 'learners'} ${serversText(learners)}`;
+  const votersText =
+    outgoing.length === 0 ? serversText(voters) : `${serversText(outgoing)} and ${serversText(voters)}`;
+  if (learners.length === 0) return votersText;
+  return `${votersText}, ${learners.length === 1 ? 'learner' : 'learners'} ${serversText(learners)}`;
 }
 
-/** What an entry says: a command, or who the members are; '' for a no-op. */
+/** Returns the entry's command or configuration as text, or '' for a no-op. */
 export function entryText({ payload }: Entry): string {
   if (payload.kind === 'noop') return '';
   return payload.kind === 'command' ? clientCommandText(payload.command) : configurationText(payload.configuration);

@@ -1,4 +1,4 @@
-/** A world as `reachability.ts` sees it: which servers run, which links are cut, and how many servers each one needs. */
+/** Adapts a world for `reachability.ts`: which servers are running, which links are cut, and what makes a quorum. */
 import { configurationOf } from '../../raft/core/configuration.ts';
 import { hasQuorum } from '../../raft/core/quorum.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -7,7 +7,9 @@ import type { SimNode } from '../state/node.ts';
 import type { Connectivity } from './reachability.ts';
 import { isCut, nodeOf, type World } from '../state/world.ts';
 
-/** Whether these are enough to decide something, by the server's own configuration (MC-2) and the rules in force. */
+/**
+ * Counts `agreed` toward a quorum, using the server's own configuration (MC-2) and the rules that are currently on.
+ */
 export const quorumStatusAt = ({ options }: World, { server }: SimNode, agreed: readonly ServerId[]): QuorumStatus =>
   quorumStatusOf(options.rules, configurationOf(server, options), server.id, agreed);
 

@@ -14,7 +14,7 @@ import type { SimNode } from '../state/node.ts';
 import { nodeOf, type World } from '../state/world.ts';
 
 export interface ElectionDeadlock {
-  /** Of the servers that start elections, one with the most up-to-date log. */
+  /** The server with the most up-to-date log among those that can start an election. */
   readonly candidate: ServerId;
   /** The last configuration that the candidate has applied. */
   readonly configuration: Configuration;
@@ -28,7 +28,7 @@ export function findElectionDeadlock(world: World): ElectionDeadlock | null {
   if (options.membersAtApply !== true || world.guaranteesVoid || newestLeader(world) !== null || logsMayChange(world))
     return null;
   const candidates = nodes.filter(({ server }) => canCampaign(server, options));
-  const best = candidates.find((one) => candidates.every((other) => isUpToDate(one, other)));
+  const best = candidates.find((node) => candidates.every((other) => isUpToDate(node, other)));
   if (best === undefined || candidates.some((candidate) => canWin(world, candidate))) return null;
   const configuration = configurationOf(best.server, options);
   const blockers = allVotersIn(configuration).filter((id) => !isUpToDate(best, nodeOf(world, id)));

@@ -1,4 +1,4 @@
-/** An entry as it is drawn: what it says, and how safe it is. */
+/** The data that the page needs to draw one log entry. */
 import type { Entry, Index, Log, Term } from '../../raft/index.ts';
 import { type Serial, serialOf } from '../../raft/clients/sessions.ts';
 import { entryHeldAt, isCommitted, willBeOverwritten, isFromStartingLogs, isOnMajority } from './commitment.ts';
@@ -8,20 +8,20 @@ import type { World } from '../state/world.ts';
 export interface LogCell {
   readonly index: Index;
   readonly term: Term;
-  /** What it says: a command, or who the members are; '' for a no-op. */
+  /** The entry's command or configuration as text; '' for a no-op. */
   readonly command: string;
   readonly kind: 'noop' | 'command' | 'configuration';
   /** Set on the two entries of a change by joint consensus: C_old,new and C_new (§6). */
   readonly jointPhase?: 'joint' | 'new';
-  /** Truly, whoever knows: every later leader must hold it. */
+  /** Whether the entry is committed, regardless of whether any server knows it. */
   readonly committed: boolean;
   /** It is from the starting logs and was not committed during the run: whether it was committed before is unknown. */
   readonly historyUnknown?: true;
-  /** On a majority of disks. */
+  /** Whether the entry is stored on a majority of the voters. */
   readonly majority: boolean;
-  /** It will be removed: another entry is committed there, or before it. */
+  /** Whether the entry will be deleted, because the log conflicts with a committed entry at or before this index. */
   readonly doomed: boolean;
-  /** CL-3: the earlier entry with the same session and number; absent where none is found. */
+  /** The index of an earlier entry with the same session and sequence number (CL-3); absent if none is found. */
   readonly repeats?: Index;
 }
 
@@ -44,7 +44,7 @@ export function logCell(entry: Entry, log: Log, world: World): LogCell {
   };
 }
 
-/** A frame must not cost more as the log grows. */
+/** Limits searches through earlier entries, so that the cost of a frame doesn't grow with the log. */
 const MAX_LOOKBACK = 300;
 
 function jointPhaseOf({ index, payload }: Entry, log: Log, world: World): LogCell['jointPhase'] {
@@ -60,7 +60,7 @@ function jointPhaseOf({ index, payload }: Entry, log: Log, world: World): LogCel
 const serialIn = (entry: Entry | undefined): Serial | null =>
   entry?.payload.kind === 'command' ? serialOf(entry.payload.command) : null;
 
-/** CL-3: where the same command of the same session stands before this entry; 0 for nowhere. */
+/** Returns the index of an earlier entry with the same session and sequence number (CL-3), or 0 if none is found. */
 function firstCopy(entry: Entry, log: Log, world: World): number {
   const serial = serialIn(entry);
   if (serial === null) return 0;

@@ -1,4 +1,4 @@
-/** What a majority has decided, and who made it up: the same question for an election and for a commit. */
+/** An election or a commit, with the servers that formed its quorum. */
 import { changeIndexOf, configurationOf } from '../../raft/core/configuration.ts';
 import { lastIndex } from '../../raft/core/log.ts';
 import { withSlot } from '../../raft/core/state.ts';
@@ -9,18 +9,18 @@ import type { EventId, SimEvent } from '../state/types.ts';
 export interface QuorumDecision {
   readonly kind: 'election' | 'commit';
   readonly event: EventId;
-  /** The one that was elected, or that leads. */
+  /** The server that won the election or advanced its commitIndex. */
   readonly server: ServerId;
   readonly term: Term;
-  /** The last entry that was committed; 0 for an election. */
+  /** The leader's new commitIndex; 0 for an election. */
   readonly index: Index;
-  /** Who had to agree, as the server saw it: not every server sees the same (MC-2). */
+  /** The configuration that the server used. Other servers may use a different one (MC-2). */
   readonly configuration: Configuration;
-  /** Who did, members or not, in ascending order. */
+  /** The servers that voted or stored the entry, in ascending order. May include servers that are not voters. */
   readonly agreed: readonly ServerId[];
 }
 
-/** What the event decided; null where it decided nothing. */
+/** Returns the election or commit that the event completed, or null if there is none. */
 export function quorumDecisionIn(event: SimEvent): QuorumDecision | null {
   const { id, server, before, after } = event;
   if (before === null || after === null) return null;
@@ -41,50 +41,58 @@ export function quorumDecisionIn(event: SimEvent): QuorumDecision | null {
   return { ...decided, kind: 'commit', index, configuration: configurationUsedFor(event, index), agreed };
 }
 
-/** CM-1: whether a leader has committed something here, and was not told so. */
+/**
+ * Whether a leader advanced commitIndex by counting replicas (CM-1), as opposed to a follower copying leaderCommit.
+ */
 export const leaderAdvancesCommit = ({ fired }: Pick<SimEvent, 'fired'>): boolean => fired.some(advancesCommit);
 
 /**
- * By server id: how far a leader knows that logs agree with its own. One that steps down with the very commit that ends its
- * time (MC-9) keeps nothing of its last news, which is in the event.
+ * Returns the leader's matchIndex after the event, indexed by server id. A removed leader steps down in the event that
+ * commits its removal (MC-9) and discards matchIndex, so in that case the last update is reconstructed from the event.
  */
 export function matchIndexesIn({
   before,
   after,
   envelope,
 }: Pick<SimEvent, 'before' | 'after' | 'envelope'>): readonly Index[] {
-  const [was, is] = [before!.volatile.role, after!.volatile.role];
-  if (is.name === 'leader') return is.matchIndex;
-  if (was.name !== 'leader') return [];
+  const [roleBefore, roleAfter] = [before!.volatile.role, after!.volatile.role];
+  if (roleAfter.name === 'leader') return roleAfter.matchIndex;
+  if (roleBefore.name !== 'leader') return [];
   const { body } = envelope ?? {};
-  if (body?.type === 'AppendEntriesResponse') return withSlot(was.matchIndex, envelope!.from, body.matchIndex);
-  if (body?.type === 'InstallSnapshotResponse') return withSlot(was.matchIndex, envelope!.from, body.lastIncludedIndex);
-  return withSlot(was.matchIndex, before!.id, lastIndex(after!.persistent.log));
+  if (body?.type === 'AppendEntriesResponse') return withSlot(roleBefore.matchIndex, envelope!.from, body.matchIndex);
+  if (body?.type === 'InstallSnapshotResponse')
+    return withSlot(roleBefore.matchIndex, envelope!.from, body.lastIncludedIndex);
+  return withSlot(roleBefore.matchIndex, before!.id, lastIndex(after!.persistent.log));
 }
 
 /**
- * By which members the server judged its entry `index`, or with 0 a vote. A change that this very event has brought is
- * judged by its own, since it counts from the log on (MC-3); not so where changes count once applied.
+ * Returns the configuration that the server used to commit the entry at `index`, or to count votes if `index` is 0. A
+ * configuration entry appended in this event already governs its own commitment (MC-3), unless configurations take
+ * effect at apply time.
  */
 export function configurationUsedFor(
   { before, after, options, fired }: ServerTransition,
   index: Index = 0,
 ): Configuration {
-  // With a voter less, the copies of older entries may be enough at once.
+  // Removing a voter can immediately turn the existing replicas of earlier entries into a majority.
   const changesFirst =
     fired.find((report) => report.rule === 'MC-1' || isCopyCount(report))?.rule === 'MC-1' &&
     leaderAdvancesCommit({ fired });
-  const own =
+  const usesNewConfiguration =
     index > 0 && options.membersAtApply !== true && (changesFirst || changeIndexOf(after!.persistent.log) <= index);
-  return configurationOf(own ? after! : before!, options);
+  return configurationOf(usesNewConfiguration ? after! : before!, options);
 }
 export type ServerTransition = Pick<SimEvent, 'before' | 'after' | 'options' | 'fired'>;
 
-/** The vote that won is no longer among those that the leader keeps: it is the message's, or the server's own. */
+/**
+ * Returns the servers that elected the leader. The deciding vote is not in the earlier state: it is the incoming vote
+ * or the server's own.
+ */
 function votersIn({ server, before, after, envelope }: SimEvent): readonly ServerId[] {
   const role = before!.volatile.role;
-  const isSame = before!.persistent.currentTerm === after!.persistent.currentTerm;
-  const earlier = isSame && role.name === 'candidate' ? role.votes.flatMap((vote, id) => (vote === 1 ? [id] : [])) : [];
+  const isSameTerm = before!.persistent.currentTerm === after!.persistent.currentTerm;
+  const earlier =
+    isSameTerm && role.name === 'candidate' ? role.votes.flatMap((vote, id) => (vote === 1 ? [id] : [])) : [];
   const last = envelope?.body.type === 'RequestVoteResponse' ? envelope.from : server;
   return [...new Set([...earlier, last])].sort((a, b) => a - b);
 }

@@ -1,31 +1,35 @@
 /**
- * Whether enough servers agree to decide something, judged here for the page and for explanations alike: a majority of the
- * members that a server goes by (EL-3, CM-1), of the old and of the new ones while they change (JC-1), by the rules in force.
+ * Counts progress toward a quorum, for both the page and the explanations. A quorum is a majority of the voters in the
+ * server's configuration (EL-3, CM-1), or of both C_old and C_new during joint consensus (JC-1). A broken rule can
+ * change this.
  */
 import { type QuorumCount, countQuorum } from '../../raft/core/quorum.ts';
 import type { Rules } from '../../raft/core/rules.ts';
 import type { Configuration, ServerId } from '../../raft/core/types.ts';
 
-/** Of the group that is short, if one is: how many have agreed, how many must, how many there are. */
+/**
+ * `agreed` out of `of` voters have agreed, and `needed` must. In joint consensus, this is the group without a majority,
+ * if any.
+ */
 export interface QuorumStatus {
   readonly agreed: number;
   readonly needed: number;
   readonly of: number;
-  /** Which group; absent while there is but one. */
+  /** Whether the counts are for C_old or C_new; absent outside joint consensus. */
   readonly group?: 'old' | 'new';
 }
 
-/** `self`: the server that counts. */
+/** `self` is the server that is counting votes or replicas. */
 export function quorumStatusOf(
   rules: Rules,
-  members: Configuration,
+  configuration: Configuration,
   self: ServerId,
   agreed: readonly ServerId[],
 ): QuorumStatus {
   const slots: number[] = [];
   for (const id of agreed) slots[id] = 1;
-  const groups = rules.groups(members);
+  const groups = rules.groups(configuration);
   const count: QuorumCount = countQuorum(slots, 1, groups, self, rules);
-  const found = { agreed: count.agreed, needed: count.needed, of: groups[count.group]!.length };
-  return groups.length === 1 ? found : { ...found, group: count.group === 1 ? 'old' : 'new' };
+  const status = { agreed: count.agreed, needed: count.needed, of: groups[count.group]!.length };
+  return groups.length === 1 ? status : { ...status, group: count.group === 1 ? 'old' : 'new' };
 }

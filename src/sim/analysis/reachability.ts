@@ -1,10 +1,10 @@
 /**
- * Who can talk to whom, judged here for the page and for explanations alike. The two ways of a link are two facts: what a
- * server says may arrive while the answer cannot.
+ * Determines which servers can reach each other, for both the page and the explanations. The two directions of a link
+ * are independent: a request may arrive although its reply can't.
  */
 import type { ServerId, Term } from '../../raft/core/types.ts';
 
-/** What is looked at, in a world or in what a page knows of one. */
+/** A view of the network, built either from a world or from the page's state. */
 export interface Connectivity {
   readonly servers: readonly {
     readonly id: ServerId;
@@ -12,11 +12,14 @@ export interface Connectivity {
     readonly currentTerm: Term;
   }[];
   readonly isCut: (from: ServerId, to: ServerId) => boolean;
-  /** Whether the server can decide something when these agree, by the members that it goes by. */
+  /** Whether `agreed` is a quorum in the configuration that `server` uses. */
   readonly isEnough: (server: ServerId, agreed: readonly ServerId[]) => boolean;
 }
 
-/** Running servers, the one itself included: whom its messages reach, and of those whose answers reach it. */
+/**
+ * `there` lists the running servers that a server can send to, including itself. `back` lists those of them that can
+ * reply.
+ */
 export interface Reachability {
   readonly there: readonly ServerId[];
   readonly back: readonly ServerId[];
@@ -33,8 +36,8 @@ export function reachabilityOf({ servers, isCut }: Connectivity, id: ServerId): 
 }
 
 /**
- * What keeps a leader from committing new entries: its messages reach too few, too few answers reach it, or too few are
- * still in its term. '' when nothing does.
+ * Why a leader can't commit new entries: its messages reach too few servers ('unreached'), too few replies reach it
+ * ('unheard'), or too many servers are in a later term ('overtaken'). '' if it can commit.
  */
 export type IsolationReason = 'unreached' | 'unheard' | 'overtaken' | '';
 

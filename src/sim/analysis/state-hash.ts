@@ -1,6 +1,6 @@
 /**
- * A 32-bit hash of the whole state: equal worlds have equal digests on every machine. Logs enter by their ends and
- * through the trail of all events, so its cost does not grow with the run.
+ * Returns a 32-bit hash of the world's state, which is the same on every machine. Only the ends of logs are hashed,
+ * together with the running hash of all events (`trail`), so the cost doesn't grow with the run.
  */
 import { lastIndex, lastTerm, snapshotOf } from '../../raft/core/log.ts';
 import { isIdle } from '../../raft/core/state.ts';
@@ -24,12 +24,12 @@ export function stateHash(world: World): number {
   };
   for (const value of [world.now, world.takenNow, world.events, world.nextMessage, world.seq, world.nextCommand])
     add(value);
-  // Only where it changed hands, so that runs of which it never did keep their digest.
+  // Hash the clock mode only if it differs from the initial one, so that older runs keep their hashes.
   if (world.manual !== (world.run.clock === 'manual')) add('clock');
   world.unsafe.forEach(add);
-  for (const { id, default: usual, later } of SETTING_LIST) {
+  for (const { id, default: defaultValue, later } of SETTING_LIST) {
     if (later !== true) add(world.dials[id]);
-    else if (world.dials[id] !== usual) [id, world.dials[id]].forEach(add);
+    else if (world.dials[id] !== defaultValue) [id, world.dials[id]].forEach(add);
   }
   for (const { id } of OPTIONS) {
     if (world.options[id] !== (world.run.options[id] ?? false)) add(id);
@@ -126,7 +126,9 @@ function addOperation(add: Add, { id, asked, request, attempts }: SimOperation):
   for (const value of [id, asked, request, attempts]) add(value);
 }
 
-/** Numbers beyond 32 bits, as times are after an hour, enter in two halves. */
+/**
+ * Mixes a value into the hash. Numbers are split into two halves, because times exceed 32 bits after about an hour.
+ */
 function fold(hash: number, value: number | string): number {
   if (typeof value === 'string') {
     let folded = fold(hash, value.length);

@@ -1,7 +1,7 @@
 import { NO_EVENT } from '../state/types.ts';
 import type { CheckHooks } from './hooks.ts';
 
-/** Figure 2's rule for lastApplied. A server can break it without applying an entry that differs from another server's. */
+/** Checks Figure 2's rule for lastApplied, which a server can break even if all servers apply the same entries. */
 export const applyOrder: CheckHooks = {
   snapshotChanged: ({ server, before, after, report }, { index, term }) => {
     const { lastApplied } = before.volatile;

@@ -16,7 +16,7 @@ import { runWith, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 
 describe.each(CHECKS)('the check $id', ({ id, label, statement, sentence }) => {
-  test('has text', () => {
+  test('has a label, a statement and a sentence for violations', () => {
     expect(label).toMatch(/^[A-Z][A-Za-z -]+$/);
     expect(statement).toMatch(/^[A-Z].*\.$/);
     const violation = { check: id, event: 5, against: 3, servers: [1, 2], index: 4, term: 2, facts: {} };
@@ -24,7 +24,7 @@ describe.each(CHECKS)('the check $id', ({ id, label, statement, sentence }) => {
   });
 });
 
-test('ids are unique: the properties in the order of Figure 3, then the early checks', () => {
+test('lists the properties in the order of Figure 3, followed by the early checks', () => {
   expect(CHECKS.map(({ id }) => id)).toEqual([
     'electionSafety',
     'leaderAppendOnly',
@@ -36,11 +36,16 @@ test('ids are unique: the properties in the order of Figure 3, then the early ch
   ]);
 });
 
-/** Three servers that do nothing by themselves, with one rule off. `logs` are the terms of what they start with. */
-function byHand(off: MutantId, logs: readonly (readonly number[])[] = []) {
+/** Creates three servers with a manual clock and one broken rule. `logs` are the terms of their starting entries. */
+function manualCluster(brokenRule: MutantId, logs: readonly (readonly number[])[] = []) {
   const { options, ...run } = defaultRun(1, 3);
   const initial = logs.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: 0, log }));
-  const world = createWorld({ ...run, options: { ...options, noop: false, unsafe: [off] }, clock: 'manual', initial });
+  const world = createWorld({
+    ...run,
+    options: { ...options, noop: false, unsafe: [brokenRule] },
+    clock: 'manual',
+    initial,
+  });
   advanceTo(world, 1000);
   const between = (from: number, to: number) =>
     messagesInFlight(world).find((message) => message.from === from && message.to === to);
@@ -63,9 +68,9 @@ function byHand(off: MutantId, logs: readonly (readonly number[])[] = []) {
   return { world, deliver, elect, write, replicate };
 }
 
-/** Mutant M01: a voter restarts, has forgotten its vote, and votes again in the same term. */
-test('two leaders of one term are reported with both elections', () => {
-  const { world, deliver } = byHand('forgetsVote');
+/** A voter restarts, forgets its vote, and votes again in the same term. */
+test('reports two leaders in one term, with the events of both elections', () => {
+  const { world, deliver } = manualCluster('forgetsVote');
   executeCommand(world, 'timeout', { server: 1 });
   executeCommand(world, 'timeout', { server: 3 });
   deliver(1, 2);
@@ -88,8 +93,8 @@ test('two leaders of one term are reported with both elections', () => {
   expect(violationSentence(violation!)).toBe('S1 and S3 were both elected leader in term 1.');
 });
 
-test('the second leader of a term commits by what was acknowledged to it', () => {
-  const { world, elect, write, replicate } = byHand('votesTwice');
+test('counts the acknowledgments sent to a term’s second leader toward its own commits', () => {
+  const { world, elect, write, replicate } = manualCluster('votesTwice');
   elect(1, 3);
   elect(2, 3);
   write(2, 'b');
@@ -98,8 +103,8 @@ test('the second leader of a term commits by what was acknowledged to it', () =>
   expect(commitmentAt(world, 2, 1)).toEqual({ majority: true, committed: true, known: true, applied: true });
 });
 
-test('two entries of one index and term are found when the second is made, wherever their term began', () => {
-  const { world, elect, write } = byHand('votesTwice', [[1], [1, 1, 1], [1]]);
+test('reports two different entries with the same index and term as soon as the second is created', () => {
+  const { world, elect, write } = manualCluster('votesTwice', [[1], [1, 1, 1], [1]]);
   elect(1, 3);
   elect(2, 3);
   write(1, 'a');
@@ -114,7 +119,7 @@ test('two entries of one index and term are found when the second is made, where
   );
 });
 
-test('two snapshots within one event break nothing: after a pause the first ends all that the disk has written', () => {
+test('reports no violation when a resumed server takes two snapshots in one event', () => {
   for (let seed = 1; seed <= 20; seed++) {
     const world = settledWorld(runWith({ diskLatency: 20 * MS, writeRate: 100, compactAfter: 1 }, 1, seed));
     executeCommand(world, 'pause', { server: 1 });

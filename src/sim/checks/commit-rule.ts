@@ -5,7 +5,10 @@ import { NO_EVENT } from '../state/types.ts';
 import { itemAt } from '../util/append-only-list.ts';
 import type { CheckHooks } from './hooks.ts';
 
-/** Fails at Figure 8 (c), where commitIndex advances too early. State Machine Safety holds until (d). */
+/**
+ * Checks that commitIndex covers only committed entries. It fails at Figure 8 (c); State Machine Safety holds until
+ * (d).
+ */
 export const commitRule: CheckHooks = {
   commitAdvanced: ({ ghost, server, after, report }) => {
     const { log, currentTerm } = after.persistent;
@@ -39,14 +42,14 @@ function copiesOf(
 ): { readonly copies: number; readonly of: number } {
   const { voters, outgoing } = leader?.configuration ?? { voters: [...durable.keys()].slice(1), outgoing: [] };
   const [first, ...others] = [voters, outgoing].map((group) => ({
-    copies: group.filter((id) => entry !== undefined && holds(durable[id] ?? null, entry)).length,
+    copies: group.filter((id) => entry !== undefined && isOnDisk(durable[id] ?? null, entry)).length,
     of: group.length,
   }));
-  return others.find(({ copies, of }) => of > 0 && 2 * copies <= of) ?? first!;
+  return others.find(({ copies, of: voterCount }) => voterCount > 0 && 2 * copies <= voterCount) ?? first!;
 }
 
-/** A server that has just been added has had no disk to look at yet. */
-function holds(disk: Persistent | null, entry: Entry): boolean {
+/** Whether the entry is on the disk. `disk` is null for a server that was just added and has not been checked yet. */
+function isOnDisk(disk: Persistent | null, entry: Entry): boolean {
   if (disk === null) return false;
   const copy = entryAt(disk.log, entry.index);
   return entry.index <= disk.log.base.index || (copy !== undefined && sameEntry(copy, entry));

@@ -61,6 +61,8 @@ const DEFINITIONS: Readonly<Record<CheckId, Omit<CheckDefinition, 'id'>>> = {
     headline: ({ index, facts }) =>
       facts['snapshot'] === 1 ? `Different states after entry ${index}` : `Different entries applied at index ${index}`,
     sentence: ({ servers: [server, other], index, facts }) => {
+      if (facts['snapshot'] === 1 && other === server)
+        return `S${server}’s snapshot differs from the state that it had earlier after applying entry ${index}.`;
       if (facts['snapshot'] === 1) return `The state machines of S${server} and S${other} differ after entry ${index}.`;
       return `S${server} applies a different entry at index ${index} than ${other === server ? 'it did before' : `S${other} did`}.`;
     },

@@ -1,7 +1,9 @@
 import { termGhost } from '../state/ghost.ts';
 import type { CheckHooks } from './hooks.ts';
 
-/** Covers the whole run: two leaders of one term also break it if they lead at different times. */
+/**
+ * Checks Election Safety over the whole run: two leaders of one term violate it even if they lead at different times.
+ */
 export const electionSafety: CheckHooks = {
   elected: ({ ghost, server, after, report }) => {
     const term = after.persistent.currentTerm;

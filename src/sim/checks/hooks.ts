@@ -11,23 +11,22 @@ export interface ServerChange {
   readonly before: Server;
   readonly after: Server;
   readonly event: EventId;
-  /** Reports a violation. */
-  readonly report: (check: CheckId, found: Found) => void;
+  readonly report: (check: CheckId, found: ViolationDetails) => void;
 }
-type Found = Omit<Violation, 'check' | 'event'>;
+type ViolationDetails = Omit<Violation, 'check' | 'event'>;
 
 /** The monitor calls each hook before it records the change in the ghost state. */
 export interface CheckHooks {
   /** The server has become leader. */
   readonly elected?: (change: ServerChange) => void;
-  /** Its log differs from index `from` on, or ends before it. */
+  /** The server's log has changed from index `from` on, or now ends before that index. */
   readonly logChanged?: (change: ServerChange, from: Index) => void;
-  /** It has taken or installed a snapshot. */
+  /** The server has taken or installed a snapshot. */
   readonly snapshotChanged?: (change: ServerChange, snapshot: Snapshot) => void;
   /** An entry has become committed. */
   readonly rowWritten?: (change: ServerChange, index: Index, row: CommittedRecord) => void;
-  /** Its commitIndex has grown. */
+  /** The server has advanced its commitIndex. */
   readonly commitAdvanced?: (change: ServerChange) => void;
-  /** It has applied an entry; `expected` was the next index in order. */
+  /** The server has applied an entry. `expected` is the index that it should have applied next. */
   readonly applied?: (change: ServerChange, entry: Entry, expected: Index) => void;
 }

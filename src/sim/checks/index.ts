@@ -20,6 +20,6 @@ export function violationSentence(violation: Violation): string {
   return checkOf(violation.check).sentence(violation);
 }
 
-/** The same, preceded by the name of the check: "Commit rule violation: S1 advances ...". */
+/** The violation's sentence, preceded by the name of the check: "Commit rule violation: S1 advances ...". */
 export const namedViolationSentence = (violation: Violation): string =>
   `${checkOf(violation.check).label} violation: ${violationSentence(violation)}`;

@@ -4,7 +4,7 @@ import { createdAt, termGhost } from '../state/ghost.ts';
 import { NO_EVENT } from '../state/types.ts';
 import type { CheckHooks } from './hooks.ts';
 
-/** Leader append-only (§5.3). */
+/** Checks Leader Append-Only (§5.3). */
 export const leaderAppendOnly: CheckHooks = {
   logChanged: ({ ghost, server, before, after, report }, from) => {
     const term = after.persistent.currentTerm;
@@ -19,7 +19,7 @@ export const leaderAppendOnly: CheckHooks = {
       facts: { lastIndex: lastIndex(log) },
     });
   },
-  /** A snapshot stands for the entries that it takes away, and knows only those that were applied (§7). */
+  /** A snapshot reflects only applied entries (§7), so compacting an unapplied entry deletes it. */
   snapshotChanged: ({ server, before, after, report }, { index }) => {
     const { lastApplied } = before.volatile;
     if (!remainsLeader(before, after) || index <= lastApplied) return;

@@ -10,7 +10,7 @@ import type { CheckHooks } from './hooks.ts';
 export const leaderCompleteness: CheckHooks = {
   elected: ({ ghost, server, after, report }) => {
     const { currentTerm, log } = after.persistent;
-    // What a snapshot covers counts as present.
+    // Entries that the snapshot covers count as present.
     for (let index = Math.max(ghost.verified[server]!, log.base.index) + 1; index <= ghost.ledger.length; index++) {
       const row = itemAt(ghost.ledger, index - 1)!;
       const entry = entryAt(log, index);

@@ -3,8 +3,8 @@ import { createdAt, termGhost } from '../state/ghost.ts';
 import type { CheckHooks } from './hooks.ts';
 
 /**
- * Logs are not compared with each other. An (index, term) must always be the same entry, and each entry records the
- * term of the entry before it. By induction, logs that agree at one index then agree up to there.
+ * Checks Log Matching without comparing logs with each other. An (index, term) pair must always be the same entry, and
+ * each entry records the term of the entry before it. By induction, logs that agree at one index then agree up to it.
  */
 export const logMatching: CheckHooks = {
   logChanged: ({ ghost, server, after, report }, from) => {
@@ -13,7 +13,7 @@ export const logMatching: CheckHooks = {
       const entry = entryAt(log, index)!;
       const term = termGhost(ghost, entry.term);
       const creation = term === null ? undefined : createdAt(term, entry.index);
-      // It is made here and now.
+      // The entry was created in this event, so there is nothing to compare it with.
       if (creation === undefined) continue;
       const prevTerm = termAt(log, index - 1);
       const inPlace = entry.index === index && entry.prevTerm === prevTerm;

@@ -1,7 +1,7 @@
 /**
- * Runs the checks at the end of every event. Most events change nothing that a property speaks about; they cost a
- * comparison. The order matters: who leads and what the logs hold comes first, then what is thereby committed, then
- * what servers believe about it and do with it.
+ * Runs the safety checks at the end of every event and keeps the ghost state up to date. Most events change nothing
+ * relevant and cost only a comparison. The order matters: first leadership and logs, then the entries that have become
+ * committed as a result, then each server's commitIndex and applied entries.
  */
 import { entryAt, lastIndex, type Log, sameEntry, snapshotOf, termAt } from '../../raft/core/log.ts';
 import { agreedIndex } from '../../raft/core/quorum.ts';
@@ -30,7 +30,7 @@ import { leaderCompleteness } from './leader-completeness.ts';
 import { logMatching } from './log-matching.ts';
 import { stateMachineSafety } from './state-machine-safety.ts';
 
-/** In the order in which they report the violations of one event. */
+/** The violations of one event are reported in this order. */
 const HOOKS = Object.values({
   electionSafety,
   leaderAppendOnly,
@@ -48,10 +48,10 @@ const ROW_WRITTEN = HOOKS.flatMap(({ rowWritten }) => rowWritten ?? []);
 const COMMIT_ADVANCED = HOOKS.flatMap(({ commitAdvanced }) => commitAdvanced ?? []);
 const APPLIED = HOOKS.flatMap(({ applied }) => applied ?? []);
 
-/** After so many violations nothing new is learnt from another one. */
+/** Further violations would add no information, so they are not recorded. */
 const MAX_VIOLATIONS = 200;
 
-/** The logs that servers start with, before the first event. */
+/** Records the servers' starting logs in the ghost state. Call this before the first event. */
 export function checkStartingLogs(world: World, ghost: Ghost): void {
   for (const { id, server, durable } of world.nodes) {
     ghost.durable[id] = durable;
@@ -60,8 +60,11 @@ export function checkStartingLogs(world: World, ghost: Ghost): void {
   }
 }
 
-/** A server tells `to` that their logs agree. Called when the answer leaves, so it is durable by now. */
-export function noteAcknowledgement(
+/**
+ * Records a successful AppendEntries reply to the leader `to`. It is called when the reply is sent, so the entries are
+ * durable.
+ */
+export function recordAcknowledgment(
   ghost: Ghost,
   { id }: SimNode,
   to: ServerId,
@@ -72,8 +75,8 @@ export function noteAcknowledgement(
 }
 
 /**
- * Looks at what has happened at `node` since it was last looked at, or since its event began: at the end of the event, and
- * on the way where entries are about to go, or where who decides may change from step to step.
+ * Checks the changes at `node` since the last call in this event, or since the event began. It runs at the end of every
+ * event, and also within an event before entries are compacted or when the configuration may change.
  */
 export function checkServer(world: World, ghost: Ghost, node: SimNode): void {
   const before = ghost.watched ?? world.draft.before!;
@@ -85,7 +88,7 @@ function checkChangeSince(world: World, ghost: Ghost, node: SimNode, before: Ser
   const after = node.server;
   const durableChanged = node.durable !== ghost.durable[node.id];
   const acknowledged = ghost.acknowledgements.length > 0;
-  // During a membership change the server is watched before its effects run, so its applications arrive afterward.
+  // During a membership change, the server is checked before its effects run, so it applies entries after that check.
   const applied = ghost.applications.length > 0;
   if (!durableChanged && !acknowledged && !applied && (before === after || isIrrelevantChange(before, after))) return;
   const change = changeOf(world, ghost, node.id, before, after);
@@ -93,21 +96,21 @@ function checkChangeSince(world: World, ghost: Ghost, node: SimNode, before: Ser
     checkRole(change, world);
     checkLog(change);
     const snapshot = snapshotOf(after.persistent.log);
-    // A restart may come back to an older one; that is no step of the protocol.
+    // A restart may reload an older snapshot, which is not a step of the protocol.
     if (snapshot !== null && snapshot !== before.persistent.log.base && world.draft.command?.name !== 'restart') {
-      for (const look of SNAPSHOT_CHANGED) look(change, snapshot);
+      for (const hook of SNAPSHOT_CHANGED) hook(change, snapshot);
     }
   }
-  // A leader that has led or followed in its term before begins with entries of that term.
+  // A server that was already a leader or follower in this term may be elected with entries of the term in its log.
   const roleChanged = before.volatile.role.name !== after.volatile.role.name;
   if (durableChanged || roleChanged) countOwnCopy(change, node);
-  if (acknowledged) countAcknowledgements(change, node);
+  if (acknowledged) countAcknowledgments(change, node);
   if (before !== after) checkConfiguration(change, world);
   if (after.volatile.commitIndex > before.volatile.commitIndex) checkCommitIndex(change);
   if (applied) checkAppliedEntries(change);
 }
 
-/** What changed is a server's own book-keeping, such as a leader's matchIndex: no property speaks about it. */
+/** Whether the change affects only state that no check depends on, such as a leader's matchIndex. */
 function isIrrelevantChange({ persistent, volatile }: Server, after: Server): boolean {
   return (
     persistent === after.persistent &&
@@ -150,15 +153,15 @@ function addViolation(world: World, violation: Violation): void {
 
 function checkRole(change: ServerChange, world: World): void {
   const { ghost, before, after, server, event } = change;
-  const was = before.volatile.role.name === 'leader' ? before.persistent.currentTerm : 0;
-  const is = after.volatile.role.name === 'leader' ? after.persistent.currentTerm : 0;
-  if (was === is) return;
-  if (was !== 0) {
-    const leader = leaderGhost(ghost, server, was);
+  const termLedBefore = before.volatile.role.name === 'leader' ? before.persistent.currentTerm : 0;
+  const termLedAfter = after.volatile.role.name === 'leader' ? after.persistent.currentTerm : 0;
+  if (termLedBefore === termLedAfter) return;
+  if (termLedBefore !== 0) {
+    const leader = leaderGhost(ghost, server, termLedBefore);
     if (leader !== undefined) endLeadership(ghost, leader);
   }
-  if (is === 0) return;
-  for (const look of ELECTED) look(change);
+  if (termLedAfter === 0) return;
+  for (const hook of ELECTED) hook(change);
   beginLeadership(ghost, after, configurationOf(after, world.options), event);
 }
 
@@ -167,7 +170,7 @@ function checkLog(change: ServerChange): void {
   const { log } = after.persistent;
   if (log === before.persistent.log) return;
   const from = firstDifference(before.persistent.log, log);
-  for (const look of LOG_CHANGED) look(change, from);
+  for (const hook of LOG_CHANGED) hook(change, from);
   for (let index = from; index <= lastIndex(log); index++) recordEntry(ghost, entryAt(log, index)!, server, event);
   if (from <= ghost.verified[server]!) ghost.verified[server] = from - 1;
   if (after.volatile.role.name !== 'leader') return;
@@ -176,8 +179,8 @@ function checkLog(change: ServerChange): void {
 }
 
 /**
- * The first index at which two logs of a server differ. Those that share their array differ only behind an end; what the
- * new one covers with a snapshot is no difference, but what was covered and is there again (a restart) is news.
+ * Returns the first index at which two versions of a server's log differ. Logs that share their array differ only in
+ * length. Compacting entries is not a difference, but entries that reappear after a restart are.
  */
 function firstDifference(before: Log, after: Log): Index {
   if (before.entries === after.entries) return after.base.index + Math.min(before.length, after.length) + 1;
@@ -188,14 +191,14 @@ function firstDifference(before: Log, after: Log): Index {
   return index;
 }
 
-/** The leader's own copy counts from the moment its disk has it (PS-3). */
+/** The leader's own replica counts as soon as it is on disk (PS-3). */
 function countOwnCopy(change: ServerChange, { id, durable }: SimNode): void {
   change.ghost.durable[id] = durable;
   const leader = leaderGhost(change.ghost, id, durable.currentTerm);
   if (leader !== undefined) countCopy(change, leader, id, 0, lastIndex(durable.log), durable.log);
 }
 
-function countAcknowledgements(change: ServerChange, { id, durable }: SimNode): void {
+function countAcknowledgments(change: ServerChange, { id, durable }: SimNode): void {
   const { ghost } = change;
   for (let i = 0; i < ghost.acknowledgements.length; i += 3) {
     const leader = leaderGhost(ghost, ghost.acknowledgements[i]!, ghost.acknowledgements[i + 1]!)!;
@@ -208,8 +211,8 @@ function countAcknowledgements(change: ServerChange, { id, durable }: SimNode): 
 }
 
 /**
- * `server` has acknowledged the leader's entries up to `index`, of which those up to `seen` have been looked at before,
- * and `durable` says what of that is on its disk.
+ * Counts an acknowledgment from `server` for the leader's entries up to `index`. Entries up to `seen` were examined
+ * earlier. `durable` is the log on the server's disk.
  */
 function countCopy(
   change: ServerChange,
@@ -221,22 +224,22 @@ function countCopy(
 ): void {
   const { acked } = leader;
   const known = Math.max(seen, acked[server]!);
-  const own = lastCopy(leader, durable, known, index);
-  if (own === known) return;
-  acked[server] = own;
+  const lastReplica = lastCopy(leader, durable, known, index);
+  if (lastReplica === known) return;
+  acked[server] = lastReplica;
   commitAgreed(change, leader);
 }
 
 /**
- * MC-2: who decides for a leader may change with its log, and fewer may be needed than before. One that has just resigned
- * because it is no member any more may have committed by that (MC-9).
+ * Recounts replicas when the leader's configuration changes (MC-2), because a smaller quorum may now suffice. This
+ * includes a leader that has just stepped down after committing its own removal (MC-9).
  */
 function checkConfiguration(change: ServerChange, { options, draft }: World): void {
   const { ghost, server, before, after } = change;
   const { currentTerm } = after.persistent;
-  const led = before.volatile.role.name === 'leader' && before.persistent.currentTerm === currentTerm;
-  const resigns = led && draft.command?.name !== 'restart';
-  if (after.volatile.role.name !== 'leader' && !resigns) return;
+  const wasLeader = before.volatile.role.name === 'leader' && before.persistent.currentTerm === currentTerm;
+  const wasLeaderWithoutRestart = wasLeader && draft.command?.name !== 'restart';
+  if (after.volatile.role.name !== 'leader' && !wasLeaderWithoutRestart) return;
   const leader = leaderGhost(ghost, server, currentTerm);
   const configuration = configurationOf(after, options);
   if (leader === undefined || leader.configuration === configuration) return;
@@ -252,11 +255,14 @@ function commitAgreed(change: ServerChange, leader: LeaderGhost): void {
   for (let i = change.ghost.ledger.length + 1; i <= agreed; i++) {
     const entry = entryAt(log, i);
     if (entry === undefined) return;
-    writeRow(change, { entry, committedIn: term, event: change.event, claimed: false });
+    recordCommitted(change, { entry, committedIn: term, event: change.event, claimed: false });
   }
 }
 
-/** JC-1: while the members change, the old and the new ones need a majority each, whatever rule is off. */
+/**
+ * Returns the highest index that a majority has acknowledged. Joint consensus needs both majorities (JC-1), even with a
+ * broken rule.
+ */
 function majorityIndex({ configuration, acked, committed }: LeaderGhost): Index {
   const { voters, outgoing } = configuration;
   const byNew = majorityIndexIn(acked, voters, committed);
@@ -267,9 +273,9 @@ const majorityIndexIn = (acked: Int32Array, group: readonly ServerId[], committe
   agreedIndex(acked as unknown as readonly number[], group, majorityOf(group), committed);
 
 /**
- * The last entry of the leader's own term that `durable` holds as the leader does, from `index` back to `known`; mostly
- * the first one looked at. Terms never fall along a log, so an older one ends the search. Where a term has two leaders,
- * the entry of the other is no copy. What a snapshot covers is committed, so copies of it matter no more.
+ * Returns the last index in (`known`, `index`] at which `durable` has the leader's own entry from its current term, or
+ * `known` if there is none. Terms never decrease along a log, so an older term ends the search. An entry from another
+ * leader of the same term doesn't count. Compacted entries are already committed, so they are skipped.
  */
 function lastCopy({ term, log }: LeaderGhost, durable: Log, known: Index, index: Index): Index {
   const covered = Math.max(log.base.index, durable.base.index);
@@ -280,22 +286,24 @@ function lastCopy({ term, log }: LeaderGhost, durable: Log, known: Index, index:
   return known;
 }
 
-function writeRow(change: ServerChange, row: CommittedRecord): void {
+function recordCommitted(change: ServerChange, row: CommittedRecord): void {
   const { ghost } = change;
-  for (const look of ROW_WRITTEN) look(change, ghost.ledger.length + 1, row);
+  for (const hook of ROW_WRITTEN) hook(change, ghost.ledger.length + 1, row);
   ghost.ledger = appendItem(ghost.ledger, row);
 }
 
-/** What has no row by now is believed without cause: it gets a row that says so. */
+/**
+ * Checks a commitIndex that has advanced. Entries that it covers without being committed are recorded as `claimed`.
+ */
 function checkCommitIndex(change: ServerChange): void {
   const { ghost, server, after, event } = change;
   const { log, currentTerm } = after.persistent;
   const { commitIndex } = after.volatile;
-  for (const look of COMMIT_ADVANCED) look(change);
+  for (const hook of COMMIT_ADVANCED) hook(change);
   for (let index = ghost.ledger.length + 1; index <= commitIndex; index++) {
     const entry = entryAt(log, index);
     if (entry === undefined) break;
-    writeRow(change, { entry, committedIn: currentTerm, event, claimed: true });
+    recordCommitted(change, { entry, committedIn: currentTerm, event, claimed: true });
   }
   let verified = Math.max(ghost.verified[server]!, log.base.index);
   while (verified < commitIndex && isVerified(ghost, log, verified + 1)) verified++;
@@ -310,7 +318,7 @@ function isVerified({ ledger }: Ghost, log: Log, index: Index): boolean {
 function checkAppliedEntries(change: ServerChange): void {
   const { ghost, server, event } = change;
   for (const { entry, content, expected } of ghost.applications) {
-    for (const look of APPLIED) look(change, entry, expected);
+    for (const hook of APPLIED) hook(change, entry, expected);
     if (entry.index === ghost.applied.length + 1) {
       ghost.applied = appendItem(ghost.applied, { entry, content, server, event });
     }

@@ -3,7 +3,7 @@ import { restoreStateMachine } from '../state/state-machine.ts';
 import { itemAt } from '../util/append-only-list.ts';
 import type { CheckHooks } from './hooks.ts';
 
-/** State machine safety (§5.4.3). */
+/** Checks State Machine Safety (§5.4.3). */
 export const stateMachineSafety: CheckHooks = {
   /** The entries that a snapshot covers are gone, so the check compares the state that they produced (§7). */
   snapshotChanged: ({ ghost, server, report }, snapshot) => {

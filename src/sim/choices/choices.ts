@@ -1,6 +1,6 @@
 /**
- * What can happen next, as commands that make it happen. Of a clock that runs these are the events that the queue holds
- * and a client's patience, which no command ends; of a manual clock, all there is.
+ * Lists what can happen next (message deliveries, disk writes and timeouts), with the commands that make each happen.
+ * Client timeouts are not listed, because no command triggers them. They don't occur under the manual clock.
  */
 import { commandRejection } from '../command-handlers/execution.ts';
 import type { TypedCommand } from '../commands/index.ts';
@@ -12,7 +12,7 @@ import { timerOf, TIMERS } from '../engine/timers.ts';
 import type { MessageId, Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
-/** More are not told: nobody reads them. */
+/** The maximum number of choices. A longer list would be too long to read. */
 export const MAX_CHOICES = 100;
 
 /** Something that can happen next, with the commands that make it happen. */
@@ -26,7 +26,9 @@ export interface EnabledChoice {
 export type ChoiceSubject =
   | { readonly kind: 'message'; readonly message: MessageId }
   | { readonly kind: 'write'; readonly server: ServerId; readonly lastIndex: number }
-  /** `share`: what is left of it, 0 to 1; timers of a manual clock keep the order of their due times. */
+  /**
+   * `share` is the fraction of the timer that remains, from 0 to 1. Timers keep their deadlines under the manual clock.
+   */
   | { readonly kind: 'timer'; readonly server: ServerId; readonly timer: TimerKind; readonly share: number };
 
 /**
@@ -35,13 +37,13 @@ export type ChoiceSubject =
  */
 export function enabledChoices(world: World): readonly EnabledChoice[] {
   const others = [...writes(world), ...timers(world)];
-  const room = Math.max(MAX_CHOICES / 2, MAX_CHOICES - others.length);
-  return [...messages(world).slice(0, room), ...others].slice(0, MAX_CHOICES);
+  const maxMessages = Math.max(MAX_CHOICES / 2, MAX_CHOICES - others.length);
+  return [...messages(world).slice(0, maxMessages), ...others].slice(0, MAX_CHOICES);
 }
 
 function messages(world: World): EnabledChoice[] {
   return messagesInFlight(world)
-    .sort((a, b) => order(a.deliverAt, b.deliverAt) || a.id - b.id)
+    .sort((a, b) => compareTimes(a.deliverAt, b.deliverAt) || a.id - b.id)
     .map(({ id: message, deliverAt }: Envelope) => ({
       what: { kind: 'message', message },
       acts: [
@@ -74,27 +76,30 @@ function timers(world: World): EnabledChoice[] {
     .flatMap((node) =>
       TIMERS.map((kind) => ({ node, kind, act: timerCommand(world, node, kind), timer: timerOf(node, kind) })),
     )
-    .filter(({ node, act, timer }) => timer.deadline !== Infinity && canFire(world, node, act))
+    .filter(({ node, act: command, timer }) => timer.deadline !== Infinity && canFire(world, node, command))
     .sort((a, b) => a.timer.deadline - b.timer.deadline || a.timer.seq - b.timer.seq)
-    .map(({ node: { id: server }, kind, act, timer: { deadline, setAt } }) => ({
+    .map(({ node: { id: server }, kind, act: command, timer: { deadline, setAt } }) => ({
       what: { kind: 'timer', server, timer: kind, share: shareLeft(world.now, setAt, deadline) },
-      acts: [{ name: act, args: { server } }],
+      acts: [{ name: command, args: { server } }],
       dueAt: world.manual ? Infinity : deadline,
     }));
 }
 
-/** A leader's election timer starts no election: it ends a transfer (LT-4), and has the quorum checked (CQ-1). */
+/**
+ * A leader's election timer doesn't start an election. It aborts a leadership transfer (LT-4) or triggers CheckQuorum
+ * (CQ-1).
+ */
 function timerCommand({ options }: World, { server }: SimNode, kind: TimerKind): TimerCommand {
   if (kind !== 'election') return kind;
   return server.volatile.role.name === 'leader' && options.checkQuorum === true ? 'checkQuorum' : 'timeout';
 }
 
-const canFire = (world: World, { id }: SimNode, act: TimerCommand): boolean =>
-  commandRejection(world, act, { server: id }) === null;
+const canFire = (world: World, { id }: SimNode, command: TimerCommand): boolean =>
+  commandRejection(world, command, { server: id }) === null;
 
 function shareLeft(now: Micros, setAt: Micros, deadline: Micros): number {
   return deadline <= now ? 0 : (deadline - now) / (deadline - setAt);
 }
 
-/** Infinity is as late as infinity, which a difference does not say. */
-const order = (a: Micros, b: Micros): number => (a < b ? -1 : a > b ? 1 : 0);
+/** Compares two times. Subtracting them would give NaN if both are Infinity. */
+const compareTimes = (a: Micros, b: Micros): number => (a < b ? -1 : a > b ? 1 : 0);

@@ -1,29 +1,29 @@
-/** The dice of the manual clock. */
+/** Picks a random next event under the manual clock. */
 import type { TypedCommand } from '../commands/index.ts';
 import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random.ts';
 import type { World } from '../state/world.ts';
 import { type EnabledChoice, enabledChoices } from './choices.ts';
 
 /**
- * A timer is drawn once in so many times while anything else can happen: timeouts are long against messages (§5.6), and
- * were all choices equally likely, one election would follow upon the other and nobody would ever lead.
+ * While anything else can happen, a timer is picked only once in this many draws. Timeouts are much longer than message
+ * delays (§5.6). If all choices were equally likely, elections would keep interrupting each other.
  */
-const ONE_IN = 32;
+const TIMER_ODDS = 32;
 
 /**
- * The usual act of one choice, so nothing is dropped and nobody crashes; null when nothing can happen. Drawn by the
- * number of events taken: the same moment of a run always gives the same act.
+ * Returns the default command of a random choice, so it never drops a message or crashes a server. Returns null if
+ * nothing can happen. The draw depends on the event count, so the same moment of a run always gives the same command.
  */
 export function randomChoice(world: World): TypedCommand | null {
   const possible = enabledChoices(world);
   const timers = possible.filter(({ what }) => what.kind === 'timer');
   const others = possible.filter(({ what }) => what.kind !== 'timer');
-  const aTimer = timers.length > 0 && (others.length === 0 || drawBelow(world, 0, ONE_IN) === 0);
-  const drawnFrom: readonly EnabledChoice[] = aTimer ? timers : others;
+  const picksTimer = timers.length > 0 && (others.length === 0 || drawBelow(world, 0, TIMER_ODDS) === 0);
+  const drawnFrom: readonly EnabledChoice[] = picksTimer ? timers : others;
   return drawnFrom[drawBelow(world, 1, drawnFrom.length)]?.acts[0] ?? null;
 }
 
-/** From 0 to `sides` - 1. */
-function drawBelow({ run, events }: World, die: number, sides: number): number {
-  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.choice, die, 0), events), sides - 1);
+/** Returns a random integer from 0 to `limit` - 1. */
+function drawBelow({ run, events }: World, stream: number, limit: number): number {
+  return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.choice, stream, 0), events), limit - 1);
 }

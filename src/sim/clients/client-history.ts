@@ -1,4 +1,4 @@
-/** What the clients have seen so far, as a history that can be checked for linearizability. */
+/** The clients' operations so far, as a history that can be checked for linearizability. */
 import type { RegisterAction, HistoryOperation } from '../../linearizability/types.ts';
 import { itemAt, toArray } from '../util/append-only-list.ts';
 import type { EventId, Micros } from '../state/types.ts';
@@ -6,9 +6,12 @@ import type { World } from '../state/world.ts';
 import type { SimOperation } from '../state/operation.ts';
 
 export interface ClientHistory {
-  /** In the order of invocation, without those that certainly did nothing. */
+  /** In order of invocation, without the operations that certainly had no effect. */
   readonly operations: readonly SimOperation[];
-  /** The same at the same positions, in nanoseconds. Behind them stand the writes of logs that the run began with. */
+  /**
+   * The same operations in the checker's format, with times in nanoseconds, followed by the writes in the starting
+   * logs.
+   */
   readonly recorded: readonly HistoryOperation[];
 }
 
@@ -29,7 +32,10 @@ export function clientHistory(world: Pick<World, 'clients' | 'run' | 'ghost'>): 
   return { operations, recorded };
 }
 
-/** Events of one instant lie a nanosecond apart: whoever pauses at an answer and then reads, reads after that answer. */
+/**
+ * Maps events to nanoseconds. Simultaneous events are 1 ns apart, so a read issued at the instant of a response comes
+ * after it.
+ */
 function timesOf(
   operations: readonly SimOperation[],
   initial: readonly HistoryOperation[],
@@ -37,7 +43,7 @@ function timesOf(
   const ends: [EventId, Micros][] = operations.map(({ invokedBy, invokedAt }) => [invokedBy, invokedAt]);
   for (const { outcome, returnedBy, returnedAt } of operations)
     if (outcome === 'done') ends.push([returnedBy, returnedAt]);
-  // Only the place of these among the others is known, and only that matters.
+  // Only the order of these events is known, which is all that the checker needs.
   for (const write of initial) ends.push([write.return!, 0]);
   const times = new Map<EventId, number>();
   let time = -1;
@@ -56,9 +62,9 @@ export function toHistoryAction({ command, outcome, result, remark }: SimOperati
 }
 
 /**
- * The entries of the logs that the run began with, as far as they were applied before the event `before`. Their clients
- * count as answered by that application. The others have shown nowhere, and could only excuse a wrong answer. The clock
- * counts events.
+ * Returns the entries of the starting logs that were applied before the event `before`, as writes that return when they
+ * are first applied. Unapplied entries are omitted: no client can have seen them, so they could only hide a wrong
+ * response. The times are event ids.
  */
 export function initialWrites(
   { run, ghost }: Pick<World, 'run' | 'ghost'>,

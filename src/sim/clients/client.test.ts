@@ -17,51 +17,51 @@ import { MS } from '../util/time.ts';
 import { MAX_ATTEMPTS } from './client.ts';
 import { clientStatusOf } from './knowledge.ts';
 
-const only = (world: World): SimOperation => itemAt(world.clients.closed, 0) ?? world.clients.open[0]!;
+const onlyOperation = (world: World): SimOperation => itemAt(world.clients.closed, 0) ?? world.clients.open[0]!;
 
 describe('a client', () => {
-  test('finds the leader by redirect', () => {
+  test('finds the leader by following a redirect', () => {
     const world = settledWorld();
     const follower = followerOf(world);
     write(world, 'x', '1', follower);
-    expect(only(world)).toMatchObject({ asked: follower, attempts: 1, outcome: 'pending', returnedAt: -1 });
+    expect(onlyOperation(world)).toMatchObject({ asked: follower, attempts: 1, outcome: 'pending', returnedAt: -1 });
     advanceTo(world, world.now + 200 * MS);
-    expect(only(world)).toMatchObject({ asked: leaderOf(world), attempts: 2, outcome: 'done', result: '1' });
-    expect(only(world).returnedAt).toBeGreaterThan(only(world).invokedAt);
-    // It remembers who that was.
+    expect(onlyOperation(world)).toMatchObject({ asked: leaderOf(world), attempts: 2, outcome: 'done', result: '1' });
+    expect(onlyOperation(world).returnedAt).toBeGreaterThan(onlyOperation(world).invokedAt);
+    // The client remembers the leader.
     write(world, 'x', '2');
     expect(world.clients.open[0]!.asked).toBe(leaderOf(world));
   });
 
-  test('knows whom it has asked, who sent it on, and what it has heard', () => {
+  test('reports its status as it sends a request, is redirected and gets the result', () => {
     const world = settledWorld();
     const [follower, leader] = [followerOf(world), leaderOf(world)];
-    const known: unknown[] = [];
-    const look = () => {
-      const now = clientStatusOf(only(world));
-      if (JSON.stringify(now) !== JSON.stringify(known.at(-1))) known.push(now);
+    const statuses: unknown[] = [];
+    const recordStatus = () => {
+      const status = clientStatusOf(onlyOperation(world));
+      if (JSON.stringify(status) !== JSON.stringify(statuses.at(-1))) statuses.push(status);
     };
     write(world, 'x', '1', follower);
-    for (look(); only(world).outcome === 'pending'; look()) advanceTo(world, world.now + MS);
-    expect(known).toEqual([
+    for (recordStatus(); onlyOperation(world).outcome === 'pending'; recordStatus()) advanceTo(world, world.now + MS);
+    expect(statuses).toEqual([
       { state: 'asks', target: follower, command: 'x=1' },
       { state: 'sentOn', target: leader, command: 'x=1' },
       { state: 'done', target: leader, command: 'x=1' },
     ]);
   });
 
-  test('looks for another server, and tries it, where nobody names a leader', () => {
+  test('waits and then tries another server if the reply names no leader', () => {
     const world = createWorld(runWith({ electionTimeoutMin: 9000 * MS, electionTimeoutMax: 9000 * MS }));
     write(world, 'x', '1', 1);
     const until = (state: string) => {
-      while (clientStatusOf(only(world)).state !== state) advanceTo(world, world.now + MS);
+      while (clientStatusOf(onlyOperation(world)).state !== state) advanceTo(world, world.now + MS);
     };
     until('looks');
     until('tries');
-    expect(only(world)).toMatchObject({ outcome: 'pending', attempts: 2 });
+    expect(onlyOperation(world)).toMatchObject({ outcome: 'pending', attempts: 2 });
   });
 
-  test('asks whoever it thinks leads, also where that server stands still and another has replaced it', () => {
+  test('sends to the last known leader, even if that server is paused and has been replaced', () => {
     const world = settledWorld();
     write(world, 'x', '1');
     advanceTo(world, world.now + 200 * MS);
@@ -76,45 +76,45 @@ describe('a client', () => {
     );
   });
 
-  test('tries another server when the one it asked is down', () => {
+  test('tries another server if the first one is down', () => {
     const world = settledWorld();
     const follower = followerOf(world);
     executeCommand(world, 'crash', { server: follower });
     write(world, 'x', '1', follower);
     advanceTo(world, world.now + 500 * MS);
-    expect(only(world).outcome).toBe('done');
+    expect(onlyOperation(world).outcome).toBe('done');
   });
 
-  test('waits out an election', () => {
+  test('keeps trying until a new leader is elected', () => {
     const world = settledWorld();
     executeCommand(world, 'crash', { server: leaderOf(world) });
     write(world, 'x', '1');
     advanceTo(world, world.now + 2000 * MS);
-    expect(only(world).outcome).toBe('done');
-    expect(only(world).attempts).toBeGreaterThan(1);
+    expect(onlyOperation(world).outcome).toBe('done');
+    expect(onlyOperation(world).attempts).toBeGreaterThan(1);
   });
 
-  test('gives up when nobody leads, and then nothing was executed', () => {
+  test('gives up if there is no leader, and the write is not executed', () => {
     const world = createWorld(runWith({ electionTimeoutMin: 9000 * MS, electionTimeoutMax: 9000 * MS }));
     write(world, 'x', '1');
     advanceTo(world, 5000 * MS);
-    expect(only(world)).toMatchObject({ outcome: 'gaveUp', attempts: MAX_ATTEMPTS });
+    expect(onlyOperation(world)).toMatchObject({ outcome: 'gaveUp', attempts: MAX_ATTEMPTS });
     expect(world.nodes.every(({ server }) => server.persistent.log.length === 0)).toBe(true);
   });
 
-  test('does not know what became of a command whose answer was lost, although it was executed', () => {
+  test('reports an unknown outcome if the response to an executed write is lost', () => {
     const world = settledWorld();
     write(world, 'x', '1', leaderOf(world));
     while (!messagesInFlight(world).some(({ body }) => body.type === 'ClientAnswer')) advanceTo(world, world.now + MS);
-    const answer = messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!;
-    executeCommand(world, 'drop', { message: answer.id });
+    const response = messagesInFlight(world).find(({ body }) => body.type === 'ClientAnswer')!;
+    executeCommand(world, 'drop', { message: response.id });
     advanceTo(world, world.now + DEFAULT_SETTINGS.clientTimeout);
-    expect(only(world)).toMatchObject({ outcome: 'unknown', result: '', attempts: 1 });
-    expect(only(world).returnedAt - only(world).askedAt).toBe(DEFAULT_SETTINGS.clientTimeout);
+    expect(onlyOperation(world)).toMatchObject({ outcome: 'unknown', result: '', attempts: 1 });
+    expect(onlyOperation(world).returnedAt - onlyOperation(world).askedAt).toBe(DEFAULT_SETTINGS.clientTimeout);
     expect(world.nodes[0]!.machine.values).toEqual(['1']);
   });
 
-  test('is told by a deposed leader that nobody knows', () => {
+  test('reports an unknown outcome if the leader is deposed before the write commits', () => {
     const world = settledWorld();
     const leader = leaderOf(world);
     executeCommand(world, 'partition', { sides: [[leader]] });
@@ -122,11 +122,11 @@ describe('a client', () => {
     advanceTo(world, world.now + 500 * MS);
     executeCommand(world, 'healAll', {});
     advanceTo(world, world.now + 300 * MS);
-    expect(only(world)).toMatchObject({ outcome: 'unknown', attempts: 1 });
+    expect(onlyOperation(world)).toMatchObject({ outcome: 'unknown', attempts: 1 });
     expect(world.nodes.every(({ machine }) => machine.keys.length === 0)).toBe(true);
   });
 
-  test('does not go on asking a leader that does not answer', () => {
+  test('stops sending to a leader that does not respond', () => {
     const world = settledWorld();
     write(world, 'x', '1');
     advanceTo(world, world.now + 500 * MS);
@@ -139,15 +139,15 @@ describe('a client', () => {
     expect(toArray(world.clients.closed).map(({ outcome }) => outcome)).toEqual(['done', 'unknown', 'done']);
   });
 
-  test('answers for a copy of its request that the user made: certainty is gone', () => {
+  test('reports an unknown outcome instead of a failure if its request was duplicated', () => {
     const world = createWorld(runWith({ electionTimeoutMin: 9000 * MS, electionTimeoutMax: 9000 * MS }));
     write(world, 'x', '1');
     executeCommand(world, 'duplicate', { message: messagesInFlight(world)[0]!.id });
     advanceTo(world, 5000 * MS);
-    expect(only(world).outcome).toBe('unknown');
+    expect(onlyOperation(world).outcome).toBe('unknown');
   });
 
-  test('belongs to its own world', () => {
+  test('does not share state with a fork of the world', () => {
     const world = settledWorld();
     const fork = forkWorld(world);
     write(fork, 'x', '1');

@@ -1,7 +1,8 @@
 /**
- * A client outside the cluster: it asks the server it believes to lead, follows redirects, and tries others (CL-1). A write
- * that may have been taken is sent again only as often as its retries allow: without a session it could be executed twice
- * (§8). Where it cannot know, the outcome is *unknown*.
+ * A simulated client. It sends each request to the server that it believes is the leader, follows redirects, and
+ * otherwise tries other servers (CL-1). A write that may have been accepted is resent only up to the retry limit,
+ * because without a session it could be executed twice (§8). If the client can't tell what happened, the outcome is
+ * `unknown`.
  */
 import type { Command, Index, RequestId, ServerId } from '../../raft/core/types.ts';
 import type { ClientResponse, Envelope } from '../state/envelope.ts';
@@ -17,24 +18,24 @@ import { type SimClient, clientOf, clientSetting } from '../state/clients.ts';
 import type { ReadModeId } from '../settings/read-modes.ts';
 import { isOpenLoop, nextWorkloadCommand, scheduleNextOperation } from './workload.ts';
 
-/** Pause before another server is tried where nobody named a leader: an election takes about that long. */
+/** The wait before trying another server when a reply names no leader. An election takes about this long. */
 const RETRY_PAUSE: Micros = 50_000;
-/** After so many requests for one operation the client gives up. */
+/** The client gives up after this many requests for one operation. */
 export const MAX_ATTEMPTS = 20;
 
-/** `target` is a server, or 0 for the client's own choice: that one may be down by now. `way`: null for a write. */
+/** Starts an operation. If `target` is 0, the client picks a server, which may be down. `mode` is null for a write. */
 export function invokeOperation(
   world: World,
   client: SimClient,
   command: Command,
   target: ServerId,
-  way: ReadModeId | null,
+  mode: ReadModeId | null,
 ): void {
   const operation: SimOperation = {
     id: world.clients.nextOperation++,
     client: client.id,
     command,
-    way,
+    way: mode,
     target,
     invokedAt: world.now,
     invokedBy: world.events,
@@ -53,15 +54,15 @@ export function invokeOperation(
     askedBy: world.events,
     doubtful: false,
     retries: 0,
-    registers: way === null && world.options.sessions === true,
+    registers: mode === null && world.options.sessions === true,
     clientId: 0,
     sequenceNum: 0,
   };
   world.clients.open.push(operation);
-  sendRequest(world, operation, target || firstServer(world, client, way), 'asks');
+  sendRequest(world, operation, target || firstServer(world, client, mode), 'asks');
 }
 
-/** Its next operation is due that nobody has asked for by hand. */
+/** Starts the client's next automatic operation, as set by its read and write rates. */
 export function startWorkloadOperation(world: World, client: SimClient): void {
   const command = nextWorkloadCommand(world, client);
   world.draft.cause = client.worksSince;
@@ -70,7 +71,7 @@ export function startWorkloadOperation(world: World, client: SimClient): void {
   scheduleNextOperation(world, client, world.now);
 }
 
-/** An answer has arrived. One to a request that is no longer waited for changes nothing. */
+/** Handles a response. A response to a request that the client no longer waits for has no effect. */
 export function receiveResponse(world: World, { body, from, sentBy }: Envelope): void {
   if (body.type !== 'ClientAnswer') return;
   const operation = findOpenOperation(world, body.request);
@@ -102,10 +103,10 @@ function handleResult(
   client.seen = Math.max(client.seen, index);
   if (operation.registers) beginSession(world, client, operation, index);
   else if (remark === 'expired') loseSession(world, client, operation);
-  else end(world, { ...operation, result, remark, index, answeredBy }, 'done');
+  else finishOperation(world, { ...operation, result, remark, index, answeredBy }, 'done');
 }
 
-/** CL-2: the write that asked for the session sets out, and so do those that were queued behind it. */
+/** Stores the new session (CL-2), then sends the write that requested it and the writes that were queued after it. */
 function beginSession(world: World, client: SimClient, operation: SimOperation, clientId: Index): void {
   client.clientId = clientId;
   sendRequest(world, operation, operation.asked, 'asks');
@@ -115,7 +116,10 @@ function beginSession(world: World, client: SimClient, operation: SimOperation, 
   world.draft.operation = first;
 }
 
-/** CL-4: this request was not executed. If an earlier one may have been, a new session would not know of it. */
+/**
+ * Handles an expired session (CL-4). The write is retried in a new session only if no earlier attempt can have been
+ * executed, because a new session couldn't detect the duplicate.
+ */
 function loseSession(world: World, client: SimClient, operation: SimOperation): void {
   if (client.clientId === operation.clientId) {
     client.clientId = 0;
@@ -125,14 +129,17 @@ function loseSession(world: World, client: SimClient, operation: SimOperation): 
   else sendRequest(world, { ...operation, registers: true, clientId: 0, sequenceNum: 0 }, operation.asked, 'asks');
 }
 
-/** The server asked is down: like a refused connection, this is known at once and certain. */
+/**
+ * Handles a request to a server that is down. As with a failed TCP connection, the client knows that it was not
+ * executed.
+ */
 export function connectionRefused(world: World, envelope: Envelope): void {
   const { body, to } = envelope;
   const operation = body.type === 'ClientRequest' ? findOpenOperation(world, body.request) : undefined;
   if (operation !== undefined) tryAnotherServer(world, operation, to, 0);
 }
 
-/** The answer has taken too long. The request or the answer may be lost, or late: the client cannot know. */
+/** Handles a client timeout. The client can't tell whether the request or the response was lost or is only late. */
 export function timeOutRequest(world: World, operation: SimOperation): void {
   world.draft.cause = operation.askedBy;
   world.draft.since = operation.askedAt;
@@ -140,20 +147,24 @@ export function timeOutRequest(world: World, operation: SimOperation): void {
   else retryOrFinish(world, operation);
 }
 
-/** To read or to register once more does no harm, so that needs no retries. */
+/**
+ * Retries after an unknown outcome if allowed. Reads and registrations are safe to repeat, so the retry limit doesn't
+ * apply to them.
+ */
 function retryOrFinish(world: World, operation: SimOperation): void {
   const { way, registers, retries, attempts, asked, target } = operation;
   const client = clientOf(world.clients, operation.client);
-  // CL-1: whoever stays silent or has stepped down is not asked first again: it may be cut off, or stand still.
+  // Forget a leader that didn't respond or has stepped down, because it may be isolated or paused (CL-1).
   if (client.leader === asked) client.leader = 0;
   const mayRepeat = way !== null || registers || retries < clientSetting(world.dials, client, 'retries');
-  if (!mayRepeat || attempts >= MAX_ATTEMPTS) return end(world, operation, registers ? 'gaveUp' : 'unknown');
-  // Whoever sends a read to one server wants to know what that server says.
+  if (!mayRepeat || attempts >= MAX_ATTEMPTS)
+    return finishOperation(world, operation, registers ? 'gaveUp' : 'unknown');
+  // A read that the user sent to a specific server is retried at that server.
   const server = way !== null && asked === target ? target : client.leader || anotherServer(world, client, asked);
   sendRequest(world, registers ? operation : { ...operation, doubtful: true, retries: retries + 1 }, server, 'repeats');
 }
 
-/** The pause after a refusal is over. */
+/** Tries another server once `RETRY_PAUSE` has passed. */
 export function retryOperation(world: World, operation: SimOperation): void {
   const client = clientOf(world.clients, operation.client);
   world.draft.cause = operation.askedBy;
@@ -161,13 +172,12 @@ export function retryOperation(world: World, operation: SimOperation): void {
   sendRequest(world, operation, client.leader || anotherServer(world, client, operation.asked), 'tries');
 }
 
-/** The patience with a request begins. */
 export function startRequestTimer(world: World, { client, request }: SimOperation): void {
   const timeout = clientSetting(world.dials, clientOf(world.clients, client), 'clientTimeout');
   enqueue(world.queue, world.now + timeout, world.seq++, DueKind.clientTimeout, request, null);
 }
 
-/** Every pause after a refusal is over: under the manual clock none is made. */
+/** Makes all waiting retries due now, because clients don't wait between attempts under the manual clock. */
 export function retryAllNow(world: World): void {
   const { kind, data } = world.queue;
   const requests: RequestId[] = [];
@@ -177,59 +187,61 @@ export function retryAllNow(world: World): void {
   }
 }
 
-/** The operation that waits for an answer to `request`. */
+/** Returns the operation that is waiting for the response to `request`. */
 export function findOpenOperation(world: World, request: RequestId): SimOperation | undefined {
   return world.clients.open.find((operation) => operation.request === request);
 }
 
-/** The operation whose last request this was, long over when its answer comes; null when it was an earlier attempt's. */
+/** Returns the finished operation whose last request was `request`, or null if `request` was an earlier attempt. */
 function endedRequest(world: World, request: RequestId): SimOperation | null {
   const { items, length } = world.clients.closed;
   for (let i = length - 1; i >= 0; i--) if (items[i]!.request === request) return items[i]!;
   return null;
 }
 
-/** The user has made a copy of a request: from now on a refusal of one does not speak for the other. */
+/**
+ * Records that the user duplicated a request. A rejection of one copy no longer proves that the write was not executed.
+ */
 export function markDuplicated(world: World, request: RequestId): void {
   const operation = findOpenOperation(world, request);
   if (operation !== undefined) update(world, { ...operation, doubtful: true });
 }
 
-function sendRequest(world: World, operation: SimOperation, server: ServerId, search: PendingStep): void {
+function sendRequest(world: World, operation: SimOperation, server: ServerId, step: PendingStep): void {
   const { clients } = world;
   const ready = withSequenceNum(clientOf(clients, operation.client), operation);
   const isQueued = mustQueue(clients, ready);
-  const asking: SimOperation = {
+  const sending: SimOperation = {
     ...ready,
     attempts: operation.attempts + (isQueued ? 0 : 1),
     asked: server,
-    search: isQueued ? 'queued' : search,
+    search: isQueued ? 'queued' : step,
     request: clients.nextRequest++,
     askedAt: world.now,
     askedBy: world.events,
   };
-  update(world, asking);
+  update(world, sending);
   world.draft.marks |= EventMark.client;
-  if (!isQueued) transmit(world, CLIENT, server, requestFor(world, asking));
-  if (!world.manual) startRequestTimer(world, asking);
+  if (!isQueued) transmit(world, CLIENT, server, requestFor(world, sending));
+  if (!world.manual) startRequestTimer(world, sending);
 }
 
-function tryAnotherServer(world: World, operation: SimOperation, refusedBy: ServerId, hint: ServerId): void {
+function tryAnotherServer(world: World, operation: SimOperation, rejectedBy: ServerId, hint: ServerId): void {
   const client = clientOf(world.clients, operation.client);
-  client.leader = hint === refusedBy ? 0 : hint;
+  client.leader = hint === rejectedBy ? 0 : hint;
   if (operation.attempts >= MAX_ATTEMPTS) return giveUp(world, operation);
   if (client.leader !== 0) return sendRequest(world, operation, client.leader, 'sentOn');
-  if (world.manual) return sendRequest(world, operation, anotherServer(world, client, refusedBy), 'tries');
-  // A new number for the attempt to come, so that the patience with the refused one runs out unnoticed.
+  if (world.manual) return sendRequest(world, operation, anotherServer(world, client, rejectedBy), 'tries');
+  // Use a new request id, so that the timeout of the rejected request is ignored.
   const request = world.clients.nextRequest++;
   update(world, { ...operation, search: 'looks', request, askedAt: world.now, askedBy: world.events });
   enqueue(world.queue, world.now + RETRY_PAUSE, world.seq++, DueKind.clientRetry, request, null);
 }
 
 const giveUp = (world: World, operation: SimOperation): void =>
-  end(world, operation, operation.doubtful ? 'unknown' : 'gaveUp');
+  finishOperation(world, operation, operation.doubtful ? 'unknown' : 'gaveUp');
 
-function end(world: World, operation: SimOperation, outcome: OperationOutcome): void {
+function finishOperation(world: World, operation: SimOperation, outcome: OperationOutcome): void {
   const { clients } = world;
   const client = clientOf(clients, operation.client);
   world.draft.marks |= EventMark.client;

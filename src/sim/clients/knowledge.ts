@@ -1,4 +1,6 @@
-/** What the client knows of an operation: it has asked, and it hears answers alone. */
+/**
+ * The status of an operation from the client's point of view, based only on its requests and the responses to them.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 import { clientCommandText } from '../state/state-machine.ts';
 import type { SimEvent } from '../state/types.ts';
@@ -6,7 +8,7 @@ import type { SimOperation, OperationOutcome, PendingStep } from '../state/opera
 
 export interface ClientStatus {
   readonly state: PendingStep | Exclude<OperationOutcome, 'pending'>;
-  /** The server asked last. */
+  /** The server that the client contacted last. */
   readonly target: ServerId;
   readonly command: string;
 }
@@ -17,7 +19,9 @@ export const clientStatusOf = ({ outcome, search, asked, command }: SimOperation
   command: clientCommandText(command),
 });
 
-/** What an event was to the client; undefined where it learnt and did nothing. An answer that comes too late is no news. */
+/**
+ * Returns the client's new status after the event, or undefined if the event didn't change it, as with a late response.
+ */
 export function clientStatusChange({ operation, command, id }: SimEvent): ClientStatus | undefined {
   if (operation === null || command?.name === 'duplicate') return undefined;
   return operation.outcome !== 'pending' && operation.returnedBy !== id ? undefined : clientStatusOf(operation);

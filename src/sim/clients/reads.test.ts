@@ -21,10 +21,12 @@ const wait = (world: World, millis: number) => advanceTo(world, world.now + mill
 const last = (world: World) => clientHistory(world).operations.at(-1)!;
 const verdict = (world: World) => checkHistory(clientHistory(world).recorded);
 
-/** x was 1 when the leader was cut off. At this very instant C2 has heard that it is 2. */
-function withDeposedLeader(way: ReadModeId, fault?: CommandName, args: CommandArgs = {}) {
+/**
+ * Isolates the leader while x is 1, waits until C2 has set x to 2 at a new leader, then reads x from the old leader.
+ */
+function withDeposedLeader(mode: ReadModeId, fault?: CommandName, args: CommandArgs = {}) {
   const world = settledWorld();
-  if (way === 'lease') executeCommand(world, 'setReads', { way });
+  if (mode === 'lease') executeCommand(world, 'setReads', { way: mode });
   write(world, 'x', '1');
   wait(world, 200);
   const old = leaderOf(world);
@@ -34,23 +36,23 @@ function withDeposedLeader(way: ReadModeId, fault?: CommandName, args: CommandAr
   executeCommand(world, 'write', { key: 'x', value: '2', target: newestLeader(world)!.id, client: 2 });
   while (world.clients.open.length > 0) takeEvent(world);
   executeCommand(world, 'resume', { server: old });
-  executeCommand(world, 'read', { key: 'x', way, target: old });
+  executeCommand(world, 'read', { key: 'x', way: mode, target: old });
   wait(world, 3000);
   return world;
 }
 
-test.each(READ_MODE_IDS)('%s: a key without a value is not an empty one', (way) => {
+test.each(READ_MODE_IDS)('distinguishes a missing key from an empty value in read mode %s', (mode) => {
   const world = settledWorld();
   write(world, 'x', '');
   wait(world, 200);
-  for (const key of ['x', 'y']) executeCommand(world, 'read', { key, way });
+  for (const key of ['x', 'y']) executeCommand(world, 'read', { key, way: mode });
   wait(world, 200);
   expect(clientHistory(world).recorded.slice(1)).toMatchObject([{ result: '' }, { result: null }]);
 });
 
-describe('at a deposed leader', () => {
+describe('a read at a deposed leader', () => {
   test.each(READ_MODES.filter(({ isSafe }) => !isSafe))(
-    '$id: the old value, and two operations prove it stale',
+    'returns a stale value in read mode $id, which the checker proves with two operations',
     ({ id }) => {
       const world = withDeposedLeader(id);
       expect(last(world).result).toBe('1');
@@ -58,36 +60,39 @@ describe('at a deposed leader', () => {
     },
   );
 
-  test.each(['log', 'readIndex', 'follower'] as const)('%s: no answer until the network is healed', (way) => {
-    const world = withDeposedLeader(way);
-    expect(last(world).outcome).toBe('pending');
-    executeCommand(world, 'healAll', {});
-    wait(world, 500);
-    expect([last(world).result, verdict(world).kind]).toEqual(['2', 'linearizable']);
-  });
+  test.each(['log', 'readIndex', 'follower'] as const)(
+    'gets no response in read mode %s until the network is healed',
+    (mode) => {
+      const world = withDeposedLeader(mode);
+      expect(last(world).outcome).toBe('pending');
+      executeCommand(world, 'healAll', {});
+      wait(world, 500);
+      expect([last(world).result, verdict(world).kind]).toEqual(['2', 'linearizable']);
+    },
+  );
 
-  test('a lease is over in time, also after a stall; not when the clock is slow or has stood still', () => {
+  test('is safe with a lease, even after a stall, but stale if the clock was slow or paused', () => {
     const read = (fault?: CommandName, args?: CommandArgs) => last(withDeposedLeader('lease', fault, args)).result;
     expect([read(), read('stall'), read('pause'), read('drift', { rate: 10 })]).toEqual(['2', '2', '1', '1']);
   });
 });
 
-test('RI-6: with monotonic reads a server that lags does not answer a client that has seen more', () => {
+test('RI-6: with monotonic reads, a lagging server does not respond to a client that has seen a newer state', () => {
   const run = (state: 'on' | 'off') => {
     const world = settledWorld();
-    const away = followerOf(world);
+    const isolated = followerOf(world);
     executeCommand(world, 'setOption', { option: 'monotonicReads', state });
-    executeCommand(world, 'partition', { sides: [[away]] });
+    executeCommand(world, 'partition', { sides: [[isolated]] });
     write(world, 'x', '1', leaderOf(world));
     wait(world, 100);
-    executeCommand(world, 'read', { way: 'any', target: away });
+    executeCommand(world, 'read', { way: 'any', target: isolated });
     wait(world, 100);
     return last(world).outcome;
   };
   expect([run('off'), run('on')]).toEqual(['done', 'pending']);
 });
 
-test('a value from the logs that a run began with is no fault', () => {
+test('reading a value from the starting logs is linearizable', () => {
   const initial = [1, 2, 3].map((id) => ({ id, currentTerm: 1, votedFor: 0, log: [1, 1] }));
   const world = settledWorld({ ...defaultRun(1, 3), initial });
   executeCommand(world, 'read', {});
@@ -95,20 +100,20 @@ test('a value from the logs that a run began with is no fault', () => {
   expect([last(world).result, verdict(world).kind]).toEqual(['2', 'linearizable']);
 });
 
-test('each client works at its own rate, one operation at a time, until the dial is turned for all', () => {
+test('each client runs one operation at a time at its own rate, until the setting is changed for all clients', () => {
   const world = settledWorld(runWith({ clients: 3 }));
   executeCommand(world, 'setClientDial', { client: 2, dial: 'readRate', value: 10 });
   executeCommand(world, 'setClientDial', { client: 3, dial: 'writeRate', value: 100 });
   wait(world, 5000);
   executeCommand(world, 'setDial', { dial: 'readRate', value: 0 });
   wait(world, 5000);
-  const of = (id: number) => clientHistory(world).operations.filter(({ client }) => client === id);
-  expect([of(1).length, Math.round(of(2).length / 10)]).toEqual([0, 5]);
-  expect(of(3).length).toBeGreaterThan(200);
-  expect(of(3).filter(({ invokedAt }, i, all) => i > 0 && invokedAt < all[i - 1]!.returnedAt)).toEqual([]);
+  const operationsOf = (id: number) => clientHistory(world).operations.filter(({ client }) => client === id);
+  expect([operationsOf(1).length, Math.round(operationsOf(2).length / 10)]).toEqual([0, 5]);
+  expect(operationsOf(3).length).toBeGreaterThan(200);
+  expect(operationsOf(3).filter(({ invokedAt }, i, all) => i > 0 && invokedAt < all[i - 1]!.returnedAt)).toEqual([]);
 });
 
-test('choosing leases again switches on what they have lost meanwhile', () => {
+test('choosing lease reads again turns a required option back on', () => {
   const world = settledWorld();
   executeCommand(world, 'setReads', { way: 'lease' });
   expect(executeCommand(world, 'setReads', { way: 'lease' }).refusal?.reason).toBe('readsAreSo');
@@ -120,12 +125,12 @@ test('choosing leases again switches on what they have lost meanwhile', () => {
 test.each([
   [false, 'lease'],
   [true, 'no lease'],
-])('LT-5: leases that are switched on in a term with a transfer (%s) give %s', (hasTransfer) => {
+])('LT-5: when leases are turned on mid-term (earlier transfer attempt: %s), the leader gets %s', (hasTransfer) => {
   const world = settledWorld();
   const leader = leaderOf(world);
   if (hasTransfer) {
     executeCommand(world, 'transfer', { server: leader, to: followerOf(world) });
-    // Every TimeoutNow is lost until the leader gives up. It cannot tell that from one that is late.
+    // Drop every TimeoutNow until the leader aborts the transfer. The leader can't tell a lost one from a late one.
     for (const end = world.now + 400 * MS; world.now < end; takeEvent(world)) {
       for (const { id, body } of messagesInFlight(world)) {
         if (body.type === 'TimeoutNowRequest') executeCommand(world, 'drop', { message: id });

@@ -1,17 +1,17 @@
-/** What a client sends for an operation (diss. Figure 6.1). */
+/** Builds the request that a client sends for an operation (dissertation Figure 6.1). */
 import type { Command } from '../../raft/core/types.ts';
 import type { ClientRequest } from '../state/envelope.ts';
 import type { World } from '../state/world.ts';
 import type { SimOperation } from '../state/operation.ts';
 import { type SimClient, clientOf, type ClientPool } from '../state/clients.ts';
 
-/** CL-3: a write gets its number as soon as its client has a session, and keeps it however often it is sent. */
+/** Assigns a write its sequence number once the client has a session. Retries keep the same number (CL-3). */
 export function withSequenceNum(client: SimClient, operation: SimOperation): SimOperation {
   if (!operation.registers || client.clientId === 0) return operation;
   return { ...operation, registers: false, clientId: client.clientId, sequenceNum: ++client.sequenceNum };
 }
 
-/** A client asks for one session at a time. Many at once would let each other expire (CL-5). */
+/** A client registers only one session at a time, because concurrent registrations could expire each other (CL-5). */
 export const mustQueue = ({ open }: ClientPool, { id, client, registers }: SimOperation): boolean =>
   registers &&
   open.some((other) => other.id !== id && other.client === client && other.registers && other.search !== 'queued');
@@ -26,7 +26,7 @@ export function requestFor(world: World, operation: SimOperation): ClientRequest
 }
 
 function commandFor({ clients, dials }: World, { command, registers, clientId, sequenceNum }: SimOperation): Command {
-  // CL-5, AP-2: the limit stands in the entry, so that all servers go by the same one, whenever they apply it.
+  // The session limit is stored in the entry, so every server uses the same limit whenever it applies it (CL-5, AP-2).
   if (registers) return { op: 'register', most: dials.mostSessions };
   if (clientId === 0) return command;
   const unanswered = clients.open.filter((other) => other.clientId === clientId).map((other) => other.sequenceNum);

@@ -4,8 +4,10 @@ import { leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 import { clientHistory } from './client-history.ts';
 
-/** An increment is executed and its answer lost. Returns what the client is told in the end, and what x is everywhere. */
-function retried(sessions: 'on' | 'off', meanwhile = (_: World) => {}) {
+/**
+ * Drops the response to an executed increment. Returns the client's outcome, result and remark, and x at every server.
+ */
+function retryIncrement(sessions: 'on' | 'off', meanwhile = (_: World) => {}) {
   const world = settledWorld(runWith({ retries: 1, mostSessions: 1 }, 3));
   executeCommand(world, 'setOption', { option: 'sessions', state: sessions });
   executeCommand(world, 'write', { op: 'increment', target: leaderOf(world) });
@@ -20,25 +22,25 @@ function retried(sessions: 'on' | 'off', meanwhile = (_: World) => {}) {
   return [outcome, result, remark, world.nodes.map(({ machine }) => machine.values[0]).join()];
 }
 
-test('without a session a retry increments twice', () => {
-  expect(retried('off')).toEqual(['done', '2', '', '2,2,2']);
+test('without a session, a retried increment is executed twice', () => {
+  expect(retryIncrement('off')).toEqual(['done', '2', '', '2,2,2']);
 });
 
-test('CL-3: with one it gets the stored answer', () => {
-  expect(retried('on')).toEqual(['done', '1', 'repeated', '1,1,1']);
+test('CL-3: with a session, a retry gets the cached response', () => {
+  expect(retryIncrement('on')).toEqual(['done', '1', 'repeated', '1,1,1']);
 });
 
-test('CL-6: also from servers that have nothing but a snapshot', () => {
+test('CL-6: the cached response survives when all servers restart from snapshots', () => {
   const fromSnapshots = (world: World) => {
     for (const { id } of world.nodes)
       for (const name of ['compact', 'crash', 'restart'] as const) executeCommand(world, name, { server: id });
     expect(world.nodes.map(({ server }) => server.persistent.log.length)).toEqual([0, 0, 0]);
   };
-  expect(retried('on', fromSnapshots)).toEqual(['done', '1', 'repeated', '1,1,1']);
+  expect(retryIncrement('on', fromSnapshots)).toEqual(['done', '1', 'repeated', '1,1,1']);
 });
 
-test('CL-4: when its session has expired, the outcome stays unknown', () => {
-  expect(retried('on', (world) => void executeCommand(world, 'write', { key: 'y', client: 2 }))).toEqual([
+test('CL-4: the outcome stays unknown if the session expires before the retry', () => {
+  expect(retryIncrement('on', (world) => void executeCommand(world, 'write', { key: 'y', client: 2 }))).toEqual([
     'unknown',
     '',
     'expired',
@@ -46,7 +48,7 @@ test('CL-4: when its session has expired, the outcome stays unknown', () => {
   ]);
 });
 
-test('a write that was sent only once goes on in a new session', () => {
+test('a write that was sent only once is retried in a new session if its session has expired', () => {
   const world = settledWorld(runWith({ mostSessions: 1 }));
   executeCommand(world, 'setOption', { option: 'sessions' });
   for (const client of [1, 2, 1]) {
@@ -58,13 +60,13 @@ test('a write that was sent only once goes on in a new session', () => {
   expect(new Set(operations.map(({ clientId }) => clientId)).size).toBe(3);
 });
 
-test('writes that begin together share one session', () => {
+test('concurrent writes from one client share one session', () => {
   const world = settledWorld(runWith({ mostSessions: 1 }));
   executeCommand(world, 'setOption', { option: 'sessions' });
   for (let i = 0; i < 3; i++) executeCommand(world, 'write', { op: 'increment' });
   advanceTo(world, world.now + 300 * MS);
-  const told = clientHistory(world).operations.map(
+  const summaries = clientHistory(world).operations.map(
     ({ outcome, clientId, sequenceNum }) => `${outcome} ${clientId} ${sequenceNum}`,
   );
-  expect(told).toEqual(['done 2 1', 'done 2 2', 'done 2 3']);
+  expect(summaries).toEqual(['done 2 1', 'done 2 2', 'done 2 3']);
 });

@@ -37,7 +37,7 @@ test.each<[string, SimOperation[], boolean]>([
   ['a write with an unknown outcome', [finished('set', 'new', 6, { outcome: 'unknown' })], false],
   ['a failed increment', [finished('increment', 'not a number', 6)], false],
   ['a write that restored the value', [finished('set', 'old', 7), finished('set', 'new', 6)], false],
-])('judges a read that missed %s', (_, others, stale) => {
+])('decides whether a read is stale when it missed %s', (_, others, stale) => {
   expect(isStale(worldWith(others), READ)).toBe(stale);
 });
 

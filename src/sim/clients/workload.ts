@@ -1,4 +1,4 @@
-/** What clients do by themselves, and when: one turn of a dial in the run, however long it goes on. */
+/** Generates the operations that clients send automatically. The run stores only the rates, not each operation. */
 import type { Command } from '../../raft/core/types.ts';
 import type { ClientSettingId, SettingId } from '../settings/settings.ts';
 import { DueKind, enqueue } from '../state/event-queue.ts';
@@ -8,14 +8,15 @@ import { SECOND } from '../util/time.ts';
 import { drawClientRandomInt } from './server-selection.ts';
 import { type SimClient, clientOf, createClient, clientSetting } from '../state/clients.ts';
 
-/** A store that grew with every write would soon be all that a snapshot is made of. */
+/** A few fixed keys keep the state machine, and therefore its snapshots, small. */
 const KEYS = ['x', 'y', 'z'];
-/** Where writes are sent again, this key is counted up: an increment shows whether it was executed twice. */
+/** The key that clients increment when retries are on. An increment reveals whether it was executed twice. */
 const COUNTER = 'n';
 
 /**
- * A lone writer keeps its beat, answered or not, and so fills the log of a leader that is cut off. Other clients do one
- * thing at a time, at uneven intervals: that makes a history which people can read.
+ * Whether the client writes at a fixed rate without waiting for responses, which fills the log of an isolated leader.
+ * Only a single client that doesn't read does so. Other clients run one operation at a time at random intervals, which
+ * keeps the history readable.
  */
 export const isOpenLoop = ({ dials }: World, client: SimClient): boolean =>
   dials.clients === 1 && clientSetting(dials, client, 'readRate') === 0;
@@ -23,7 +24,10 @@ export const isOpenLoop = ({ dials }: World, client: SimClient): boolean =>
 const rateOf = ({ dials }: World, client: SimClient): number =>
   client.id > dials.clients ? 0 : clientSetting(dials, client, 'writeRate') + clientSetting(dials, client, 'readRate');
 
-/** Plans its next operation, an interval after `since`; none while its rates are 0 or the clock is manual. */
+/**
+ * Schedules the client's next operation one interval after `since`, unless its rates are 0, it is busy, or the clock is
+ * manual.
+ */
 export function scheduleNextOperation(world: World, client: SimClient, since: Micros): void {
   const rate = rateOf(world, client);
   client.nextWork = -1;
@@ -39,14 +43,14 @@ export function ensureWorkload(world: World, client: SimClient, cause: EventId):
   scheduleNextOperation(world, client, world.now);
 }
 
-/** As many as the dial says, at the rates that it shows now. */
+/** Creates clients up to the configured number, and reschedules each one at its current rates. */
 export function ensureAllWorkloads(world: World, cause: EventId): void {
   const { all } = world.clients;
   while (all.length < world.dials.clients) all.push(createClient(all.length + 1));
   for (const client of all) ensureWorkload(world, client, cause);
 }
 
-/** A dial of all has been turned: it holds for those that had a value of their own, too. */
+/** Applies a setting that was changed for all clients, replacing any per-client values. */
 export function applySettingToClients(world: World, id: SettingId): void {
   for (const client of world.clients.all) {
     const { [id as ClientSettingId]: _own, ...others } = client.dials;
@@ -55,7 +59,7 @@ export function applySettingToClients(world: World, id: SettingId): void {
   if (id === 'clients' || id === 'writeRate' || id === 'readRate') ensureAllWorkloads(world, world.events);
 }
 
-/** To name a client that is not there yet brings it in, with all before it. */
+/** Returns the client with this id. If it doesn't exist yet, it is created along with all lower-numbered clients. */
 export function ensureClient(world: World, id: number): SimClient {
   if (id > world.dials.clients) {
     world.dials = { ...world.dials, clients: id };
@@ -64,7 +68,7 @@ export function ensureClient(world: World, id: number): SimClient {
   return clientOf(world.clients, id);
 }
 
-/** No value is written twice, so a read shows which write it has seen. */
+/** Returns the client's next command. Every write has a unique value, so a read shows which write it observed. */
 export function nextWorkloadCommand(world: World, client: SimClient): Command {
   const { clients, dials } = world;
   const value = String(clients.nextOperation);

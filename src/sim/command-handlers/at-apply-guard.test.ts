@@ -1,6 +1,7 @@
 /**
- * Random runs made for the guard: many membership changes and switches, deposed leaders, and messages that arrive very
- * late. Each step is a whole exchange of messages, which reaches these rare states far sooner than random faults do.
+ * Tests the guard on switching `membersAtApply` with random runs that have many membership changes, deposed leaders and
+ * very late messages. Each step is a whole exchange of messages, which reaches these rare states far sooner than random
+ * faults do.
  */
 import { expect, test, vi } from 'vitest';
 import type { Entry } from '../../raft/core/log.ts';
@@ -12,50 +13,50 @@ import { SETTING_HANDLERS } from './settings.ts';
 const isConfiguration = ({ payload }: Entry) => payload.kind === 'configuration';
 
 function isSafe(seed: number): boolean {
-  const dice = createRandomSource(seed);
-  const world = createWorld({ ...defaultRun(seed, 2 + dice(2)), clock: 'manual' });
+  const random = createRandomSource(seed);
+  const world = createWorld({ ...defaultRun(seed, 2 + random(2)), clock: 'manual' });
   const late = new Set<number>();
   for (let step = 0; step < 60; step++) {
     // Starts the servers that were just added.
     advanceTo(world, 0);
-    takeStep(world, dice, late);
-    if (dice(2) === 0)
+    takeStep(world, random, late);
+    if (random(2) === 0)
       executeCommand(world, 'setOption', {
         option: 'membersAtApply',
         state: world.options.membersAtApply ? 'off' : 'on',
       });
     for (const message of late)
-      if (dice(5) === 0 && late.delete(message)) executeCommand(world, 'deliver', { message });
+      if (random(5) === 0 && late.delete(message)) executeCommand(world, 'deliver', { message });
   }
   return world.violations.length === 0;
 }
 
-function takeStep(world: World, dice: RandomSource, late: Set<number>): void {
+function takeStep(world: World, random: RandomSource, late: Set<number>): void {
   const ids = world.nodes.map(({ id }) => id);
   const leaders = world.nodes.filter(({ server }) => server.volatile.role.name === 'leader').map(({ id }) => id);
-  const action = leaders.length === 0 ? 0 : dice(7);
-  const server = pickRandom(action < 2 ? ids : leaders, dice);
+  const action = leaders.length === 0 ? 0 : random(7);
+  const server = pickRandom(action < 2 ? ids : leaders, random);
   if (action === 2) {
     executeCommand(world, 'crash', { server });
     executeCommand(world, 'restart', { server });
   }
   if (action <= 2) executeCommand(world, 'timeout', { server });
   else if (action === 3 && ids.length < 6) executeCommand(world, 'addServer', { as: 'voter', leader: server });
-  else if (action === 4) executeCommand(world, 'removeServer', { server: pickRandom(ids, dice), leader: server });
+  else if (action === 4) executeCommand(world, 'removeServer', { server: pickRandom(ids, random), leader: server });
   else executeCommand(world, 'heartbeat', { server });
-  const absent = dice(3) === 0 ? [] : ids.filter((id) => id !== server && dice(2) === 0);
-  exchange(world, dice, absent, late);
+  const absent = random(3) === 0 ? [] : ids.filter((id) => id !== server && random(2) === 0);
+  exchange(world, random, absent, late);
   executeCommand(world, 'heartbeat', { server });
-  exchange(world, dice, absent, late);
+  exchange(world, random, absent, late);
 }
 
 /** Delivers messages until none is left. Those to an absent server are lost, or stay in flight as `late` ones. */
-function exchange(world: World, dice: RandomSource, absent: readonly number[], late: Set<number>): void {
+function exchange(world: World, random: RandomSource, absent: readonly number[], late: Set<number>): void {
   for (let round = 0; round < 10; round++) {
     for (const { id, to, body } of messagesInFlight(world)) {
       if (late.has(id)) continue;
       const changes = body.type === 'AppendEntriesRequest' ? body.entries.filter(isConfiguration).length : 0;
-      if (dice(5) < 2 * changes) late.add(id);
+      if (random(5) < 2 * changes) late.add(id);
       else executeCommand(world, absent.includes(to) ? 'drop' : 'deliver', { message: id });
     }
   }
@@ -65,7 +66,7 @@ const BATCH = 200;
 const seedsFrom = (first: number) => Array.from({ length: BATCH }, (_, i) => first + i);
 
 test.each(Array.from({ length: cases(2) }, (_, i) => 1 + i * BATCH))(
-  'every switch of membersAtApply that is accepted is safe: seeds from %i',
+  'every accepted switch of membersAtApply is safe (seeds from %i)',
   { tags: ['slow'] },
   (first) => expect(seedsFrom(first).filter((seed) => !isSafe(seed))).toEqual([]),
 );
@@ -73,7 +74,7 @@ test.each(Array.from({ length: cases(2) }, (_, i) => 1 + i * BATCH))(
 test.each([
   ['pending messages', 8230],
   ['deposed leaders', 3024],
-])('a run that is unsafe unless the guard checks %s', (_, seed) => expect(isSafe(seed)).toBe(true));
+])('stays safe in a run that would be unsafe if the guard ignored %s', (_, seed) => expect(isSafe(seed)).toBe(true));
 
 test('these runs find a safety violation when every switch is accepted', () => {
   vi.spyOn(SETTING_HANDLERS.setOption, 'check').mockReturnValue(null);

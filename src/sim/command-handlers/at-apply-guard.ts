@@ -1,7 +1,7 @@
 /**
- * When `membersAtApply` may be switched. The option decides which configuration a server uses while its log holds an
- * unapplied configuration entry. Switching at the wrong time can leave two servers two configurations apart, and their
- * majorities need not overlap.
+ * Decides when `membersAtApply` may be switched. The option determines which configuration a server uses while its log
+ * has an unapplied configuration entry. Switching at the wrong time can leave two servers two configurations apart, and
+ * their majorities need not overlap.
  */
 import { changeIndexOf } from '../../raft/core/configuration.ts';
 import type { Log } from '../../raft/core/log.ts';
@@ -36,8 +36,9 @@ function switchOnRejection(world: World): CommandRejection | null {
 }
 
 /**
- * A newer leader may have been elected, and may have committed entries, under the configuration before the latest one. A
- * deposed leader could then move to the configuration after the latest one without asking anyone.
+ * Rejects the switch while a deposed leader exists. A newer leader may have been elected, and may have committed
+ * entries, under the previous configuration. The deposed leader could then start the next change without contacting any
+ * other server.
  */
 function switchOffRejection({ nodes }: World): CommandRejection | null {
   const newestTerm = Math.max(...nodes.map(({ server }) => server.persistent.currentTerm));

@@ -3,32 +3,32 @@ import { advanceTo, executeCommand, isFault, nodeOf, type SimEvent, takeEvent, t
 import { followerOf, leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 
-function during(world: World, millis: number): SimEvent[] {
+function eventsDuring(world: World, millis: number): SimEvent[] {
   const [events, end] = [[] as SimEvent[], world.now + millis * MS];
   while (world.now < end) events.push(takeEvent(world)!);
   return events;
 }
 
-test('a flaky link loses its share, and a slow one delays, in one direction and until it is healed', () => {
+test('a flaky or slow link drops or delays messages in one direction until it is healed', () => {
   const world = settledWorld(runWith({ heartbeatInterval: 5 * MS, jitter: 0 }, 2));
   const [from, to] = [followerOf(world), leaderOf(world)];
-  const fates = (sender: number) => {
-    during(world, 100);
-    const ends = during(world, 5000).filter(({ envelope }) => envelope?.from === sender);
-    const tenthsLost = Math.round((10 * ends.filter(({ lost }) => lost !== null).length) / ends.length);
-    return [tenthsLost, ...new Set(ends.map(({ at, since }) => (at - since) / MS))];
+  const measureLink = (sender: number) => {
+    eventsDuring(world, 100);
+    const arrivals = eventsDuring(world, 5000).filter(({ envelope }) => envelope?.from === sender);
+    const tenthsLost = Math.round((10 * arrivals.filter(({ lost }) => lost !== null).length) / arrivals.length);
+    return [tenthsLost, ...new Set(arrivals.map(({ at, since }) => (at - since) / MS))];
   };
   executeCommand(world, 'flakyLink', { from, to, loss: 30 });
   executeCommand(world, 'slowLink', { from, to, by: 40 * MS });
-  expect([fates(from), fates(to)]).toEqual([
+  expect([measureLink(from), measureLink(to)]).toEqual([
     [3, 45],
     [0, 5],
   ]);
   executeCommand(world, 'healLink', { a: from, b: to });
-  expect([fates(from), world.poorLinks]).toEqual([[0, 5], []]);
+  expect([measureLink(from), world.poorLinks]).toEqual([[0, 5], []]);
 });
 
-test('a clock at half speed doubles the timers, the running ones too', () => {
+test('a clock at half speed doubles the duration of timers, including running ones', () => {
   const world = settledWorld(runWith({}, 1));
   const { heartbeat } = nodeOf(world, 1);
   const left = heartbeat.deadline - world.now;
@@ -38,7 +38,7 @@ test('a clock at half speed doubles the timers, the running ones too', () => {
   expect(heartbeat.deadline - world.now).toBe(2 * world.dials.heartbeatInterval);
 });
 
-test('after a stall timers are overdue; after a pause they are not', () => {
+test('timers are overdue after a stall, but not after a pause', () => {
   const isOverdue = (fault: 'pause' | 'stall') => {
     const world = settledWorld();
     const server = followerOf(world);
@@ -50,18 +50,18 @@ test('after a stall timers are overdue; after a pause they are not', () => {
   expect([isOverdue('stall'), isOverdue('pause')]).toEqual([true, false]);
 });
 
-test('a cut stops what one client has on its way, and nothing of another', () => {
+test('disconnecting a client drops its messages in flight, but not those of other clients', () => {
   const world = settledWorld();
   const target = leaderOf(world);
   for (const client of [1, 2]) executeCommand(world, 'write', { target, client });
   executeCommand(world, 'cutClient', { client: 2, servers: [target] });
-  during(world, 1100);
+  eventsDuring(world, 1100);
   executeCommand(world, 'healAll', {});
   executeCommand(world, 'write', { target, client: 2 });
-  during(world, 100);
+  eventsDuring(world, 100);
   expect(toArray(world.clients.closed).map(({ outcome }) => outcome)).toEqual(['done', 'unknown', 'done']);
 });
 
-test('to cut a client off from nobody is no fault', () => {
+test('disconnecting a client from an empty list of servers is not a fault', () => {
   expect([[1], []].map((servers) => isFault('cutClient', { servers }))).toEqual([true, false]);
 });

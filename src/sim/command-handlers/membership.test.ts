@@ -1,4 +1,4 @@
-/** Changing the members, as people do it: what goes wrong says why, and what to do instead. */
+/** Tests the membership commands, including the error messages that say why a change was rejected. */
 import { describe, expect, test } from 'vitest';
 import {
   issueOnBranch,
@@ -26,99 +26,99 @@ import { leaderOf, settledWorld, write } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 
 const members = (world: World): string => configurationText(currentConfiguration(world));
-const pass = (world: World, ms: number): void => void advanceTo(world, world.now + ms * MS);
+const wait = (world: World, ms: number): void => void advanceTo(world, world.now + ms * MS);
 
-/** What is done, or why it is not. */
-function ask(world: World, name: CommandName, args: CommandArgs = {}): string {
+/** Executes a command and returns its error message, or '' if it was accepted. */
+function tryCommand(world: World, name: CommandName, args: CommandArgs = {}): string {
   const parsed = parseCommand({ name, args });
   if (!parsed.ok) return parsed.problem;
   const { refusal } = executeCommand(world, parsed.command.name, parsed.command.args);
   return refusal === null ? '' : commandRejectionText(refusal);
 }
 
-/** Another server than the leader. */
-const another = (world: World): number => world.nodes.find(({ id }) => id !== leaderOf(world))!.id;
+/** Returns a server that is not the leader. */
+const nonLeader = (world: World): number => world.nodes.find(({ id }) => id !== leaderOf(world))!.id;
 
-describe('what is asked comes about', () => {
-  test('three become five one by one, and at once', () => {
-    const one = settledWorld(defaultRun(1, 3));
-    expect([ask(one, 'addServer'), ask(one, 'addServer')]).toEqual(['', '']);
-    pass(one, 1000);
-    expect(members(one)).toBe('S1–5');
-    const both = settledWorld(defaultRun(1, 3));
-    expect(ask(both, 'changeMembers', { voters: [5, 4, 3, 2, 1] })).toBe('');
-    pass(both, 1000);
-    expect(members(both)).toBe('S1–5');
+describe('a requested membership change', () => {
+  test('grows three servers to five, either one at a time or in a single change', () => {
+    const oneByOne = settledWorld(defaultRun(1, 3));
+    expect([tryCommand(oneByOne, 'addServer'), tryCommand(oneByOne, 'addServer')]).toEqual(['', '']);
+    wait(oneByOne, 1000);
+    expect(members(oneByOne)).toBe('S1–5');
+    const jointly = settledWorld(defaultRun(1, 3));
+    expect(tryCommand(jointly, 'changeMembers', { voters: [5, 4, 3, 2, 1] })).toBe('');
+    wait(jointly, 1000);
+    expect(members(jointly)).toBe('S1–5');
   });
 
-  test('a learner, which becomes a voter and a learner again', () => {
+  test('adds a learner, promotes it and demotes it again', () => {
     const world = settledWorld(defaultRun(1, 3));
-    ask(world, 'addServer', { as: 'learner' });
-    pass(world, 500);
+    tryCommand(world, 'addServer', { as: 'learner' });
+    wait(world, 500);
     expect(members(world)).toBe('S1–3, learner S4');
-    ask(world, 'promote', { server: 4 });
-    pass(world, 500);
+    tryCommand(world, 'promote', { server: 4 });
+    wait(world, 500);
     expect(members(world)).toBe('S1–4');
-    ask(world, 'demote', { server: 4 });
-    pass(world, 500);
+    tryCommand(world, 'demote', { server: 4 });
+    wait(world, 500);
     expect(members(world)).toBe('S1–3, learner S4');
   });
 
-  test('a dead server is replaced: first the new one comes, then the old one goes (MC-14)', () => {
+  test('replaces a crashed server by adding the new server before removing the old one (MC-14)', () => {
     const world = settledWorld(defaultRun(1, 3));
-    const dead = another(world);
+    const dead = nonLeader(world);
     executeCommand(world, 'crash', { server: dead });
-    expect(ask(world, 'replaceServer', { server: dead })).toBe('');
+    expect(tryCommand(world, 'replaceServer', { server: dead })).toBe('');
     const seen: string[] = [];
     for (let i = 0; i < 200; i++) {
-      pass(world, 5);
+      wait(world, 5);
       if (seen.at(-1) !== members(world)) seen.push(members(world));
     }
     const left = [1, 2, 3, 4].filter((id) => id !== dead);
     expect(seen).toEqual(['S1–3', 'S1–4', configurationText({ voters: left, outgoing: [], learners: [] })]);
   });
 
-  test('a learner is replaced with a learner', () => {
+  test('replaces a learner with a learner', () => {
     const world = settledWorld(defaultRun(1, 3));
-    ask(world, 'addServer', { as: 'learner' });
-    pass(world, 500);
-    expect(ask(world, 'replaceServer', { server: 4 })).toBe('');
-    pass(world, 1000);
+    tryCommand(world, 'addServer', { as: 'learner' });
+    wait(world, 500);
+    expect(tryCommand(world, 'replaceServer', { server: 4 })).toBe('');
+    wait(world, 1000);
     expect(members(world)).toBe('S1–3, learner S5');
   });
 
-  test('what is asked while old and new members both decide follows after', () => {
+  test('is queued if it is requested during joint consensus', () => {
     const world = settledWorld(defaultRun(1, 3));
-    ask(world, 'changeMembers', { voters: [1, 2, 3, 4, 5] });
-    while (currentConfiguration(world).outgoing.length === 0) pass(world, 1);
-    const server = another(world);
-    expect(ask(world, 'replaceServer', { server })).toBe('');
-    pass(world, 2000);
+    tryCommand(world, 'changeMembers', { voters: [1, 2, 3, 4, 5] });
+    while (currentConfiguration(world).outgoing.length === 0) wait(world, 1);
+    const server = nonLeader(world);
+    expect(tryCommand(world, 'replaceServer', { server })).toBe('');
+    wait(world, 2000);
     const { voters, outgoing } = currentConfiguration(world);
     expect([voters, outgoing]).toEqual([[1, 2, 3, 4, 5, 6].filter((id) => id !== server), []]);
   });
 
   test.each(['pause', 'crash'] as const)(
-    'a new server that does not answer is given up, and nobody is removed for it: %s',
-    (how) => {
+    'is aborted without removing a server if the new server does not respond (%s)',
+    (fault) => {
       const world = settledWorld(defaultRun(1, 3));
-      ask(world, 'replaceServer', { server: another(world) });
+      tryCommand(world, 'replaceServer', { server: nonLeader(world) });
       advanceTo(world, world.now);
-      executeCommand(world, how, { server: 4 });
-      pass(world, 2000);
+      executeCommand(world, fault, { server: 4 });
+      wait(world, 2000);
       expect(members(world)).toBe('S1–3');
-      // The leader forgets it, and takes new wishes.
-      expect(ask(world, 'addServer')).toBe('');
-      pass(world, 1000);
+      // The leader has aborted the change and accepts new requests.
+      expect(tryCommand(world, 'addServer')).toBe('');
+      wait(world, 1000);
       expect(members(world)).toBe('S1–3, S5');
     },
   );
 });
 
-describe('what cannot be done says why, and what to do instead', () => {
+describe('a membership command is rejected with an explanation', () => {
   const world = settledWorld(defaultRun(1, 3));
   const leader = leaderOf(world);
-  const follower = another(world);
+  const follower = nonLeader(world);
 
   test.each<[CommandName, CommandArgs, string]>([
     ['changeMembers', {}, 'Change membership: Voters must be a list of server numbers, such as [1, 2, 3].'],
@@ -141,129 +141,131 @@ describe('what cannot be done says why, and what to do instead', () => {
       { server: leader, leader: follower },
       `S${follower} is not a leader, so it can’t change the membership. Send the request to the leader.`,
     ],
-  ])('%s %j', (name, args, problem) => {
-    expect(ask(world, name, args)).toBe(problem);
+  ])('for %s %j', (name, args, problem) => {
+    expect(tryCommand(world, name, args)).toBe(problem);
   });
 
-  test('nobody leads', () => {
-    const young = createWorld(defaultRun(1, 3));
-    advanceTo(young, 0);
+  test('if there is no leader yet', () => {
+    const leaderless = createWorld(defaultRun(1, 3));
+    advanceTo(leaderless, 0);
     const problem = 'A membership change needs a leader. Wait until one is elected.';
-    expect(ask(young, 'addServer')).toBe(problem);
-    expect(ask(young, 'removeServer', { server: 1 })).toBe(problem);
+    expect(tryCommand(leaderless, 'addServer')).toBe(problem);
+    expect(tryCommand(leaderless, 'removeServer', { server: 1 })).toBe(problem);
   });
 
   test.each<[string, CommandName, readonly CommandArgs[]]>([
     ['down', 'crash', [{ server: 2 }, { server: 3 }]],
     ['isolated', 'partition', [{ sides: [[1], [2], [3]] }]],
-  ])('no leader can be elected, because two of three servers are %s', (_, name, all) => {
+  ])('if no leader can be elected because two of three servers are %s', (_, name, all) => {
     const stuck = settledWorld(defaultRun(1, 3, 'etcd'));
     for (const args of all) expect(executeCommand(stuck, name, args).refusal).toBeNull();
     advanceTo(stuck, stuck.now + 2_000_000);
-    for (const problem of [ask(stuck, 'addServer'), ask(stuck, 'removeServer', { server: 3 })]) {
+    for (const problem of [tryCommand(stuck, 'addServer'), tryCommand(stuck, 'removeServer', { server: 3 })]) {
       expect(problem).toMatch(/^A membership change needs a majority.*not part of Raft and can lose committed data\.$/);
     }
   });
 
-  test('the only voter stays, be there learners or not', () => {
-    const lonely = settledWorld(defaultRun(1, 1));
-    ask(lonely, 'addServer', { as: 'learner' });
+  test('if it would remove or demote the only voter, even with learners present', () => {
+    const single = settledWorld(defaultRun(1, 1));
+    tryCommand(single, 'addServer', { as: 'learner' });
     const problem = 'S1 is the only voter. Add another voter first.';
-    expect([ask(lonely, 'removeServer', { server: 1 }), ask(lonely, 'demote', { server: 1 })]).toEqual([
+    expect([tryCommand(single, 'removeServer', { server: 1 }), tryCommand(single, 'demote', { server: 1 })]).toEqual([
       problem,
       problem,
     ]);
-    // What was asked before counts: S1 goes, so S2 is the last one.
+    // Pending changes count: S1 is being removed, so S2 is the only voter.
     const two = settledWorld(defaultRun(1, 2));
-    expect(ask(two, 'removeServer', { server: 1 })).toBe('');
-    expect(ask(two, 'removeServer', { server: 2 })).toBe('S2 is the only voter. Add another voter first.');
+    expect(tryCommand(two, 'removeServer', { server: 1 })).toBe('');
+    expect(tryCommand(two, 'removeServer', { server: 2 })).toBe('S2 is the only voter. Add another voter first.');
   });
 
-  test('a run has 51 servers at most', () => {
+  test('if the run would have more than 51 servers', () => {
     const large = settledWorld(defaultRun(1, 50));
-    expect(ask(large, 'addServer')).toBe('');
+    expect(tryCommand(large, 'addServer')).toBe('');
     for (const name of ['addServer', 'replaceServer'] as const)
-      expect(ask(large, name, name === 'addServer' ? {} : { server: 1 })).toBe('A run can have at most 51 servers.');
+      expect(tryCommand(large, name, name === 'addServer' ? {} : { server: 1 })).toBe(
+        'A run can have at most 51 servers.',
+      );
   });
 
-  test('who is no voter cannot take over', () => {
-    const wider = settledWorld(defaultRun(1, 3));
-    ask(wider, 'addServer', { as: 'learner' });
-    pass(wider, 500);
-    expect(ask(wider, 'transfer', { server: leaderOf(wider), to: 4 })).toBe(
+  test('if it would transfer leadership to a learner', () => {
+    const withLearner = settledWorld(defaultRun(1, 3));
+    tryCommand(withLearner, 'addServer', { as: 'learner' });
+    wait(withLearner, 500);
+    expect(tryCommand(withLearner, 'transfer', { server: leaderOf(withLearner), to: 4 })).toBe(
       'S4 is not a voter, so it can’t become leader. Promote it to voter first.',
     );
   });
 });
 
-test('a leader that is cut off takes the wish, and nothing comes of it', () => {
+test('an isolated leader accepts a membership change, but the change never takes effect', () => {
   const world = settledWorld(defaultRun(1, 3));
   const old = leaderOf(world);
   executeCommand(world, 'partition', { sides: [[old]] });
-  pass(world, 1000);
-  expect(ask(world, 'removeServer', { server: another(world), leader: old })).toBe('');
+  wait(world, 1000);
+  expect(tryCommand(world, 'removeServer', { server: nonLeader(world), leader: old })).toBe('');
   expect(members(world)).toBe('S1–3');
   executeCommand(world, 'healAll', {});
-  pass(world, 1000);
+  wait(world, 1000);
   expect(members(world)).toBe('S1–3');
   expect(world.violations.length).toBe(0);
 });
 
-test('a new server stands beside the leader, on its side of a cut', () => {
+test('a new server starts on the leader’s side of a partition', () => {
   const world = settledWorld(defaultRun(1, 5));
   const leader = leaderOf(world);
-  const lost = world.nodes
+  const minority = world.nodes
     .map(({ id }) => id)
     .filter((id) => id !== leader)
     .slice(0, 2);
-  executeCommand(world, 'partition', { sides: [lost] });
-  ask(world, 'addServer');
-  pass(world, 1000);
+  executeCommand(world, 'partition', { sides: [minority] });
+  tryCommand(world, 'addServer');
+  wait(world, 1000);
   expect(members(world)).toBe('S1–6');
-  for (const id of lost) expect(world.nodes[id - 1]!.server.persistent.log.change).toBeNull();
+  for (const id of minority) expect(world.nodes[id - 1]!.server.persistent.log.change).toBeNull();
 });
 
-describe('each is an event that can be undone', () => {
+describe('undo and redo', () => {
   test.each<[CommandName, CommandArgs]>([
     ['addServer', { as: 'voter', leader: 0 }],
     ['removeServer', { server: 1, leader: 0 }],
     ['replaceServer', { server: 2, leader: 0 }],
     ['demote', { server: 3, leader: 0 }],
     ['changeMembers', { voters: [1, 2, 3, 4, 5], learners: [], leader: 0 }],
-  ])('%s', (name, args) => {
+  ])('restore the state before and after %s', (name, args) => {
     const branches = createBranches(createHistory(defaultRun(1, 3)));
-    const now = () => shownHistory(branches).world;
+    const currentWorld = () => shownHistory(branches).world;
     advance(shownHistory(branches), 1000 * MS);
-    const before = [now().nodes.length, stateHash(now())];
+    const before = [currentWorld().nodes.length, stateHash(currentWorld())];
     issueOnBranch(branches, name, args);
-    const after = [now().nodes.length, stateHash(now())];
+    const after = [currentWorld().nodes.length, stateHash(currentWorld())];
     expect(after).not.toEqual(before);
     undo(branches);
-    expect([now().nodes.length, stateHash(now())]).toEqual(before);
+    expect([currentWorld().nodes.length, stateHash(currentWorld())]).toEqual(before);
     redo(branches);
-    expect([now().nodes.length, stateHash(now())]).toEqual(after);
+    expect([currentWorld().nodes.length, stateHash(currentWorld())]).toEqual(after);
   });
 });
 
-test('founders and newcomers that lose their disks start as they did the first time (PS-6)', () => {
+test('original and added servers that lose their disks restart with their initial configuration (PS-6)', () => {
   const world = settledWorld(defaultRun(1, 3));
-  ask(world, 'addServer');
-  pass(world, 1000);
-  const founder = another(world);
-  for (const server of [founder, 4]) {
+  tryCommand(world, 'addServer');
+  wait(world, 1000);
+  const original = nonLeader(world);
+  for (const server of [original, 4]) {
     executeCommand(world, 'crash', { server });
     executeCommand(world, 'restart', { server, lose: 'all' });
   }
-  const goesBy = (server: number) => {
+  const votersAt = (server: number) => {
     const { lastConfig } = world.nodes[server - 1]!.server.persistent.log.base;
     return (lastConfig ?? { voters: world.options.voters }).voters;
   };
-  expect([goesBy(founder), goesBy(4)]).toEqual([[1, 2, 3], []]);
-  // The leader takes the lost copies for granted, so it cannot bring them level: that is why one replaces such a server.
+  expect([votersAt(original), votersAt(4)]).toEqual([[1, 2, 3], []]);
+  // The leader never lowers matchIndex, so it can't resend the lost entries. Such a server must be replaced.
   write(world, 'x', '1');
-  pass(world, 1000);
-  expect(world.nodes[founder - 1]!.machine.applied).toBe(0);
-  ask(world, 'replaceServer', { server: founder });
-  pass(world, 2000);
-  expect(currentConfiguration(world).voters).toEqual([1, 2, 3, 4, 5].filter((id) => id !== founder));
+  wait(world, 1000);
+  expect(world.nodes[original - 1]!.machine.applied).toBe(0);
+  tryCommand(world, 'replaceServer', { server: original });
+  wait(world, 2000);
+  expect(currentConfiguration(world).voters).toEqual([1, 2, 3, 4, 5].filter((id) => id !== original));
 });

@@ -48,8 +48,8 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
     apply: (world, { server, leader }) => {
       const planned = pendingConfiguration(world, leader);
       const as = planned.voters.includes(server) ? 'voter' : 'learner';
-      const more = withMemberStatus(planned, addServerNode(world, targetLeader(world, leader)), as);
-      requestMembershipChanges(world, leader, more, withMemberStatus(more, server, 'none'));
+      const withNewServer = withMemberStatus(planned, addServerNode(world, targetLeader(world, leader)), as);
+      requestMembershipChanges(world, leader, withNewServer, withMemberStatus(withNewServer, server, 'none'));
     },
   },
   removeServer: {
@@ -84,8 +84,8 @@ export const MEMBERSHIP_HANDLERS: CommandHandlers<typeof MEMBERSHIP_COMMANDS> = 
       return same ? rejectCommand('membersAreSo') : null;
     },
     apply: (world, { voters, learners, leader }) => {
-      const beside = targetLeader(world, leader);
-      newServersIn(world, voters, learners).forEach(() => addServerNode(world, beside));
+      const leaderId = targetLeader(world, leader);
+      newServersIn(world, voters, learners).forEach(() => addServerNode(world, leaderId));
       requestMembershipChanges(world, leader, { voters, learners });
     },
   },
@@ -124,12 +124,12 @@ type VotersAndLearners = Pick<Configuration, 'voters' | 'learners'>;
 function withMemberStatus(
   { voters, learners }: VotersAndLearners,
   server: ServerId,
-  standing: 'voter' | 'learner' | 'none',
+  status: 'voter' | 'learner' | 'none',
 ): VotersAndLearners {
   const without = (ids: readonly ServerId[]) => ids.filter((id) => id !== server);
   return {
-    voters: standing === 'voter' ? [...without(voters), server] : without(voters),
-    learners: standing === 'learner' ? [...without(learners), server] : without(learners),
+    voters: status === 'voter' ? [...without(voters), server] : without(voters),
+    learners: status === 'learner' ? [...without(learners), server] : without(learners),
   };
 }
 

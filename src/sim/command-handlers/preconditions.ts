@@ -10,7 +10,7 @@ export function rejectCommand(reason: CommandRejectionReason, facts: CommandReje
   return { reason, facts };
 }
 
-/** Cut, flaky or slow. */
+/** Whether the link is cut, flaky or slow in this direction. */
 export const isFaulty = (world: World, from: ServerId, to: ServerId): boolean =>
   isCut(world, from, to) || findDegradedLink(world, from, to) !== undefined;
 
@@ -24,7 +24,7 @@ export function unknownLink(world: World, from: ServerId, to: ServerId): Command
   return unknownServer(world, from) ?? unknownServer(world, to);
 }
 
-/** Refuses unless the server exists, has started, and is neither down nor paused. */
+/** Returns a rejection unless the server exists, has started, and is neither down nor paused. */
 export function notRunning(world: World, server: ServerId): CommandRejection | null {
   const unknown = unknownServer(world, server);
   if (unknown !== null) return unknown;

@@ -1,4 +1,4 @@
-/** What a disk loses, and what falls then (PS-6, diss. §3.8). */
+/** Tests restarts that lose persistent state, and the safety violations that follow (PS-6, dissertation §3.8). */
 import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../../raft/core/log.ts';
 import {
@@ -28,8 +28,8 @@ function restarted(lose: DiskLoss): { world: World; server: number; log: number 
   return { world, server, log };
 }
 
-describe('a restart finds what its disk still has', () => {
-  const found = (lose: DiskLoss) => {
+describe('a restart', () => {
+  const stateAfterRestart = (lose: DiskLoss) => {
     const { world, server, log } = restarted(lose);
     const node = world.nodes[server - 1]!;
     expect(node.server.persistent).toEqual(node.durable);
@@ -43,17 +43,17 @@ describe('a restart finds what its disk still has', () => {
     ['term', { currentTerm: 0, voted: false, lost: 0 }],
     ['logtail', { currentTerm: 1, voted: true, lost: 1 }],
     ['all', { currentTerm: 0, voted: false, lost: 2 }],
-  ] as const)('lose %s', (lose, expected) => {
-    expect(found(lose)).toEqual(expected);
+  ] as const)('reloads the remaining state from disk when it loses: %s', (lose, expected) => {
+    expect(stateAfterRestart(lose)).toEqual(expected);
   });
 
-  test('of an empty log there is no end to lose', () => {
+  test('leaves an empty log unchanged when it loses the log’s tail', () => {
     const world = createWorld(defaultRun(1, 1));
     executeCommand(world, 'crash', { server: 1 });
     expect(executeCommand(world, 'restart', { server: 1, lose: 'logtail' }).after!.persistent.log.length).toBe(0);
   });
 
-  test('only a loss is a fault; a restart that names none is the old one', () => {
+  test('is a fault only if it loses state, and loses nothing by default', () => {
     const marks = (lose?: DiskLoss) => {
       const world = settledWorld();
       executeCommand(world, 'crash', { server: 1 });
@@ -65,16 +65,16 @@ describe('a restart finds what its disk still has', () => {
   });
 });
 
-/** Scenario 27: with its disk whole, S2 keeps either from happening. */
-describe('a voter that comes back with less', () => {
-  function hand(run: Run = { ...defaultRun(1, 3), clock: 'manual' }) {
+/** Each violation occurs only if S2 loses state from its disk. */
+describe('a voter that loses persistent state', () => {
+  function manualCluster(run: Run = { ...defaultRun(1, 3), clock: 'manual' }) {
     const world = createWorld({ ...run, options: { ...run.options, noop: false } });
     advanceTo(world, 0);
     const deliver = (from: number, to: number) => {
-      const message = world.held.find((one) => one.from === from && one.to === to);
+      const message = world.held.find((held) => held.from === from && held.to === to);
       if (message !== undefined) executeCommand(world, 'deliver', { message: message.id });
     };
-    const talk = (a: number, b: number) => {
+    const exchange = (a: number, b: number) => {
       for (let i = 0; i < 4; i++) {
         deliver(a, b);
         deliver(b, a);
@@ -84,38 +84,41 @@ describe('a voter that comes back with less', () => {
       executeCommand(world, 'crash', { server: 2 });
       executeCommand(world, 'restart', { server: 2, lose });
     };
-    return { world, talk, restart, elect: (id: number) => executeCommand(world, 'timeout', { server: id }) };
+    return { world, talk: exchange, restart, elect: (id: number) => executeCommand(world, 'timeout', { server: id }) };
   }
 
   test.each([
     ['none', []],
     ['vote', ['electionSafety']],
-  ] as const)('two leaders of one term when it has lost its vote: %s', (lose, fallen) => {
-    const { world, talk, restart, elect } = hand();
+  ] as const)('allows two leaders in one term only if it loses its vote (loses: %s)', (lose, violated) => {
+    const { world, talk: exchange, restart, elect } = manualCluster();
     elect(1);
     elect(3);
-    talk(1, 2);
+    exchange(1, 2);
     restart(lose);
-    talk(3, 2);
-    expect(toArray(world.violations).map(({ check }) => check)).toEqual(fallen);
+    exchange(3, 2);
+    expect(toArray(world.violations).map(({ check }) => check)).toEqual(violated);
   });
 
   test.each([
     ['none', false],
     ['logtail', true],
-  ] as const)('a leader without a committed entry when it has lost the end of its log: %s', (lose, falls) => {
-    const { world, talk, restart, elect } = hand();
-    elect(1);
-    talk(1, 2);
-    write(world, 'x', '1', 1);
-    const request = world.held.find(({ body }) => body.type === 'ClientRequest')!;
-    executeCommand(world, 'deliver', { message: request.id });
-    talk(1, 2);
-    restart(lose);
-    elect(3);
-    talk(3, 2);
-    elect(3);
-    talk(3, 2);
-    expect(toArray(world.violations).some(({ check }) => check === 'leaderCompleteness')).toBe(falls);
-  });
+  ] as const)(
+    'allows a leader without a committed entry only if it loses its last entry (loses: %s)',
+    (lose, isViolated) => {
+      const { world, talk: exchange, restart, elect } = manualCluster();
+      elect(1);
+      exchange(1, 2);
+      write(world, 'x', '1', 1);
+      const request = world.held.find(({ body }) => body.type === 'ClientRequest')!;
+      executeCommand(world, 'deliver', { message: request.id });
+      exchange(1, 2);
+      restart(lose);
+      elect(3);
+      exchange(3, 2);
+      elect(3);
+      exchange(3, 2);
+      expect(toArray(world.violations).some(({ check }) => check === 'leaderCompleteness')).toBe(isViolated);
+    },
+  );
 });

@@ -92,8 +92,8 @@ export const SERVER_HANDLERS: CommandHandlers<typeof SERVER_COMMANDS> = {
       if (rejection !== null) return rejection;
       const { role } = nodeOf(world, server).server.volatile;
       // A leader has an election timer during a leadership transfer (LT-4).
-      const waits = role.name !== 'leader' || role.extras.transferee !== NOBODY;
-      return waits ? null : rejectCommand('leaderHasNoTimer', { server });
+      const hasElectionTimer = role.name !== 'leader' || role.extras.transferee !== NOBODY;
+      return hasElectionTimer ? null : rejectCommand('leaderHasNoTimer', { server });
     },
     apply: (world, { server }) => {
       fireTimer(world, nodeOf(world, server), 'election');

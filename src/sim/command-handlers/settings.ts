@@ -26,28 +26,28 @@ import { rejectCommand } from './preconditions.ts';
 
 export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
   setDial: {
-    check: (world, { dial, value }) => {
-      const { label } = findSetting(dial)!;
-      const holdsForAll = !world.clients.all.some(({ dials }) => dial in dials);
-      if (holdsForAll && world.dials[dial] === value) {
+    check: (world, { dial: settingId, value }) => {
+      const { label } = findSetting(settingId)!;
+      const hasNoOverrides = !world.clients.all.some(({ dials }) => settingId in dials);
+      if (hasNoOverrides && world.dials[settingId] === value) {
         return rejectCommand('dialStandsThere', {
           dial: label.toLowerCase(),
-          value: formatSetting(findSetting(dial)!, value),
+          value: formatSetting(findSetting(settingId)!, value),
         });
       }
-      const problem = settingsProblem({ ...world.dials, [dial]: value });
+      const problem = settingsProblem({ ...world.dials, [settingId]: value });
       return problem === null ? null : rejectCommand('outOfRange', { problem });
     },
-    apply: (world, { dial, value }) => {
-      world.dials = { ...world.dials, [dial]: value };
-      applySettingToClients(world, dial);
+    apply: (world, { dial: settingId, value }) => {
+      world.dials = { ...world.dials, [settingId]: value };
+      applySettingToClients(world, settingId);
     },
   },
   setClientDial: {
     check: () => null,
-    apply: (world, { client: id = FIRST_CLIENT, dial, value }) => {
+    apply: (world, { client: id = FIRST_CLIENT, dial: settingId, value }) => {
       const client = ensureClient(world, id);
-      client.dials = { ...client.dials, [dial]: value };
+      client.dials = { ...client.dials, [settingId]: value };
       ensureWorkload(world, client, world.events);
     },
   },
@@ -73,31 +73,31 @@ export const SETTING_HANDLERS: CommandHandlers<typeof SETTING_COMMANDS> = {
   setPreset: {
     check: (world, { preset }) => {
       const wanted = presetNamed(preset);
-      const now = optionValuesOf(world);
-      if (matchesPreset(now, wanted)) return rejectCommand('presetIsSo', { preset: wanted.label });
-      return wanted.switches.membersAtApply === now.membersAtApply ? null : atApplySwitchRejection(world);
+      const current = optionValuesOf(world);
+      if (matchesPreset(current, wanted)) return rejectCommand('presetIsSo', { preset: wanted.label });
+      return wanted.switches.membersAtApply === current.membersAtApply ? null : atApplySwitchRejection(world);
     },
     apply: (world, { preset }) => {
       switchOptions(world, presetNamed(preset).switches);
     },
   },
   setReads: {
-    check: ({ clients, options }, { way }) => {
-      const needed = Object.keys(optionsRequiredBy(way)) as OptionId[];
-      const isSo = clients.reads === way && needed.every((id) => options[id] === true);
-      return isSo ? rejectCommand('readsAreSo', { mode: readModeOf(way).label }) : null;
+    check: ({ clients, options }, { way: mode }) => {
+      const needed = Object.keys(optionsRequiredBy(mode)) as OptionId[];
+      const isUnchanged = clients.reads === mode && needed.every((id) => options[id] === true);
+      return isUnchanged ? rejectCommand('readsAreSo', { mode: readModeOf(mode).label }) : null;
     },
-    apply: (world, { way }) => {
-      world.clients.reads = way;
-      switchOptions(world, optionsRequiredBy(way));
+    apply: (world, { way: mode }) => {
+      world.clients.reads = mode;
+      switchOptions(world, optionsRequiredBy(mode));
     },
   },
   setRule: {
     check: ({ unsafe }, { rule, state }) => {
       if (unsafe.includes(rule) === (state === 'off'))
         return rejectCommand('ruleIsSo', { rule: mutantName(rule), state });
-      const rival = state === 'off' ? conflictingMutant(rule, unsafe) : undefined;
-      return rival === undefined ? null : rejectCommand('ruleHasRival', { rule: mutantName(rival) });
+      const conflicting = state === 'off' ? conflictingMutant(rule, unsafe) : undefined;
+      return conflicting === undefined ? null : rejectCommand('ruleHasRival', { rule: mutantName(conflicting) });
     },
     /** Switching the last rule back on restores the paper's rules. Only `world.guaranteesVoid` records that one was off. */
     apply: (world, { rule, state }) => {

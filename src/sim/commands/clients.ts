@@ -62,7 +62,7 @@ export const CLIENT_COMMANDS = [
     key: 'R',
     params: [
       KEY_PARAM,
-      // `usual` is the current read mode of all clients (`setReads`).
+      // The released name `way` means the read mode. `usual` selects the current mode of all clients (`setReads`).
       { name: 'way', type: 'choice', label: 'Read mode', choices: ['usual', ...READ_MODE_IDS], default: 'usual' },
       { name: 'target', type: 'target', label: 'Target server', zero: 'a server that the client chooses' },
       CLIENT_PARAM,

@@ -25,20 +25,20 @@ import { busyHistory } from '../../history/testing/random-histories.ts';
 import { MS } from '../util/time.ts';
 
 describe.each<CommandDefinition<CommandName>>(COMMANDS)('the command $id', (definition) => {
-  const dice = createRandomSource(7);
+  const random = createRandomSource(7);
 
   test('has text, and parameters that forms can show', () => {
     const { id, label } = definition;
     expect(label).toMatch(/^[A-Z][a-z ]+$/);
     expect(definition.help).toMatch(/^[A-Z].*\.$/);
-    expect(commandSentence(id, randomArgs(settledWorld(), definition, dice))).toMatch(/^(You|A client|C\d+) .*\.$/);
+    expect(commandSentence(id, randomArgs(settledWorld(), definition, random))).toMatch(/^(You|A client|C\d+) .*\.$/);
     expect(new Set(definition.params.map(({ name }) => name)).size).toBe(definition.params.length);
   });
 
-  test('takes what its parameters allow, and survives being done to any world', () => {
+  test('accepts any valid arguments and can be executed in random worlds', () => {
     for (let seed = 1; seed <= 8; seed++) {
       const { world } = busyHistory(seed, 20);
-      const args = randomArgs(world, definition, dice);
+      const args = randomArgs(world, definition, random);
       expect(parseCommand({ name: definition.id, args })).toEqual({ ok: true, command: { name: definition.id, args } });
       const expected = commandRejection(world, definition.id, args);
       const event = executeCommand(world, definition.id, args);
@@ -48,26 +48,26 @@ describe.each<CommandDefinition<CommandName>>(COMMANDS)('the command $id', (defi
     }
   });
 
-  test('rejects invalid arguments with a sentence', () => {
+  test('rejects invalid arguments with an error message', () => {
     for (const args of [7, [], { nonsense: 1 }, ...definition.params.map(({ name }) => ({ [name]: { a: 1 } }))]) {
       const parsed = parseCommand({ name: definition.id, args });
-      if (parsed.ok) throw new Error(`${definition.id} took ${JSON.stringify(args)}`);
+      if (parsed.ok) throw new Error(`${definition.id} accepted ${JSON.stringify(args)}`);
       expect(parsed.problem).toMatch(/^[A-Z].*\.$/);
     }
   });
 });
 
-test('ids are unique, and a key stands for one thing to do at a time', () => {
+test('command ids are unique, and only opposite commands share a keyboard shortcut', () => {
   expect(new Set(COMMANDS.map(({ id }) => id)).size).toBe(COMMANDS.length);
   const keys = COMMANDS.filter(({ key }) => key !== '').map(({ key, subject }) => `${subject} ${key}`);
   // C crashes or restarts, P pauses or resumes, whichever is possible.
   expect(keys.filter((key, i) => keys.indexOf(key) !== i)).toEqual(['server C', 'server P']);
 });
 
-test('what breaks something is a fault, everything else an act, a write the client’s; what is refused breaks nothing', () => {
+test('marks destructive commands as faults, other and rejected commands as actions, and writes as neither', () => {
   const faults = COMMANDS.filter((command: CommandDefinition) => command.fault === true).map(({ id }) => id);
   expect(faults).toEqual(expect.arrayContaining(['crash', 'pause', 'cut', 'partition', 'drop', 'delay', 'hold']));
-  for (const mends of ['restart', 'resume', 'healAll', 'deliver', 'write']) expect(faults).not.toContain(mends);
+  for (const harmless of ['restart', 'resume', 'healAll', 'deliver', 'write']) expect(faults).not.toContain(harmless);
   const world = settledWorld();
   const marks = (name: CommandName, args: CommandArgs) =>
     executeCommand(world, name, args).marks & (EventMark.fault | EventMark.act);
@@ -76,7 +76,7 @@ test('what breaks something is a fault, everything else an act, a write the clie
   expect(marks('write', { op: 'set', key: 'x', value: '1', target: 0 })).toBe(0);
 });
 
-test('PS-4 tells of a crash: a first start has nothing to forget, a restart has', () => {
+test('reports the loss of volatile state (PS-4) on a restart, but not on the first start', () => {
   const world = createWorld(defaultRun(1, 3));
   const booted = [1, 2, 3].map(() => takeEvent(world)!);
   expect(booted.map(({ kind, fired }) => [kind, fired.map(({ rule }) => rule)])).toEqual(
@@ -87,19 +87,19 @@ test('PS-4 tells of a crash: a first start has nothing to forget, a restart has'
 });
 
 test('a command names its message by type, sender and recipient', () => {
-  const sort = { kind: 'voteRequest', from: 1, to: 4 } as const;
-  expect(commandSentence('deliver', { message: 7 }, messageName(sort))).toBe('You deliver S1’s RequestVote to S4.');
-  expect(commandSentence('delay', { message: 7, by: 80_000 }, messageName(sort))).toBe(
+  const summary = { kind: 'voteRequest', from: 1, to: 4 } as const;
+  expect(commandSentence('deliver', { message: 7 }, messageName(summary))).toBe('You deliver S1’s RequestVote to S4.');
+  expect(commandSentence('delay', { message: 7, by: 80_000 }, messageName(summary))).toBe(
     'You delay S1’s RequestVote to S4 by 80 ms.',
   );
   expect(commandSentence('drop', { message: 7 })).toBe('You drop message m7.');
   expect(messageName({ kind: 'voteGranted', from: 3, to: 1 })).toBe('S3’s vote for S1');
   expect(messageName({ kind: 'clientRequest', from: 0, to: 1 })).toBe('C1’s request to S1');
   expect(messageName({ kind: 'clientAnswer', from: 1, to: 0, client: 2 })).toBe('S1’s response to C2');
-  expect(shortMessageName(sort)).toBe('S1’s RequestVote');
+  expect(shortMessageName(summary)).toBe('S1’s RequestVote');
 });
 
-describe('bad arguments', () => {
+describe('invalid arguments', () => {
   const problem = (name: string, args: unknown): string => {
     const parsed = parseCommand({ name, args });
     return parsed.ok ? '' : parsed.problem;
@@ -133,31 +133,31 @@ describe('bad arguments', () => {
     ],
     ['partition', { sides: [] }, 'Partition: Sides must be groups of server numbers, such as [[1, 2], [3, 4, 5]].'],
     ['setDial', { dial: 'latency', value: 2_000_000 }, 'Latency must be between 0 ms and 1000 ms.'],
-  ])('%s %j', (name, args, sentence) => {
+  ])('are rejected for %s %j', (name, args, sentence) => {
     expect(problem(name, args)).toBe(sentence);
   });
 
-  test('an unknown command gets suggestions', () => {
+  test('an unknown command name is rejected with suggestions', () => {
     expect(problem('explode', {})).toMatch(/^Unknown command “explode”. Expected .* or one of \d+ others\.$/);
     expect(problem({ toString: 1 } as never, {})).toMatch(/^Unknown command “an object”/);
   });
 
-  test('a form asks about one field', () => {
+  test('a single field can be validated by itself', () => {
     const [, key] = COMMANDS.find(({ id }) => id === 'write')!.params;
     expect(paramProblem(key!, 'x')).toBeNull();
     expect(paramProblem(key!, 'x y')).toMatch(/^Key can contain/);
   });
 });
 
-describe('a rejected command is an event with a reason', () => {
-  const said = (name: CommandName, args: Record<string, number | string>): string => {
+describe('a rejected command', () => {
+  const rejectionText = (name: CommandName, args: Record<string, number | string>): string => {
     const { refusal } = executeCommand(settledWorld(), name, args);
     return refusal === null ? '' : commandRejectionText(refusal);
   };
 
   test.each<[CommandName, Record<string, number | string>, string]>([
     ['crash', { server: 7 }, 'There is no S7: this cluster has S1 to S5.'],
-    ['restart', { server: 1 }, 'S1 is already running.'],
+    ['restart', { server: 1 }, 'S1 is not down, so it can’t be restarted.'],
     ['resume', { server: 1 }, 'S1 is not paused.'],
     ['cut', { a: 2, b: 2 }, 'A link connects two different servers, but both ends are S2.'],
     ['healAll', {}, 'There are no links to heal.'],
@@ -169,11 +169,11 @@ describe('a rejected command is an event with a reason', () => {
       { dial: 'electionTimeoutMin', value: 400_000 },
       'The minimum election timeout (400 ms) must not be longer than the maximum election timeout (300 ms).',
     ],
-  ])('%s %j', (name, args, sentence) => {
-    expect(said(name, args)).toBe(sentence);
+  ])('is an event that gives the reason: %s %j', (name, args, sentence) => {
+    expect(rejectionText(name, args)).toBe(sentence);
   });
 
-  test('the run goes on', () => {
+  test('does not stop the run', () => {
     const world = settledWorld();
     executeCommand(world, 'crash', { server: 9 });
     write(world, 'x', '1');
@@ -182,8 +182,8 @@ describe('a rejected command is an event with a reason', () => {
   });
 });
 
-describe('servers', () => {
-  test('a crash loses what is volatile and keeps what is on disk; a restart finds the rest again', () => {
+describe('server commands', () => {
+  test('a crash loses volatile state and keeps persistent state, and the server catches up after a restart', () => {
     const world = settledWorld();
     write(world, 'x', '1');
     advanceTo(world, world.now + 500 * MS);
@@ -197,13 +197,14 @@ describe('servers', () => {
     expect([after!.volatile.commitIndex, after!.volatile.lastApplied, node.machine.keys]).toEqual([0, 0, []]);
     advanceTo(world, world.now + 500 * MS);
     expect([node.server.volatile.commitIndex, node.machine.values]).toEqual([volatile.commitIndex, ['1']]);
-    // What it computed alone is the same value that the others share.
+    // The restarted server rebuilt its state machine separately, but now shares one object with the other servers
+    // again.
     write(world, 'x', '2');
     advanceTo(world, world.now + 500 * MS);
     expect(new Set(world.nodes.map(({ machine }) => machine)).size).toBe(1);
   });
 
-  test('a crash loses the write that the disk has not finished, and what waited for it', () => {
+  test('a crash loses unfinished disk writes and the messages that were waiting for them', () => {
     const world = settledWorld(
       runWith({ diskLatency: 100 * MS, electionTimeoutMin: 600 * MS, electionTimeoutMax: 900 * MS }),
     );
@@ -221,7 +222,7 @@ describe('servers', () => {
     expect([node.writes.length, node.held.length]).toEqual([0, 0]);
   });
 
-  test('a pause freezes the timer; what arrives waits, and is handled on resume in its order', () => {
+  test('a pause freezes the timer and queues messages, which are handled in order on resume', () => {
     const world = settledWorld();
     const server = followerOf(world);
     const node = world.nodes[server - 1]!;
@@ -237,7 +238,7 @@ describe('servers', () => {
     expect(handled.every(({ fired }) => fired.length > 0)).toBe(true);
   });
 
-  test('what has not started can crash, but neither pause nor time out', () => {
+  test('a server that has not started can crash, but cannot pause or time out', () => {
     const world = createWorld(runWith({ diskLatency: MS }));
     for (const name of ['pause', 'timeout', 'heartbeat'] as const)
       expect(executeCommand(world, name, { server: 1 }).refusal).toEqual({
@@ -250,7 +251,7 @@ describe('servers', () => {
     expect(leaderOf(world)).toBeGreaterThan(0);
   });
 
-  test('a time-out makes it ask for votes at once', () => {
+  test('a forced timeout starts an election immediately, except at a leader', () => {
     const world = settledWorld();
     const server = followerOf(world);
     const event = executeCommand(world, 'timeout', { server });
@@ -259,7 +260,7 @@ describe('servers', () => {
   });
 });
 
-test('the clock is manual: nothing happens unless it is chosen', () => {
+test('under the manual clock, events happen only through commands', () => {
   const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' });
   advanceTo(world, 60_000 * MS);
   expect(world.events).toBe(3);

@@ -5,7 +5,7 @@
 import type { Index, RoleName, ServerId } from '../../raft/core/types.ts';
 import type { ArgsOf, CommandArgs, CommandParam } from './params.ts';
 
-/** The kind of object that a command applies to, which decides the menus that offer it. */
+/** The kind of object that a command applies to, which decides the menus that offer it. `dial` means a setting. */
 export type CommandSubject =
   | 'server'
   | 'members'
@@ -38,7 +38,10 @@ export interface CommandTarget {
     /** Its membership status; absent for a voter. */
     readonly standing?: 'outgoing' | 'learner' | 'none';
   };
-  /** `there` and `back`: whether that direction is cut. `poor`: whether either direction is flaky or slow. */
+  /**
+   * `there` and `back` are true if the link is cut in the forward or reverse direction. `poor` is true if it is flaky
+   * or slow.
+   */
   readonly link?: { readonly there: boolean; readonly back: boolean; readonly poor?: boolean };
   readonly message?: { readonly fate: 'arrive' | 'lose' | 'held' };
 }

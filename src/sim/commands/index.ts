@@ -36,7 +36,7 @@ export type CommandFunction<Result> = <Name extends CommandName>(name: Name, arg
 /** A command as an object, with its arguments checked against its name. Use it for commands that are written in code. */
 export type TypedCommand = { [Name in CommandName]: { readonly name: Name; readonly args: Inputs[Name] } }[CommandName];
 
-/** The same as a tuple, such as `['crash', { server: 1 }]`. */
+/** A command as a tuple, with its arguments checked against its name: `['crash', { server: 1 }]`. */
 export type CommandCall = { [Name in CommandName]: readonly [name: Name, args: Inputs[Name]] }[CommandName];
 
 /** A command that was parsed, recorded or built from the registry. */

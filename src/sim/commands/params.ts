@@ -20,7 +20,7 @@ export type CommandParam =
   /** A client's number. Parsed arguments omit it for C1, as runs did before there were several clients. */
   | { readonly name: string; readonly type: 'client'; readonly label: string }
   | { readonly name: string; readonly type: 'message'; readonly label: string }
-  /** numbereconds. */
+  /** A duration in microseconds. */
   | {
       readonly name: string;
       readonly type: 'duration';
@@ -53,7 +53,7 @@ export type CommandParam =
       readonly label: string;
       readonly minLength: number;
       readonly maxLength: number;
-      /** word: letters, digits, `_`, `-` and `.`; line: anything that prints. */
+      /** `word` allows letters, digits, `_`, `-` and `.`. `line` allows any printable character. */
       readonly alphabet: 'word' | 'line';
       readonly default: string;
     }

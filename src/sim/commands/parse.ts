@@ -13,7 +13,7 @@ import {
   MAX_SERVER_ID,
 } from './params.ts';
 
-/** `{ name, args }` from a form, a stored run or a link. Missing arguments take their default where there is one. */
+/** Parses `{ name, args }` from a form, a stored run or a link. Missing arguments get their defaults, if any. */
 export function parseCommand(raw: unknown): ParseResult<{ command: NamedCommand }> {
   if (!isRecord(raw)) return { ok: false, problem: 'A command must be an object with a name and arguments.' };
   const { name, args } = raw;
@@ -29,14 +29,18 @@ export function parseCommand(raw: unknown): ParseResult<{ command: NamedCommand 
   return parsed.ok ? { ok: true, command: { name: definition.id, args: parsed.args } } : parsed;
 }
 
-/** A command or a condition. */
-interface Declared {
+/** The part of a command or condition definition that is needed to validate arguments. */
+interface ParamsDefinition {
   readonly params: readonly CommandParam[];
   problem?(args: CommandArgs): string | null;
 }
 
-/** `where` is the prefix of the error message. */
-export function parseArgs(definition: Declared, where: string, raw: unknown): ParseResult<{ args: CommandArgs }> {
+/** Validates arguments and fills in defaults. `where` is the prefix of the error message. */
+export function parseArgs(
+  definition: ParamsDefinition,
+  where: string,
+  raw: unknown,
+): ParseResult<{ args: CommandArgs }> {
   if (!isRecord(raw)) return { ok: false, problem: `${where}: the arguments must be an object.` };
   const args: Record<string, ArgValue> = {};
   for (const param of definition.params) {
@@ -45,14 +49,17 @@ export function parseArgs(definition: Declared, where: string, raw: unknown): Pa
     if (problem !== null) return { ok: false, problem: `${where}: ${problem}` };
     if (param.type !== 'client' || value !== FIRST_CLIENT) args[param.name] = value as ArgValue;
   }
-  const stranger = Object.keys(raw).find((name) => !definition.params.some((param) => param.name === name));
-  if (stranger !== undefined)
-    return { ok: false, problem: `${where}: unknown argument “${showValue(stranger)}”. ${expectedArgs(definition)}` };
+  const unknownName = Object.keys(raw).find((name) => !definition.params.some((param) => param.name === name));
+  if (unknownName !== undefined)
+    return {
+      ok: false,
+      problem: `${where}: unknown argument “${showValue(unknownName)}”. ${expectedArgs(definition)}`,
+    };
   const problem = definition.problem?.(args) ?? null;
   return problem === null ? { ok: true, args } : { ok: false, problem };
 }
 
-function expectedArgs({ params }: Declared): string {
+function expectedArgs({ params }: ParamsDefinition): string {
   const names = params.map(({ name }) => name);
   return names.length === 0 ? 'No arguments are expected.' : `Expected ${formatList(names, 'or')}.`;
 }
@@ -119,8 +126,8 @@ function serversProblem(label: string, value: unknown, mayBeEmpty: boolean): str
   const isList = Array.isArray(value) && value.every((id) => isInteger(id, 1, MAX_SERVER_ID));
   if (!isList || (value.length === 0 && !mayBeEmpty))
     return `${label} must be a list of server numbers, such as [1, 2, 3].`;
-  const twice = value.find((server, i) => value.indexOf(server) !== i);
-  return twice === undefined ? null : `${label}: S${twice} is listed twice.`;
+  const duplicate = value.find((server, i) => value.indexOf(server) !== i);
+  return duplicate === undefined ? null : `${label}: S${duplicate} is listed twice.`;
 }
 
 function sidesProblem(label: string, value: unknown): string | null {
@@ -130,6 +137,8 @@ function sidesProblem(label: string, value: unknown): string | null {
     return `${label} must be groups of server numbers, such as [[1, 2], [3, 4, 5]].`;
   }
   const members = value.flat() as number[];
-  const twice = members.find((server, i) => members.indexOf(server) !== i);
-  return twice === undefined ? null : `${label}: S${twice} is listed twice, but each server can be on only one side.`;
+  const duplicate = members.find((server, i) => members.indexOf(server) !== i);
+  return duplicate === undefined
+    ? null
+    : `${label}: S${duplicate} is listed twice, but each server can be on only one side.`;
 }

@@ -1,4 +1,6 @@
-/** The reasons why a command can be rejected, and their text. */
+/**
+ * The reasons why a command can be rejected, and their text. A key that ends in "So" means that nothing would change.
+ */
 
 export const NO_MAJORITY_TEXT =
   'A membership change needs a majority of the voters to be running and connected. Restart or reconnect the missing voters first. Forcing a new configuration without a majority is not part of Raft and can lose committed data.';
@@ -10,7 +12,7 @@ const SENTENCES = {
       : `There is no S${server}: this cluster has S1 to S${servers}.`,
   notStarted: ({ server }) => `S${server} has not started yet. Advance the simulation first.`,
   serverIsDown: ({ server }) => `S${server} is down. Restart it first.`,
-  serverIsNotDown: ({ server }) => `S${server} is already running.`,
+  serverIsNotDown: ({ server }) => `S${server} is not down, so it can’t be restarted.`,
   serverIsPaused: ({ server }) => `S${server} is paused. Resume it first.`,
   serverIsNotPaused: ({ server }) => `S${server} is not paused.`,
   leaderHasNoTimer: ({ server }) => `S${server} is already a leader, so it can’t time out and start an election.`,
@@ -21,7 +23,7 @@ const SENTENCES = {
   linkIsOpen: ({ from, to }) => `The link between S${from} and S${to} is already working.`,
   wayIsOpen: ({ from, to }) => `The link from S${from} to S${to} is already working.`,
   linkIsSo: ({ from, to }) => `The link from S${from} to S${to} already has that setting.`,
-  clientLinksAreSo: ({ client }) => `C${client} is already connected to exactly those servers.`,
+  clientLinksAreSo: ({ client }) => `This would not change which servers C${client} can reach.`,
   clockRunsSo: ({ server, rate }) => `S${server}’s clock already runs at ${rate}% of normal speed.`,
   readsAreSo: ({ mode }) => `The read mode is already “${mode}”.`,
   nothingIsCut: () => 'There are no links to heal.',
@@ -49,7 +51,7 @@ const SENTENCES = {
   leadsAlready: ({ server }) => `S${server} is already the leader. Choose a different server as the target.`,
   handsOverAlready: ({ server, to }) => `S${server} is already transferring leadership to S${to}.`,
   checksNothing: ({ server }) => `S${server} can check its quorum only if it is a leader and CheckQuorum is on.`,
-  waitsForNobody: ({ server }) => `S${server} is not waiting for the minimum election timeout to expire.`,
+  waitsForNobody: ({ server }) => `S${server}’s timer for the minimum election timeout is not running.`,
   nobodyLeads: () => 'A membership change needs a leader. Wait until one is elected.',
   electionDeadlock: () =>
     'A membership change needs a leader, but no server can be elected anymore. Choose “Why?” for an explanation of the deadlock.',

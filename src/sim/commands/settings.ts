@@ -1,4 +1,7 @@
-/** Commands that change settings, options and rules during a run. */
+/**
+ * Commands that change settings, options and rules during a run. Links store the names `dial` (a setting) and `way` (a
+ * read mode), so those can't be renamed.
+ */
 import { MUTANT_IDS, MUTANTS, type MutantId } from '../../raft/mutants/index.ts';
 import { OPTION_IDS, optionOf, presetNamed, PRESETS } from '../settings/options.ts';
 import { DEFAULT_READ_MODE, READ_MODE_IDS, readModeOf } from '../settings/read-modes.ts';
@@ -129,5 +132,5 @@ export const SETTING_COMMANDS = [
   }),
 ] as const;
 
-/** The rule that a mutant turns off, as it follows "the": "election restriction (RV-3)". */
+/** The name of the rule that a mutant (a broken rule) turns off, without an article: "election restriction (RV-3)". */
 export const mutantName = (id: MutantId): string => `${MUTANTS[id].short} (${MUTANTS[id].rule})`;

@@ -27,8 +27,11 @@ import { type ConditionName, CONDITIONS } from './index.ts';
 import { parseCondition } from './parse.ts';
 import { predicateFor } from './predicates/index.ts';
 
-/** Random lives, as they were and with a broken rule, told to `look` event by event, until it has seen enough. */
-function live(look: (world: World, event: SimEvent) => void, isEnough: () => boolean): void {
+/**
+ * Replays random runs, half of them with a broken rule, and calls `onEvent` for each event until `isEnough` returns
+ * true.
+ */
+function replayRandomRuns(onEvent: (world: World, event: SimEvent) => void, isEnough: () => boolean): void {
   for (let seed = 1; seed <= 300 && !isEnough(); seed++) {
     const changed = seed % 2 === 0 ? { unsafe: ['votesForAnyLog'] as const } : {};
     const world =
@@ -37,12 +40,12 @@ function live(look: (world: World, event: SimEvent) => void, isEnough: () => boo
         : createWorld(simulateFaultRun(seed, changed).run, changed);
     const last = world.run.commands.at(-1)!.at;
     for (let event = takeEvent(world); event !== null && event.at <= last; event = takeEvent(world)) {
-      look(world, event);
+      onEvent(world, event);
     }
   }
 }
 
-/** Defaults with every value of each choice, low numbers that a short run reaches, and any server. */
+/** Returns argument sets that cover every choice, with small numbers that a short run reaches and 0 for any server. */
 function argsOf({ params }: ConditionDefinition): CommandArgs[] {
   return params.reduce<CommandArgs[]>(
     (all, param) =>
@@ -54,34 +57,34 @@ function argsOf({ params }: ConditionDefinition): CommandArgs[] {
   );
 }
 
-/** Properties that this broken rule does not break, and what takes a client twenty refusals. */
-const ELSEWHERE = ['electionSafety', 'leaderAppendOnly', 'logMatching', 'applyOrder', 'gaveUp'];
+/** Values that these runs don't reach: checks that the broken rule doesn't violate, and a client that gives up. */
+const UNREACHED = ['electionSafety', 'leaderAppendOnly', 'logMatching', 'applyOrder', 'gaveUp'];
 
 test(
-  'each comes true in some life, with every choice that it offers, and asking changes nothing',
+  'every condition holds in some random run for each of its choices, and evaluating it has no side effects',
   { tags: ['slow'] },
   () => {
-    const open = new Map<string, { definition: ConditionDefinition<ConditionName>; args: CommandArgs }>();
+    const unmet = new Map<string, { definition: ConditionDefinition<ConditionName>; args: CommandArgs }>();
     for (const definition of CONDITIONS as readonly ConditionDefinition<ConditionName>[]) {
       for (const args of argsOf(definition)) {
-        if (Object.values(args).some((value) => ELSEWHERE.includes(String(value)))) continue;
-        open.set(`${definition.id} ${JSON.stringify(args)}`, { definition, args: Object.freeze(args) });
+        if (Object.values(args).some((value) => UNREACHED.includes(String(value)))) continue;
+        unmet.set(`${definition.id} ${JSON.stringify(args)}`, { definition, args: Object.freeze(args) });
       }
     }
-    expect(open.size).toBeGreaterThan(CONDITIONS.length);
-    live(
+    expect(unmet.size).toBeGreaterThan(CONDITIONS.length);
+    replayRandomRuns(
       (world, event) => {
         const before = stateHash(world);
-        for (const [key, { definition, args }] of open) {
+        for (const [key, { definition, args }] of unmet) {
           const holds = predicateFor(definition.id)(world, event, args);
           expect(predicateFor(definition.id)(world, event, args)).toBe(holds);
-          if (holds) open.delete(key);
+          if (holds) unmet.delete(key);
         }
         expect(stateHash(world)).toBe(before);
       },
-      () => open.size === 0,
+      () => unmet.size === 0,
     );
-    expect([...open.keys()]).toEqual([]);
+    expect([...unmet.keys()]).toEqual([]);
   },
 );
 
@@ -89,14 +92,14 @@ describe.each<ConditionDefinition<ConditionName>>(CONDITIONS)('the condition $id
   test('has text that completes "Run until"', () => {
     const { label, sentence } = definition;
     expect(label).toMatch(/^[a-z][\p{L} ’-]+$/u);
-    const dice = createRandomSource(3);
+    const random = createRandomSource(3);
     for (let i = 0; i < 20; i++) {
-      const text = sentence(randomArgs(settledWorld(), definition, dice));
+      const text = sentence(randomArgs(settledWorld(), definition, random));
       expect(text).toMatch(/^(S\d|[A-Z]?[a-z]).*[^.]$/);
     }
   });
 
-  test('takes what its parameters allow, and refuses everything else in a sentence', () => {
+  test('accepts valid arguments and rejects invalid ones with an error message', () => {
     const name = definition.id;
     const args = randomArgs(settledWorld(), definition, createRandomSource(5));
     expect(parseCondition({ name, args })).toEqual({ ok: true, condition: { name, args } });
@@ -108,7 +111,7 @@ describe.each<ConditionDefinition<ConditionName>>(CONDITIONS)('the condition $id
   });
 });
 
-test('ids are unique; an unknown one is answered with those there are', () => {
+test('condition ids are unique, and an invalid condition is rejected with an error message', () => {
   expect(new Set(CONDITIONS.map(({ id }) => id)).size).toBe(CONDITIONS.length);
   const problem = (raw: unknown) => {
     const parsed = parseCondition(raw);
@@ -121,29 +124,29 @@ test('ids are unique; an unknown one is answered with those there are', () => {
   );
 });
 
-/** The first event from now on in which it holds. */
+/** Runs the world and returns the first event in which the condition holds. */
 function runUntil(world: World, name: ConditionName, args: CommandArgs): SimEvent {
   const holds = predicateFor(name);
   for (;;) {
     const event = takeEvent(world);
-    if (event === null || event.at > 60_000 * MS) throw new Error(`${name} never comes true`);
+    if (event === null || event.at > 60_000 * MS) throw new Error(`${name} never became true`);
     if (holds(world, event, args)) return event;
   }
 }
 
-const holding = (name: ConditionName, server: number) => {
+const predicateAt = (name: ConditionName, server: number) => {
   const holds = predicateFor(name);
   return (world: World, event: SimEvent) => holds(world, event, { server });
 };
 
-describe('a run stops where a teacher would stop it', () => {
-  test('a leader is elected', () => {
+describe('running until a condition stops', () => {
+  test('when a leader is elected', () => {
     const world = createWorld(defaultRun(1));
     const { server } = runUntil(world, 'leaderElected', { server: 0 });
     expect(leaderOf(world)).toBe(server);
   });
 
-  test('a server starts an election, whatever made it do so', () => {
+  test('when a server starts an election, whether after PreVote or after TimeoutNow', () => {
     const run = defaultRun(1);
     const world = createWorld({ ...run, options: { ...run.options, preVote: true } });
     expect(runUntil(world, 'asksFirst', { server: 0 }).timer).toBe('election');
@@ -152,10 +155,10 @@ describe('a run stops where a teacher would stop it', () => {
     const to = server === 1 ? 2 : 1;
     executeCommand(world, 'transfer', { server, to });
     const event = runUntil(world, 'successorStarts', { server: to });
-    expect(holding('startsElection', to)(world, event)).toBe(true);
+    expect(predicateAt('startsElection', to)(world, event)).toBe(true);
   });
 
-  test('a leader steps down that nobody answers, not one that hears of a newer term', () => {
+  test('when an isolated leader steps down because of CheckQuorum', () => {
     const run = defaultRun(1);
     const world = settledWorld({ ...run, options: { ...run.options, checkQuorum: true } });
     const server = leaderOf(world);
@@ -165,30 +168,30 @@ describe('a run stops where a teacher would stop it', () => {
     expect(after!.volatile.role.name).toBe('follower');
   });
 
-  test('a snapshot is installed where it was sent, not where it was taken', () => {
+  test('at the server that installs a snapshot, not at the one that takes it', () => {
     const world = settledWorld(runWith({ compactAfter: 2 }, 3));
-    const away = followerOf(world);
-    executeCommand(world, 'partition', { sides: [[away]] });
+    const isolated = followerOf(world);
+    executeCommand(world, 'partition', { sides: [[isolated]] });
     for (let i = 0; i < 4; i++) write(world, 'x', String(i), leaderOf(world));
     advanceTo(world, world.now + 60 * MS);
     executeCommand(world, 'healAll', {});
-    expect(runUntil(world, 'snapshotInstalled', { server: 0 }).server).toBe(away);
+    expect(runUntil(world, 'snapshotInstalled', { server: 0 }).server).toBe(isolated);
   });
 
-  test('the members are changed: the leader knows that all of it is committed, be it in one step or two', () => {
+  test('when the leader has committed a whole membership change, single-server or joint', () => {
     const world = settledWorld(defaultRun(1, 3));
     executeCommand(world, 'addServer', { as: 'voter', leader: 0 });
-    const joins = holding('becomesVoter', 4);
+    const joins = predicateAt('becomesVoter', 4);
     expect(joins(world, runUntil(world, 'membersChange', {}))).toBe(true);
     executeCommand(world, 'changeMembers', { voters: [1, 2, 3, 5, 6], learners: [4], leader: 0 });
     const event = runUntil(world, 'membersChange', {});
-    expect([4, 5, 6].map((server) => holding('becomesVoter', server)(world, event))).toEqual([false, true, true]);
+    expect([4, 5, 6].map((server) => predicateAt('becomesVoter', server)(world, event))).toEqual([false, true, true]);
     expect(configurationText(currentConfiguration(world))).toBe('S1–3, S5, S6, learner S4');
     executeCommand(world, 'removeServer', { server: leaderOf(world), leader: 0 });
-    expect(holding('becomesVoter', 0)(world, runUntil(world, 'membersChange', {}))).toBe(false);
+    expect(predicateAt('becomesVoter', 0)(world, runUntil(world, 'membersChange', {}))).toBe(false);
   });
 
-  test('S3 applies index 4', () => {
+  test('when a given server applies a given index', () => {
     const world = createWorld(defaultRun(1));
     for (let i = 0; i < 6; i++) write(world, 'x', String(i));
     const { server, before } = runUntil(world, 'applies', { server: 3, index: 4 });
@@ -196,7 +199,7 @@ describe('a run stops where a teacher would stop it', () => {
     expect(world.nodes[2]!.server.volatile.lastApplied).toBeGreaterThanOrEqual(4);
   });
 
-  test('two leaders exist: the old one is cut off and has not heard of the new one', () => {
+  test('when a new leader is elected while the old one is partitioned away', () => {
     const world = settledWorld();
     const old = leaderOf(world);
     executeCommand(world, 'partition', { sides: [[old, followerOf(world)]] });
@@ -205,7 +208,7 @@ describe('a run stops where a teacher would stop it', () => {
     expect(leading).toEqual([old, server].sort());
   });
 
-  test('two leaders exist: the old one stood still and wakes up', () => {
+  test('when a paused leader resumes after a new one was elected', () => {
     const world = settledWorld();
     const server = leaderOf(world);
     const holds = (event: SimEvent) => predicateFor('twoLeaders')(world, event, {});
@@ -214,13 +217,13 @@ describe('a run stops where a teacher would stop it', () => {
     expect(holds(executeCommand(world, 'resume', { server }))).toBe(true);
   });
 
-  test('a heartbeat arrives at S2', () => {
+  test('when a heartbeat arrives at a given server', () => {
     const world = createWorld(defaultRun(1));
     const event = runUntil(world, 'messageArrives', { kind: 'heartbeat', server: 2 });
     expect([event.server, event.envelope!.to, messageKind(event.envelope!)]).toEqual([2, 2, 'heartbeat']);
   });
 
-  test('a refused append arrives, also where an old term is the reason', () => {
+  test('when an AppendEntries rejection arrives, including one for a stale term', () => {
     const world = settledWorld();
     const server = leaderOf(world);
     executeCommand(world, 'partition', { sides: [[server]] });
@@ -230,51 +233,56 @@ describe('a run stops where a teacher would stop it', () => {
     expect(messageKind(event.envelope!)).toBe('oldTerm');
   });
 
-  test('a message arrives that is delivered by hand, not one that is held or dropped', () => {
+  test('when a message is delivered manually, but not when it is held or dropped', () => {
     const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' });
     advanceTo(world, 0);
     executeCommand(world, 'timeout', { server: 1 });
     const [first, second] = messagesInFlight(world);
     const holds = predicateFor('messageArrives');
     const args = { kind: 'voteRequest', server: 0 };
-    const done = (name: CommandName, message: number) => holds(world, executeCommand(world, name, { message }), args);
-    expect(done('deliver', first!.id)).toBe(true);
-    expect([done('deliver', first!.id), done('hold', second!.id), done('drop', second!.id)]).not.toContain(true);
+    const holdsAfter = (name: CommandName, message: number) =>
+      holds(world, executeCommand(world, name, { message }), args);
+    expect(holdsAfter('deliver', first!.id)).toBe(true);
+    expect([
+      holdsAfter('deliver', first!.id),
+      holdsAfter('hold', second!.id),
+      holdsAfter('drop', second!.id),
+    ]).not.toContain(true);
   });
 
-  test('a client is told', () => {
+  test('when a client gets its result', () => {
     const world = settledWorld();
     write(world, 'x', '1');
     expect(runUntil(world, 'clientHears', { outcome: 'done' }).operation!.result).toBe('1');
   });
 
-  test('a client is told once, though two answers come at one instant', () => {
+  test('only once if two responses to one request arrive at the same time', () => {
     const world = settledWorld(runWith({ jitter: 0 }));
     write(world, 'x', '1', leaderOf(world));
     const [request] = messagesInFlight(world).filter(({ body }) => body.type === 'ClientRequest');
     executeCommand(world, 'duplicate', { message: request!.id });
     const holds = predicateFor('clientHears');
-    const answers: boolean[] = [];
-    while (answers.length < 2) {
+    const results: boolean[] = [];
+    while (results.length < 2) {
       const event = takeEvent(world)!;
-      if (event.envelope?.body.type === 'ClientAnswer') answers.push(holds(world, event, { outcome: 'any' }));
+      if (event.envelope?.body.type === 'ClientAnswer') results.push(holds(world, event, { outcome: 'any' }));
     }
-    expect([answers, world.draft.operation!.returnedAt]).toEqual([[true, false], world.now]);
+    expect([results, world.draft.operation!.returnedAt]).toEqual([[true, false], world.now]);
   });
 
-  test('a client gives up when nobody leads', () => {
+  test('when a client gives up because there is no leader', () => {
     const world = createWorld(runWith({ electionTimeoutMin: 9000 * MS, electionTimeoutMax: 9000 * MS }));
     write(world, 'x', '1');
     expect(runUntil(world, 'clientHears', { outcome: 'gaveUp' }).operation!.attempts).toBe(20);
   });
 
-  test('a named property, and no other', () => {
+  test('when the given safety property is violated, and not for another one', () => {
     const world = createWorld({ ...defaultRun(1, 3), clock: 'manual' }, { unsafe: ['votesTwice'] });
     advanceTo(world, 0);
     executeCommand(world, 'timeout', { server: 1 });
     executeCommand(world, 'timeout', { server: 3 });
     const deliver = (from: number, to: number) => {
-      const message = messagesInFlight(world).find((one) => one.from === from && one.to === to)!;
+      const message = messagesInFlight(world).find((candidate) => candidate.from === from && candidate.to === to)!;
       const event = executeCommand(world, 'deliver', { message: message.id });
       const holds = predicateFor('violation');
       return ['any', 'electionSafety', 'logMatching'].map((property) => holds(world, event, { property }));
@@ -288,12 +296,12 @@ describe('a run stops where a teacher would stop it', () => {
     expect(deliver(2, 3)).toEqual([true, true, false]);
   });
 
-  test('all logs agree once every follower has heard of the commit', () => {
+  test('when all servers have applied the same log', () => {
     const world = settledWorld();
     write(world, 'x', '1');
     runUntil(world, 'logsAgree', {});
     expect(world.nodes.map(({ machine }) => machine.values)).toEqual(Array(5).fill(['1']));
-    // As long as the others and applied to its end, and yet another log: a broken rule may come to that.
+    // With a broken rule, a fully applied log can have the same length as the others and still differ.
     const holds = predicateFor('logsAgree');
     const applied = { ...world.draft, marks: EventMark.apply };
     expect(holds(world, applied, {})).toBe(true);
@@ -305,40 +313,40 @@ describe('a run stops where a teacher would stop it', () => {
   });
 });
 
-describe('acts of the reader are waited for', () => {
-  test('a crash and a restart, of this server or of any, not one that is refused', () => {
+describe('conditions about the user’s actions', () => {
+  test('hold for a crash or restart of the given server or any server, but not for a rejected command', () => {
     const world = settledWorld();
-    const isS2 = holding('serverCrashes', 2);
+    const isS2 = predicateAt('serverCrashes', 2);
     expect(isS2(world, executeCommand(world, 'crash', { server: 3 }))).toBe(false);
     const crash = executeCommand(world, 'crash', { server: 2 });
-    expect([isS2(world, crash), holding('serverCrashes', 0)(world, crash)]).toEqual([true, true]);
+    expect([isS2(world, crash), predicateAt('serverCrashes', 0)(world, crash)]).toEqual([true, true]);
     expect(isS2(world, executeCommand(world, 'crash', { server: 2 }))).toBe(false);
     const restart = executeCommand(world, 'restart', { server: 2 });
-    expect([holding('serverRestarts', 3), holding('serverRestarts', 2), isS2].map((is) => is(world, restart))).toEqual([
-      false,
-      true,
-      false,
-    ]);
+    expect(
+      [predicateAt('serverRestarts', 3), predicateAt('serverRestarts', 2), isS2].map((predicate) =>
+        predicate(world, restart),
+      ),
+    ).toEqual([false, true, false]);
   });
 
-  test('a partition, also link by link, and that all links are whole again', () => {
+  test('hold for a partition and for full healing, even when done one link at a time', () => {
     const world = settledWorld();
-    const done = (name: CommandName, args: CommandArgs) => {
+    const holdsAfter = (name: CommandName, args: CommandArgs) => {
       const event = executeCommand(world, name, args);
-      return [holding('networkParts', 0)(world, event), holding('networkHeals', 0)(world, event)];
+      return [predicateAt('networkParts', 0)(world, event), predicateAt('networkHeals', 0)(world, event)];
     };
-    expect(done('partition', { sides: [[1, 2]] })).toEqual([true, false]);
-    expect(done('healAll', {})).toEqual([false, true]);
+    expect(holdsAfter('partition', { sides: [[1, 2]] })).toEqual([true, false]);
+    expect(holdsAfter('healAll', {})).toEqual([false, true]);
     const others = [1, 2, 3, 4];
-    const cuts = others.map((b) => done('cut', { a: 5, b }));
+    const cuts = others.map((b) => holdsAfter('cut', { a: 5, b }));
     expect(cuts).toEqual([...others.slice(1).map(() => [false, false]), [true, false]]);
-    const heals = others.map((b) => done('healLink', { a: 5, b }));
+    const heals = others.map((b) => holdsAfter('healLink', { a: 5, b }));
     expect(heals).toEqual([...others.slice(1).map(() => [false, false]), [false, true]]);
   });
 
-  test('a write, to whom it is sent', () => {
+  test('hold for a write that is sent to the given server', () => {
     const world = settledWorld();
     const event = executeCommand(world, 'write', { op: 'set', key: 'x', value: '1', target: 2 });
-    expect([0, 2, 3].map((server) => holding('clientWrites', server)(world, event))).toEqual([true, true, false]);
+    expect([0, 2, 3].map((server) => predicateAt('clientWrites', server)(world, event))).toEqual([true, true, false]);
   });
 });

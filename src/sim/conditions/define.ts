@@ -1,4 +1,7 @@
-/** A condition is something that can happen in an event. "Run until", scenarios, lessons and the model checker wait for one. */
+/**
+ * A condition is something that can happen in an event. "Run until", scenarios, lessons and the model checker wait for
+ * conditions.
+ */
 import type { ArgsOf, CommandArgs, CommandParam } from '../commands/params.ts';
 
 /** Without type arguments, this is the definition of any condition. */

@@ -21,7 +21,7 @@ const INDEX = {
   max: 1_000_000,
 } as const satisfies CommandParam;
 
-/** "S3", or `any` for server 0. */
+/** Returns a name such as "S3", or the text `any` if `server` is 0. */
 export const serverOrAny = (server: ServerId, any: string): string => (server === 0 ? any : `S${server}`);
 
 /**

@@ -10,7 +10,7 @@ export interface NamedCondition {
   readonly args: CommandArgs;
 }
 
-/** `{ name, args }` from a form, a link or a lesson. Missing arguments take their default where there is one. */
+/** Parses `{ name, args }` from a form, a link or a lesson. Missing arguments get their defaults, if any. */
 export function parseCondition(raw: unknown): ParseResult<{ condition: NamedCondition }> {
   if (!isRecord(raw)) return { ok: false, problem: 'A condition must be an object with a name and arguments.' };
   const { name, args } = raw;

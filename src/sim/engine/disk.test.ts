@@ -3,7 +3,7 @@ import { advanceTo, executeCommand } from '../index.ts';
 import { leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 
-test('writes complete in order, each one latency after it was issued, also when the latency changes', () => {
+test('writes complete in order, even if the disk latency drops while they are pending', () => {
   const world = settledWorld(runWith({}, 1));
   const node = world.nodes[0]!;
   for (const value of [80 * MS, 30 * MS, 0]) {
@@ -19,7 +19,7 @@ test('writes complete in order, each one latency after it was issued, also when 
   expect([node.writes.length, node.durable.log.length]).toEqual([0, length + 3]);
 });
 
-test('a disk that was too slow for elections leaves no work behind when it is fast again', () => {
+test('a leader is elected soon after a disk that was too slow for elections becomes fast again', () => {
   const world = settledWorld();
   executeCommand(world, 'setDial', { dial: 'diskLatency', value: 1000 * MS });
   executeCommand(world, 'crash', { server: leaderOf(world) });

@@ -1,11 +1,11 @@
 /**
- * A disk completes its writes in order, each `diskLatency` after it was issued: it works on all of them at once, as
- * with group commit, so a slow disk delays everything and piles up nothing. What a server wants to say because of a
- * write waits until that write is durable (PS-1, PS-3, RV-4); a crash takes the writes under way and what waits.
+ * The simulated disk. Writes complete in order, each `diskLatency` after it was issued. They overlap, as with group
+ * commit, so a slow disk adds delay but builds no backlog. A message that depends on a write is held until the write is
+ * durable (PS-1, PS-3, RV-4). A crash loses the pending writes and the held messages.
  */
 import type { Message } from '../../raft/core/messages.ts';
 import type { Effect, ServerId, WriteId } from '../../raft/core/types.ts';
-import { noteAcknowledgement } from '../checks/monitor.ts';
+import { recordAcknowledgment } from '../checks/monitor.ts';
 import { transmit } from '../network/network.ts';
 import type { DiskWrite, SimNode } from '../state/node.ts';
 import { DueKind, enqueue } from '../state/event-queue.ts';
@@ -15,7 +15,9 @@ import type { World } from '../state/world.ts';
 
 type Persist = Extract<Effect, { type: 'persist' }>;
 
-/** Starts a write. Returns it when it is durable already, because the disk is idle and takes no time. */
+/**
+ * Starts a write. Returns the write if it is durable immediately (the disk is idle and has no latency), otherwise null.
+ */
 export function issueWrite(world: World, node: SimNode, { write, persistent, lastIndex }: Persist): DiskWrite | null {
   const { diskLatency } = world.dials;
   const idle = node.writes.length === 0;
@@ -38,7 +40,7 @@ function writeJitter({ run, dials }: World, { id }: SimNode, write: WriteId): Mi
   return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.write, id, 0), write), writeJitter);
 }
 
-/** Takes the oldest write off the list and on to the disk. */
+/** Makes the oldest pending write durable and returns it. */
 export function completeOldestWrite(world: World, node: SimNode): DiskWrite {
   const write = node.writes.shift()!;
   node.writeSeq = -1;
@@ -47,7 +49,7 @@ export function completeOldestWrite(world: World, node: SimNode): DiskWrite {
   return write;
 }
 
-/** Sends what waited for a write that is durable now. */
+/** Sends the held messages whose writes are now durable. */
 export function releaseHeldMessages(world: World, node: SimNode): void {
   if (node.held.length === 0) return;
   const ready = node.held.filter((send) => send.after <= node.durableWrite);
@@ -62,11 +64,11 @@ export function releaseHeldMessages(world: World, node: SimNode): void {
 export function sendMessage(world: World, node: SimNode, to: ServerId, message: Message): void {
   transmit(world, node.id, to, message);
   if (world.ghost !== null && message.type === 'AppendEntriesResponse' && message.success) {
-    noteAcknowledgement(world.ghost, node, to, message);
+    recordAcknowledgment(world.ghost, node, to, message);
   }
 }
 
-/** The clock runs again: what should have been written by now is written at once. */
+/** Reschedules the pending writes after a switch to the automatic clock. Overdue writes become due now. */
 export function resumeWrites(world: World, node: SimNode): void {
   node.writes = node.writes.map((write) => ({ ...write, dueAt: Math.max(world.now, write.dueAt) }));
   scheduleOldest(world, node);

@@ -13,13 +13,13 @@ import {
 import { followerOf, leaderOf, write } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 
-function slow(seed: number, options: Partial<Run['options']>): Run {
+function slowDiskRun(seed: number, options: Partial<Run['options']>): Run {
   const run = defaultRun(seed);
-  const dials = { ...run.options.dials, latency: MS, jitter: 0, diskLatency: 5 * MS };
-  return { ...run, options: { ...run.options, ...options, dials } };
+  const settings = { ...run.options.dials, latency: MS, jitter: 0, diskLatency: 5 * MS };
+  return { ...run, options: { ...run.options, ...options, dials: settings } };
 }
 
-/** S1 has just timed out. */
+/** Returns a world in which S1 has just timed out. */
 function candidacy(run: Run) {
   const world = createWorld(run, { checks: false });
   for (let boots = 0; boots < 5; boots++) takeEvent(world);
@@ -27,15 +27,15 @@ function candidacy(run: Run) {
   return world;
 }
 
-test('requests for votes wait for the write of their term (PS-1), unless a run says otherwise', () => {
-  expect(messagesInFlight(candidacy(slow(1, {})))).toEqual([]);
-  const sent = messagesInFlight(candidacy(slow(1, { askWithin: 3 * MS })));
+test('RequestVote waits until the new term is on disk (PS-1), unless askWithin is set', () => {
+  expect(messagesInFlight(candidacy(slowDiskRun(1, {})))).toEqual([]);
+  const sent = messagesInFlight(candidacy(slowDiskRun(1, { askWithin: 3 * MS })));
   expect(sent.map(({ to }) => to)).toEqual([2, 3, 4, 5]);
 });
 
-test('a candidate asks all at once, some time within what the run says, and another time in another run', () => {
+test('with askWithin, a candidate sends all requests after one random delay within that limit', () => {
   const delays = Array.from({ length: 50 }, (_, seed) => {
-    const delays = messagesInFlight(candidacy(slow(seed, { askWithin: 3 * MS }))).map(
+    const delays = messagesInFlight(candidacy(slowDiskRun(seed, { askWithin: 3 * MS }))).map(
       ({ deliverAt }) => deliverAt - MS,
     );
     expect(new Set(delays).size).toBe(1);
@@ -46,9 +46,9 @@ test('a candidate asks all at once, some time within what the run says, and anot
   expect(new Set(delays).size).toBeGreaterThan(40);
 });
 
-/** Else a vote that comes late would elect a server that has lost what it was given for. */
-test('they do not leave before the log that they name is on disk, whatever a run says', () => {
-  const world = createWorld(slow(1, { askWithin: 0 }));
+/** Otherwise, late votes could elect a server that has since crashed and lost the log that they were granted for. */
+test('RequestVote waits until the candidate’s log is on disk, even with askWithin', () => {
+  const world = createWorld(slowDiskRun(1, { askWithin: 0 }));
   advanceTo(world, 1000 * MS);
   const node = world.nodes[followerOf(world) - 1]!;
   const requests = () =>
@@ -62,17 +62,17 @@ test('they do not leave before the log that they name is on disk, whatever a run
   expect(requests()).toHaveLength(4);
 });
 
-test('its own vote counts when its disk holds it (PS-2), even then', () => {
-  const world = candidacy(slow(1, { askWithin: 0 }));
+test('the candidate’s own vote counts only once it is on disk (PS-2), even with askWithin', () => {
+  const world = candidacy(slowDiskRun(1, { askWithin: 0 }));
   const role = () => world.nodes[0]!.server.volatile.role;
   expect(role()).toMatchObject({ name: 'candidate', votes: [0, 0, 0, 0, 0, 0] });
   while (takeEvent(world)!.kind !== 'written' || world.draft.server !== 1);
   expect(role()).toMatchObject({ votes: [0, 1, 0, 0, 0, 0] });
 });
 
-test('a disk write takes up to so much longer, each its own time', () => {
+test('writeJitter adds a random delay within that limit to a disk write', () => {
   const times = Array.from({ length: 50 }, (_, seed) => {
-    const world = candidacy(slow(seed, { writeJitter: 4 * MS }));
+    const world = candidacy(slowDiskRun(seed, { writeJitter: 4 * MS }));
     return world.nodes[0]!.writes[0]!.dueAt;
   });
   expect(Math.min(...times)).toBeGreaterThanOrEqual(5 * MS);
@@ -80,21 +80,21 @@ test('a disk write takes up to so much longer, each its own time', () => {
   expect(new Set(times).size).toBeGreaterThan(40);
 });
 
-test('without a slow disk there is nothing to overlap: a run is the same with these options and without', () => {
-  const lives = [{}, { writeJitter: 4 * MS, askWithin: 3 * MS }].map((options) => {
+test('writeJitter and askWithin have no effect without disk latency', () => {
+  const hashes = [{}, { writeJitter: 4 * MS, askWithin: 3 * MS }].map((options) => {
     const run = defaultRun(7);
     const world = createWorld({ ...run, options: { ...run.options, ...options } });
     for (let events = 0; events < 500; events++) takeEvent(world);
     return stateHash(world);
   });
-  expect(lives[1]).toBe(lives[0]);
+  expect(hashes[1]).toBe(hashes[0]);
 });
 
-test('a stored run keeps them, and says what is wrong with them', () => {
-  const run = slow(1, { writeJitter: 5 * MS, askWithin: 6 * MS });
+test('parseRun keeps writeJitter and askWithin, and rejects an invalid value', () => {
+  const run = slowDiskRun(1, { writeJitter: 5 * MS, askWithin: 6 * MS });
   expect(parseRun(run)).toEqual({ ok: true, run });
-  expect(parseRun(slow(1, {}))).toEqual({ ok: true, run: slow(1, {}) });
-  expect(parseRun(slow(1, { askWithin: -1 }))).toEqual({
+  expect(parseRun(slowDiskRun(1, {}))).toEqual({ ok: true, run: slowDiskRun(1, {}) });
+  expect(parseRun(slowDiskRun(1, { askWithin: -1 }))).toEqual({
     ok: false,
     problem: 'The option “askWithin” must be a whole number from 0 to 1000000.',
   });

@@ -1,4 +1,4 @@
-/** Ends an event, and says what kind of interest it holds. */
+/** Finishes an event: runs the safety checks and sets the marks that classify it. */
 import type { Fired } from '../../raft/core/reports.ts';
 import { lastIndex, lastTerm, termAt } from '../../raft/core/log.ts';
 import { NOBODY, type Persistent, type Server, type Volatile } from '../../raft/core/types.ts';
@@ -34,9 +34,9 @@ export function finishEvent(world: World, kind: EventKind): void {
 }
 
 function marksOf(world: World, { fired, before, uncompacted, after }: EventDraft): number {
-  const marks = fired.length > 0 && isRefusal(fired) ? EventMark.refusal : 0;
+  const marks = fired.length > 0 && hasNotableRejection(fired) ? EventMark.refusal : 0;
   if (before === after || before === null || after === null) return marks;
-  // Giving way to a snapshot is no change that anybody would look for in a log.
+  // Compare with the state before compaction, so that taking a snapshot is not marked as a log change.
   return marks | changes(world, before, uncompacted ?? after);
 }
 
@@ -52,11 +52,11 @@ function durableChanges(world: World, before: Persistent, after: Persistent): nu
   let marks = newTerm ? EventMark.term : 0;
   if (after.votedFor !== NOBODY && (newTerm || before.votedFor !== after.votedFor)) marks |= EventMark.vote;
   if (before.log === after.log) return marks;
-  // A log never loses an entry and gains another of the same term at its place, so one look tells.
+  // An entry is never replaced by another from the same term, so comparing the last entry is enough.
   const last = lastIndex(before.log);
   const term = lastTerm(before.log);
   if (lastIndex(after.log) > last || lastTerm(after.log) !== term) marks |= EventMark.append;
-  // What an installed snapshot covers is no loss where it is what this log held.
+  // Installing a snapshot is not a truncation if the snapshot covers the same entries that the log had.
   const covered = last < after.log.base.index;
   const termNow = covered ? (entryHeldAt(world, after.log, last)?.term ?? term) : termAt(after.log, last);
   if (lastIndex(after.log) < last || termNow !== term) marks |= EventMark.truncate;
@@ -74,15 +74,19 @@ function volatileChanges(before: Volatile, after: Volatile): number {
   return marks;
 }
 
-/** Refusals worth a look; the others are the small change of every election and every acknowledgement. */
-function isRefusal(fired: readonly Fired[]): boolean {
+/**
+ * Whether a rule rejected something noteworthy. Rejections that are routine in every election or acknowledgment are
+ * skipped.
+ */
+function hasNotableRejection(fired: readonly Fired[]): boolean {
   for (const report of fired) {
     const { rule, verdict } = report;
     if (verdict !== 'refused') continue;
     if (rule === 'TM-3' || rule === 'EL-3' || rule === 'CM-3' || rule === 'LR-5') continue;
-    // A follower is nearly always a little behind the readIndex.
+    // A follower read nearly always has to wait briefly for its readIndex.
     if (rule === 'RI-4') continue;
-    // CM-1 refuses for want of copies after most acknowledgements; for the entry's older term only in Figure 8.
+    // The commit rule (CM-1) routinely fails for lack of replicas. Only its failure for an earlier term (Figure 8) is
+    // noteworthy.
     if (lacksCopies(report)) continue;
     return true;
   }

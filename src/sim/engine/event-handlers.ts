@@ -1,4 +1,6 @@
-/** What can happen in an event, each filling in the draft: used by the queue and by the user's commands alike. */
+/**
+ * Handlers for each kind of event, which fill in `world.draft`. Both the event queue and the user's commands call them.
+ */
 import type { TimerKind } from '../../raft/core/types.ts';
 import { connectionRefused, receiveResponse } from '../clients/client.ts';
 import { acceptRequest } from '../clients/connections.ts';
@@ -11,10 +13,10 @@ import { timerOf } from './timers.ts';
 import { CLIENT, type LossReason, EventMark } from '../state/types.ts';
 import { nodeOf, type World } from '../state/world.ts';
 
-/** A message reaches its end. A server that is down loses it, one that is paused leaves it waiting. */
+/** Delivers a message. It is lost if the server is down, and queued if the server is paused. */
 export function deliverMessage(world: World, envelope: Envelope): void {
   const { from, to } = envelope;
-  carries(world, envelope);
+  setEventMessage(world, envelope);
   if (to === CLIENT) return receiveResponse(world, envelope);
   const node = nodeOf(world, to);
   if (node.status === 'down') {
@@ -22,7 +24,7 @@ export function deliverMessage(world: World, envelope: Envelope): void {
     if (from === CLIENT) connectionRefused(world, envelope);
     return;
   }
-  // By hand a message can be there in the very instant in which its server is started.
+  // A manually delivered message can arrive at the same instant as the server's first start, before its boot event.
   if (!node.booted) bootNode(world, node);
   setEventServer(world, node);
   if (node.status === 'paused') {
@@ -42,20 +44,20 @@ export function deliverMessage(world: World, envelope: Envelope): void {
 }
 type ServerMessage = Exclude<Envelope['body'], { type: 'ClientRequest' | 'ClientAnswer' }>;
 
-export function loseMessage(world: World, envelope: Envelope, why: LossReason): void {
-  carries(world, envelope);
-  world.draft.lost = why;
+export function loseMessage(world: World, envelope: Envelope, reason: LossReason): void {
+  setEventMessage(world, envelope);
+  world.draft.lost = reason;
   world.draft.marks |= EventMark.lost;
 }
 
-/** A server's first start. */
+/** Starts a server for the first time. */
 export function bootNode(world: World, node: SimNode): void {
   setEventServer(world, node);
   node.booted = true;
   stepServer(world, node, { type: 'start' });
 }
 
-/** A timer runs out, or is made to. */
+/** Handles a timer that has expired or that the user has fired. */
 export function fireTimer(world: World, node: SimNode, kind: TimerKind): void {
   const { draft } = world;
   const timer = timerOf(node, kind);
@@ -67,7 +69,10 @@ export function fireTimer(world: World, node: SimNode, kind: TimerKind): void {
   stepServer(world, node, { type: 'timeout', timer: kind });
 }
 
-/** The disk finishes its oldest write: what it holds is safe at once, even if a paused server hears of it later. */
+/**
+ * Finishes the disk's oldest write. The data is durable immediately, but a paused server is notified only when it
+ * resumes.
+ */
 export function finishWrite(world: World, node: SimNode): void {
   setEventServer(world, node);
   const write = completeOldestWrite(world, node);
@@ -78,7 +83,7 @@ export function finishWrite(world: World, node: SimNode): void {
   } else notifyWriteDone(world, node, write);
 }
 
-/** A finished write that waited for a resume. */
+/** Notifies a resumed server of a write that finished while it was paused. */
 export function reportWrite(world: World, node: SimNode): void {
   setEventServer(world, node);
   const { write } = node.reports.shift()!;
@@ -94,7 +99,7 @@ function notifyWriteDone(world: World, node: SimNode, write: DiskWrite): void {
   stepServer(world, node, { type: 'written', write: write.write, lastIndex: write.lastIndex });
 }
 
-function carries(world: World, envelope: Envelope): void {
+function setEventMessage(world: World, envelope: Envelope): void {
   world.draft.envelope = envelope;
   world.draft.cause = envelope.sentBy;
   world.draft.since = envelope.sentAt;

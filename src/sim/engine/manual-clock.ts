@@ -1,6 +1,6 @@
 /**
- * Who lets things happen: the world by itself (auto), or the user, one choice at a time (manual). The clock can change
- * hands in the middle of a run, so that a class runs to the interesting moment and goes on by hand.
+ * Switches between the automatic clock and the manual clock, under which the user chooses each event. The mode can
+ * change during a run, so a teacher can play to an interesting moment and continue step by step.
  */
 import { startRequestTimer, retryAllNow } from '../clients/client.ts';
 import { ensureAllWorkloads } from '../clients/workload.ts';
@@ -11,7 +11,7 @@ import { restartTimer, timerOf, TIMERS } from './timers.ts';
 import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
-/** What happens by itself when its time comes, and under the manual clock never does. */
+/** The timed events that never fire by themselves under the manual clock. */
 const AUTOMATIC_KINDS: readonly number[] = [
   DueKind.election,
   DueKind.heartbeat,
@@ -22,8 +22,8 @@ const AUTOMATIC_KINDS: readonly number[] = [
 ];
 
 /**
- * auto to manual: what is on its way waits, lost or not; timers and writes keep the times at which they would be due,
- * which show their order. A client has no patience to lose, and one that paused before its next attempt makes it now.
+ * Holds all messages in flight, including those that would have been lost. Timers and disk writes keep their due times,
+ * which show their order. Client requests no longer time out, and a client that is waiting to retry does so now.
  */
 export function switchToManualClock(world: World): void {
   world.manual = true;
@@ -33,10 +33,7 @@ export function switchToManualClock(world: World): void {
   retryAllNow(world);
 }
 
-/**
- * manual to auto: what was held sets out now; timers and writes whose time has passed meanwhile are due at once, in
- * the order in which they would have been.
- */
+/** Sends the held messages. Overdue timers and disk writes become due now, in their original order. */
 export function switchToAutoClock(world: World): void {
   world.manual = false;
   sendAllHeld(world);
@@ -44,7 +41,7 @@ export function switchToAutoClock(world: World): void {
   for (const node of world.nodes) {
     for (const kind of TIMERS) {
       const timer = timerOf(node, kind);
-      // That of a paused server stands still; what was overdue when it stopped has nothing left.
+      // A timer that was already overdue when its server was paused has no time left.
       timer.remaining = Math.max(0, timer.remaining);
       if (timer.deadline === Infinity) continue;
       due.push({ at: timer.deadline, seq: timer.seq, start: () => restartTimer(world, node, kind) });

@@ -1,4 +1,4 @@
-/** A server that comes later: it starts with an empty disk, and belongs to no cluster before a leader adds it (MC-13). */
+/** Creates a server during a run. It starts with an empty disk and is not a member until a leader adds it (MC-13). */
 import { bootNewServer } from '../../raft/persistence/recovery.ts';
 import type { ServerId } from '../../raft/core/types.ts';
 import { addServerToGhost } from '../state/ghost.ts';
@@ -6,8 +6,11 @@ import { createNode } from '../state/node.ts';
 import { DueKind, enqueue } from '../state/event-queue.ts';
 import { linkIndex, type World } from '../state/world.ts';
 
-/** It stands beside `beside`: where that one's links are cut, those of the new server are, too. */
-export function addServerNode(world: World, beside: ServerId): ServerId {
+/**
+ * Adds a server and returns its id. It copies the cut links of `neighbor`, so it starts on the same side of any
+ * partition.
+ */
+export function addServerNode(world: World, neighbor: ServerId): ServerId {
   const before = { ...world, nodes: world.nodes.slice() };
   const id = before.nodes.length + 1;
   const node = createNode(bootNewServer(id));
@@ -20,8 +23,8 @@ export function addServerNode(world: World, beside: ServerId): ServerId {
       world.cut[linkIndex(world, from, to)] = before.cut[linkIndex(before, from, to)]!;
       world.sentOn[linkIndex(world, from, to)] = before.sentOn[linkIndex(before, from, to)]!;
     }
-    world.cut[linkIndex(world, from, id)] = before.cut[linkIndex(before, from, beside)]!;
-    world.cut[linkIndex(world, id, from)] = before.cut[linkIndex(before, beside, from)]!;
+    world.cut[linkIndex(world, from, id)] = before.cut[linkIndex(before, from, neighbor)]!;
+    world.cut[linkIndex(world, id, from)] = before.cut[linkIndex(before, neighbor, from)]!;
   }
   if (world.ghost !== null) addServerToGhost(world.ghost);
   enqueue(world.queue, world.now, world.seq++, DueKind.boot, id, null);

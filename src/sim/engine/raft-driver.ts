@@ -1,4 +1,7 @@
-/** One input to one server: asks Raft what it does, then does it: sends, sets timers, writes, applies, answers. */
+/**
+ * Passes one input to a server's Raft `step` function and performs the effects: messages, timers, disk writes and
+ * applies.
+ */
 import type { Fired } from '../../raft/core/reports.ts';
 import { step } from '../../raft/index.ts';
 import type { Effect, Input } from '../../raft/core/types.ts';
@@ -13,7 +16,7 @@ import { voteRequestDelay, clearTimer, setTimer } from './timers.ts';
 import { CLIENT } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
-/** For so many entries of one event it is told what sessions made of them. */
+/** Session rules are reported for at most this many applied entries per event. */
 const MAX_SESSION_REPORTS = 16;
 
 export function stepServer(world: World, node: SimNode, input: Input): void {
@@ -27,21 +30,24 @@ export function stepServer(world: World, node: SimNode, input: Input): void {
     if (effect.type === 'persist') durable = issueWrite(world, node, effect);
     else performEffect(world, node, effect);
   }
-  // A disk without latency: the write is durable within the event, and Raft hears of it at once.
+  // Without disk latency, the write is already durable, so Raft is notified within the same event.
   if (durable !== null)
     stepServer(world, node, { type: 'written', write: durable.write, lastIndex: durable.lastIndex });
-  if (node.machine.applied !== applied && isLong(world, node)) compactServerLog(world, node, node.machine);
+  if (node.machine.applied !== applied && needsSnapshot(world, node)) compactServerLog(world, node, node.machine);
 }
 
 function report({ draft }: World, fired: readonly Fired[]): void {
   if (fired.length > 0) draft.fired = draft.fired.length === 0 ? fired : [...draft.fired, ...fired];
 }
 
-/** The state machine keeps the log short (diss. §5.1.2): it takes a snapshot whenever so many entries have been applied. */
-const isLong = ({ dials: { compactAfter } }: World, { machine, server }: SimNode): boolean =>
+/** Whether the server has applied `compactAfter` entries since its last snapshot (dissertation §5.1.2). */
+const needsSnapshot = ({ dials: { compactAfter } }: World, { machine, server }: SimNode): boolean =>
   compactAfter > 0 && machine.applied - server.persistent.log.base.index >= compactAfter;
 
-/** What has happened to entries since the event began, or since a snapshot within it, is to be seen before they go. */
+/**
+ * Takes a snapshot of `machine`. The safety checks run first, because they need the entries that are about to be
+ * discarded.
+ */
 export function compactServerLog(world: World, node: SimNode, machine: StateMachine): void {
   const { draft, ghost } = world;
   if (ghost !== null) checkServer(world, ghost, node);
@@ -49,7 +55,7 @@ export function compactServerLog(world: World, node: SimNode, machine: StateMach
   stepServer(world, node, { type: 'compact', index: machine.applied, data: serializeStateMachine(machine) });
 }
 
-/** Everything but writing, which comes first among a step's effects. */
+/** Performs any effect except `persist`, which `stepServer` handles itself. */
 function performEffect(world: World, node: SimNode, effect: Exclude<Effect, { type: 'persist' }>): void {
   switch (effect.type) {
     case 'send': {
@@ -87,7 +93,7 @@ function performEffect(world: World, node: SimNode, effect: Exclude<Effect, { ty
 }
 
 /**
- * Votes are given to the log that a request names (§5.4.1). If a crash could still take that log, they would elect a
- * server that has less than it said.
+ * Whether the server's log is durable. Votes are granted for the log that RequestVote describes (§5.4.1). If a crash
+ * could still lose part of that log, they could elect a server that no longer has it.
  */
 const hasWrittenLog = ({ server, durableWrite }: SimNode): boolean => server.volatile.writes.log <= durableWrite;

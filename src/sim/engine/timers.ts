@@ -1,6 +1,7 @@
 /**
- * Timers, drawn afresh each time they are set (EL-2). A heartbeat puts its receivers' deadlines off, so most deadlines
- * never come: the queue keeps one entry per timer and looks at the deadline again when that entry comes up.
+ * Server timers. An election timeout is drawn again each time it is set (EL-2). Heartbeats keep postponing the
+ * deadlines, so most never arrive. The queue therefore has one entry per timer, and the deadline is rechecked when that
+ * entry is due.
  */
 import type { TimerKind } from '../../raft/core/types.ts';
 import type { SimNode, ServerTimer } from '../state/node.ts';
@@ -10,7 +11,7 @@ import { drawRandom, RandomPurpose, scaleRandom, streamOf } from '../util/random
 import type { Micros } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
-/** In the order in which they go on after a pause. */
+/** Timers are restarted in this order after a pause. `silence` measures the minimum election timeout. */
 export const TIMERS: readonly TimerKind[] = ['election', 'heartbeat', 'silence'];
 
 const DUE = { election: DueKind.election, heartbeat: DueKind.heartbeat, silence: DueKind.silence } as const;
@@ -38,7 +39,7 @@ function durationOf(world: World, node: SimNode, kind: TimerKind): Micros {
   }
 }
 
-/** Whether it will run out, be it that its server goes on first. */
+/** Whether the timer is set, even if it is frozen because the server is paused. */
 export const isTimerRunning = (node: SimNode, kind: TimerKind): boolean =>
   timerOf(node, kind).deadline !== Infinity || timerOf(node, kind).remaining !== Infinity;
 
@@ -48,7 +49,7 @@ export function clearTimer(node: SimNode, kind: TimerKind): void {
   timer.remaining = Infinity;
 }
 
-/** Stops all timers where they stand; `thawTimers` lets them go on. */
+/** Stops all timers and saves their remaining time for `thawTimers`. */
 export function freezeTimers(world: World, node: SimNode): void {
   for (const kind of TIMERS) {
     const timer = timerOf(node, kind);
@@ -57,7 +58,9 @@ export function freezeTimers(world: World, node: SimNode): void {
   }
 }
 
-/** `change` says what is left of a timer now, given what was left when it stopped. */
+/**
+ * Restarts frozen timers. `change` maps the time that remained when a timer was frozen to the time that remains now.
+ */
 export function thawTimers(world: World, node: SimNode, change: (remaining: Micros) => Micros): void {
   for (const kind of TIMERS) {
     const { remaining } = timerOf(node, kind);
@@ -66,32 +69,32 @@ export function thawTimers(world: World, node: SimNode, change: (remaining: Micr
   }
 }
 
-/** The clock runs again: what should have run out by now does so at once. */
+/** Requeues a timer after a switch to the automatic clock. An overdue timer becomes due now. */
 export function restartTimer(world: World, node: SimNode, kind: TimerKind): void {
   start(world, node, kind, Math.max(world.now, timerOf(node, kind).deadline));
 }
 
-/** Forgets all timers: a crash. */
+/** Clears all timers, as a crash does. */
 export function dropTimers(node: SimNode): void {
   for (const kind of TIMERS) clearTimer(node, kind);
 }
 
 /**
- * Whether the queue's entry `seq` of a timer is due now that it has come up. If not, it has come up too early, or the
- * timer was stopped: `requeueTimer` then puts an entry at the deadline, with the sequence number drawn when that
- * deadline was set, so that the order of events is the same as if every setting had an entry of its own.
+ * Whether the queue entry `seq` is the timer's current deadline. If not, the timer was postponed or stopped.
+ * `requeueTimer` then queues the new deadline with the sequence number from when it was set, so events have the same
+ * order as if every reset had its own queue entry.
  */
 export function isTimerDue(node: SimNode, kind: TimerKind, seq: number): boolean {
   const timer = timerOf(node, kind);
   return timer.queuedSeq === seq && timer.seq === seq && timer.deadline !== Infinity;
 }
 
-/** Called when an entry that is due has been taken off the queue. */
+/** Call this after dequeuing an entry that is due. */
 export function markTimerDequeued(node: SimNode, kind: TimerKind): void {
   timerOf(node, kind).queuedSeq = -1;
 }
 
-/** Called when an entry that is not due has been taken off the queue. */
+/** Call this after dequeuing an entry that is not due. */
 export function requeueTimer(world: World, node: SimNode, kind: TimerKind, seq: number): void {
   const timer = timerOf(node, kind);
   if (timer.queuedSeq !== seq) return;
@@ -116,7 +119,9 @@ function queueTimer(world: World, node: SimNode, kind: TimerKind, timer: ServerT
   enqueue(world.queue, timer.deadline, timer.seq, DUE[kind], node.id, null);
 }
 
-/** EL-2 asks the rule table, so that a broken rule can draw badly. */
+/**
+ * Draws an election timeout (EL-2). It goes through the rule table, so that a broken rule can remove the randomness.
+ */
 function electionTimeout(world: World, node: SimNode): Micros {
   const { electionTimeoutMin, electionTimeoutMax, timerJitter } = world.dials;
   const counter = node.electionDraws++;
@@ -132,7 +137,7 @@ function heartbeatInterval(world: World, node: SimNode): Micros {
   return heartbeatInterval + jitter(world, node, RandomPurpose.heartbeatJitter, node.heartbeatDraws++);
 }
 
-/** PV-2, CQ-3: after so much silence a follower would vote for another. */
+/** How long after hearing from a leader a follower rejects other candidates (PV-2, CQ-3). */
 function silenceTimeout(world: World, node: SimNode): Micros {
   const { electionTimeoutMin, timerJitter } = world.dials;
   if (timerJitter === 0) return electionTimeoutMin;
@@ -143,7 +148,7 @@ function jitter(world: World, node: SimNode, purpose: RandomPurpose, counter: nu
   return scaleRandom(drawRandom(world.run.seed, streamOf(purpose, node.id, 0), counter), world.dials.timerJitter);
 }
 
-/** One for all requests of a candidacy, which each draw an election timeout of their own. */
+/** Returns the random delay before a candidate sends RequestVote. All requests of one election get the same delay. */
 export function voteRequestDelay({ run }: World, { id, electionDraws }: SimNode, askWithin: Micros): Micros {
   return scaleRandom(drawRandom(run.seed, streamOf(RandomPurpose.asking, id, 0), electionDraws), askWithin);
 }

@@ -9,7 +9,7 @@ import type { CheckerCall } from './record.ts';
 export const operationKey = ({ command }: SimOperation): string => String(command['key']);
 export const isWrite = ({ way }: SimOperation): boolean => way === null;
 
-/** As its client knew it before `event`. */
+/** Converts an operation as its client knew it before `event`. If it had not succeeded by then, it has no response. */
 export function toCheckerCall(operation: SimOperation, event: EventId = Infinity): CheckerCall {
   const { id, client, outcome, invokedBy, returnedBy } = operation;
   const called = { client, key: operationKey(operation), call: invokedBy };
@@ -23,11 +23,11 @@ export function toCheckerCall(operation: SimOperation, event: EventId = Infinity
 export const initialCheckerCalls = (world: World, before?: EventId): CheckerCall[] =>
   initialWrites(world, before).map((recorded, i) => ({ id: -1 - i, recorded, operation: null }));
 
-/** Those that have ended, in that order, without the first ones that are `tooEarly`. */
+/** Returns the finished operations in order of completion, skipping the leading ones for which `tooEarly` is true. */
 export function endedOperations(
   { clients: { closed } }: World,
-  tooEarly: (one: SimOperation) => boolean,
+  tooEarly: (operation: SimOperation) => boolean,
 ): SimOperation[] {
-  const first = partitionPoint(0, closed.length, (place) => tooEarly(closed.items[place]!));
+  const first = partitionPoint(0, closed.length, (position) => tooEarly(closed.items[position]!));
   return closed.items.slice(first, closed.length);
 }

@@ -1,7 +1,7 @@
 /**
- * Checks a history while it grows. Each key has an order that explains its answers so far. New answers mostly fit behind
- * it, so the checker is given only them and the end of the order. If that fails it is given more, and at last all: only a
- * failure of the whole history is a conflict.
+ * Checks linearizability incrementally as a history grows. Each key has a linearization of its responses so far. New
+ * responses usually fit at the end, so the checker first gets only those. If that fails, it gets a longer suffix, and
+ * finally the whole history. Only a failure of the whole history is a conflict.
  */
 import { checkHistory } from '../../linearizability/check.ts';
 import { addToGroup } from '../../linearizability/collections.ts';
@@ -20,12 +20,12 @@ import {
 } from './record.ts';
 import type { World } from '../state/world.ts';
 
-/** Operations that are checked together when many have ended since the last look. */
+/** The maximum number of newly finished operations that are checked together. */
 const BATCH_SIZE = 400;
-/** So many more places of the order are opened again in each attempt. */
+/** How many already linearized operations each successive attempt may reorder. */
 const REOPENED = [0, 8, 128, Infinity];
 
-/** A world and the linearization that was found for it so far. */
+/** A world (`end`, the latest state of its run) and the linearization that has been found for it so far. */
 interface CheckedWorld {
   readonly end: World;
   readonly linearization: LinearizationRecord;
@@ -33,19 +33,19 @@ interface CheckedWorld {
 
 /** The checker's conflict, in terms of the run's operations. */
 export interface Refutation extends Pick<HistoryConflict, 'kind' | 'minimal'> {
-  /** In the order of their answers. */
+  /** In order of response. */
   readonly operations: readonly SimOperation[];
   readonly withInitial: boolean;
 }
 
-/** What is new about one key. */
+/** The operations on one key since the last check. */
 interface KeyUpdate {
   readonly ended: readonly SimOperation[];
-  /** Those that still wait. A write among them may have taken effect already. */
+  /** The pending operations. A pending write may already have taken effect. */
   readonly open: readonly CheckerCall[];
 }
 
-/** An order keeps its first `kept` places and goes on with `placed`. */
+/** On success, the new order is the first `kept` operations of the old one, followed by `placed`. */
 type Extension = { readonly kept: number; readonly placed: readonly LinearizedCall[] } | Refutation | 'undecided';
 
 /**
@@ -58,7 +58,8 @@ export function extendLinearization(checked: CheckedWorld, budget?: number): Ref
     const unchecked = endedOperations(end, ({ returnedBy }) => returnedBy < linearization.events);
     let refuted = checkBefore(checked, unchecked, unchecked[BATCH_SIZE]?.returnedBy ?? end.events, budget);
     while (refuted !== null) {
-      // Another key may have gone wrong earlier. If none has, the answers before this one get their order.
+      // Another key may have an earlier conflict. If not, this call linearizes the responses before the conflicting
+      // one.
       const earlier = checkBefore(checked, unchecked, refuted.operations.at(-1)!.returnedBy, budget);
       if (earlier === null) return refuted;
       refuted = earlier;
@@ -67,7 +68,7 @@ export function extendLinearization(checked: CheckedWorld, budget?: number): Ref
   return null;
 }
 
-/** Records all answers before `event`, or none of them if they conflict. */
+/** Linearizes all responses before `event`. If they conflict, it records none of them and returns the conflict. */
 function checkBefore(
   checked: CheckedWorld,
   unchecked: SimOperation[],
@@ -76,13 +77,13 @@ function checkBefore(
 ): Refutation | null {
   const { linearization } = checked;
   const extended: [KeyLinearization, KeyUpdate, Exclude<Extension, Refutation>][] = [];
-  for (const [key, news] of updatesBefore(checked, unchecked, event)) {
+  for (const [key, update] of updatesBefore(checked, unchecked, event)) {
     const record = linearization.keys.get(key) ?? { order: [], unknown: [], undecidedFrom: Infinity };
     linearization.keys.set(key, record);
     if (record.undecidedFrom < event) continue;
-    const extension = extend(record, news, budget);
+    const extension = extend(record, update, budget);
     if (extension !== 'undecided' && 'operations' in extension) return extension;
-    extended.push([record, news, extension]);
+    extended.push([record, update, extension]);
   }
   for (const [record, { ended }, extension] of extended) {
     record.unknown.push(...ended.filter((operation) => operation.outcome === 'unknown' && isWrite(operation)));
@@ -112,14 +113,14 @@ function updatesBefore(
   return [...byKey].map(([key, ended]) => [key, { ended, open: open.filter(({ recorded }) => recorded.key === key) }]);
 }
 
-function extend(record: KeyLinearization, news: KeyUpdate, budget?: number): Extension {
+function extend(record: KeyLinearization, update: KeyUpdate, budget?: number): Extension {
   const { order } = record;
-  // An operation may have got a place while it waited. Now its answer must fit too, so that place is opened again.
-  const settled = countLinearizedBefore(order, Math.min(...news.ended.map(({ invokedBy }) => invokedBy)));
+  // An operation may have been linearized while it was pending. Its response must now fit too, so it is checked again.
+  const settled = countLinearizedBefore(order, Math.min(...update.ended.map(({ invokedBy }) => invokedBy)));
   for (let attempt = 0; ; attempt++) {
     const kept = Math.max(0, settled - REOPENED[attempt]!);
     const { point: floor, valueAfter: initial } = order[kept - 1] ?? { point: 0, valueAfter: null };
-    const calls = callsAfter(record, kept, floor, news);
+    const calls = callsAfter(record, kept, floor, update);
     const later = calls.map(({ recorded }) => (recorded.call < floor ? { ...recorded, call: floor } : recorded));
     const verdict = checkHistory(later, { initial, ...(budget !== undefined && { budget }) });
     if (verdict.kind === 'undecided') return 'undecided';
@@ -136,7 +137,10 @@ function extend(record: KeyLinearization, news: KeyUpdate, budget?: number): Ext
   }
 }
 
-/** What may stand behind the first `kept` places, which end at `floor`. Writes given up before that wait for a wider attempt. */
+/**
+ * Returns the calls that may follow the first `kept` operations, the last of which is linearized at `floor`. Writes
+ * that ended with an unknown outcome before `floor` are left for an attempt with a longer suffix.
+ */
 function callsAfter(
   { order, unknown }: KeyLinearization,
   kept: number,
@@ -147,9 +151,10 @@ function callsAfter(
   const all = [...order.slice(kept), ...open, ...[...recent, ...ended].map((operation) => toCheckerCall(operation))];
   const calls = new Map<number, CheckerCall>(all.map((call) => [call.id, call]));
   for (const { id, outcome } of ended) if (outcome === 'gaveUp') calls.delete(id);
-  // No write takes effect twice.
+  // Skip calls that are already in the kept prefix, so that no write takes effect twice.
   const earliest = all.reduce((least, { recorded }) => Math.min(least, recorded.call), Infinity);
-  for (let place = countLinearizedBefore(order, earliest); place < kept; place++) calls.delete(order[place]!.id);
+  for (let position = countLinearizedBefore(order, earliest); position < kept; position++)
+    calls.delete(order[position]!.id);
   return [...calls.values()].sort((a, b) => a.id - b.id);
 }
 
@@ -157,6 +162,6 @@ export function toRefutation(
   { kind, minimal, operations }: HistoryConflict,
   calls: readonly CheckerCall[],
 ): Refutation {
-  const ofClients = operations.flatMap((i) => calls[i]!.operation ?? []);
-  return { kind, minimal, operations: ofClients, withInitial: ofClients.length < operations.length };
+  const clientOperations = operations.flatMap((i) => calls[i]!.operation ?? []);
+  return { kind, minimal, operations: clientOperations, withInitial: clientOperations.length < operations.length };
 }

@@ -5,25 +5,27 @@ import { countWhile } from '../util/binary-search.ts';
 import type { EventId } from '../state/types.ts';
 
 export interface LinearizationRecord {
-  /** The answers in so many events have been checked. */
+  /** The number of events whose responses have been checked. */
   events: number;
   readonly keys: Map<string, KeyLinearization>;
 }
 
 export interface KeyLinearization {
-  /** Explains all answers about this key. */
+  /** A linearization that explains all responses for this key. */
   readonly order: LinearizedCall[];
-  /** Writes whose clients have stopped waiting, by when they did. */
+  /** Writes with an unknown outcome, ordered by when their clients stopped waiting. */
   readonly unknown: SimOperation[];
-  /** From this event on the checker could not tell; Infinity if it always could. */
+  /** The event from which the checker could not decide within its budget; Infinity if it always could. */
   undecidedFrom: EventId;
 }
 
-/** An operation for the checker. Its clock counts events, since many of them may share an instant. */
+/**
+ * An operation in the checker's format. Its times are event ids, because many events can have the same simulated time.
+ */
 export interface CheckerCall {
   readonly id: number;
   readonly recorded: HistoryOperation;
-  /** Null for a write in the logs that the run began with. */
+  /** Null for a write from the starting logs. */
   readonly operation: SimOperation | null;
 }
 
@@ -34,11 +36,13 @@ export interface LinearizedCall extends CheckerCall {
 
 export const createLinearizationRecord = (): LinearizationRecord => ({ events: 0, keys: new Map() });
 
-/** The start of an order explains the start of its history. */
+/**
+ * Counts the operations that are linearized before `event`. That prefix is a valid order for the history up to `event`.
+ */
 export const countLinearizedBefore = (order: readonly LinearizedCall[], event: EventId): number =>
   countWhile(order, ({ point }) => point < event);
 
-/** What was recorded before the event `id`. */
+/** Returns a copy with only what was recorded before the event `id`. */
 export function forkLinearizationRecord({ events, keys }: LinearizationRecord, id: EventId): LinearizationRecord {
   const before = ({ order, unknown, undecidedFrom }: KeyLinearization): KeyLinearization => ({
     order: order.slice(0, countLinearizedBefore(order, id)),

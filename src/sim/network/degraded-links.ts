@@ -3,7 +3,7 @@ import type { ServerId } from '../../raft/core/types.ts';
 import type { DegradedLink } from '../state/types.ts';
 import type { World } from '../state/world.ts';
 
-/** Undefined for a link that is as good as the dials say. */
+/** Returns the link's extra loss and delay, or undefined if it has none. */
 export const findDegradedLink = ({ poorLinks }: World, from: ServerId, to: ServerId): DegradedLink | undefined =>
   poorLinks.length === 0 ? undefined : poorLinks.find((link) => link.from === from && link.to === to);
 

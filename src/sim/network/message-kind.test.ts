@@ -10,8 +10,10 @@ import {
 } from '../index.ts';
 import { MS } from '../util/time.ts';
 
-/** S1 leads term 1 and has spoken to S2 and S3. Every message waits. */
-function led(logs: readonly number[][], diskLatency = 0): World {
+/**
+ * Returns a world with a manual clock in which S1 has just been elected. Its AppendEntries to S2 and S3 are in flight.
+ */
+function worldWithLeader(logs: readonly number[][], diskLatency = 0): World {
   const run = defaultRun(1, 3);
   const options = { ...run.options, noop: false, dials: { ...run.options.dials, diskLatency } };
   const initial = logs.map((log, i) => ({ id: i + 1, currentTerm: 1, votedFor: 0, log }));
@@ -23,7 +25,7 @@ function led(logs: readonly number[][], diskLatency = 0): World {
   return world;
 }
 
-/** The newest on this way, once the disk of its sender has written. */
+/** Completes the sender's disk writes, then delivers the newest message from `from` to `to`. */
 function deliver(world: World, from: number, to: number): void {
   while (world.nodes[from - 1]!.writes.length > 0) executeCommand(world, 'completeWrite', { server: from });
   executeCommand(world, 'deliver', { message: newest(world, from, to).id });
@@ -32,26 +34,29 @@ function deliver(world: World, from: number, to: number): void {
 const newest = (world: World, from: number, to: number) =>
   messagesInFlight(world).findLast((message) => message.from === from && message.to === to)!;
 
-test('a refused append is called by the rule that refused it: AE-2 for the log', () => {
-  const world = led([[1, 1], [1], [1, 1]]);
+test('classifies an AppendEntries that fails the consistency check (AE-2) as a mismatch', () => {
+  const world = worldWithLeader([[1, 1], [1], [1, 1]]);
   deliver(world, 1, 2);
   expect(messageKind(newest(world, 2, 1))).toBe('mismatch');
 });
 
-test.each([0, 5 * MS])('and AE-1 for the old term, whatever the log holds, with a disk that takes %i µs', (latency) => {
-  const world = led([[1, 1], [1], [1]], latency);
-  executeCommand(world, 'timeout', { server: 3 });
-  executeCommand(world, 'timeout', { server: 3 });
-  deliver(world, 1, 3);
-  while (world.nodes[2]!.writes.length > 0) executeCommand(world, 'completeWrite', { server: 3 });
-  expect(messageKind(newest(world, 3, 1))).toBe('oldTerm');
-});
+test.each([0, 5 * MS])(
+  'classifies a rejection for a stale term (AE-1) as oldTerm, with a disk latency of %i µs',
+  (latency) => {
+    const world = worldWithLeader([[1, 1], [1], [1]], latency);
+    executeCommand(world, 'timeout', { server: 3 });
+    executeCommand(world, 'timeout', { server: 3 });
+    deliver(world, 1, 3);
+    while (world.nodes[2]!.writes.length > 0) executeCommand(world, 'completeWrite', { server: 3 });
+    expect(messageKind(newest(world, 3, 1))).toBe('oldTerm');
+  },
+);
 
-test('a part of a snapshot that a newer term refuses is not said to be stored', () => {
-  const envelope = newest(led([[1], [1], [1]]), 1, 2);
-  const answer = { type: 'InstallSnapshotResponse', term: 3, lastIncludedIndex: 1, offset: 0 } as const;
+test('classifies InstallSnapshot replies as a stale term, a received chunk or an installed snapshot', () => {
+  const envelope = newest(worldWithLeader([[1], [1], [1]]), 1, 2);
+  const reply = { type: 'InstallSnapshotResponse', term: 3, lastIncludedIndex: 1, offset: 0 } as const;
   const kindOf = (rest: { received: number; installed: boolean; oldTerm: boolean }) =>
-    messageKind({ ...envelope, body: { ...answer, ...rest } });
+    messageKind({ ...envelope, body: { ...reply, ...rest } });
   expect(kindOf({ received: 0, installed: false, oldTerm: true })).toBe('oldTerm');
   expect(kindOf({ received: 4, installed: false, oldTerm: false })).toBe('snapshotPart');
   expect(kindOf({ received: 8, installed: true, oldTerm: false })).toBe('stored');

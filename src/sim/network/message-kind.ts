@@ -2,7 +2,7 @@ import type { Term } from '../../raft/core/types.ts';
 import type { Envelope } from '../state/envelope.ts';
 import type { MessageKind, MessageSummary } from '../state/types.ts';
 
-/** What a message is to the eye. Of a refused AppendEntries the rule that refused it decides: AE-1 or AE-2. */
+/** Classifies a message for display. An AppendEntries rejection is either `oldTerm` (AE-1) or `mismatch` (AE-2). */
 export function messageKind({ body }: Pick<Envelope, 'body'>): MessageKind {
   switch (body.type) {
     case 'RequestVoteRequest':
@@ -43,7 +43,7 @@ export function summarizeMessage(envelope: Envelope): MessageSummary {
 export const clientOfMessage = ({ body }: Envelope): Pick<MessageSummary, 'client'> =>
   'client' in body ? { client: body.client } : {};
 
-/** The term that a message carries; 0 for the clients'. */
+/** Returns the term that a message carries, or 0 for client messages. */
 export function messageTerm({ body }: Envelope): Term {
   return 'term' in body ? body.term : 0;
 }

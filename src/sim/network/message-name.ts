@@ -1,4 +1,4 @@
-/** The name of a message in a sentence, which means more to a reader than its id. */
+/** Names messages for use in sentences, where a description is clearer than an id. */
 import type { ServerId } from '../../raft/core/types.ts';
 import { FIRST_CLIENT } from '../commands/params.ts';
 import { CLIENT, type MessageKind, type MessageSummary } from '../state/types.ts';
@@ -25,14 +25,14 @@ const NOUNS: Readonly<Record<MessageKind, string>> = {
   clientAnswer: 'response',
 };
 
-const end = (id: ServerId, client = FIRST_CLIENT): string => (id === CLIENT ? `C${client}` : `S${id}`);
+const endpointName = (id: ServerId, client = FIRST_CLIENT): string => (id === CLIENT ? `C${client}` : `S${id}`);
 
 /** "S1’s RequestVote to S4", "S3’s vote for S1". */
 export function messageName({ kind, from, to, client }: MessageSummary): string {
-  return `${end(from, client)}’s ${NOUNS[kind]} ${kind === 'voteGranted' || kind === 'preVoteGranted' ? 'for' : 'to'} ${end(to, client)}`;
+  return `${endpointName(from, client)}’s ${NOUNS[kind]} ${kind === 'voteGranted' || kind === 'preVoteGranted' ? 'for' : 'to'} ${endpointName(to, client)}`;
 }
 
-/** Without the recipient: "S1’s RequestVote". */
+/** The message's name without its recipient: "S1’s RequestVote". */
 export function shortMessageName({ kind, from, client }: MessageSummary): string {
-  return `${end(from, client)}’s ${NOUNS[kind]}`;
+  return `${endpointName(from, client)}’s ${NOUNS[kind]}`;
 }

@@ -14,7 +14,7 @@ import {
 import { followerOf, leaderOf, runWith, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 
-/** A world with the four requests of an election under way. */
+/** Returns a world with four RequestVote requests in flight. */
 function election(): World {
   const world = settledWorld();
   executeCommand(world, 'timeout', { server: followerOf(world) });
@@ -22,7 +22,7 @@ function election(): World {
 }
 const requests = (world: World) => messagesInFlight(world).filter(({ body }) => body.type === 'RequestVoteRequest');
 
-describe('dials', () => {
+describe('network settings', () => {
   test('latency and jitter bound how long a message takes', () => {
     const world = createWorld(runWith({ latency: 20 * MS, jitter: 3 * MS }));
     const times = new Set<number>();
@@ -35,13 +35,13 @@ describe('dials', () => {
     expect(times.size).toBeGreaterThan(50);
   });
 
-  test('without latency nothing takes time, and time goes on all the same', () => {
+  test('time still advances and a leader is elected with zero latency', () => {
     const world = createWorld(runWith({ latency: 0, jitter: 0 }));
     expect(advanceTo(world, 1000 * MS)).toBeLessThan(1000);
     expect(leaderOf(world)).not.toBe(0);
   });
 
-  test.each([0, 250, 1000])('a loss of %i in a thousand loses about so many', (loss) => {
+  test.each([0, 250, 1000])('a loss rate of %i per thousand drops about that share of messages', (loss) => {
     const history = createHistory(runWith({ loss }));
     advance(history, 30_000 * MS);
     const rows = listEvents(history, { filter: 'all', limit: 1e6 }).rows.filter(({ message }) => message > 0);
@@ -51,20 +51,20 @@ describe('dials', () => {
     expect(rows.length).toBeGreaterThan(300);
   });
 
-  test('a duplicate is a message of its own that names its original, and arrives in its own time', () => {
+  test('a duplicate is a separate message that refers to its original', () => {
     const world = createWorld(runWith({ duplication: 1000 }));
     advanceTo(world, 168 * MS);
-    const flying = messagesInFlight(world);
-    const copies = flying.filter(({ duplicateOf }) => duplicateOf > 0);
-    expect(copies.length).toBe(flying.length / 2);
+    const inFlight = messagesInFlight(world);
+    const copies = inFlight.filter(({ duplicateOf }) => duplicateOf > 0);
+    expect(copies.length).toBe(inFlight.length / 2);
     for (const { duplicateOf, body, from, to } of copies) {
-      expect(flying.find(({ id }) => id === duplicateOf)).toMatchObject({ body, from, to });
+      expect(inFlight.find(({ id }) => id === duplicateOf)).toMatchObject({ body, from, to });
     }
   });
 });
 
 describe('links', () => {
-  test('a cut stops what is on its way, and what is sent later, one way only if so wanted', () => {
+  test('a one-way cut drops messages in flight and later ones, only in that direction', () => {
     const world = election();
     const first = requests(world).find((message) => message.to !== leaderOf(world));
     const { from, to } = first!;
@@ -81,7 +81,7 @@ describe('links', () => {
     expect(requests(world).some((message) => message.from === from && message.to === to)).toBe(true);
   });
 
-  test('a link that is cut both ways is healed one way, and the way back stays cut', () => {
+  test('healing one direction of a cut link leaves the other direction cut', () => {
     const world = settledWorld();
     executeCommand(world, 'cut', { a: 1, b: 2 });
     expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).refusal).toBeNull();
@@ -89,7 +89,7 @@ describe('links', () => {
     expect(executeCommand(world, 'healOneWay', { from: 1, to: 2 }).refusal?.reason).toBe('wayIsOpen');
   });
 
-  test('a partition replaces the one before; whoever is not named is on one more side', () => {
+  test('a partition replaces the previous one, and unlisted servers form one more side', () => {
     const world = settledWorld();
     expect(partitionSides(world)).toEqual([]);
     executeCommand(world, 'partition', { sides: [[1, 2]] });
@@ -125,7 +125,7 @@ describe('links', () => {
 });
 
 describe('a message in flight', () => {
-  test('is dropped', () => {
+  test('can be dropped', () => {
     const world = election();
     const [first] = requests(world);
     const event = executeCommand(world, 'drop', { message: first!.id });
@@ -133,14 +133,14 @@ describe('a message in flight', () => {
     expect(executeCommand(world, 'drop', { message: first!.id }).refusal!.reason).toBe('messageGone');
   });
 
-  test('is delayed', () => {
+  test('can be delayed', () => {
     const world = election();
     const [first] = requests(world);
     executeCommand(world, 'delay', { message: first!.id, by: 80 * MS });
     expect(messageInFlight(world, first!.id)!.deliverAt).toBe(first!.deliverAt + 80 * MS);
   });
 
-  test('is held, and goes on when released', () => {
+  test('can be held and released', () => {
     const world = election();
     const [first] = requests(world);
     executeCommand(world, 'hold', { message: first!.id });
@@ -151,7 +151,7 @@ describe('a message in flight', () => {
     expect(messageInFlight(world, first!.id)!.deliverAt).toBe(world.now + 5 * MS);
   });
 
-  test('is delivered now', () => {
+  test('can be delivered immediately', () => {
     const world = election();
     const [first] = requests(world);
     const event = executeCommand(world, 'deliver', { message: first!.id });
@@ -159,7 +159,7 @@ describe('a message in flight', () => {
     expect(event.fired.map(({ rule }) => rule)).toContain('TM-1');
   });
 
-  test('is duplicated', () => {
+  test('can be duplicated', () => {
     const world = election();
     const [first] = requests(world);
     executeCommand(world, 'duplicate', { message: first!.id });

@@ -1,4 +1,4 @@
-/** The network: draws a message's fate when it is sent, and carries it. */
+/** The simulated network. A message's latency, loss and duplication are drawn when it is sent. */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { SimClient } from '../state/clients.ts';
 import { clientOfEnvelope, type Envelope, type MessageFate } from '../state/envelope.ts';
@@ -10,11 +10,11 @@ import { CLIENT, type MessageId, type Micros } from '../state/types.ts';
 import { linkIndex, type World } from '../state/world.ts';
 
 /**
- * Sends `body` now. One counter per directed link serves all its streams, so moving one dial changes what that dial
- * means for each message and nothing else. Clients hold connections, on which nothing is duplicated.
- * `later`: what its sender takes before it is on its way.
+ * Sends a message. All random streams of a directed link share one counter, so changing one setting doesn't reshuffle
+ * the other draws. Client messages are never duplicated, because clients use connections. `sendDelay` is the time
+ * before the message leaves the sender.
  */
-export function transmit(world: World, from: ServerId, to: ServerId, body: Envelope['body'], later = 0): void {
+export function transmit(world: World, from: ServerId, to: ServerId, body: Envelope['body'], sendDelay = 0): void {
   const link = linkIndex(world, from, to);
   const counter = world.sentOn[link]!++;
   if (world.cut[link] === 1 || ((from === CLIENT || to === CLIENT) && isClientCut(world, { from, to, body }))) {
@@ -32,7 +32,7 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
     world,
     from,
     to,
-    world.now + later + latency(world, RandomPurpose.latency, from, to, counter),
+    world.now + sendDelay + latency(world, RandomPurpose.latency, from, to, counter),
     fate,
     0,
     body,
@@ -44,7 +44,7 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
     to !== CLIENT &&
     drawChance(world, RandomPurpose.duplication, from, to, counter, duplication)
   ) {
-    const arrival = world.now + later + latency(world, RandomPurpose.duplicateLatency, from, to, counter);
+    const arrival = world.now + sendDelay + latency(world, RandomPurpose.duplicateLatency, from, to, counter);
     scheduleDelivery(world, createEnvelope(world, from, to, arrival, 'arrive', envelope.id, body));
   }
 }
@@ -52,8 +52,8 @@ export function transmit(world: World, from: ServerId, to: ServerId, body: Envel
 function isLost(world: World, from: ServerId, to: ServerId, counter: number): boolean {
   const { loss } = world.dials;
   if (loss > 0 && drawChance(world, RandomPurpose.loss, from, to, counter, loss)) return true;
-  const poor = findDegradedLink(world, from, to);
-  return poor !== undefined && drawChance(world, RandomPurpose.flakyLink, from, to, counter, poor.loss * 10);
+  const degraded = findDegradedLink(world, from, to);
+  return degraded !== undefined && drawChance(world, RandomPurpose.flakyLink, from, to, counter, degraded.loss * 10);
 }
 
 function isClientCut({ clients }: World, envelope: Pick<Envelope, 'from' | 'to' | 'body'>): boolean {
@@ -65,7 +65,7 @@ function scheduleDelivery(world: World, envelope: Envelope): void {
   enqueue(world.queue, envelope.deliverAt, world.seq++, DueKind.message, 0, envelope);
 }
 
-/** Gives a message in flight another arrival; Infinity holds it. */
+/** Changes the arrival time of a message in flight. Infinity holds the message. */
 export function rescheduleMessage(world: World, envelope: Envelope, deliverAt: Micros): void {
   removeFromFlight(world, envelope.id);
   const held = deliverAt === Infinity;
@@ -78,14 +78,14 @@ export function rescheduleMessage(world: World, envelope: Envelope, deliverAt: M
   else scheduleDelivery(world, changed);
 }
 
-/** The user takes the clock: everything in flight waits, whatever its fate was. */
+/** Holds all messages in flight for the manual clock, including those that would have been lost. */
 export function holdAllMessages(world: World): void {
   const { queue } = world;
   world.held = messagesInFlight(world).map((envelope) => ({ ...envelope, deliverAt: Infinity, fate: 'held' }));
   removeWhere(queue, (slot) => isInFlight(queue, slot));
 }
 
-/** The clock runs again: everything that is held sets out now and arrives, after a latency drawn afresh. */
+/** Sends all held messages after a switch to the automatic clock. Each gets a new latency, and none is lost. */
 export function sendAllHeld(world: World): void {
   const held = world.held.sort((a, b) => a.id - b.id);
   world.held = [];
@@ -97,7 +97,7 @@ export function sendAllHeld(world: World): void {
   }
 }
 
-/** Sends a copy on its own way from now on: the user's duplicate. */
+/** Sends a copy of a message with its own latency, for the Duplicate command. */
 export function sendDuplicate(world: World, original: Envelope): void {
   const { from, to, body, id } = original;
   const counter = world.sentOn[linkIndex(world, from, to)]!++;
@@ -109,13 +109,13 @@ export function sendDuplicate(world: World, original: Envelope): void {
   else scheduleDelivery(world, copy);
 }
 
-/** Cuts a directed link: what is under way on it stops now, each message as an event of its own. */
+/** Cuts one direction of a link. Each message in flight on it is lost immediately, in a separate event. */
 export function cutLink(world: World, from: ServerId, to: ServerId): void {
   world.cut[linkIndex(world, from, to)] = 1;
   stopMessages(world, (envelope) => envelope.from === from && envelope.to === to);
 }
 
-/** Cuts a client's links to these servers, both ways, and opens its others. */
+/** Cuts the client's links to these servers in both directions, and restores its other links. */
 export function cutClientFrom(world: World, client: SimClient, servers: readonly ServerId[]): void {
   client.cutFrom = servers;
   stopMessages(world, (envelope) => isClientCut(world, envelope));
@@ -132,13 +132,16 @@ export function openLink(world: World, from: ServerId, to: ServerId): void {
   world.cut[linkIndex(world, from, to)] = 0;
 }
 
-/** Open, and neither flaky nor slow. */
+/** Makes one direction of a link fully healthy: not cut, flaky or slow. */
 export function restoreLink(world: World, from: ServerId, to: ServerId): void {
   openLink(world, from, to);
   degradeLink(world, from, to, { loss: 0, delay: 0 });
 }
 
-/** What is on its way or held, by id. A message that waits at a paused server has arrived and is not among them. */
+/**
+ * Returns the traveling and held messages, sorted by id. Messages queued at a paused server have arrived and are not
+ * included.
+ */
 export function messagesInFlight(world: World): Envelope[] {
   const { queue } = world;
   const found = world.held.slice();
@@ -149,13 +152,13 @@ export function messagesInFlight(world: World): Envelope[] {
   return found.sort((a, b) => a.id - b.id);
 }
 
-/** What has arrived at a server that is paused, or was until just now, and has not been handled. */
+/** Returns the messages that arrived while the server was paused and that it has not handled yet. */
 export function messagesWaiting({ queue }: World, { id, inbox }: SimNode): Envelope[] {
   const found = inbox.flatMap(({ envelope }) => envelope ?? []);
   for (let i = 0; i < queue.size; i++) {
     const slot = queue.heap[i]!;
-    const isBack = queue.kind[slot] === DueKind.message && queue.data[slot] === FROM_INBOX;
-    if (isBack && queue.envelope[slot]!.to === id) found.push(queue.envelope[slot]!);
+    const isRequeued = queue.kind[slot] === DueKind.message && queue.data[slot] === FROM_INBOX;
+    if (isRequeued && queue.envelope[slot]!.to === id) found.push(queue.envelope[slot]!);
   }
   return found;
 }
@@ -177,7 +180,10 @@ export function messageInFlight({ queue, held }: World, id: MessageId): Envelope
   return held.find((envelope) => envelope.id === id) ?? null;
 }
 
-/** Whether a slot in use is a message that has not arrived; one that a resume has put back had. */
+/**
+ * Whether a queue slot holds a message that has not arrived. Messages requeued from an inbox on resume have already
+ * arrived.
+ */
 function isInFlight({ kind, data }: EventQueue, slot: number): boolean {
   return kind[slot] === DueKind.message && data[slot] !== FROM_INBOX;
 }
@@ -212,12 +218,12 @@ function createEnvelope(
 
 function latency(world: World, purpose: RandomPurpose, from: ServerId, to: ServerId, counter: number): Micros {
   const { latency, jitter } = world.dials;
-  const least = latency + (findDegradedLink(world, from, to)?.delay ?? 0);
-  if (jitter === 0) return least;
-  return least + scaleRandom(drawRandom(world.run.seed, streamOf(purpose, from, to), counter), jitter);
+  const minLatency = latency + (findDegradedLink(world, from, to)?.delay ?? 0);
+  if (jitter === 0) return minLatency;
+  return minLatency + scaleRandom(drawRandom(world.run.seed, streamOf(purpose, from, to), counter), jitter);
 }
 
-/** True in `perMille` of a thousand draws. */
+/** Returns true with a probability of `perMille` / 1000. */
 function drawChance(
   world: World,
   purpose: RandomPurpose,
@@ -230,8 +236,8 @@ function drawChance(
 }
 
 /**
- * The groups of servers that can still reach each other, directly or through others and be it one way only; empty
- * when that is all of them, so that there is no partition.
+ * Returns the groups of servers that are connected, directly or through other servers, in at least one direction.
+ * Returns an empty list if there is only one group, which means no partition.
  */
 export function partitionSides(world: World): readonly (readonly ServerId[])[] {
   const ids = world.nodes.map(({ id }) => id);

@@ -9,12 +9,12 @@ import { simulateClientRun, type ClientRunOptions, SAFE_READ_MODES } from './cli
 const BATCH = 50;
 
 test.each(Array.from({ length: cases(2) }, (_, i) => 1 + i * BATCH))(
-  'with safe ways of reading and retrying every history is linearizable, and reads are answered: seeds from %i',
+  'with safe read modes and retries, every history is linearizable and reads get responses (seeds from %i)',
   (from) => {
     const seen = new Set<string | null>();
     for (let seed = from; seed < from + BATCH; seed++) {
       const { violations, missing, verdict, operations } = simulateClientRun(seed);
-      // `npm run raftarium -- swarm --reads safe --seeds <seed>` gives a link that opens the run.
+      // `npm run raftarium -- swarm --reads safe --seeds <seed>` prints a link to the run.
       expect([seed, violations, missing, verdict.kind]).toEqual([seed, [], '', 'linearizable']);
       for (const { way, remark, outcome } of operations) seen.add(way).add(remark).add(outcome);
     }
@@ -24,21 +24,21 @@ test.each(Array.from({ length: cases(2) }, (_, i) => 1 + i * BATCH))(
 
 const UNSAFE: [string, ClientRunOptions][] = [
   ['reads from any server', { reads: ['any'] }],
-  ['reads from whoever thinks it leads', { reads: ['leader'] }],
-  ['leases under bad clocks', { reads: ['lease'], badClocks: true }],
+  ['local reads at a leader', { reads: ['leader'] }],
+  ['leases with unbounded clock drift', { reads: ['lease'], badClocks: true }],
   ['retries without sessions', { retrying: 'blind' }],
 ];
-for (const off of Object.keys(CLIENT_MUTANTS) as (keyof typeof CLIENT_MUTANTS)[])
-  UNSAFE.push([off, { unsafe: [off], reads: ['lease'] }]);
+for (const brokenRule of Object.keys(CLIENT_MUTANTS) as (keyof typeof CLIENT_MUTANTS)[])
+  UNSAFE.push([brokenRule, { unsafe: [brokenRule], reads: ['lease'] }]);
 
-test.each(UNSAFE)('a client is misled somewhere, though all five properties hold: %s', (_, options) => {
-  let life = simulateClientRun(1, options);
-  for (let seed = 2; seed <= 300 && life.verdict.kind === 'linearizable'; seed++)
-    life = simulateClientRun(seed, options);
-  expect([life.verdict.kind, life.violations]).toEqual(['notLinearizable', []]);
+test.each(UNSAFE)('some history is not linearizable, although all five safety properties hold: %s', (_, options) => {
+  let result = simulateClientRun(1, options);
+  for (let seed = 2; seed <= 300 && result.verdict.kind === 'linearizable'; seed++)
+    result = simulateClientRun(seed, options);
+  expect([result.verdict.kind, result.violations]).toEqual(['notLinearizable', []]);
 });
 
-test('no read of a safe way is marked as stale, whatever is repeated or expires', () => {
+test('no read in a safe mode is marked as stale, even with cached responses and expired sessions', () => {
   for (let seed = 1; seed <= 30; seed++) {
     const { run, now } = simulateClientRun(seed, { retrying: 'sessions' });
     const world = createWorld(run);

@@ -1,6 +1,6 @@
 /**
- * Random lives as clients see them: several write and read through every fault, and their history is checked. A life keeps
- * to what its ways of reading and retrying assume, so that the safe ones must pass.
+ * Random runs in which several clients write and read during faults, followed by a linearizability check. A run
+ * respects the assumptions of its read modes and retry policy, so the safe ones must always pass.
  */
 import { checkHistory, type LinearizabilityVerdict } from '../../linearizability/index.ts';
 import type { ServerId } from '../../raft/core/types.ts';
@@ -26,18 +26,18 @@ import { healAllFaults, type LivenessFailure, TIME_TO_ELECT } from './liveness.t
 import { changeMembershipRandomly, executeWithRandomArgs } from './random-commands.ts';
 import { createRandomSource, pickRandom, type RandomSource } from './random-source.ts';
 
-/** What a client does about a write whose outcome is unknown: nothing, or it sends it again, with a session or without. */
+/** Whether a client retries a write with an unknown outcome: not at all, with a session, or without one ('blind'). */
 export const RETRY_POLICIES = ['none', 'sessions', 'blind'] as const;
 export type RetryPolicy = (typeof RETRY_POLICIES)[number];
 
 export const SAFE_READ_MODES: readonly ReadModeId[] = READ_MODES.filter(({ isSafe }) => isSafe).map(({ id }) => id);
 
 export interface ClientRunOptions extends RandomRunOptions {
-  /** Each life mixes some of these; all safe ways unless said. */
+  /** The read modes that each run draws from. Defaults to all safe modes. */
   readonly reads?: readonly ReadModeId[];
-  /** Without it each life draws one of the two that are safe. */
+  /** By default, each run draws one of the two safe policies. */
   readonly retrying?: RetryPolicy;
-  /** Clocks drift, stop and jump even where there are leases. */
+  /** Lets clocks drift, stop and jump even in runs that use leases. */
   readonly badClocks?: boolean;
 }
 
@@ -48,42 +48,42 @@ export interface ClientRunResult extends RandomRunResult {
 
 export function simulateClientRun(seed: number, options: ClientRunOptions = {}): ClientRunResult {
   const { steps = 60, reads = SAFE_READ_MODES, badClocks = false, watch } = options;
-  const dice = createRandomSource(seed);
-  const ways = [pickRandom(reads, dice), pickRandom(reads, dice)];
-  const world = createWorld(randomClientRun(seed, dice, ways, options));
-  const breaksClocks = badClocks || !ways.includes('lease');
-  const changesMembers = dice(3) === 0;
+  const random = createRandomSource(seed);
+  const modes = [pickRandom(reads, random), pickRandom(reads, random)];
+  const world = createWorld(randomClientRun(seed, random, modes, options));
+  const breaksClocks = badClocks || !modes.includes('lease');
+  const changesMembers = random(3) === 0;
   for (let step = 0; step < steps; step++) {
-    advanceTo(world, world.now + dice(1 << (12 + dice(7))));
-    if (changesMembers && dice(5) === 0) changeMembershipRandomly(world, dice, breaksClocks);
-    else injectFault(world, dice, ways, breaksClocks);
-    readAtEveryLeader(world, dice, ways);
+    advanceTo(world, world.now + random(1 << (12 + random(7))));
+    if (changesMembers && random(5) === 0) changeMembershipRandomly(world, random, breaksClocks);
+    else injectFault(world, random, modes, breaksClocks);
+    readAtEveryLeader(world, random, modes);
     watch?.(world);
   }
   healAllFaults(world, (name, args) => {
     executeCommand(world, name, args);
   });
-  // Removed servers may go on disturbing (MC-12), and then no answer is promised.
-  const missing = answersReads(world, ways) || changesMembers ? '' : 'read';
+  // Removed servers may keep disrupting the cluster (MC-12), so responses are not guaranteed after membership changes.
+  const missing = answersReads(world, modes) || changesMembers ? '' : 'read';
   return clientRunResult(world, missing);
 }
 
-/** One random fault that clients reading in these ways must tolerate. */
+/** Injects one random fault that clients using these read modes must tolerate. */
 export function injectFault(
   world: World,
-  dice: RandomSource,
-  ways: readonly ReadModeId[],
+  random: RandomSource,
+  modes: readonly ReadModeId[],
   breaksClocks: boolean,
 ): void {
-  if (dice(9) === 0) replaceLeader(world, dice, pickRandom(ways, dice), breaksClocks);
-  else executeRandomFault(world, dice, breaksClocks ? [...FAULTS, ...CLOCK_FAULTS] : FAULTS);
+  if (random(9) === 0) replaceLeader(world, random, pickRandom(modes, random), breaksClocks);
+  else executeRandomFault(world, random, breaksClocks ? [...FAULTS, ...CLOCK_FAULTS] : FAULTS);
 }
 
 /** Without these reads, clients would soon stop contacting a partitioned leader. */
-export function readAtEveryLeader(world: World, dice: RandomSource, ways: readonly ReadModeId[]): void {
+export function readAtEveryLeader(world: World, random: RandomSource, modes: readonly ReadModeId[]): void {
   for (const { id, server } of world.nodes) {
     if (server.volatile.role.name === 'leader')
-      executeCommand(world, 'read', { key: 'xyz'[dice(2)]!, way: pickRandom(ways, dice), target: id });
+      executeCommand(world, 'read', { key: 'xyz'[random(2)]!, way: pickRandom(modes, random), target: id });
   }
 }
 
@@ -96,23 +96,23 @@ export function clientRunResult(world: World, missing: LivenessFailure): ClientR
 
 export function randomClientRun(
   seed: number,
-  dice: RandomSource,
-  ways: readonly ReadModeId[],
-  wanted: ClientRunOptions,
+  random: RandomSource,
+  modes: readonly ReadModeId[],
+  options: ClientRunOptions,
 ): Run {
-  const { servers, on, unsafe = [], retrying = dice(2) === 0 ? 'none' : 'sessions' } = wanted;
-  const run = randomRun(seed, dice, servers, on);
-  const dials = toRunSettings({
+  const { servers, on, unsafe = [], retrying = random(2) === 0 ? 'none' : 'sessions' } = options;
+  const run = randomRun(seed, random, servers, on);
+  const settings = toRunSettings({
     ...run.options.dials,
-    clients: 2 + dice(4),
-    writeRate: 5 + dice(20),
-    readRate: 5 + dice(40),
-    clientTimeout: 50_000 + dice(300_000),
-    retries: retrying === 'none' ? 0 : 1 + dice(4),
-    mostSessions: 2 + dice(10),
+    clients: 2 + random(4),
+    writeRate: 5 + random(20),
+    readRate: 5 + random(40),
+    clientTimeout: 50_000 + random(300_000),
+    retries: retrying === 'none' ? 0 : 1 + random(4),
+    mostSessions: 2 + random(10),
   });
-  const clients = { reads: ways[0]!, sessions: retrying === 'sessions', leases: ways.includes('lease') };
-  const parsed = parseRun({ ...run, options: { ...run.options, ...clients, dials, unsafe } });
+  const clients = { reads: modes[0]!, sessions: retrying === 'sessions', leases: modes.includes('lease') };
+  const parsed = parseRun({ ...run, options: { ...run.options, ...clients, dials: settings, unsafe } });
   if (!parsed.ok) throw new Error(parsed.problem);
   return parsed.run;
 }
@@ -130,13 +130,13 @@ const FAULTS: readonly CommandName[] = [
   'delay',
   'compact',
 ];
-/** A lease assumes that none of these happens (LL-2). A timer that is made to run out is a clock that jumps. */
+/** Leases assume that none of these happens (LL-2). Forcing a timeout is equivalent to a clock jump. */
 const CLOCK_FAULTS: readonly CommandName[] = ['drift', 'pause', 'timeout', 'silence'];
 
-function executeRandomFault(world: World, dice: RandomSource, faults: readonly CommandName[]): void {
-  const server = 1 + dice(world.nodes.length - 1);
+function executeRandomFault(world: World, random: RandomSource, faults: readonly CommandName[]): void {
+  const server = 1 + random(world.nodes.length - 1);
   const leader = newestLeader(world)?.id ?? server;
-  switch (dice(11)) {
+  switch (random(11)) {
     case 0:
     case 1:
       return healClientFaults(world);
@@ -149,34 +149,34 @@ function executeRandomFault(world: World, dice: RandomSource, faults: readonly C
       executeCommand(world, 'transfer', { server: leader, to: server });
       return;
     case 5:
-      // Within the drift that a lease allows for.
-      executeCommand(world, 'drift', { server, rate: ACCURATE_CLOCK.rate + dice(world.dials.driftBound / 10) });
+      // Stay within the drift bound that leases assume.
+      executeCommand(world, 'drift', { server, rate: ACCURATE_CLOCK.rate + random(world.dials.driftBound / 10) });
       return;
     case 6:
-      return duplicateSome(world, dice);
+      return duplicateRandomMessage(world, random);
     default:
-      return executeWithRandomArgs(world, pickRandom(faults, dice), dice);
+      return executeWithRandomArgs(world, pickRandom(faults, random), random);
   }
 }
 
 /**
- * A rival stands for election while the others have just answered the leader. As soon as a new leader has answered a write,
- * the old one is asked for that key. Chance alone hardly fits all that into one lease.
+ * Makes a rival start an election just after the other servers have acknowledged the leader. As soon as a new leader
+ * has completed a write, the key is read from the old leader. Random faults rarely fit all of this into one lease.
  */
-function replaceLeader(world: World, dice: RandomSource, way: ReadModeId, breaksClocks: boolean): void {
+function replaceLeader(world: World, random: RandomSource, way: ReadModeId, breaksClocks: boolean): void {
   healClientFaults(world);
   const old = newestLeader(world);
-  const rival = pickRandom(world.nodes, dice);
+  const rival = pickRandom(world.nodes, random);
   if (old === null || old === rival) return;
-  // A rival that has missed a write cannot win.
+  // Stop the writes, because a rival that has missed one can't win.
   const { writeRate } = world.dials;
   executeCommand(world, 'setDial', { dial: 'writeRate', value: 0 });
   advanceTo(world, world.now + world.dials.electionTimeoutMin);
   executeCommand(world, 'cut', { a: old.id, b: rival.id });
   advanceUntil(world, () => rival.server.volatile.role.name !== 'follower');
   executeCommand(world, 'partition', { sides: [[old.id]] });
-  if (breaksClocks) executeCommand(world, 'drift', { server: old.id, rate: 10 + dice(90) });
-  if (dice(1) === 0)
+  if (breaksClocks) executeCommand(world, 'drift', { server: old.id, rate: 10 + random(90) });
+  if (random(1) === 0)
     for (const node of world.nodes) if (node !== old && node !== rival) crashAndRestart(world, node.id);
   advanceUntil(world, () => (newestLeader(world) ?? old) !== old);
   const id = world.clients.nextOperation;
@@ -186,10 +186,10 @@ function replaceLeader(world: World, dice: RandomSource, way: ReadModeId, breaks
   executeCommand(world, 'setDial', { dial: 'writeRate', value: writeRate });
 }
 
-/** For one election timeout at most. */
-function advanceUntil(world: World, holds: () => boolean): void {
+/** Runs until `isDone` returns true, but for at most one election timeout. */
+function advanceUntil(world: World, isDone: () => boolean): void {
   const end = world.now + world.dials.electionTimeoutMax;
-  while (world.now < end && !holds()) advanceTo(world, end, 1);
+  while (world.now < end && !isDone()) advanceTo(world, end, 1);
 }
 
 function crashAndRestart(world: World, server: ServerId): void {
@@ -203,25 +203,28 @@ export function healClientFaults(world: World): void {
     if (status !== 'up') executeCommand(world, status === 'down' ? 'restart' : 'resume', { server: id });
 }
 
-/** The copy of a client's request is as good as a retry, so it needs a session. */
-function duplicateSome(world: World, dice: RandomSource): void {
-  const flying = messagesInFlight(world).filter(
+/** Duplicates a random message. A duplicated client request acts like a retry, so it is allowed only with sessions. */
+function duplicateRandomMessage(world: World, random: RandomSource): void {
+  const inFlight = messagesInFlight(world).filter(
     ({ body }) => body.type !== 'ClientRequest' || world.options.sessions === true,
   );
-  if (flying.length > 0) executeCommand(world, 'duplicate', { message: pickRandom(flying, dice).id });
+  if (inFlight.length > 0) executeCommand(world, 'duplicate', { message: pickRandom(inFlight, random).id });
 }
 
-/** Without a no-op a new leader's reads wait for a write (RI-1), so there is one. */
-function answersReads(world: World, ways: readonly ReadModeId[]): boolean {
+/**
+ * Whether a read in each mode gets a response. It also sends a write, because without a no-op entry a new leader can't
+ * serve reads until it has committed an entry in its term (RI-1).
+ */
+function answersReads(world: World, modes: readonly ReadModeId[]): boolean {
   advanceTo(world, world.now + TIME_TO_ELECT / 2);
   // Retries can leave hundreds of entries, which may be repaired and sent one at a time.
   for (let i = 0; i < 10 && world.clients.open.length > 0; i++) advanceTo(world, world.now + TIME_TO_ELECT);
   const first = world.clients.nextOperation;
-  for (const way of ways) executeCommand(world, 'read', { key: 'n', way });
+  for (const way of modes) executeCommand(world, 'read', { key: 'n', way });
   executeCommand(world, 'write', { key: 'last', value: 'word' });
   advanceTo(world, world.now + TIME_TO_ELECT / 2);
   const answered = toArray(world.clients.closed).filter(
     ({ id, way, outcome }) => id >= first && way !== null && outcome === 'done',
   );
-  return answered.length === ways.length;
+  return answered.length === modes.length;
 }

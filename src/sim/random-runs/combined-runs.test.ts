@@ -38,7 +38,7 @@ test('one run can combine starting logs, clients, switched options and several n
   expect(seedsFrom(1).some((seed) => combinesAll(simulateCombinedRun(seed)))).toBe(true);
 });
 
-describe('combined runs find a bug that is put in', () => {
+describe('combined runs detect an injected bug:', () => {
   const finds = (isFailure: (result: CombinedRunResult) => boolean) =>
     seedsFrom(1).some((seed) => isFailure(simulateCombinedRun(seed)));
 

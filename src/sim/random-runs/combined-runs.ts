@@ -43,39 +43,39 @@ export interface CombinedRunResult extends ClientRunResult {
 
 export function simulateCombinedRun(seed: number, options: ClientRunOptions = {}): CombinedRunResult {
   const { steps = 60, reads = SAFE_READ_MODES, badClocks = false, on, watch } = options;
-  const dice = createRandomSource(seed);
-  const ways = [pickRandom(reads, dice), pickRandom(reads, dice)];
-  const run = randomClientRun(seed, dice, ways, options);
-  const world = createWorld(dice(2) === 0 ? run : { ...run, initial: randomStart(run, dice) });
+  const random = createRandomSource(seed);
+  const modes = [pickRandom(reads, random), pickRandom(reads, random)];
+  const run = randomClientRun(seed, random, modes, options);
+  const world = createWorld(random(2) === 0 ? run : { ...run, initial: randomStart(run, random) });
   // Leases assume that no clock stops or jumps (LL-2).
-  const breaksClocks = badClocks || !ways.includes('lease');
+  const breaksClocks = badClocks || !modes.includes('lease');
   for (let step = 0; step < steps; step++) {
-    advanceTo(world, world.now + dice(1 << (10 + dice(9))));
-    const action = dice(11);
-    if (action < 2 && on === undefined) switchOption(world, dice, ways);
-    else if (action === 2) changeSetting(world, dice);
-    else if (action === 3) addSeveralServers(world, dice);
-    else if (action === 4) changeMembershipRandomly(world, dice, breaksClocks);
-    else if (action === 5) commandPausedServer(world, dice, breaksClocks);
-    else injectFault(world, dice, ways, breaksClocks);
-    readAtEveryLeader(world, dice, ways);
+    advanceTo(world, world.now + random(1 << (10 + random(9))));
+    const action = random(11);
+    if (action < 2 && on === undefined) switchOption(world, random, modes);
+    else if (action === 2) changeSetting(world, random);
+    else if (action === 3) addSeveralServers(world, random);
+    else if (action === 4) changeMembershipRandomly(world, random, breaksClocks);
+    else if (action === 5) commandPausedServer(world, random, breaksClocks);
+    else injectFault(world, random, modes, breaksClocks);
+    readAtEveryLeader(world, random, modes);
     watch?.(world);
   }
-  const hangs = catchUpHangs(world, dice);
-  const result = clientRunResult(world, hangs ? 'members' : recover(world, dice));
+  const hangs = catchUpHangs(world, random);
+  const result = clientRunResult(world, hangs ? 'members' : recover(world, random));
   return { ...result, pausedActivity: pausedActivityIn(result.run, result.events) };
 }
 
 /** Takes the disks of another short random run, so the starting state is always one that Raft can reach. */
-function randomStart({ seed, options: { servers } }: Run, dice: RandomSource): readonly InitialServer[] {
+function randomStart({ seed, options: { servers } }: Run, random: RandomSource): readonly InitialServer[] {
   const run = defaultRun(seed, servers);
   const world = createWorld(
     { ...run, options: { ...run.options, dials: toRunSettings({ writeRate: 10 }) } },
     { checks: false },
   );
-  for (let step = dice(12); step >= 0; step--) {
-    advanceTo(world, world.now + dice(400_000));
-    executeWithRandomArgs(world, pickRandom(['partition', 'partition', 'timeout', 'healAll'], dice), dice);
+  for (let step = random(12); step >= 0; step--) {
+    advanceTo(world, world.now + random(400_000));
+    executeWithRandomArgs(world, pickRandom(['partition', 'partition', 'timeout', 'healAll'], random), random);
   }
   return world.nodes.map(({ id, durable: { currentTerm, votedFor, log } }) => {
     return { id, currentTerm, votedFor, log: entriesFrom(log, 1, Infinity).map(({ term }) => term) };
@@ -85,12 +85,12 @@ function randomStart({ seed, options: { servers } }: Run, dice: RandomSource): r
 /** `sessions` stays as it is: without sessions, a retry that is already in flight may be executed twice. */
 const SWITCHABLE = OPTION_IDS.filter((id) => id !== 'sessions');
 
-function switchOption(world: World, dice: RandomSource, ways: readonly ReadModeId[]): void {
-  const action = dice(7);
-  if (action === 0) executeCommand(world, 'setPreset', { preset: pickRandom(PRESETS, dice).id });
-  else if (action === 1) executeCommand(world, 'setReads', { way: pickRandom(ways, dice) });
+function switchOption(world: World, random: RandomSource, modes: readonly ReadModeId[]): void {
+  const action = random(7);
+  if (action === 0) executeCommand(world, 'setPreset', { preset: pickRandom(PRESETS, random).id });
+  else if (action === 1) executeCommand(world, 'setReads', { way: pickRandom(modes, random) });
   else {
-    const option = action === 2 ? 'membersAtApply' : pickRandom(SWITCHABLE, dice);
+    const option = action === 2 ? 'membersAtApply' : pickRandom(SWITCHABLE, random);
     executeCommand(world, 'setOption', { option, state: world.options[option] === true ? 'off' : 'on' });
   }
 }
@@ -104,62 +104,66 @@ const SETTINGS = [
   ['compactAfter', 10],
 ] as const;
 
-function changeSetting(world: World, dice: RandomSource): void {
-  const [dial, max] = pickRandom(SETTINGS, dice);
-  executeCommand(world, 'setDial', { dial, value: dice(1) * dice(max) });
+function changeSetting(world: World, random: RandomSource): void {
+  const [setting, max] = pickRandom(SETTINGS, random);
+  executeCommand(world, 'setDial', { dial: setting, value: random(1) * random(max) });
 }
 
 /** Adds two or three voters in one change. Half of the time, one of them crashes before it hears from the leader. */
-function addSeveralServers(world: World, dice: RandomSource, maxServers = MAX_RANDOM_SERVERS): void {
+function addSeveralServers(world: World, random: RandomSource, maxServers = MAX_RANDOM_SERVERS): void {
   const leader = newestLeader(world);
-  const added = Array.from({ length: 2 + dice(1) }, (_, i) => world.nodes.length + 1 + i);
+  const added = Array.from({ length: 2 + random(1) }, (_, i) => world.nodes.length + 1 + i);
   if (leader === null || added.at(-1)! > maxServers) return;
   const { voters, learners } = pendingConfiguration(world, leader.id);
-  const kept = voters.filter(() => dice(4) > 0);
+  const kept = voters.filter(() => random(4) > 0);
   const { refusal } = executeCommand(world, 'changeMembers', { voters: [...kept, ...added], learners });
-  if (refusal === null && dice(1) === 0) executeCommand(world, 'crash', { server: pickRandom(added, dice) });
+  if (refusal === null && random(1) === 0) executeCommand(world, 'crash', { server: pickRandom(added, random) });
 }
 
-/** Commands that could make a server act. The ones left out would wake the server, or break what clients rely on. */
+/**
+ * Commands that could make a server act. The excluded ones would wake the server or break the clients' assumptions.
+ */
 const SERVER_COMMANDS = COMMANDS.filter(
   ({ id, subject }) =>
     (subject === 'server' || subject === 'members') && !['crash', 'restart', 'resume', 'drift'].includes(id),
 );
 
 /** Pauses a server, usually the leader, and issues a random command that is directed at it. */
-function commandPausedServer(world: World, dice: RandomSource, breaksClocks: boolean): void {
-  const { id: server } = (dice(3) > 0 ? newestLeader(world) : null) ?? pickRandom(world.nodes, dice);
-  executeCommand(world, breaksClocks && dice(1) === 0 ? 'pause' : 'stall', { server });
-  const command = pickRandom(SERVER_COMMANDS, dice);
-  const args = randomArgs(world, command, dice);
+function commandPausedServer(world: World, random: RandomSource, breaksClocks: boolean): void {
+  const { id: server } = (random(3) > 0 ? newestLeader(world) : null) ?? pickRandom(world.nodes, random);
+  executeCommand(world, breaksClocks && random(1) === 0 ? 'pause' : 'stall', { server });
+  const command = pickRandom(SERVER_COMMANDS, random);
+  const args = randomArgs(world, command, random);
   // A membership change either names its leader or, with 0, goes to the current one.
-  executeCommand(world, command.id, 'leader' in args ? { ...args, leader: dice(1) * server } : { ...args, server });
-  advanceTo(world, world.now + dice(100_000));
-  if (dice(3) > 0) executeCommand(world, 'resume', { server });
+  executeCommand(world, command.id, 'leader' in args ? { ...args, leader: random(1) * server } : { ...args, server });
+  advanceTo(world, world.now + random(100_000));
+  if (random(3) > 0) executeCommand(world, 'resume', { server });
 }
 
 /**
  * Stops the faults, keeps the clients writing, and adds servers of which one may be dead. A leader that stays in office
  * must finish or abort the catch-up phase.
  */
-function catchUpHangs(world: World, dice: RandomSource): boolean {
+function catchUpHangs(world: World, random: RandomSource): boolean {
   const { writeRate } = world.dials;
   healAllFaults(world, (name, args) => void executeCommand(world, name, args));
   executeCommand(world, 'setDial', { dial: 'writeRate', value: writeRate });
   advanceTo(world, world.now + SECOND);
-  addSeveralServers(world, dice, MAX_RANDOM_SERVERS + 3);
+  addSeveralServers(world, random, MAX_RANDOM_SERVERS + 3);
   const before = catchUpOf(world);
   return before !== null && !awaitReplication(world, () => catchUpOf(world) !== before);
 }
 
-/** Identifies the catch-up phase that the leader is in, or null. Its rounds share one list of servers. */
+/**
+ * Returns a value that identifies the leader's catch-up phase, or null. All rounds of one phase share the same array.
+ */
 function catchUpOf(world: World): readonly ServerId[] | null {
   const role = newestLeader(world)?.server.volatile.role;
   return role?.name === 'leader' && role.extras.catchUp?.isLevel === false ? role.extras.catchUp.servers : null;
 }
 
-function recover(world: World, dice: RandomSource): LivenessFailure {
+function recover(world: World, random: RandomSource): LivenessFailure {
   healClientFaults(world);
   executeCommand(world, 'setDial', { dial: 'writeRate', value: 0 });
-  return checkLiveness(world, dice, true);
+  return checkLiveness(world, random, true);
 }

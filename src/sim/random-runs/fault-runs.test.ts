@@ -7,23 +7,23 @@ import type { CommittedRecord } from '../state/ghost.ts';
 import { toArray } from '../index.ts';
 import { simulateFaultRun } from './fault-runs.ts';
 
-/** Seeds of one test: a failure names them together. */
+/** The number of seeds in each test. */
 const BATCH = 100;
 
-describe('whatever happens, nothing is broken, and a majority that is mended has a leader that stays and commits', () => {
+describe('random faults cause no violation, and after healing a stable leader commits a write', () => {
   const batches = Array.from({ length: cases(3) }, (_, i) => 1 + i * BATCH);
   test.each(batches)('seeds from %i', (from) => {
     for (let seed = from; seed < from + BATCH; seed++) {
       const { violations, missing } = simulateFaultRun(seed);
       const failed = violations.length > 0 || missing !== '';
-      // `npm run raftarium -- swarm --seeds <seed>` gives a link that opens the run.
+      // `npm run raftarium -- swarm --seeds <seed>` prints a link to the run.
       expect(failed ? JSON.stringify({ seed, violations, missing }) : '').toBe('');
     }
   });
 });
 
 test(
-  'the members change in these lives, also by way of both majorities, and some changes end under another leader',
+  'the runs include membership changes, joint consensus, and changes that a later leader commits',
   { tags: ['slow'] },
   () => {
     const seen = { changes: 0, joint: 0, inherited: 0 };
@@ -44,8 +44,8 @@ test(
 );
 
 /**
- * What a swarm this small does not meet: the first two need a coincidence of messages that a scenario arranges, the others
- * cost time or a look and no safety. They have their tests beside the rules.
+ * Broken rules that this few random runs don't catch. The first two need a specific order of messages, which a scenario
+ * sets up. The others cause only delays or harmless oddities. All of them are tested next to their rules.
  */
 const RARE: readonly MutantId[] = [
   'commitsOwnEnd',
@@ -58,8 +58,11 @@ const RARE: readonly MutantId[] = [
   'addsBehind',
 ];
 
-/** Where a look at seeds from 1 on would take long, the seed that shows it. Another one follows if that is so no more. */
-const SHOWN_BY: Partial<Record<MutantId, number>> = {
+/**
+ * The first seed to try, for rules that take long to catch from seed 1. If it stops failing, the search continues from
+ * there.
+ */
+const FIRST_SEED: Partial<Record<MutantId, number>> = {
   forgetsVote: 394,
   countsLateVotes: 76,
   installsOlder: 151,
@@ -72,18 +75,18 @@ const SHOWN_BY: Partial<Record<MutantId, number>> = {
   changesBeforeCommit: 2666,
 };
 
-function caught(off: MutantId): boolean {
-  const first = SHOWN_BY[off] ?? 1;
+function isCaught(brokenRule: MutantId): boolean {
+  const first = FIRST_SEED[brokenRule] ?? 1;
   for (let seed = first; seed < first + 2000; seed++) {
-    const { violations, missing } = simulateFaultRun(seed, { unsafe: [off] });
+    const { violations, missing } = simulateFaultRun(seed, { unsafe: [brokenRule] });
     if (violations.length > 0 || missing !== '') return true;
   }
   return false;
 }
 
-describe('a broken rule is caught', { tags: ['slow'] }, () => {
-  // What only a client notices is for `client-runs.test.ts`.
+describe('random runs catch the broken rule', { tags: ['slow'] }, () => {
+  // Rules that affect only clients are tested in `client-runs.test.ts`.
   test.each(MUTANT_IDS.filter((name) => !RARE.includes(name) && !(name in CLIENT_MUTANTS)))('%s', (name) => {
-    expect(caught(name)).toBe(true);
+    expect(isCaught(name)).toBe(true);
   });
 });

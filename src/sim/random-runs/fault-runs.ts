@@ -31,20 +31,20 @@ export interface RandomRunResult {
   readonly violations: readonly Violation[];
   readonly missing: LivenessFailure;
   readonly events: number;
-  /** Where it ended. */
+  /** The simulated time at which the run ended. */
   readonly now: Micros;
 }
 
 export interface RandomRunOptions {
-  /** Faults and writes, one after the other. */
+  /** The number of random faults and writes. */
   readonly steps?: number;
-  /** Without it a size of 1 to 7 is drawn. */
+  /** The cluster size. By default, a random size from 1 to 7. */
   readonly servers?: number;
   /** Rules that are off in the run. */
   readonly unsafe?: readonly MutantId[];
   /** The options that are on. By default, each run draws its own and switches them as it goes. */
   readonly on?: readonly OptionId[];
-  /** Called after every step; the world may be looked at. */
+  /** Called after every step, to inspect the world. */
   readonly watch?: (world: World) => void;
 }
 
@@ -52,19 +52,19 @@ export function simulateFaultRun(
   seed: number,
   { steps = 60, servers, unsafe = [], on, watch }: RandomRunOptions = {},
 ): RandomRunResult {
-  const dice = createRandomSource(seed);
-  const run = randomRun(seed, dice, servers, on);
+  const random = createRandomSource(seed);
+  const run = randomRun(seed, random, servers, on);
   const world = createWorld(unsafe.length === 0 ? run : { ...run, options: { ...run.options, unsafe } });
-  const possible =
+  const commands =
     on === undefined
       ? FAULT_RUN_COMMANDS
       : FAULT_RUN_COMMANDS.filter(({ id }) => id !== 'setOption' && id !== 'setReads');
-  const changesMembers = dice(1) === 0;
+  const changesMembers = random(1) === 0;
   for (let step = 0; step < steps; step++) {
-    advanceTo(world, world.now + dice(1 << dice(18)));
-    if (changesMembers && dice(3) === 0) changeMembershipRandomly(world, dice);
-    else executeRandomStep(world, dice, possible);
-    maybeResumeClock(world, dice, (name, args) => {
+    advanceTo(world, world.now + random(1 << random(18)));
+    if (changesMembers && random(3) === 0) changeMembershipRandomly(world, random);
+    else executeRandomStep(world, random, commands);
+    maybeResumeClock(world, random, (name, args) => {
       executeCommand(world, name, args);
     });
     watch?.(world);
@@ -72,63 +72,74 @@ export function simulateFaultRun(
   healAllFaults(world, (name, args) => {
     executeCommand(world, name, args);
   });
-  const missing = checkLiveness(world, dice, changesMembers);
+  const missing = checkLiveness(world, random, changesMembers);
   return { run: world.run, violations: toArray(world.violations), missing, events: world.events, now: world.now };
 }
 
 /** Draws each option independently, so that all combinations occur. */
-const randomOptions = (dice: RandomSource): readonly OptionId[] =>
-  OPTION_IDS.filter((id) => dice(id === 'noop' ? 3 : 1) > 0);
+const randomOptions = (random: RandomSource): readonly OptionId[] =>
+  OPTION_IDS.filter((id) => random(id === 'noop' ? 3 : 1) > 0);
 
-export function randomRun(seed: number, dice: RandomSource, servers = 1 + dice(6), on = randomOptions(dice)): Run {
+export function randomRun(
+  seed: number,
+  random: RandomSource,
+  servers = 1 + random(6),
+  on = randomOptions(random),
+): Run {
   const run = defaultRun(seed, servers);
-  const dials = toRunSettings({
-    jitter: dice(1) * dice(30_000),
-    loss: dice(2) === 0 ? dice(200) : 0,
-    duplication: dice(2) === 0 ? dice(200) : 0,
-    diskLatency: dice(1) * dice(20_000),
-    writeRate: dice(3) === 0 ? dice(50) : 0,
-    compactAfter: dice(1) * dice(10),
+  const settings = toRunSettings({
+    jitter: random(1) * random(30_000),
+    loss: random(2) === 0 ? random(200) : 0,
+    duplication: random(2) === 0 ? random(200) : 0,
+    diskLatency: random(1) * random(20_000),
+    writeRate: random(3) === 0 ? random(50) : 0,
+    compactAfter: random(1) * random(10),
   });
   return {
     ...run,
-    options: { ...run.options, ...toRunOptions(on), maxEntries: 1 + dice(9), snapshotParts: 1 + dice(3), dials },
+    options: {
+      ...run.options,
+      ...toRunOptions(on),
+      maxEntries: 1 + random(9),
+      snapshotParts: 1 + random(3),
+      dials: settings,
+    },
   };
 }
 
 function executeRandomStep(
   world: World,
-  dice: RandomSource,
-  possible: readonly CommandDefinition<CommandName>[],
+  random: RandomSource,
+  commands: readonly CommandDefinition<CommandName>[],
 ): void {
-  const server = 1 + dice(world.nodes.length - 1);
-  // Half of what happens is work, or there would be nothing to lose; elections need a little help.
-  switch (dice(11)) {
+  const server = 1 + random(world.nodes.length - 1);
+  // Favor writes, so that there is data to lose, and timeouts, so that there are enough elections.
+  switch (random(11)) {
     case 0:
     case 1:
     case 2:
-      return executeWithRandomArgs(world, 'write', dice);
+      return executeWithRandomArgs(world, 'write', random);
     case 3:
     case 4:
-      return executeWithRandomArgs(world, 'timeout', dice);
+      return executeWithRandomArgs(world, 'timeout', random);
     case 5:
-      // So short a crash that what was said before meets what is said after.
+      // Restart immediately, so that messages from before the crash are still in flight.
       executeCommand(world, 'crash', { server });
       executeCommand(world, 'restart', { server });
       return;
     case 6: {
-      // More than fits into one message, at a leader that may be one no more.
-      const target = dice(1) * server;
-      for (let i = dice(12); i >= 0; i--)
+      // Write more entries than fit in one AppendEntries, possibly at a deposed leader.
+      const target = random(1) * server;
+      for (let i = random(12); i >= 0; i--)
         executeCommand(world, 'write', { op: 'set', key: 'k', value: String(i), target });
       return;
     }
     case 7:
-      return executeWithRandomArgs(world, 'compact', dice);
+      return executeWithRandomArgs(world, 'compact', random);
     case 8:
       executeCommand(world, 'transfer', { server: newestLeader(world)?.id ?? server, to: server });
       return;
     default:
-      return executeWithRandomArgs(world, possible[dice(possible.length - 1)]!.id, dice);
+      return executeWithRandomArgs(world, commands[random(commands.length - 1)]!.id, random);
   }
 }

@@ -26,7 +26,7 @@ import { dispensableServers, hasDisruptiveServer, isMembershipSettled, requiredS
  */
 export type LivenessFailure = '' | 'leader' | 'commit' | 'stability' | 'copies' | 'members' | 'read';
 
-/** L1 allows twenty election timeouts. */
+/** A connected majority must elect a leader within twenty election timeouts. */
 export const TIME_TO_ELECT = 20 * DEFAULT_SETTINGS.electionTimeoutMax;
 
 const TIME_TO_COMMIT = 5 * SECOND;
@@ -41,49 +41,50 @@ const EVENTS_TO_REPLICATE = 200_000;
  * Heals every fault. Commands that have nothing to heal are rejected, which is harmless. Log compaction stays on, so that
  * lagging servers have to catch up through snapshots.
  */
-export function healAllFaults(world: World, doNow: CommandFunction<void>): void {
-  const turned = SETTINGS.filter(({ id }) => id !== 'compactAfter');
-  // Twice, since the shortest timeout may not pass the longest one on the way.
-  for (const { id } of [...turned, ...turned]) doNow('setDial', { dial: id, value: DEFAULT_SETTINGS[id] });
-  // What the manual clock held sets out.
-  doNow('setClock', { clock: 'auto' });
-  doNow('healAll', {});
+export function healAllFaults(world: World, execute: CommandFunction<void>): void {
+  const settingsToReset = SETTINGS.filter(({ id }) => id !== 'compactAfter');
+  // Do two passes, because the minimum election timeout is rejected while it would exceed the maximum, and vice versa.
+  for (const { id } of [...settingsToReset, ...settingsToReset])
+    execute('setDial', { dial: id, value: DEFAULT_SETTINGS[id] });
+  // Send the messages that the manual clock is holding.
+  execute('setClock', { clock: 'auto' });
+  execute('healAll', {});
   for (const { id, status, clock } of world.nodes) {
-    if (status === 'down') doNow('restart', { server: id });
-    if (status === 'paused') doNow('resume', { server: id });
-    if (clock.rate !== ACCURATE_CLOCK.rate) doNow('drift', { server: id, rate: ACCURATE_CLOCK.rate });
+    if (status === 'down') execute('restart', { server: id });
+    if (status === 'paused') execute('resume', { server: id });
+    if (clock.rate !== ACCURATE_CLOCK.rate) execute('drift', { server: id, rate: ACCURATE_CLOCK.rate });
   }
-  for (const { id, fate } of messagesInFlight(world)) if (fate === 'held') doNow('release', { message: id });
+  for (const { id, fate } of messagesInFlight(world)) if (fate === 'held') execute('release', { message: id });
 }
 
 /** Checks liveness after `healAllFaults`: a leader is elected, stays, commits a write and finishes every membership change. */
-export function checkLiveness(world: World, dice: RandomSource, changesMembers: boolean): LivenessFailure {
-  const members = changesMembers ? settleMembership(world, dice) : world.nodes.map(({ id }) => id);
-  const whole = isolateMinority(world, dice, members);
+export function checkLiveness(world: World, random: RandomSource, changesMembers: boolean): LivenessFailure {
+  const members = changesMembers ? settleMembership(world, random) : world.nodes.map(({ id }) => id);
+  const connected = isolateMinority(world, random, members);
   advanceTo(world, world.now + TIME_TO_ELECT);
   if (changesMembers) finishMembershipChanges(world);
-  return hasDisruptiveServer(world) ? '' : checkProgress(world, whole);
+  return hasDisruptiveServer(world) ? '' : checkProgress(world, connected);
 }
 
 /**
  * Finishes pending membership changes and returns the members. A removed server that was never told keeps starting elections
  * (MC-12), so it is shut down unless PreVote or leader stickiness protects the members from it.
  */
-function settleMembership(world: World, dice: RandomSource): readonly ServerId[] {
-  const leavesOthers = preventsDisruptiveServers(world.options) && dice(1) === 0;
-  const partWithOthers = (): readonly ServerId[] => {
+function settleMembership(world: World, random: RandomSource): readonly ServerId[] {
+  const keepsRemovedServers = preventsDisruptiveServers(world.options) && random(1) === 0;
+  const stopNonMembers = (): readonly ServerId[] => {
     const members = requiredServers(world);
-    if (leavesOthers) return members;
+    if (keepsRemovedServers) return members;
     for (const { id, status } of world.nodes) {
       const belongs = members.includes(id);
       if (belongs !== (status === 'up')) executeCommand(world, belongs ? 'restart' : 'crash', { server: id });
     }
     return members;
   };
-  partWithOthers();
+  stopNonMembers();
   advanceTo(world, world.now + TIME_TO_ELECT);
   finishMembershipChanges(world);
-  return partWithOthers();
+  return stopNonMembers();
 }
 
 /**
@@ -106,31 +107,33 @@ function finishMembershipChanges(world: World): void {
  * - only with both PreVote and CheckQuorum if some messages do. Without PreVote, the minority deposes every leader. Without
  *   CheckQuorum, a leader that hears too few servers keeps its followers from electing another (CQ-4).
  */
-function isolateMinority(world: World, dice: RandomSource, members: readonly ServerId[]): readonly ServerId[] {
-  const first = dice(members.length - 1);
-  const inTurn = members.map((_, i) => members[(first + i) % members.length]!);
-  const outsiders = dispensableServers(world, members, inTurn.slice(0, dice((members.length - 1) >> 1)));
+function isolateMinority(world: World, random: RandomSource, members: readonly ServerId[]): readonly ServerId[] {
+  const first = random(members.length - 1);
+  const rotated = members.map((_, i) => members[(first + i) % members.length]!);
+  const outsiders = dispensableServers(world, members, rotated.slice(0, random((members.length - 1) >> 1)));
   const { preVote, checkQuorum } = world.options;
-  const leaks = dice(1) === 0 && preVote === true && checkQuorum === true;
-  if (outsiders.length === 0 || dice(1) === 0) return members;
-  if (!leaks) executeCommand(world, 'partition', { sides: [outsiders] });
-  for (const from of leaks ? members : []) {
+  const isPartial = random(1) === 0 && preVote === true && checkQuorum === true;
+  if (outsiders.length === 0 || random(1) === 0) return members;
+  if (!isPartial) executeCommand(world, 'partition', { sides: [outsiders] });
+  for (const from of isPartial ? members : []) {
     for (const to of members) {
       const crosses = from !== to && (outsiders.includes(from) || outsiders.includes(to));
-      if (crosses && dice(1) === 0) executeCommand(world, 'cutOneWay', { from, to });
+      if (crosses && random(1) === 0) executeCommand(world, 'cutOneWay', { from, to });
     }
   }
   return members.filter((id) => !outsiders.includes(id));
 }
 
-/** A leader exists, stays in office, commits a write and brings the servers in `whole` up to date (L1 to L3, LR-3). */
-function checkProgress(world: World, whole: readonly ServerId[]): LivenessFailure {
+/**
+ * Checks that a leader exists, stays in office, commits a write and brings the `connected` servers up to date (LR-3).
+ */
+function checkProgress(world: World, connected: readonly ServerId[]): LivenessFailure {
   const leader = newestLeader(world);
   // The only accepted reason for having no leader is the documented deadlock of `membersAtApply`.
   if (leader === null) return findElectionDeadlock(world) === null ? 'leader' : '';
   const operation = world.clients.nextOperation;
-  // Where nothing is cut, the client finds it by itself.
-  const target = whole.length === world.nodes.length ? 0 : leader.id;
+  // If no server is isolated, let the client find the leader by itself.
+  const target = connected.length === world.nodes.length ? 0 : leader.id;
   executeCommand(world, 'write', { op: 'set', key: 'last', value: 'word', target });
   const { currentTerm } = leader.server.persistent;
   advanceTo(world, world.now + TIME_TO_COMMIT);
@@ -138,9 +141,9 @@ function checkProgress(world: World, whole: readonly ServerId[]): LivenessFailur
   if (!done) return 'commit';
   if (newestLeader(world) !== leader || leader.server.persistent.currentTerm !== currentTerm) return 'stability';
   if (!isMembershipSettled(world)) return 'members';
-  // A leader outside `whole` may not reach every member.
-  if (!whole.includes(leader.id)) return '';
-  const reachable = membersIn(currentConfiguration(world)).filter((id) => whole.includes(id));
+  // A leader outside `connected` may not reach every member.
+  if (!connected.includes(leader.id)) return '';
+  const reachable = membersIn(currentConfiguration(world)).filter((id) => connected.includes(id));
   const isUpToDate = (id: ServerId): boolean => nodeOf(world, id).machine.applied === leader.machine.applied;
   return awaitReplication(world, () => reachable.every(isUpToDate)) ? '' : 'copies';
 }

@@ -10,7 +10,10 @@ export interface PausedActivity {
   readonly server: ServerId;
 }
 
-/** The first two make the network resend a server's earlier messages. The others can cancel a leader's lease. */
+/**
+ * Commands that are not checked. The first two make the network resend earlier messages, and the others can cancel a
+ * lease.
+ */
 const EXEMPT: readonly string[] = ['duplicate', 'setClock', 'setOption', 'setPreset', 'setReads'];
 
 /** Replays the first `events` events of a run and returns the first one that breaks the invariant, or null. */

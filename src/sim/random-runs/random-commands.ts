@@ -36,112 +36,112 @@ const MEMBERSHIP_CHANGES = [
 /** The commands that fault runs draw from. Membership changes are drawn separately. */
 export const FAULT_RUN_COMMANDS = SAFE_COMMANDS.filter(({ id }) => !MEMBERSHIP_CHANGES.some((name) => name === id));
 
-export const randomCommand = (dice: RandomSource): CommandDefinition<CommandName> =>
-  SAFE_COMMANDS[dice(SAFE_COMMANDS.length - 1)]!;
+export const randomCommand = (random: RandomSource): CommandDefinition<CommandName> =>
+  SAFE_COMMANDS[random(SAFE_COMMANDS.length - 1)]!;
 
-export function executeWithRandomArgs(world: World, name: CommandName, dice: RandomSource): void {
-  executeCommand(world, name, randomArgs(world, commandDefinition(name), dice));
+export function executeWithRandomArgs(world: World, name: CommandName, random: RandomSource): void {
+  executeCommand(world, name, randomArgs(world, commandDefinition(name), random));
 }
 
 /** Sends the request to any leader, including an isolated one that has been replaced. */
-export function changeMembershipRandomly(world: World, dice: RandomSource, mayForceTimeouts = true): void {
-  if (mayForceTimeouts && dice(7) === 0) return removeEachOther(world, dice);
-  const name = MEMBERSHIP_CHANGES[dice(MEMBERSHIP_CHANGES.length - 1)]!;
-  const args = randomArgs(world, commandDefinition(name), dice);
+export function changeMembershipRandomly(world: World, random: RandomSource, mayForceTimeouts = true): void {
+  if (mayForceTimeouts && random(7) === 0) return removeEachOther(world, random);
+  const name = MEMBERSHIP_CHANGES[random(MEMBERSHIP_CHANGES.length - 1)]!;
+  const args = randomArgs(world, commandDefinition(name), random);
   const leading = world.nodes.filter(({ status, server }) => status === 'up' && server.volatile.role.name === 'leader');
-  const leader = leading.length === 0 ? 0 : leading[dice(leading.length - 1)]!.id;
+  const leader = leading.length === 0 ? 0 : leading[random(leading.length - 1)]!.id;
   executeCommand(world, name, { ...args, leader });
 }
 
 /** Two partitioned leaders each remove the other, which is the case that MC-5 makes safe. */
-function removeEachOther(world: World, dice: RandomSource): void {
+function removeEachOther(world: World, random: RandomSource): void {
   const first = newestLeader(world)?.id;
-  const second = 1 + dice(world.nodes.length - 1);
+  const second = 1 + random(world.nodes.length - 1);
   if (first === undefined || first === second) return;
   executeCommand(world, 'partition', { sides: [[first]] });
   executeCommand(world, 'removeServer', { server: second, leader: first });
   executeCommand(world, 'timeout', { server: second });
-  advanceTo(world, world.now + dice(100_000));
+  advanceTo(world, world.now + random(100_000));
   executeCommand(world, 'removeServer', { server: first, leader: second });
   const sides = [[first], [second]];
-  for (const { id } of world.nodes) if (id !== first && id !== second) sides[dice(1)]!.push(id);
+  for (const { id } of world.nodes) if (id !== first && id !== second) sides[random(1)]!.push(id);
   executeCommand(world, 'partition', { sides });
-  for (let i = dice(2); i >= 0; i--) {
-    advanceTo(world, world.now + dice(200_000));
+  for (let i = random(2); i >= 0; i--) {
+    advanceTo(world, world.now + random(200_000));
     executeCommand(world, 'timeout', { server: first });
   }
 }
 
 /** Takes a few steps under the manual clock, then may switch back, because little happens while the clock is manual. */
-export function maybeResumeClock(world: World, dice: RandomSource, doNow: CommandFunction<void>): void {
+export function maybeResumeClock(world: World, random: RandomSource, execute: CommandFunction<void>): void {
   if (!world.manual) return;
-  for (let choices = dice(8); choices > 0; choices--) {
+  for (let choices = random(8); choices > 0; choices--) {
     const choice = randomChoice(world);
-    if (choice !== null) doNow(choice.name, choice.args);
+    if (choice !== null) execute(choice.name, choice.args);
   }
-  if (dice(2) === 0) doNow('setClock', { clock: 'auto' });
+  if (random(2) === 0) execute('setClock', { clock: 'auto' });
 }
 
 /** Valid arguments of any command or condition, made from the declaration of its parameters. */
 export function randomArgs(
   world: World,
   definition: Pick<CommandDefinition, 'id' | 'params'>,
-  dice: RandomSource,
+  random: RandomSource,
 ): CommandArgs {
-  const args = Object.fromEntries(definition.params.map((param) => [param.name, randomValue(world, param, dice)]));
+  const args = Object.fromEntries(definition.params.map((param) => [param.name, randomValue(world, param, random)]));
   if (args['client'] === FIRST_CLIENT) delete args['client'];
   if (definition.id === 'compact') {
-    // Now and then more than has been applied.
+    // Sometimes pick an index that has not been applied, to exercise the rejection.
     const applied = world.nodes[Number(args['server']) - 1]!.machine.applied;
-    return { ...args, upTo: dice(applied + 1) };
+    return { ...args, upTo: random(applied + 1) };
   }
-  if (definition.id === 'changeMembers') return { ...args, ...randomMembers(world, dice) };
+  if (definition.id === 'changeMembers') return { ...args, ...randomMembers(world, random) };
   if (!('dial' in args)) return args;
-  // The range of a dial is its own; extremes that let nothing happen for minutes are left to their tests.
-  const dial = findSetting(String(args['dial']))!;
-  const most = Math.min(dial.max, dial.min + 4 * Math.max(dial.default, dial.step));
-  return { ...args, value: dial.min + dice(most - dial.min) };
+  // Stay near the setting's default. Extreme values stall the cluster for minutes, and have their own tests.
+  const setting = findSetting(String(args['dial']))!;
+  const max = Math.min(setting.max, setting.min + 4 * Math.max(setting.default, setting.step));
+  return { ...args, value: setting.min + random(max - setting.min) };
 }
 
-/** May include one new server. */
-function randomMembers({ nodes }: World, dice: RandomSource): CommandArgs {
+/** Returns a random configuration, which may include one new server. */
+function randomMembers({ nodes }: World, random: RandomSource): CommandArgs {
   const known = nodes.map(({ id }) => id);
-  const ids = dice(2) === 0 && nodes.length < MAX_RANDOM_SERVERS ? [...known, nodes.length + 1] : known;
-  const places = ids.map((id) => ({ id, place: dice(5) }));
+  const ids = random(2) === 0 && nodes.length < MAX_RANDOM_SERVERS ? [...known, nodes.length + 1] : known;
+  const places = ids.map((id) => ({ id, place: random(5) }));
   const voters = places.filter(({ place }) => place > 1).map(({ id }) => id);
   const learners = places.filter(({ place }) => place === 1).map(({ id }) => id);
   return voters.length === 0 ? { voters: [known[0]!], learners: [] } : { voters, learners };
 }
 
-function randomValue(world: World, param: CommandParam, dice: RandomSource): CommandArgs[string] {
+function randomValue(world: World, param: CommandParam, random: RandomSource): CommandArgs[string] {
   const servers = world.nodes.length;
   switch (param.type) {
     case 'server':
-      return 1 + dice(servers - 1);
+      return 1 + random(servers - 1);
     case 'target':
-      return dice(servers);
+      return random(servers);
     case 'client':
-      return 1 + dice(2);
+      return 1 + random(2);
     case 'message': {
-      const flying = messagesInFlight(world);
-      return flying[dice(flying.length - 1)]?.id ?? 1 + dice(world.nextMessage);
+      const inFlight = messagesInFlight(world);
+      return inFlight[random(inFlight.length - 1)]?.id ?? 1 + random(world.nextMessage);
     }
     case 'duration':
-      return param.min + dice(Math.min(param.max, 300_000) - param.min);
+      return param.min + random(Math.min(param.max, 300_000) - param.min);
     case 'integer':
-      return param.min + dice(param.max - param.min);
+      return param.min + random(param.max - param.min);
     case 'choice':
       if (param.unsafe === true) return param.default;
-      return param.choices[dice(param.choices.length - 1)]!;
+      return param.choices[random(param.choices.length - 1)]!;
     case 'text':
-      return 'xyz'[dice(2)]!;
+      return 'xyz'[random(2)]!;
     case 'servers': {
-      const some = world.nodes.flatMap(({ id }) => (dice(2) > 0 ? [id] : []));
-      return some.length > 0 ? some : [1];
+      const subset = world.nodes.flatMap(({ id }) => (random(2) > 0 ? [id] : []));
+      return subset.length > 0 ? subset : [1];
     }
     case 'sides': {
       const sides: number[][] = [[], [], []];
-      for (let id = 1; id <= servers; id++) sides[dice(dice(2))]!.push(id);
+      for (let id = 1; id <= servers; id++) sides[random(random(2))]!.push(id);
       return sides.filter((side) => side.length > 0);
     }
   }

@@ -9,4 +9,4 @@ export function createRandomSource(seed: number): RandomSource {
   return (max) => scaleRandom(drawRandom(seed, 0xd1ce, counter++), max);
 }
 
-export const pickRandom = <T>(list: readonly T[], dice: RandomSource): T => list[dice(list.length - 1)]!;
+export const pickRandom = <T>(list: readonly T[], random: RandomSource): T => list[random(list.length - 1)]!;

@@ -1,4 +1,4 @@
-/** For which servers progress is promised: those that decide, and of them all but a minority (L1). */
+/** Determines which servers must be running and connected for the liveness check to expect progress. */
 import {
   changeIndexOf,
   configurationOf,
@@ -16,17 +16,17 @@ import { preventsDisruptiveServers } from '../settings/options.ts';
 import { nodeOf, type World } from '../state/world.ts';
 
 /**
- * The members, and those that the leader has been asked to add. While no majority of the members goes by that, any server
- * may be needed: the last change may be known to the one that it removes, and to nobody else.
+ * Returns the members and the servers that the leader was asked to add. Until a majority uses the latest configuration,
+ * all servers are required, because the last change may be known only to the server that it removes.
  */
 export function requiredServers(world: World): readonly ServerId[] {
   const leader = newestLeader(world);
-  const now =
+  const latest =
     leader === null ? currentConfiguration(world) : latestConfiguration(leader.server.persistent.log, world.options);
-  const goesByIt = (id: ServerId): boolean =>
-    sameConfiguration(configurationOf(nodeOf(world, id).server, world.options), now);
-  if (!isMajority(now, goesByIt)) return world.nodes.map(({ id }) => id);
-  return [...new Set([now, ...requestedConfigurations(leader)].flatMap(membersIn))].sort((a, b) => a - b);
+  const usesLatest = (id: ServerId): boolean =>
+    sameConfiguration(configurationOf(nodeOf(world, id).server, world.options), latest);
+  if (!isMajority(latest, usesLatest)) return world.nodes.map(({ id }) => id);
+  return [...new Set([latest, ...requestedConfigurations(leader)].flatMap(membersIn))].sort((a, b) => a - b);
 }
 
 function requestedConfigurations(leader: SimNode | null): readonly Configuration[] {
@@ -34,31 +34,34 @@ function requestedConfigurations(leader: SimNode | null): readonly Configuration
   return role?.name === 'leader' ? role.extras.changes : [];
 }
 
-/** Those of `some` that can all be missing, and every majority is there all the same. */
+/** Returns a subset of `candidates` that can all be unavailable while every configuration in use keeps a majority. */
 export function dispensableServers(
   world: World,
   members: readonly ServerId[],
-  some: readonly ServerId[],
+  candidates: readonly ServerId[],
 ): readonly ServerId[] {
   const configurations = members.flatMap((member) => configurationsUsedBy(world, member));
-  return some.reduce<readonly ServerId[]>((missing, id) => {
+  return candidates.reduce<readonly ServerId[]>((missing, id) => {
     const more = [...missing, id];
-    const canDecide = (one: Configuration) => isMajority(one, (voter) => !more.includes(voter));
-    return configurations.every(canDecide) ? more : missing;
+    const keepsMajority = (configuration: Configuration) => isMajority(configuration, (voter) => !more.includes(voter));
+    return configurations.every(keepsMajority) ? more : missing;
   }, []);
 }
 
-/** A member leads, the last change of the members is through, and no other one is wanted. */
+/** Whether the leader is a voter, the last membership change is committed, and no other change is pending. */
 export function isMembershipSettled(world: World): boolean {
   const leader = newestLeader(world);
   if (leader === null) return false;
   const { persistent, volatile } = leader.server;
   if (requestedConfigurations(leader).length > 0) return false;
-  const now = latestConfiguration(persistent.log, world.options);
-  return isVoterIn(now, leader.id) && !isJoint(now) && changeIndexOf(persistent.log) <= volatile.commitIndex;
+  const latest = latestConfiguration(persistent.log, world.options);
+  return isVoterIn(latest, leader.id) && !isJoint(latest) && changeIndexOf(persistent.log) <= volatile.commitIndex;
 }
 
-/** MC-12: whether somebody that is no member stands for election, and nothing keeps the members from listening. */
+/**
+ * Whether a non-member can still start elections, with neither PreVote nor leader stickiness to protect the members
+ * (MC-12).
+ */
 export function hasDisruptiveServer(world: World): boolean {
   const { nodes, options } = world;
   if (preventsDisruptiveServers(options)) return false;
@@ -66,7 +69,9 @@ export function hasDisruptiveServer(world: World): boolean {
   return nodes.some(({ id, election }) => !members.includes(id) && election.deadline !== Infinity);
 }
 
-/** What it goes by, and what it is going to go by: with members at apply these differ for a while. */
+/**
+ * Returns the configuration that the server uses and the latest one in its log. They can differ with `membersAtApply`.
+ */
 function configurationsUsedBy(world: World, id: ServerId): readonly Configuration[] {
   const { server } = nodeOf(world, id);
   const latest = latestConfiguration(server.persistent.log, world.options);

@@ -1,72 +1,72 @@
-/** Options that are switched while a cluster runs. */
+/** Tests switching options while a cluster is running. */
 import { describe, expect, test } from 'vitest';
 import { advanceTo, executeCommand, takeEvent, type World } from '../index.ts';
 import { followerOf, leaderOf, settledWorld } from '../testing/fixtures.ts';
 import { MS } from '../util/time.ts';
 import type { OptionId } from './options.ts';
 
-const turn = (world: World, option: OptionId, state: 'on' | 'off') =>
+const setOption = (world: World, option: OptionId, state: 'on' | 'off') =>
   executeCommand(world, 'setOption', { option, state });
-const leading = (world: World) => world.nodes[leaderOf(world) - 1]!;
-/** Nobody answers the leader any more, though all hear it. */
-function deafen(world: World, leader: number): void {
+const leaderNode = (world: World) => world.nodes[leaderOf(world) - 1]!;
+/** Cuts all links to the leader, so that it can still send but receives no replies. */
+function cutLinksTo(world: World, leader: number): void {
   for (const { id } of world.nodes) if (id !== leader) executeCommand(world, 'cutOneWay', { from: id, to: leader });
 }
 
-describe('CheckQuorum holds for whoever leads already', () => {
-  test('from the moment on at which it is switched on', () => {
+describe('switching CheckQuorum under an existing leader', () => {
+  test('makes a leader that gets no replies step down once the option is on', () => {
     const world = settledWorld();
     const leader = leaderOf(world);
-    deafen(world, leader);
+    cutLinksTo(world, leader);
     advanceTo(world, world.now + 2000 * MS);
     expect(leaderOf(world)).toBe(leader);
-    turn(world, 'checkQuorum', 'on');
-    // One check may still count an answer that was on its way.
+    setOption(world, 'checkQuorum', 'on');
+    // The first quorum check may still count a reply that was in flight.
     advanceTo(world, world.now + 2 * world.dials.electionTimeoutMax);
-    expect(leading(world)?.id).not.toBe(leader);
+    expect(leaderNode(world)?.id).not.toBe(leader);
   });
 
-  test('and for a leader that stands still, once it goes on', () => {
+  test('starts a paused leader’s quorum timer when it resumes', () => {
     const world = settledWorld();
-    const leader = leading(world);
+    const leader = leaderNode(world);
     executeCommand(world, 'pause', { server: leader.id });
-    turn(world, 'checkQuorum', 'on');
+    setOption(world, 'checkQuorum', 'on');
     expect(leader.election.deadline).toBe(Infinity);
     executeCommand(world, 'resume', { server: leader.id });
     expect(leader.election.deadline).toBeLessThanOrEqual(world.now + world.dials.electionTimeoutMax);
   });
 
-  test('until it is switched off', () => {
+  test('stops the quorum checks once the option is off', () => {
     const world = settledWorld();
-    const { id, election } = leading(world);
-    turn(world, 'checkQuorum', 'on');
-    deafen(world, id);
-    turn(world, 'checkQuorum', 'off');
+    const { id, election } = leaderNode(world);
+    setOption(world, 'checkQuorum', 'on');
+    cutLinksTo(world, id);
+    setOption(world, 'checkQuorum', 'off');
     expect(election.deadline).toBe(Infinity);
     advanceTo(world, world.now + 2000 * MS);
     expect(leaderOf(world)).toBe(id);
   });
 
-  test('a transfer that is under way keeps its time', () => {
+  test('does not change the deadline of a leadership transfer', () => {
     const world = settledWorld();
-    const { id, election } = leading(world);
+    const { id, election } = leaderNode(world);
     const to = followerOf(world);
     executeCommand(world, 'pause', { server: to });
     executeCommand(world, 'transfer', { server: id, to });
     const { deadline } = election;
     for (const state of ['on', 'off'] as const) {
-      turn(world, 'checkQuorum', state);
+      setOption(world, 'checkQuorum', state);
       expect(election.deadline).toBe(deadline);
     }
     advanceTo(world, deadline);
-    expect(leading(world).server.volatile.role).toMatchObject({ name: 'leader', extras: { transferee: 0 } });
+    expect(leaderNode(world).server.volatile.role).toMatchObject({ name: 'leader', extras: { transferee: 0 } });
   });
 });
 
-test('who hears a leader remembers it for the shortest election timeout, and a little longer where timers are late', () => {
+test('a follower remembers hearing from a leader for the minimum election timeout, plus timer jitter', () => {
   const world = settledWorld();
-  turn(world, 'preVote', 'on');
-  const silences = () => {
+  setOption(world, 'preVote', 'on');
+  const timerDurations = () => {
     const { silence } = world.nodes[followerOf(world) - 1]!;
     const seen = new Set<number>();
     for (let i = 0; i < 400; i++) {
@@ -76,10 +76,10 @@ test('who hears a leader remembers it for the shortest election timeout, and a l
     return [...seen];
   };
   advanceTo(world, world.now + 100 * MS);
-  expect(silences()).toEqual([150 * MS]);
+  expect(timerDurations()).toEqual([150 * MS]);
   executeCommand(world, 'setDial', { dial: 'timerJitter', value: 10 * MS });
   advanceTo(world, world.now + 200 * MS);
-  const late = silences();
-  expect(late.length).toBeGreaterThan(3);
-  expect(late.every((silence) => silence >= 150 * MS && silence <= 160 * MS)).toBe(true);
+  const withJitter = timerDurations();
+  expect(withJitter.length).toBeGreaterThan(3);
+  expect(withJitter.every((silence) => silence >= 150 * MS && silence <= 160 * MS)).toBe(true);
 });

@@ -6,18 +6,18 @@ import type { RuleId } from '../../raft/catalog/index.ts';
 
 interface Definition {
   readonly id: string;
-  /** The rule that says most about it. */
+  /** The main rule that describes the option. */
   readonly rule: RuleId;
   readonly label: string;
   /** What a server does when the option is on. */
   readonly help: string;
-  /** On in a new cluster: what the paper describes. */
+  /** Whether the option is on in a new cluster. The defaults follow the paper. */
   readonly default: boolean;
   /** Options of one group are shown together. Presets leave the `clients` group unchanged. */
   readonly group: 'leadership' | 'log' | 'clients';
 }
 
-/** In the order in which they are shown. */
+/** The options, in display order. */
 export const OPTIONS = [
   {
     id: 'preVote',
@@ -101,7 +101,7 @@ export interface OptionDefinition extends Definition {
   readonly id: OptionId;
 }
 
-/** What is on, of all options. */
+/** Whether each option is on. */
 export type OptionValues = Readonly<Record<OptionId, boolean>>;
 
 /** The options that are on by default. The paper describes them as optional additions to Figure 2. */
@@ -112,28 +112,28 @@ export type PaperOptionValues = Pick<OptionValues, PaperOptionId>;
 /** The options as a run stores them. An option that is off by default is absent while it is off. */
 export type RunOptionValues = PaperOptionValues & Partial<OptionValues>;
 
-/** Picks the options that are on by default. One that is missing is on. */
+/** Returns only the options that are on by default. A missing one counts as on. */
 export const paperOptionsOf = (given: Partial<PaperOptionValues>): PaperOptionValues =>
   Object.fromEntries(PAPER_OPTION_IDS.map((id) => [id, given[id] ?? true])) as PaperOptionValues;
 
 type PresetOption = Exclude<(typeof OPTIONS)[number], { readonly group: 'clients' }>;
 type PresetSwitches = Pick<OptionValues, PresetOption['id']>;
 
-/** Those that presets set: what servers do among themselves. */
+/** The options that presets set: all except the client options. */
 export const PRESET_OPTIONS = OPTIONS.filter((option): option is PresetOption => option.group !== 'clients');
 
-/** In a new cluster. */
+/** The options of a new cluster. */
 export const DEFAULT_OPTIONS = Object.fromEntries(OPTIONS.map((option) => [option.id, option.default])) as OptionValues;
 
-/** Of a world or of a run as it begins. */
+/** Returns the current options of a world, or the initial options of a run. */
 export const optionValuesOf = ({ options }: { readonly options: Partial<OptionValues> }): OptionValues =>
   Object.fromEntries(OPTION_IDS.map((id) => [id, options[id] === true])) as OptionValues;
 
-/** The options of a run with these on: what came later than the first runs is absent where it is off. */
+/** Returns the stored form of the options, with those in `on` turned on. See `RunOptionValues`. */
 export function toRunOptions(on: readonly OptionId[]): RunOptionValues {
-  const given = OPTIONS.map(({ id, default: usual }) => [id, on.includes(id), usual] as const);
-  const told = given.filter(([, isOn, usual]) => isOn || usual);
-  return Object.fromEntries(told) as RunOptionValues;
+  const given = OPTIONS.map(({ id, default: defaultValue }) => [id, on.includes(id), defaultValue] as const);
+  const stored = given.filter(([, isOn, defaultValue]) => isOn || defaultValue);
+  return Object.fromEntries(stored) as RunOptionValues;
 }
 
 /** Servers that hear from a leader reject other candidates, so an isolated or removed server can't depose it (MC-12). */

@@ -1,7 +1,7 @@
 /** The six read modes and their text (§8, diss. §6.4). */
 import type { ReadMode } from '../../raft/core/types.ts';
 
-/** A read through the log is a command like any other, so Raft needs no name for it. */
+/** `ReadMode` has no 'log', because Raft treats a read through the log as an ordinary command. */
 export type ReadModeId = ReadMode | 'log';
 
 export interface ReadModeDefinition {
@@ -9,13 +9,13 @@ export interface ReadModeDefinition {
   readonly label: string;
   /** Completes "C1 reads x ...". */
   readonly how: string;
-  /** Its guarantee and its cost, in a few words. */
+  /** The mode's guarantee and its cost, in a few words. */
   readonly description: string;
   /** Whether every read is linearizable. For lease reads, that depends on bounded clock drift. */
   readonly isSafe: boolean;
 }
 
-/** In the order in which they are shown. */
+/** The read modes, in display order. */
 export const READ_MODES: readonly ReadModeDefinition[] = [
   {
     id: 'any',
@@ -62,10 +62,10 @@ export const READ_MODES: readonly ReadModeDefinition[] = [
 ];
 
 /** The options that a read mode turns on. Leases need leader stickiness (LL-2), which needs CheckQuorum for liveness (CQ-4). */
-export const optionsRequiredBy = (way: ReadModeId): Partial<Record<'leases' | 'stickiness' | 'checkQuorum', true>> =>
-  way === 'lease' ? { leases: true, stickiness: true, checkQuorum: true } : {};
+export const optionsRequiredBy = (mode: ReadModeId): Partial<Record<'leases' | 'stickiness' | 'checkQuorum', true>> =>
+  mode === 'lease' ? { leases: true, stickiness: true, checkQuorum: true } : {};
 
 export const DEFAULT_READ_MODE: ReadModeId = 'readIndex';
 export const READ_MODE_IDS: readonly ReadModeId[] = READ_MODES.map(({ id }) => id);
-export const isReadModeId = (id: unknown): id is ReadModeId => READ_MODE_IDS.some((way) => way === id);
-export const readModeOf = (id: ReadModeId): ReadModeDefinition => READ_MODES.find((way) => way.id === id)!;
+export const isReadModeId = (id: unknown): id is ReadModeId => READ_MODE_IDS.some((mode) => mode === id);
+export const readModeOf = (id: ReadModeId): ReadModeDefinition => READ_MODES.find((mode) => mode.id === id)!;

@@ -2,19 +2,19 @@ import { describe, expect, test } from 'vitest';
 import { DEFAULT_SETTINGS, findSetting, formatSetting, SETTINGS } from '../index.ts';
 import { settingProblem, settingsProblem } from './settings.ts';
 
-describe.each(SETTINGS)('the setting $id', (dial) => {
+describe.each(SETTINGS)('the setting $id', (setting) => {
   test('has text, a range, and a default within it', () => {
-    expect(dial.label).toMatch(/^[A-Z][a-z, ]+$/);
-    expect(dial.description).toMatch(/^[A-Z].*\.$/);
-    for (const value of [dial.min, dial.default, dial.max]) expect(settingProblem(dial, value)).toBeNull();
-    expect((dial.default - dial.min) % dial.step).toBe(0);
-    expect(DEFAULT_SETTINGS[dial.id]).toBe(dial.default);
-    expect(findSetting(dial.id)).toBe(dial);
+    expect(setting.label).toMatch(/^[A-Z][a-z, ]+$/);
+    expect(setting.description).toMatch(/^[A-Z].*\.$/);
+    for (const value of [setting.min, setting.default, setting.max]) expect(settingProblem(setting, value)).toBeNull();
+    expect((setting.default - setting.min) % setting.step).toBe(0);
+    expect(DEFAULT_SETTINGS[setting.id]).toBe(setting.default);
+    expect(findSetting(setting.id)).toBe(setting);
   });
 
   test('rejects values outside its range', () => {
-    for (const value of [dial.min - 1, dial.max + 1, dial.default + 0.5, NaN, '5', null]) {
-      expect(settingProblem(dial, value)).toMatch(new RegExp(`^${dial.label} must be between .* and .*\\.$`));
+    for (const value of [setting.min - 1, setting.max + 1, setting.default + 0.5, NaN, '5', null]) {
+      expect(settingProblem(setting, value)).toMatch(new RegExp(`^${setting.label} must be between .* and .*\\.$`));
     }
   });
 });

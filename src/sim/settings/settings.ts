@@ -5,27 +5,30 @@ interface Definition {
   readonly id: string;
   readonly label: string;
   /**
-   * ms: values are stored in microseconds and shown in milliseconds; perMille: parts per thousand, shown in %;
-   * the others: as they are.
+   * `ms` values are stored in microseconds and shown in milliseconds. `perMille` values are stored in thousandths and
+   * shown as percentages. All other values are shown as they are stored.
    */
   readonly unit: SettingUnit;
-  /** In stored units, both ends included. */
+  /** The inclusive range, in stored units. */
   readonly min: number;
   readonly max: number;
   readonly step: number;
   readonly default: number;
   /** What the setting controls. */
   readonly description: string;
-  /** Came later than the first runs: it enters the digest only where it is turned, so that they keep theirs. */
+  /**
+   * Set if the setting was added after the first release. It is hashed only when changed, so older runs keep their
+   * hashes.
+   */
   readonly later?: true;
-  /** It concerns the clients as a whole, or each of them: then one client can have a value of its own. */
+  /** Set for client settings. With 'eachClient', each client can have its own value. */
   readonly of?: 'clients' | 'eachClient';
 }
 type SettingUnit = 'ms' | 'perMille' | 'perSecond' | 'entries' | 'count';
 
 export const MAX_CLIENTS = 20;
 
-/** In the order in which they are shown. */
+/** The settings, in display order. */
 export const SETTINGS = [
   {
     id: 'latency',
@@ -232,14 +235,14 @@ export type RunSettings = Omit<Settings, OptionalSettingId> & Partial<Pick<Setti
 export type SettingDefinition = Definition &
   ({ readonly id: ClientSettingId; readonly of: 'eachClient' } | { readonly id: SettingId; readonly of?: 'clients' });
 
-const BY_ID: ReadonlyMap<string, SettingDefinition> = new Map(SETTINGS.map((dial) => [dial.id, dial]));
+const BY_ID: ReadonlyMap<string, SettingDefinition> = new Map(SETTINGS.map((setting) => [setting.id, setting]));
 
 export function findSetting(id: string): SettingDefinition | undefined {
   return BY_ID.get(id);
 }
 
 export const DEFAULT_SETTINGS: Settings = Object.fromEntries(
-  SETTINGS.map((dial) => [dial.id, dial.default]),
+  SETTINGS.map((setting) => [setting.id, setting.default]),
 ) as unknown as Settings;
 
 const FORMATTERS: Readonly<Record<SettingUnit, (value: number) => string>> = {
@@ -250,25 +253,27 @@ const FORMATTERS: Readonly<Record<SettingUnit, (value: number) => string>> = {
   entries: (value) => (value === 1 ? '1 entry' : `${value} entries`),
 };
 
-/** A value as people read it: `5 ms`, `2.5%`, `100 entries`. */
-export const formatSetting = (dial: SettingDefinition, value: number): string => FORMATTERS[dial.unit](value);
+/** Formats a value with its unit: `5 ms`, `2.5%`, `100 entries`. */
+export const formatSetting = (setting: SettingDefinition, value: number): string => FORMATTERS[setting.unit](value);
 
-/** What is wrong with a value of a dial, as a sentence; null when nothing is. */
-export function settingProblem(dial: SettingDefinition, value: unknown): string | null {
-  if (typeof value === 'number' && Number.isInteger(value) && value >= dial.min && value <= dial.max) return null;
-  return `${dial.label} must be between ${formatSetting(dial, dial.min)} and ${formatSetting(dial, dial.max)}.`;
+/** Returns an error message if the value is not valid for the setting, otherwise null. */
+export function settingProblem(setting: SettingDefinition, value: unknown): string | null {
+  if (typeof value === 'number' && Number.isInteger(value) && value >= setting.min && value <= setting.max) return null;
+  return `${setting.label} must be between ${formatSetting(setting, setting.min)} and ${formatSetting(setting, setting.max)}.`;
 }
 
-/** The dials of a run that starts with these: what is not said stands at its default. */
-export function toRunSettings(dials: Partial<Settings>): RunSettings {
-  const given = SETTINGS.map((dial: SettingDefinition) => [dial, dials[dial.id] ?? dial.default] as const);
-  const told = given.filter(([dial, value]) => dial.later !== true || value !== dial.default);
-  return Object.fromEntries(told.map(([{ id }, value]) => [id, value])) as unknown as RunSettings;
+/** Returns the stored form of the settings. Missing values get their defaults. */
+export function toRunSettings(settings: Partial<Settings>): RunSettings {
+  const given = SETTINGS.map(
+    (setting: SettingDefinition) => [setting, settings[setting.id] ?? setting.default] as const,
+  );
+  const stored = given.filter(([setting, value]) => setting.later !== true || value !== setting.default);
+  return Object.fromEntries(stored.map(([{ id }, value]) => [id, value])) as unknown as RunSettings;
 }
 
-/** What is wrong with the dials as a whole; null when nothing is. */
-export function settingsProblem(dials: Pick<Settings, 'electionTimeoutMin' | 'electionTimeoutMax'>): string | null {
-  const { electionTimeoutMin, electionTimeoutMax } = dials;
+/** Returns an error message if the settings contradict each other, otherwise null. */
+export function settingsProblem(settings: Pick<Settings, 'electionTimeoutMin' | 'electionTimeoutMax'>): string | null {
+  const { electionTimeoutMin, electionTimeoutMax } = settings;
   if (electionTimeoutMin <= electionTimeoutMax) return null;
   return (
     `The minimum election timeout (${electionTimeoutMin / MS} ms) must not be longer than ` +

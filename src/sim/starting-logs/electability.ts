@@ -1,22 +1,24 @@
-/** Who can be elected among servers that all follow, and with whose votes. */
+/** Which servers can win the next election when all servers are followers, and whose votes they can get. */
 import { majorityOf } from '../../raft/core/configuration.ts';
 import type { ServerId, Term } from '../../raft/core/types.ts';
 import { type ServerLog, isUpToDate } from './validity.ts';
 
 export interface Electability {
-  /** Above the current term of every server that runs, so that all of them still have their votes. */
+  /** A term above that of every running server, so that no server has voted in it yet. */
   readonly term: Term;
-  /** EL-3: a majority of all, whoever runs. */
+  /** The size of a majority of all servers, including those that are down (EL-3). */
   readonly needed: number;
-  /** By server that runs: who can vote for it (RV-3), itself included. */
+  /**
+   * For each running server, the servers that can vote for it under the election restriction (RV-3), including itself.
+   */
   readonly candidates: readonly { readonly id: ServerId; readonly voters: readonly ServerId[] }[];
-  /** Those with votes enough. */
+  /** The servers that can get a majority. */
   readonly winners: readonly ServerId[];
 }
 
-export function electabilityOf(holders: readonly ServerLog[], isDown: (id: ServerId) => boolean): Electability {
-  const running = holders.filter(({ id }) => !isDown(id));
-  const needed = majorityOf(holders.map(({ id }) => id));
+export function electabilityOf(servers: readonly ServerLog[], isDown: (id: ServerId) => boolean): Electability {
+  const running = servers.filter(({ id }) => !isDown(id));
+  const needed = majorityOf(servers.map(({ id }) => id));
   const candidates = running.map(({ id, log }) => ({
     id,
     voters: running.filter((voter) => isUpToDate(log, voter.log)).map((voter) => voter.id),

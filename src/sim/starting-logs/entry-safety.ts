@@ -1,63 +1,71 @@
 /**
- * What will become of the entries that a cluster holds while nobody leads and nothing is under way: which of them no run can
- * lose any more. Who is down does not matter, for it may come back.
+ * Determines which entries in a set of starting logs are safe, meaning that no future leader can overwrite them. It
+ * assumes that there is no leader and no message in flight. Servers that are down count too, because they may restart.
  */
 import { majorityOf } from '../../raft/core/configuration.ts';
 import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import type { ServerLog } from './validity.ts';
 import { possibleLeaders } from './future-leaders.ts';
 
-/** `safe`: every later leader holds it. `removed`: another entry is safe at its place or before it. `open`: may be lost. */
+/**
+ * `safe`: every future leader has the entry. `removed`: it conflicts with a safe entry at or before its index. `open`:
+ * it may be lost.
+ */
 export type EntrySafetyStatus = 'safe' | 'open' | 'removed';
 
-/** Neighbours that the same servers hold and that fare alike. */
+/** Consecutive entries that are stored on the same servers and have the same status. */
 export interface EntrySafetyRange {
   readonly fate: EntrySafetyStatus;
   readonly first: Index;
   readonly last: Index;
-  /** Of the last of them. */
+  /** The term of the last entry in the range. */
   readonly term: Term;
   readonly holders: readonly ServerId[];
-  /** A majority holds them, which alone makes nothing safe (Figure 8). */
+  /** Whether a majority stores the entries, which by itself doesn't make them safe (Figure 8). */
   readonly majority: boolean;
-  /** Who lacks them, ends in a later term than theirs and can be elected, now or when others are repaired. */
+  /**
+   * The servers that are missing the entries, have a later last term, and can be elected now or after logs are
+   * repaired.
+   */
   readonly rivals: readonly ServerId[];
-  /** Of what will be removed: where its log parts from the safe one; else 0. */
+  /** For `removed` entries, the first index at which their log differs from the safe entries. Otherwise 0. */
   readonly parts: Index;
 }
 
-/** In the order of their places; the logs must be possible beside each other. */
-export function entrySafetyRanges(holders: readonly ServerLog[]): readonly EntrySafetyRange[] {
-  const needed = majorityOf(holders.map(({ id }) => id));
-  const having = (index: Index, term: Term) => holders.filter(({ log }) => log[index - 1] === term);
-  const successors = possibleLeaders(holders);
-  /** Who can be elected without the entry: where there is nobody, every later leader holds it. */
-  const rivalsOf = (index: Index, term: Term) => successors.filter(({ log }) => log[index - 1] !== term);
+/** Returns the ranges sorted by index. The logs must have passed `findLogProblems`. */
+export function entrySafetyRanges(servers: readonly ServerLog[]): readonly EntrySafetyRange[] {
+  const needed = majorityOf(servers.map(({ id }) => id));
+  const serversWith = (index: Index, term: Term) => servers.filter(({ log }) => log[index - 1] === term);
+  const futureLeaders = possibleLeaders(servers);
+  /** Returns the servers that can be elected without the entry. If there are none, the entry is safe. */
+  const rivalsOf = (index: Index, term: Term) => futureLeaders.filter(({ log }) => log[index - 1] !== term);
 
-  // What lies before a safe entry is as safe, and two such logs are the same up to there.
-  const safe = holders
+  // All entries before a safe entry are safe too, and safe prefixes never conflict, so the longest one contains them
+  // all.
+  const safe = servers
     .map(({ log }) => log.slice(0, log.findLastIndex((term, i) => rivalsOf(i + 1, term).length === 0) + 1))
     .reduce((longest, log) => (log.length > longest.length ? log : longest), []);
 
-  const stretches = new Map<string, EntrySafetyRange>();
-  for (const { log } of holders) {
-    const parts = log.findIndex((term, i) => i < safe.length && term !== safe[i]);
+  const ranges = new Map<string, EntrySafetyRange>();
+  for (const { log } of servers) {
+    const conflictAt = log.findIndex((term, i) => i < safe.length && term !== safe[i]);
     for (const [i, term] of log.entries()) {
       const index = i + 1;
-      const fate: EntrySafetyStatus = parts >= 0 && i >= parts ? 'removed' : i < safe.length ? 'safe' : 'open';
-      const ids = having(index, term).map(({ id }) => id);
+      const fate: EntrySafetyStatus =
+        conflictAt >= 0 && i >= conflictAt ? 'removed' : i < safe.length ? 'safe' : 'open';
+      const ids = serversWith(index, term).map(({ id }) => id);
       const key = `${fate} ${ids.join(' ')}`;
-      const begun = stretches.get(key);
-      if (begun !== undefined && begun.last >= index) continue;
-      stretches.set(key, {
-        ...{ fate, first: begun?.first ?? index, last: index, term, holders: ids },
+      const range = ranges.get(key);
+      if (range !== undefined && range.last >= index) continue;
+      ranges.set(key, {
+        ...{ fate, first: range?.first ?? index, last: index, term, holders: ids },
         majority: ids.length >= needed,
         rivals: rivalsOf(index, term)
           .filter((rival) => (rival.log.at(-1) ?? 0) > term)
           .map(({ id }) => id),
-        parts: fate === 'removed' ? parts + 1 : 0,
+        parts: fate === 'removed' ? conflictAt + 1 : 0,
       });
     }
   }
-  return [...stretches.values()].sort((a, b) => a.first - b.first || a.holders[0]! - b.holders[0]!);
+  return [...ranges.values()].sort((a, b) => a.first - b.first || a.holders[0]! - b.holders[0]!);
 }

@@ -1,15 +1,21 @@
-/** Who can be elected sooner or later while nobody writes: leaders repair the logs of others, and some become older by it. */
+/**
+ * Returns the servers that can eventually be elected if no client writes. A leader's repairs can make other logs less
+ * up to date, which lets more servers win.
+ */
 import { majorityOf } from '../../raft/core/configuration.ts';
 import type { Term } from '../../raft/core/types.ts';
 import { type ServerLog, isUpToDate } from './validity.ts';
 
-export function possibleLeaders(holders: readonly ServerLog[]): readonly ServerLog[] {
-  const needed = majorityOf(holders.map(({ id }) => id));
+export function possibleLeaders(servers: readonly ServerLog[]): readonly ServerLog[] {
+  const needed = majorityOf(servers.map(({ id }) => id));
   const leaders: ServerLog[] = [];
-  // Whoever has the older log needs the votes of servers that leaders with newer ones have repaired.
-  for (const one of holders.toSorted(newestFirst)) {
-    const voters = holders.filter(({ log }) => reachableLogs(log, leaders).some((own) => isUpToDate(one.log, own)));
-    if (voters.length >= needed) leaders.push(one);
+  // Check the most up-to-date logs first, because a server with an older log may need votes from servers that those
+  // leaders repaired.
+  for (const candidate of servers.toSorted(newestFirst)) {
+    const voters = servers.filter(({ log }) =>
+      reachableLogs(log, leaders).some((own) => isUpToDate(candidate.log, own)),
+    );
+    if (voters.length >= needed) leaders.push(candidate);
   }
   return leaders;
 }
@@ -17,7 +23,10 @@ export function possibleLeaders(holders: readonly ServerLog[]): readonly ServerL
 const newestFirst = ({ log: a }: ServerLog, { log: b }: ServerLog): number =>
   (b.at(-1) ?? 0) - (a.at(-1) ?? 0) || b.length - a.length;
 
-/** The log, and what it can become: a leader replaces the first entry that differs from its own, and all after it go. */
+/**
+ * Returns the log and all logs that repairs can turn it into. A repair replaces the first conflicting entry and deletes
+ * the rest.
+ */
 function reachableLogs(log: readonly Term[], leaders: readonly ServerLog[]): readonly (readonly Term[])[] {
   const logs = new Map([[log.join(' '), log]]);
   for (const own of logs.values()) {

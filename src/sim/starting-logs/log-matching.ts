@@ -1,4 +1,7 @@
-/** Separate from `validity.ts`, because parsing a run needs only this check and is part of the first download. */
+/**
+ * Two logs that agree at `index` but not at the earlier index `differs`. This check is separate from `validity.ts`
+ * because `parseRun` needs only this one, and is part of the first download.
+ */
 import type { Index, Term } from '../../raft/core/types.ts';
 
 export interface LogMatchingViolation {
@@ -6,7 +9,7 @@ export interface LogMatchingViolation {
   readonly differs: Index;
 }
 
-/** Log Matching (§5.3): two logs that hold the same term at an index are the same up to there. Null where they are. */
+/** Checks that two logs with the same term at an index are identical up to it (§5.3). Returns null if they are. */
 export function findLogMatchingViolation(a: readonly Term[], b: readonly Term[]): LogMatchingViolation | null {
   const shared = a.findLastIndex((term, i) => b[i] === term);
   const differs = a.findIndex((term, i) => i < shared && b[i] !== term);

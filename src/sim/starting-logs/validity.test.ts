@@ -4,10 +4,10 @@ import type { ModelCluster } from '../../model-checker/engine/types.ts';
 import { type ServerLog, findLogProblems, withCurrentTerms } from './validity.ts';
 import { serverLogsFrom, shortLogs } from './testing/server-logs.ts';
 
-const firstProblem = (holders: readonly ServerLog[]) => findLogProblems(holders)[0] ?? null;
+const firstProblem = (servers: readonly ServerLog[]) => findLogProblems(servers)[0] ?? null;
 const problem = (...logs: readonly string[]) => firstProblem(serverLogsFrom(logs));
 
-test('each reason names its servers and its entry', () => {
+test('each kind of problem identifies its servers and its entry', () => {
   expect(problem('1 1', '1 2 1', '')).toEqual({ kind: 'falls', server: 2, index: 3, term: 1 });
   expect(firstProblem(serverLogsFrom(['1 1', '1 2', '1'], [2, 1, 2]))).toEqual({
     ...{ kind: 'ahead', server: 2, index: 2, term: 2 },
@@ -40,7 +40,7 @@ test('the default current term is one higher only if the logs need it', () => {
   expect(termFor('2 1', '1', '1')).toBe(2);
 });
 
-test('the logs of the figures of the paper are possible', () => {
+test('accepts the logs in Figures 7 and 8 of the paper', () => {
   expect(problem('1 2', '1 2', '1', '1', '1 3')).toBeNull();
   expect(problem('1 2 4', '1 2', '1 2', '1', '1 3')).toBeNull();
   expect(
@@ -51,8 +51,8 @@ test('the logs of the figures of the paper are possible', () => {
   ).toBeNull();
 });
 
-/** Whichever server is which. */
-const nameOf = (holders: readonly Pick<ServerLog, 'currentTerm' | 'log'>[]): string =>
+/** Returns a key for a cluster's state that doesn't depend on the order of the servers. */
+const stateKey = (holders: readonly Pick<ServerLog, 'currentTerm' | 'log'>[]): string =>
   holders
     .map(({ currentTerm, log }) => `${currentTerm}:${log.join(' ')}`)
     .sort()
@@ -61,26 +61,29 @@ const nameOf = (holders: readonly Pick<ServerLog, 'currentTerm' | 'log'>[]): str
 test.each([
   { term: 3, entries: 1 },
   { term: 2, entries: 2 },
-])('of three servers within $term terms and $entries entries exactly what some run comes to is possible', (bounds) => {
-  const reached = new Set<string>([nameOf(serverLogsFrom(['', '', '']))]);
-  const note = (cluster: ModelCluster) => {
-    const servers = cluster.servers.map(({ persistent: { currentTerm, log } }) => ({
-      currentTerm,
-      log: log.entries.slice(0, log.length).map(({ term }) => term),
-    }));
-    reached.add(nameOf(servers));
-    return false;
-  };
-  runStandaloneSearch({ start: { servers: 3, maxEntries: 1 }, bounds, matchesState: note });
+])(
+  'accepts exactly the three-server states that the model checker reaches within $term terms and $entries entries',
+  (bounds) => {
+    const reached = new Set<string>([stateKey(serverLogsFrom(['', '', '']))]);
+    const recordState = (cluster: ModelCluster) => {
+      const servers = cluster.servers.map(({ persistent: { currentTerm, log } }) => ({
+        currentTerm,
+        log: log.entries.slice(0, log.length).map(({ term }) => term),
+      }));
+      reached.add(stateKey(servers));
+      return false;
+    };
+    runStandaloneSearch({ start: { servers: 3, maxEntries: 1 }, bounds, matchesState: recordState });
 
-  const logs = shortLogs(bounds.term).filter((log) => log.split(' ').length <= bounds.entries);
-  const ones = logs.flatMap((log) => Array.from({ length: bounds.term + 1 }, (_, term) => ({ log, term })));
-  const judged = new Set<string>();
-  for (const a of ones)
-    for (const b of ones)
-      for (const c of ones) {
-        const holders = serverLogsFrom([a.log, b.log, c.log], [a.term, b.term, c.term]);
-        if (firstProblem(holders) === null) judged.add(nameOf(holders));
-      }
-  expect([...judged].sort()).toEqual([...reached].sort());
-});
+    const logs = shortLogs(bounds.term).filter((log) => log.split(' ').length <= bounds.entries);
+    const serverStates = logs.flatMap((log) => Array.from({ length: bounds.term + 1 }, (_, term) => ({ log, term })));
+    const accepted = new Set<string>();
+    for (const a of serverStates)
+      for (const b of serverStates)
+        for (const c of serverStates) {
+          const holders = serverLogsFrom([a.log, b.log, c.log], [a.term, b.term, c.term]);
+          if (firstProblem(holders) === null) accepted.add(stateKey(holders));
+        }
+    expect([...accepted].sort()).toEqual([...reached].sort());
+  },
+);

@@ -1,7 +1,7 @@
 /**
- * Whether logs can stand beside each other in a run of Raft. What is called impossible is so for certain: each reason rests
- * on a property of the paper (§5.2 to §5.4). They are not followed through all terms at once, so a few pass that no run leads
- * to, such as 1, 2 and 3 as the logs of three servers in term 4.
+ * Checks whether a set of logs can occur together in Raft. Every reported problem is real, because each follows from a
+ * property in the paper (§5.2 to §5.4). The check is incomplete: it examines one term at a time, so it accepts a few
+ * impossible states, such as the logs 1, 2 and 3 at three servers in term 4.
  */
 import { majorityOf } from '../../raft/core/configuration.ts';
 import { rules } from '../../raft/core/rules.ts';
@@ -9,7 +9,7 @@ import type { Index, ServerId, Term } from '../../raft/core/types.ts';
 import type { InitialServer, Run } from '../state/types.ts';
 import { findLogMatchingViolation, type LogMatchingViolation } from './log-matching.ts';
 
-/** All servers of a cluster are needed: those that are down hold entries, too. */
+/** One server's term and log. The checks need all servers of the cluster, including those that are down. */
 export type ServerLog = Pick<InitialServer, 'id' | 'currentTerm' | 'log'>;
 
 /** The logs and terms that a run's servers start with. */
@@ -20,50 +20,52 @@ export const startingLogs = ({ initial = [], options }: Run): readonly ServerLog
   );
 
 export type StartingLogProblem =
-  /** The entry is of an earlier term than the one before it. */
+  /** The entry's term is lower than that of the entry before it. */
   | { readonly kind: 'falls'; readonly server: ServerId; readonly index: Index; readonly term: Term }
-  /** The entry is of a later term than its server has reached. */
+  /** The entry's term is higher than the server's currentTerm. */
   | { readonly kind: 'ahead'; readonly server: ServerId; readonly index: Index; readonly term: Term }
-  /** Both hold the same entry at `index`, and before it, at `differs`, two others (Log Matching). */
+  /** The logs have the same entry at `index` but different entries at the earlier index `differs` (Log Matching). */
   | ({
       readonly kind: 'mismatch';
       readonly servers: readonly [ServerId, ServerId];
       readonly term: Term;
     } & LogMatchingViolation)
-  /** The entries of a term begin at two places, so two leaders have made them (Election Safety). */
+  /** The term's entries begin at different indexes in two logs, so the term had two leaders (Election Safety). */
   | {
       readonly kind: 'twoLeaders';
       readonly term: Term;
       readonly servers: readonly [ServerId, ServerId];
       readonly begins: readonly [Index, Index];
     }
-  /** The entry is of a term in which no majority can have voted for a leader with the log before it. */
+  /** No majority can have elected a leader in the entry's term with the log that precedes the entry. */
   | { readonly kind: 'unwon'; readonly server: ServerId; readonly index: Index; readonly term: Term };
 
 /**
  * At most one problem for each server. A log is compared only with the earlier logs that passed, so a conflict is reported
  * for the later of two servers, and one wrong log doesn't make the others look wrong.
  */
-export function findLogProblems(holders: readonly ServerLog[]): readonly StartingLogProblem[] {
+export function findLogProblems(servers: readonly ServerLog[]): readonly StartingLogProblem[] {
   const passed: ServerLog[] = [];
-  const begun = new Map<Term, TermStart>();
+  const termStarts = new Map<Term, TermStart>();
   const problems: StartingLogProblem[] = [];
-  for (const holder of holders) {
-    const problem = singleLogProblem(holder) ?? mismatched(holder, passed) ?? secondLeader(holder, begun);
+  for (const holder of servers) {
+    const problem =
+      singleLogProblem(holder) ?? logMatchingProblem(holder, passed) ?? twoLeadersProblem(holder, termStarts);
     if (problem !== null) {
       problems.push(problem);
       continue;
     }
     passed.push(holder);
-    for (const [i, term] of holder.log.entries()) if (!begun.has(term)) begun.set(term, { holder, index: i + 1 });
+    for (const [i, term] of holder.log.entries())
+      if (!termStarts.has(term)) termStarts.set(term, { holder, index: i + 1 });
   }
   // Counting votes takes all the logs, so they must be consistent first.
-  return problems.length > 0 ? problems : unwinnableTerms(holders, begun);
+  return problems.length > 0 ? problems : unwinnableTerms(servers, termStarts);
 }
 
 /**
- * Logs with their current terms, where null or nothing in `currentTerms` stands for a default: the highest term in the logs,
- * or the next one if only that makes them possible. `1 2`, `1 2` and `1 3` need a leader in term 4 that appended nothing.
+ * Pairs each log with its currentTerm. A null or missing term defaults to the highest term in the logs, or to the next
+ * term if that has fewer problems. For example, `1 2`, `1 2` and `1 3` need a leader in term 4 that appended nothing.
  */
 export function withCurrentTerms(
   logs: readonly (readonly Term[])[],
@@ -71,7 +73,7 @@ export function withCurrentTerms(
 ): readonly ServerLog[] {
   const highest = Math.max(0, ...logs.flat());
   const inTerm = (term: Term) => logs.map((log, i) => ({ id: i + 1, currentTerm: currentTerms[i] ?? term, log }));
-  // With as many problems in both terms, the lower term is used.
+  // On a tie, use the lower term.
   const [same, next] = [inTerm(highest), inTerm(highest + 1)];
   return findLogProblems(next).length < findLogProblems(same).length ? next : same;
 }
@@ -83,7 +85,7 @@ function singleLogProblem({ id: server, currentTerm, log }: ServerLog): Starting
   return ahead < 0 ? null : { kind: 'ahead', server, index: ahead + 1, term: log[ahead]! };
 }
 
-function mismatched({ id, log }: ServerLog, others: readonly ServerLog[]): StartingLogProblem | null {
+function logMatchingProblem({ id, log }: ServerLog, others: readonly ServerLog[]): StartingLogProblem | null {
   for (const other of others) {
     const mismatch = findLogMatchingViolation(other.log, log);
     if (mismatch) return { kind: 'mismatch', servers: [other.id, id], term: log[mismatch.index - 1]!, ...mismatch };
@@ -91,15 +93,18 @@ function mismatched({ id, log }: ServerLog, others: readonly ServerLog[]): Start
   return null;
 }
 
-/** Where the entries of a term begin: behind them stands the log with which its leader was elected. */
+/** The first entry of a term. The entries before it are the log with which the term's leader was elected. */
 interface TermStart {
   readonly holder: ServerLog;
   readonly index: Index;
 }
 
-function secondLeader({ id, log }: ServerLog, begun: ReadonlyMap<Term, TermStart>): StartingLogProblem | null {
+function twoLeadersProblem(
+  { id, log }: ServerLog,
+  termStarts: ReadonlyMap<Term, TermStart>,
+): StartingLogProblem | null {
   for (const [i, term] of log.entries()) {
-    const other = begun.get(term);
+    const other = termStarts.get(term);
     if (other === undefined || term === log[i - 1] || other.index === i + 1) continue;
     return { kind: 'twoLeaders', term, servers: [other.holder.id, id], begins: [other.index, i + 1] };
   }
@@ -107,48 +112,50 @@ function secondLeader({ id, log }: ServerLog, begun: ReadonlyMap<Term, TermStart
 }
 
 function unwinnableTerms(
-  holders: readonly ServerLog[],
-  begun: ReadonlyMap<Term, TermStart>,
+  servers: readonly ServerLog[],
+  termStarts: ReadonlyMap<Term, TermStart>,
 ): readonly StartingLogProblem[] {
   const problems = new Map<ServerId, StartingLogProblem>();
-  const needed = majorityOf(holders.map(({ id }) => id));
-  const bringers = holders.map((holder) => latestSourceTerm(holder, holders, begun, needed));
-  for (const [term, { holder, index }] of [...begun].sort(([a], [b]) => a - b)) {
+  const needed = majorityOf(servers.map(({ id }) => id));
+  const sourceTerms = servers.map((holder) => latestSourceTerm(holder, servers, termStarts, needed));
+  for (const [term, { holder, index }] of [...termStarts].sort(([a], [b]) => a - b)) {
     if (problems.has(holder.id)) continue;
     const base = holder.log.slice(0, index - 1);
-    // Whoever votes in a term has reached it, and its log was no newer than the candidate's (RV-3): as it is now, or before
-    // a later leader brought it what it has.
-    const asIs = holders.filter(
+    // A voter must have reached the term, with a log no more up to date than the candidate's (RV-3). That can be its
+    // current log, or the log it had before a later leader changed it.
+    const currentVoters = servers.filter(
       ({ currentTerm, log }) => currentTerm >= term && ((log.at(-1) ?? 0) >= term || isUpToDate(base, log)),
     );
-    if (asIs.length >= needed) continue;
-    const changed = holders.filter((other, i) => !asIs.includes(other) && bringers[i]! > term);
-    // One server more has kept meanwhile what was brought, and has gone on to a later term with it.
-    const keepers = holders.filter((other) => asIs.includes(other) || other.currentTerm > term);
-    if (asIs.length + changed.length < needed || keepers.length <= needed)
+    if (currentVoters.length >= needed) continue;
+    const formerVoters = servers.filter((other, i) => !currentVoters.includes(other) && sourceTerms[i]! > term);
+    // If a later leader changed a voter's log, one more server must have kept those entries and reached a later term.
+    const keepers = servers.filter((other) => currentVoters.includes(other) || other.currentTerm > term);
+    if (currentVoters.length + formerVoters.length < needed || keepers.length <= needed)
       problems.set(holder.id, { kind: 'unwon', server: holder.id, index, term });
   }
   return [...problems.values()];
 }
 
-/** The latest term whose leader can have brought a server all of its log without an entry of its own; 0 for none. */
+/**
+ * Returns the latest term whose leader could have sent the server its whole log without adding an entry; 0 if none.
+ */
 function latestSourceTerm(
   { currentTerm, log }: ServerLog,
-  holders: readonly ServerLog[],
-  begun: ReadonlyMap<Term, TermStart>,
+  servers: readonly ServerLog[],
+  termStarts: ReadonlyMap<Term, TermStart>,
   needed: number,
 ): Term {
-  // A term that has left no entry may have had any leader, if a majority has reached it.
-  const reached = holders.map((holder) => holder.currentTerm).sort((a, b) => b - a)[needed - 1]!;
+  // A term without entries may have had any leader, provided that a majority has reached the term.
+  const reached = servers.map((holder) => holder.currentTerm).sort((a, b) => b - a)[needed - 1]!;
   let latest = Math.min(currentTerm, reached);
-  while (begun.has(latest)) latest--;
-  for (const [term, { holder, index }] of begun) {
-    const isBeginning = log.length < index && holder.log[log.length - 1] === log.at(-1);
-    if (term > latest && term <= currentTerm && isBeginning) latest = term;
+  while (termStarts.has(latest)) latest--;
+  for (const [term, { holder, index }] of termStarts) {
+    const isPrefix = log.length < index && holder.log[log.length - 1] === log.at(-1);
+    if (term > latest && term <= currentTerm && isPrefix) latest = term;
   }
   return latest;
 }
 
-/** RV-3: whether a server with the log `own` can vote for one with the log `log`. */
-export const isUpToDate = (log: readonly Term[], own: readonly Term[]): boolean =>
-  rules.upToDate(log.at(-1) ?? 0, log.length, own.at(-1) ?? 0, own.length);
+/** Whether a server with `voterLog` can vote for a candidate with `log` under the election restriction (RV-3). */
+export const isUpToDate = (log: readonly Term[], voterLog: readonly Term[]): boolean =>
+  rules.upToDate(log.at(-1) ?? 0, log.length, voterLog.at(-1) ?? 0, voterLog.length);

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { serverLogsFrom } from './testing/server-logs.ts';
 import { inferVotedFor } from './votes.ts';
 
-test('every vote is spent: on the leader of the term, or on oneself', () => {
+test('infers a vote for the term’s leader where possible, and otherwise a vote for the server itself', () => {
   const votes = (logs: readonly string[], terms?: readonly number[]) => {
-    const holders = serverLogsFrom(logs, terms);
-    return holders.map((holder) => inferVotedFor(holder, holders));
+    const servers = serverLogsFrom(logs, terms);
+    return servers.map((server) => inferVotedFor(server, servers));
   };
   expect(votes(['1 2', '1 2 2', '1'])).toEqual([2, 2, 2]);
-  // S4 has more than the leader of term 2 had, and S5 has gone on.
+  // S4's log is more up to date than that of term 2's leader at its election, and S5 is in a later term.
   expect(votes(['1 2', '1 2', '1', '1 1', '1'], [2, 2, 2, 2, 3])).toEqual([1, 1, 1, 4, 5]);
   expect(votes(['', '', ''])).toEqual([0, 0, 0]);
 });

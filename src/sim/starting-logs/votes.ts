@@ -1,14 +1,15 @@
-/** Whom a server has voted for in its current term, as its log and those of the others tell. */
+/** Infers each server's votedFor from the starting logs. */
 import { NOBODY, type ServerId } from '../../raft/core/types.ts';
 import { type ServerLog, isUpToDate } from './validity.ts';
 
 /**
- * The leader of its term where that has left entries and the server can have voted for it; else itself, as a candidate that
- * nobody else has elected. So every vote is spent, and no second leader can come up in a term (RV-2).
+ * Returns the leader of the server's current term, if that term has entries and the server could have voted for that
+ * leader. Otherwise returns the server itself, as a failed candidate. No vote is left unused, so a term can't get a
+ * second leader (RV-2).
  */
-export function inferVotedFor({ id, currentTerm, log }: ServerLog, holders: readonly ServerLog[]): ServerId {
+export function inferVotedFor({ id, currentTerm, log }: ServerLog, servers: readonly ServerLog[]): ServerId {
   if (currentTerm === 0) return NOBODY;
-  const leader = holders
+  const leader = servers
     .filter((other) => other.currentTerm === currentTerm && other.log.at(-1) === currentTerm)
     .reduce<ServerLog | null>((first, other) => (first && first.log.length >= other.log.length ? first : other), null);
   if (leader === null) return id;

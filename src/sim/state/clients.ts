@@ -1,4 +1,4 @@
-/** The clients of a world, and what each of them remembers. */
+/** The state of the simulated clients. */
 import type { Index, RequestId, ServerId } from '../../raft/core/types.ts';
 import type { ClientSettingId, Settings } from '../settings/settings.ts';
 import { emptyList, type AppendOnlyList } from '../util/append-only-list.ts';
@@ -8,35 +8,37 @@ import { DEFAULT_READ_MODE, type ReadModeId } from '../settings/read-modes.ts';
 
 export interface SimClient {
   readonly id: number;
-  /** Who it believes to lead; 0 when nobody. */
+  /** The server that the client believes is the leader; 0 if it has no guess. */
   leader: ServerId;
-  /** Draws made so far from its stream of choices. */
+  /** The counter of the client's random stream. */
   draws: number;
-  /** CL-2: its session, 0 without one; and the last number that it gave a command. */
+  /**
+   * The client's session id, or 0 without a session (CL-2). `sequenceNum` is the last number that it gave a command.
+   */
   clientId: Index;
   sequenceNum: number;
-  /** RI-6: the highest index that an answer has shown it. */
+  /** The highest log index that the client has seen in a response, for monotonic reads (RI-6). */
   seen: Index;
-  /** Servers that it neither reaches nor hears. */
+  /** The servers that the client is disconnected from, in both directions. */
   cutFrom: readonly ServerId[];
-  /** Where it does not go by the dials of all. */
+  /** This client's overrides of the global settings. */
   dials: Partial<Pick<Settings, ClientSettingId>>;
-  /** Its entry in the queue for the next operation that it begins by itself; -1 for none. */
+  /** The sequence number of the queue entry for the client's next automatic operation; -1 if there is none. */
   nextWork: number;
-  /** The event that set it to work. */
+  /** The event that started the client's automatic operations. */
   worksSince: EventId;
-  /** The operation whose end it waits for before it begins another by itself; 0 for none. */
+  /** The id of the operation that must finish before the client starts its next automatic one; 0 if there is none. */
   busyWith: number;
 }
 
 export interface ClientPool {
-  /** Client i at position i - 1: all that have ever been there. */
+  /** Every client that has ever existed in the run. Client i is at position i - 1. */
   readonly all: SimClient[];
-  /** How they read unless they are told another way. */
+  /** The read mode for reads that don't specify one. */
   reads: ReadModeId;
-  /** Operations without an outcome, in the order of invocation. */
+  /** The pending operations, in order of invocation. */
   open: SimOperation[];
-  /** Those with one, in the order of their return. */
+  /** The finished operations, in order of completion. */
   closed: AppendOnlyList<SimOperation>;
   nextOperation: number;
   nextRequest: RequestId;
@@ -68,6 +70,6 @@ export function forkClients(clients: ClientPool): ClientPool {
 
 export const clientOf = ({ all }: ClientPool, id: number): SimClient => all[id - 1]!;
 
-/** Where a dial stands for this client. */
-export const clientSetting = (dials: Settings, client: SimClient, id: ClientSettingId): number =>
-  client.dials[id] ?? dials[id];
+/** Returns the client's own value of a setting, or the global value if it has none. */
+export const clientSetting = (settings: Settings, client: SimClient, id: ClientSettingId): number =>
+  client.dials[id] ?? settings[id];

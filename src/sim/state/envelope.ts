@@ -1,4 +1,4 @@
-/** A message on its way: Raft's message with both ends and the fate that was drawn when it was sent. */
+/** A message in the network, with its sender, its recipient, and the fate that was drawn when it was sent. */
 import type { Message } from '../../raft/core/messages.ts';
 import type { Command, Index, ReadMode, RequestId, ServerId, Answer } from '../../raft/core/types.ts';
 import type { ResultRemark } from './state-machine.ts';
@@ -9,16 +9,19 @@ export interface Envelope {
   readonly from: ServerId;
   readonly to: ServerId;
   readonly sentAt: Micros;
-  /** When it arrives if nothing interferes; Infinity while held. */
+  /** The scheduled arrival time; Infinity while the message is held. */
   readonly deliverAt: Micros;
-  /** The event that sent it. */
+  /** The event that sent the message. */
   readonly sentBy: EventId;
   readonly fate: MessageFate;
   /** 0, or the id of the message that this one duplicates. */
   readonly duplicateOf: MessageId;
   readonly body: Message | ClientRequest | ClientResponse;
 }
-/** lose: it dies on the way, half-way to the eye; held: waits for the user's release. */
+/**
+ * A message with the fate `lose` travels for a while and is then lost. A `held` message waits until the user releases
+ * it.
+ */
 export type MessageFate = 'arrive' | 'lose' | 'held';
 
 export interface ClientRequest {
@@ -26,9 +29,9 @@ export interface ClientRequest {
   readonly client: number;
   readonly request: RequestId;
   readonly command: Command;
-  /** Of a read that is to get by without an entry. */
+  /** The read mode, for a read that doesn't go through the log. */
   readonly way?: ReadMode;
-  /** RI-6: the highest index that the client has seen; only with monotonic reads. */
+  /** The highest index that the client has seen. Set only with monotonic reads (RI-6). */
   readonly seen?: Index;
 }
 export interface ClientResponse {
@@ -36,16 +39,16 @@ export interface ClientResponse {
   readonly client: number;
   readonly request: RequestId;
   readonly answer: Answer;
-  /** What the state machine returned, '' when nothing. */
+  /** The state machine's result, or '' if there is none. */
   readonly result: string;
-  /** Absent where the result says all. */
+  /** Absent if the result needs no qualification. */
   readonly remark?: ResultRemark;
 }
 
-/** The number of the client at one end of a message; 0 between servers. */
+/** Returns the id of the client that sent or receives the message, or 0 for a message between servers. */
 export const clientOfEnvelope = ({ body }: Pick<Envelope, 'body'>): number => ('client' in body ? body.client : 0);
 
-/** A request with the answer that a server has given to it. */
+/** A client's request (`asked`) and the server's response (`told`). */
 export interface ServedRequest {
   readonly asked: ClientRequest;
   readonly told: ClientResponse;

@@ -1,6 +1,6 @@
 /**
- * The event that is being taken: a `SimEvent` while whatever happens in it fills it in. Every event is an object of
- * its own that mostly dies at once, which is cheaper than to write into one that has grown old.
+ * The mutable form of the event in progress, which its handlers fill in. Each event gets a new object, because
+ * allocating short-lived objects is cheaper for the garbage collector than writing to a long-lived one.
  */
 import type { Options } from '../../raft/core/types.ts';
 import type { SimNode } from './node.ts';
@@ -11,7 +11,7 @@ export type EventDraft = { -readonly [Field in keyof SimEvent]: SimEvent[Field] 
 
 const NONE: readonly never[] = [];
 
-/** Starts the next event. What its end alone can know is filled in then: `finishEvent`. */
+/** Starts the next event. `finishEvent` fills in the fields that are known only at its end. */
 export function beginEvent(world: World): EventDraft {
   if (world.results.length > 0) world.results = [];
   return (world.draft = createEventDraft(world.events, world.now, world.nextMessage, world.options));
@@ -45,7 +45,7 @@ export function createEventDraft(id: number, at: number, firstSent: number, opti
   };
 }
 
-/** Says where it happens; to be called before anything changes there. */
+/** Records the server at which the event happens. Call this before changing the server's state. */
 export function setEventServer(world: World, node: SimNode): void {
   world.draft.server = node.id;
   world.draft.before = node.server;

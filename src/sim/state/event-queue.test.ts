@@ -11,7 +11,7 @@ const actions = fc.array(
   { maxLength: 300 },
 );
 
-test('gives out in the order of time, then of sequence, whatever was added and removed meanwhile', () => {
+test('dequeues by time and then by sequence number, after any mix of insertions and removals', () => {
   fc.assert(
     fc.property(actions, (list) => {
       const queue = createQueue(1);

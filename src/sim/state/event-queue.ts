@@ -1,42 +1,43 @@
 /**
- * What is due, in (time, sequence) order: a binary heap of slot numbers over one array per field. The heap array is a
- * permutation of all slots: the first `size` are in use, the one behind them is the next free one.
+ * The queue of scheduled events, ordered by time and then by sequence number. It is a binary heap of slot numbers, with
+ * one array per field. The heap array is a permutation of all slots: the first `size` are in use, and the rest are
+ * free.
  */
 import type { Envelope } from './envelope.ts';
 import type { Micros } from './types.ts';
 
 export const DueKind = {
-  /** An envelope reaches its end; data: `FROM_INBOX` when it had done so before, at a server that was paused. */
+  /** A message arrives or is lost. `data` is `FROM_INBOX` if it had already arrived at a paused server. */
   message: 0,
-  /** A server starts for the first time; data: server. */
+  /** A server starts for the first time. `data` is the server. */
   boot: 1,
-  /** data: server. */
+  /** An election or heartbeat timer expires. `data` is the server. */
   election: 2,
   heartbeat: 3,
-  /** The disk has finished its oldest write; data: server. */
+  /** A disk finishes its oldest write. `data` is the server. */
   write: 4,
-  /** A finished write that waited while its server was paused; data: server. */
+  /** A resumed server learns of a write that finished while it was paused. `data` is the server. */
   report: 5,
-  /** An envelope that a cut stopped; data: the event to blame. */
+  /** A message is lost on a cut link. `data` is the event that caused the loss. */
   cut: 6,
-  /** The patience with a request ends; data: request. */
+  /** A client request times out. `data` is the request. */
   clientTimeout: 7,
-  /** A client tries another server; data: request. */
+  /** A client tries another server. `data` is the request. */
   clientRetry: 8,
-  /** data: server. */
+  /** The minimum election timeout expires. `data` is the server. */
   silence: 9,
-  /** A client that works by itself has its next operation; data: client. */
+  /** A client starts its next automatic operation. `data` is the client. */
   work: 10,
 } as const;
 export type DueKind = (typeof DueKind)[keyof typeof DueKind];
 
-/** Marks a message that has left the network already. */
+/** Marks a message that has already left the network. */
 export const FROM_INBOX = 1;
 
 export interface EventQueue {
   size: number;
   heap: Int32Array;
-  /** By position in the heap: the time of its slot, so that most comparisons need not look there. */
+  /** The time of the slot at each heap position, cached so that most comparisons avoid an indirection. */
   keys: Float64Array;
   time: Float64Array;
   seq: Float64Array;
@@ -58,7 +59,10 @@ export function createQueue(capacity = 64): EventQueue {
   };
 }
 
-/** A copy no larger than it must be: a checkpoint may be kept for hours. What is due keeps its order, not its slots. */
+/**
+ * Returns a compact copy, because a checkpoint may be kept for hours. Entries keep their order but not their slot
+ * numbers.
+ */
 export function forkQueue(queue: EventQueue): EventQueue {
   const { size, heap } = queue;
   let capacity = 16;
@@ -95,12 +99,12 @@ export function enqueue(
   siftUp(queue, queue.size++, slot);
 }
 
-/** The slot that is due first; the queue must not be empty. */
+/** Returns the slot that is due first. The queue must not be empty. */
 export function firstSlot(queue: EventQueue): number {
   return queue.heap[0]!;
 }
 
-/** Removes the first slot; read it before. */
+/** Removes the first slot. Read its fields before calling this. */
 export function dequeue(queue: EventQueue): void {
   const { heap } = queue;
   const first = heap[0]!;
@@ -110,7 +114,10 @@ export function dequeue(queue: EventQueue): void {
   if (queue.size > 0) siftDown(queue, 0, last);
 }
 
-/** Removes every slot that `matches`, in any order; for commands, never in the hot path. */
+/**
+ * Removes every slot that `matches`, visiting them in no particular order. Takes linear time, so avoid it in the hot
+ * path.
+ */
 export function removeWhere(queue: EventQueue, matches: (slot: number) => boolean): void {
   const { heap } = queue;
   let kept = 0;

@@ -1,6 +1,7 @@
 /**
- * What no server can see: who led each term, which entries were ever created, which are truly committed, what was
- * applied first. The checks compare the servers with it. Lists are tail-shared, so a fork copies a few small arrays.
+ * Ghost state: global facts that no server can see, such as who led each term, which entries were created and
+ * committed, and what was applied first. The safety checks compare the servers with it. Its lists are append-only and
+ * shared, so a fork copies only a few small arrays.
  */
 import { type Entry, type Log, lastIndex, termAt } from '../../raft/core/log.ts';
 import type { Configuration, Index, Persistent, Server, ServerId, Term } from '../../raft/core/types.ts';
@@ -8,49 +9,52 @@ import { appendItem, itemAt, emptyList, type AppendOnlyList } from '../util/appe
 import type { EventId } from './types.ts';
 
 export interface Ghost {
-  /** The terms that something may still happen to; changed in place, hence copied by a fork. */
+  /** The recently active terms. They are mutated in place, so a fork copies them. */
   terms: TermGhost[];
-  /** The others. One of them that comes back to life is taken out again. */
+  /** The older terms. A term moves back to `terms` when it is needed again. */
   past: AppendOnlyList<TermGhost>;
   highestTerm: Term;
-  /** Row i - 1: the entry that is truly committed at index i. Never overwritten. */
+  /** The committed entries, with index i at position i - 1. They are never overwritten. */
   ledger: AppendOnlyList<CommittedRecord>;
-  /** Position i - 1: what was applied first at index i, and where. */
+  /** The first entry that any server applied at each index, with index i at position i - 1. */
   applied: AppendOnlyList<Application>;
-  /** By server: its log equals the ledger up to here, and perhaps further. */
+  /** For each server, an index up to which its log is known to match `ledger`. */
   verified: Int32Array;
-  /** By server: what its disk held after the last event. */
+  /** For each server, the contents of its disk after the last event. */
   readonly durable: (Persistent | null)[];
-  /** During an event: the server as it was when it was last looked at; null before that. */
+  /** The server's state when it was last checked during the current event; null if it has not been checked yet. */
   watched: Server | null;
-  /** Filled during an event, emptied at its end: acknowledgements, each as a leader, its term and a matchIndex. */
+  /** The acknowledgments sent in the current event, as flattened triples of leader, term and matchIndex. */
   acknowledgements: number[];
-  /** Likewise: entries applied. */
+  /** The entries applied in the current event. */
   applications: Applied[];
 }
 
 export interface TermGhost {
   readonly term: Term;
-  /** Nobody while its entries were there from the start of the run; more than one when Election Safety has fallen. */
+  /** Empty if the term occurs only in the starting logs. Has several leaders only if Election Safety is violated. */
   readonly leaders: LeaderGhost[];
-  /** Each (index, term) once. Several stretches only where leaders of one term began at different indices. */
+  /**
+   * The entries created in this term. There are several ranges only if two leaders of the term started at different
+   * indexes.
+   */
   readonly stretches: EntryRange[];
 }
 
-/** One leader of one term. Copies count for the leader to which they were acknowledged, and for no other. */
+/** One leader of one term. A replica counts only for the leader to which it was acknowledged. */
 export interface LeaderGhost {
   readonly server: ServerId;
   readonly term: Term;
   readonly electedBy: EventId;
-  /** Its log, as it was when it was elected and with all it appended since; the ledger stands for the rest. */
+  /** The leader's log. After it steps down, the prefix that `ledger` covers is dropped. */
   log: Log;
-  /** By server: the last entry of the leader's own that it has on disk and has acknowledged to it in its term. */
+  /** For each server, the last entry from the leader's term that the server has stored and acknowledged. */
   acked: Int32Array;
-  /** By server: how far its acknowledgements have been looked at. */
+  /** For each server, the index up to which its acknowledgments have been examined. */
   seen: Int32Array;
-  /** Who decides for this leader: what it goes by, as of its last event. */
+  /** The configuration that the leader used as of its last event. */
   configuration: Configuration;
-  /** The last entry of its own that is truly committed. */
+  /** The index of the last committed entry from the leader's own term. */
   committed: Index;
 }
 
@@ -68,18 +72,20 @@ interface Created {
 
 export interface CommittedRecord {
   readonly entry: Entry;
-  /** The term of the leader whose acknowledgements did it; of the server that claimed it. */
+  /** The term of the leader that committed the entry, or of the server that claimed it. */
   readonly committedIn: Term;
   readonly event: EventId;
-  /** Not truly committed: a server took it for committed, and may have told a client so. */
+  /**
+   * Set if the entry is not actually committed, but a server treated it as committed and may have told a client so.
+   */
   readonly claimed: boolean;
 }
 
 interface Applied {
   readonly entry: Entry;
-  /** The hash of the state machine after it: a snapshot that ends there must have the same. */
+  /** The hash of the state machine after the entry. A snapshot that ends at this index must have the same hash. */
   readonly content: number;
-  /** The next index in order. */
+  /** The index that the server should have applied next. */
   readonly expected: Index;
 }
 interface Application extends Omit<Applied, 'expected'> {
@@ -87,7 +93,7 @@ interface Application extends Omit<Applied, 'expected'> {
   readonly event: EventId;
 }
 
-/** More terms than this at once can only happen under a broken rule or a very patient user. */
+/** More terms than this are rarely active at the same time, except with a broken rule or very long delays. */
 const MAX_LIVE_TERMS = 8;
 
 export function createGhost(servers: number): Ghost {
@@ -105,7 +111,7 @@ export function createGhost(servers: number): Ghost {
   };
 }
 
-/** One more server. What it acknowledges counts like all else, once it is a member. */
+/** Grows the per-server arrays for a newly added server. */
 export function addServerToGhost(ghost: Ghost): void {
   ghost.durable.push(null);
   ghost.verified = widened(ghost.verified, ghost.durable.length);
@@ -141,10 +147,10 @@ export function forkGhost(ghost: Ghost): Ghost {
 const forkTerm = ({ term, leaders, stretches }: TermGhost): TermGhost => ({
   term,
   leaders: leaders.map((leader) => ({ ...leader, acked: leader.acked.slice(), seen: leader.seen.slice() })),
-  stretches: stretches.map((stretch) => ({ ...stretch })),
+  stretches: stretches.map((range) => ({ ...range })),
 });
 
-/** The record of `term`, to read and to change; null while there is none. The newest terms are found first. */
+/** Returns the mutable record of `term`, or null if there is none. The newest terms are searched first. */
 export function termGhost(ghost: Ghost, term: Term): TermGhost | null {
   const { terms } = ghost;
   for (let i = terms.length - 1; i >= 0; i--) if (terms[i]!.term === term) return terms[i]!;
@@ -164,7 +170,7 @@ export function* allTerms({ terms, past }: Ghost): Generator<TermGhost> {
   for (let i = past.length - 1; i >= 0; i--) yield past.items[i]!;
 }
 
-/** The record of `server` as leader of `term`; undefined when it never was. */
+/** Returns the record of `server` as leader of `term`, or undefined if it didn't lead that term. */
 export function leaderGhost(ghost: Ghost, server: ServerId, term: Term): LeaderGhost | undefined {
   return termGhost(ghost, term)?.leaders.find((leader) => leader.server === server);
 }
@@ -174,7 +180,7 @@ export function* allLeaders(ghost: Ghost): Generator<LeaderGhost> {
   for (const { leaders } of allTerms(ghost)) yield* leaders;
 }
 
-/** The entry that was created at `index` in a term, with its maker and its event. */
+/** Returns the entry that was created at `index` in a term, with the server and event that created it. */
 export function createdAt({ stretches }: TermGhost, index: Index): Created | undefined {
   for (const { first, created } of stretches) {
     if (index >= first && index < first + created.length) return itemAt(created, index - first);
@@ -182,16 +188,19 @@ export function createdAt({ stretches }: TermGhost, index: Index): Created | und
   return undefined;
 }
 
-/** Remembers who brought an entry into the world, unless that is known. */
+/** Records which server and event created an entry, unless that is already known. */
 export function recordEntry(ghost: Ghost, entry: Entry, server: ServerId, event: EventId): void {
   const term = termGhost(ghost, entry.term) ?? addTerm(ghost, entry.term);
   if (createdAt(term, entry.index) !== undefined) return;
-  let stretch = term.stretches.find(({ first, created }) => first + created.length === entry.index);
-  if (stretch === undefined) term.stretches.push((stretch = { first: entry.index, created: emptyList() }));
-  stretch.created = appendItem(stretch.created, { entry, server, event });
+  let range = term.stretches.find(({ first, created }) => first + created.length === entry.index);
+  if (range === undefined) term.stretches.push((range = { first: entry.index, created: emptyList() }));
+  range.created = appendItem(range.created, { entry, server, event });
 }
 
-/** A server that forgets its term may lead it twice: what was acknowledged to it before still counts. */
+/**
+ * Records an election. A server that forgets its term may lead it twice, and then its earlier acknowledgments still
+ * count.
+ */
 export function beginLeadership(
   ghost: Ghost,
   { id: server, persistent: { currentTerm: term, log } }: Server,
@@ -210,7 +219,7 @@ export function beginLeadership(
   leaders.push({ server, term, electedBy, log, acked, seen, configuration, committed: 0 });
 }
 
-/** A leader that leads no more: of its log only what the ledger does not hold can still matter. */
+/** Drops the committed prefix of a former leader's log, which the checks no longer need. */
 export function endLeadership(ghost: Ghost, leader: LeaderGhost): void {
   const { log } = leader;
   const from = Math.min(ghost.ledger.length, lastIndex(log));

@@ -1,4 +1,4 @@
-/** A server's place in the world: Raft's own state plus everything around it that the protocol cannot see. */
+/** A simulated server: its Raft state, plus the process, disk, clock and timers that the protocol doesn't see. */
 import type { Message } from '../../raft/core/messages.ts';
 import type { Index, Persistent, Server, ServerId, WriteId } from '../../raft/core/types.ts';
 import type { ClientResponse, ClientRequest, Envelope } from './envelope.ts';
@@ -9,45 +9,46 @@ export type ServerStatus = 'up' | 'paused' | 'down';
 
 export interface SimNode {
   readonly id: ServerId;
-  /** While down: what it knew when it crashed. */
+  /** The Raft state. While the server is down, this is its state at the time of the crash. */
   server: Server;
   status: ServerStatus;
-  /** Time of the last change of status. */
+  /** The time of the last change of status. */
   since: Micros;
-  /** What the disk holds: a restart begins from here. */
+  /** The contents of the disk, from which the server restarts. */
   durable: Persistent;
-  /** Last write that is durable; writes are numbered anew after each restart. */
+  /** The id of the last durable write. */
   durableWrite: WriteId;
-  /** Writes under way, oldest first. */
+  /** The pending disk writes, oldest first. */
   writes: DiskWrite[];
-  /** Sequence number of the completion that is scheduled for the oldest write, -1 when none is. */
+  /** The sequence number of the queue entry that completes the oldest write; -1 if there is none. */
   writeSeq: number;
-  /** Messages and answers that wait for a write (PS-1, PS-3, RV-4). */
+  /** Messages and client responses that are waiting for a disk write (PS-1, PS-3, RV-4). */
   held: HeldSend[];
-  /** What arrived while it was paused, in order of arrival. */
+  /** The messages and finished writes that arrived while the server was paused, in order of arrival. */
   inbox: InboxItem[];
-  /** Finished writes that a resume has put back into the queue. */
+  /** Writes that finished during a pause, whose notifications were requeued on resume. */
   reports: Report[];
-  /** What clients have asked and not been answered, oldest first: its open connections. */
+  /** The client requests that have no response yet, oldest first. */
   requests: ClientRequest[];
   clock: ServerClock;
-  /** While paused: only the process stands still, and its clock runs on. */
+  /** Whether the current pause is a stall, which stops the process but not its clock. */
   stalled: boolean;
   readonly election: ServerTimer;
   readonly heartbeat: ServerTimer;
+  /** Measures the minimum election timeout, for example since the server last heard from a leader. */
   readonly silence: ServerTimer;
-  /** Draws made so far from the streams of each timer. */
+  /** The counters of each timer's random stream. */
   electionDraws: number;
   heartbeatDraws: number;
   silenceDraws: number;
   machine: StateMachine;
-  /** False until its first boot, which is an event at time 0. */
+  /** False until the server's first start, which is an event of its own. */
   booted: boolean;
-  /** Last event here. */
+  /** The last event at this server. */
   previous: EventId;
 }
 
-/** A server's own clock: it showed `showed` at the time `at`, and runs at `rate` per cent of the right speed. */
+/** A server's clock. It read `showed` at the simulated time `at`, and runs at `rate` percent of normal speed. */
 export interface ServerClock {
   readonly rate: number;
   readonly at: Micros;
@@ -56,15 +57,17 @@ export interface ServerClock {
 export const ACCURATE_CLOCK: ServerClock = { rate: 100, at: 0, showed: 0 };
 
 export interface ServerTimer {
-  /** Infinity while it does not run. */
+  /** Infinity while the timer is not running. */
   deadline: Micros;
-  /** Its place among what is due at the same time. */
+  /** The sequence number that orders it among events due at the same time. */
   seq: number;
   setAt: Micros;
   setBy: EventId;
-  /** While paused: what is left of it. */
+  /** The remaining time while the server is paused; otherwise Infinity. */
   remaining: Micros;
-  /** Its entry in the queue, which may come up before a deadline that was put off since; -1 when there is none. */
+  /**
+   * The sequence number of the timer's queue entry, which may be due before a postponed deadline; -1 if there is none.
+   */
   queuedSeq: number;
   queuedTime: Micros;
 }

@@ -1,20 +1,23 @@
-/** What clients asked for and what became of it: invocations and returns, the material of linearizability checks. */
+/** Client operations, from invocation to outcome. They are the input of the linearizability check. */
 import type { Command, Index, RequestId, ServerId } from '../../raft/core/types.ts';
 import type { ResultRemark } from './state-machine.ts';
 import type { EventId, Micros } from './types.ts';
 import type { ReadModeId } from '../settings/read-modes.ts';
 
 /**
- * unknown: it may have been executed, or may yet be. gaveUp: certainly not executed: every server asked had refused, or
- * the client got no session.
+ * `unknown` means that the operation may have been executed, or may still be. `gaveUp` means that it certainly was not:
+ * every request was rejected, or the client couldn't get a session.
  */
 export type OperationOutcome = 'pending' | 'done' | 'unknown' | 'gaveUp';
 
 /**
- * What a client does about a pending operation. sentOn: it asks the server that another one named; tries: another one,
- * since nobody named a leader; looks: it waits for a moment before it tries the next; repeats: it sends
- * the same again, since it does not know what became of it; queued: it has not sent it, and waits for the session that
- * another of its writes has asked for.
+ * The client's current step for a pending operation:
+ * - `asks`: it has sent the request.
+ * - `sentOn`: it has followed a redirect.
+ * - `looks`: no leader was named, so it is waiting briefly before it tries another server.
+ * - `tries`: it has sent the request to that other server.
+ * - `repeats`: it has resent the request, because the outcome was unknown.
+ * - `queued`: it is waiting for the session that another of its writes has requested.
  */
 export type PendingStep = 'asks' | 'sentOn' | 'tries' | 'looks' | 'repeats' | 'queued';
 
@@ -23,9 +26,9 @@ export interface SimOperation {
   readonly id: number;
   readonly client: number;
   readonly command: Command;
-  /** How a read is served; null for a write. */
+  /** The read mode; null for a write. */
   readonly way: ReadModeId | null;
-  /** The server the user chose; 0 for whoever the client thinks leads. */
+  /** The server that the user chose; 0 if the client chooses. */
   readonly target: ServerId;
   readonly invokedAt: Micros;
   readonly invokedBy: EventId;
@@ -35,25 +38,34 @@ export interface SimOperation {
   readonly outcome: OperationOutcome;
   readonly result: string;
   readonly remark: ResultRemark;
-  /** When done: the event at a server that gave the answer, and the index of the log that the answer rests on. */
+  /**
+   * Once the operation is done, the event that produced the response. `index` is the log index that the response
+   * reflects.
+   */
   readonly answeredBy: EventId;
   readonly index: Index;
-  /** Servers asked so far, repetitions counted. */
+  /** The number of requests sent so far. */
   readonly attempts: number;
-  /** The server asked last. */
+  /** The server that the client contacted last. `askedAt` and `askedBy` are the time and event of that request. */
   readonly asked: ServerId;
+  /** The client's current step in getting the request to a leader. */
   readonly search: PendingStep;
-  /** Each attempt is a request of its own, so a late answer to an earlier one cannot be mistaken for this one's. */
+  /**
+   * Each attempt has its own request id, so a late response to an earlier attempt is not mistaken for the current one.
+   */
   readonly request: RequestId;
   readonly askedAt: Micros;
   readonly askedBy: EventId;
-  /** A request of it went unanswered or was duplicated: that one may be executed although another was refused. */
+  /**
+   * Set if a request got no response or was duplicated. The operation may then be executed even if another request is
+   * rejected.
+   */
   readonly doubtful: boolean;
-  /** How often it was sent again because its outcome was unknown. */
+  /** How many times the request was resent because its outcome was unknown. */
   readonly retries: number;
-  /** CL-2: it needs a session, and what is asked for now is that. */
+  /** Whether the operation needs a session, so that the current request is a registration (CL-2). */
   readonly registers: boolean;
-  /** CL-3: its session, and its number there; 0 without one. */
+  /** The operation's session id and sequence number (CL-3); both 0 without a session. */
   readonly clientId: Index;
   readonly sequenceNum: number;
 }

@@ -12,7 +12,7 @@ import {
 const entry = (index: number, command: Command) =>
   ({ index, term: 1, prevTerm: 1, payload: { kind: 'command', command } }) as const;
 
-function after(...commands: Command[]): StateMachine {
+function applyAll(...commands: Command[]): StateMachine {
   return commands.reduce<StateMachine>(
     (machine, command, i) => applyEntry(machine, entry(i + 1, command)),
     EMPTY_STATE_MACHINE,
@@ -32,28 +32,28 @@ describe('the key-value store', () => {
     [[set('x', 'one'), { op: 'increment', key: 'x' }], 'x=one', 'not a number'],
     [[set('x', '9007199254740991'), { op: 'increment', key: 'x' }], 'x=9007199254740991', 'not a number'],
     [[{ op: 'shout', key: 'x' }], '', 'unknown operation'],
-  ])('%j', (commands, content, result) => {
-    const machine = after(...commands);
+  ])('returns the right state and result for %j', (commands, content, result) => {
+    const machine = applyAll(...commands);
     expect(machine.keys.map((key, i) => `${key}=${machine.values[i]}`).join(' ')).toBe(content);
     expect([machine.result, machine.applied]).toEqual([result, commands.length]);
   });
 
-  test('a no-op changes nothing but what was applied last', () => {
-    const before = after(set('x', '1'));
+  test('changes only the applied index and the result for a no-op', () => {
+    const before = applyAll(set('x', '1'));
     const machine = applyEntry(before, { index: 2, term: 1, prevTerm: 1, payload: { kind: 'noop' } });
     expect(machine).toEqual({ ...before, applied: 2, result: '' });
   });
 
-  test('whoever applies the same entry to the same value shares the outcome, also after a detour', () => {
-    const memo = createApplyCache();
+  test('shares the cached result with a server that computed an equal state separately', () => {
+    const cache = createApplyCache();
     const [first, second] = [entry(1, set('x', '1')), entry(2, set('y', '2'))];
-    const ahead = applyCached(memo, applyCached(memo, EMPTY_STATE_MACHINE, first), second);
-    const alone = applyEntry(EMPTY_STATE_MACHINE, first);
-    expect(applyCached(memo, alone, second)).toBe(ahead);
+    const ahead = applyCached(cache, applyCached(cache, EMPTY_STATE_MACHINE, first), second);
+    const separate = applyEntry(EMPTY_STATE_MACHINE, first);
+    expect(applyCached(cache, separate, second)).toBe(ahead);
   });
 });
 
-test('commands as people write them', () => {
+test('formats client commands as short text', () => {
   expect(
     [set('x', '1'), { op: 'delete', key: 'x' }, { op: 'increment', key: 'x' }, {}].map((command) =>
       clientCommandText(command as Command),

@@ -1,6 +1,6 @@
 /**
- * The state machine that the log feeds: a small key-value store. Its value depends on the applied entries alone
- * (AP-2), so what one server computed serves all that apply the same entry to the same value.
+ * The replicated state machine: a small, immutable key-value store. Its state depends only on the applied entries
+ * (AP-2), so servers that apply the same entry to the same state can share the result.
  */
 import { incremented } from '../../linearizability/model.ts';
 import type { Fired } from '../../raft/core/reports.ts';
@@ -11,22 +11,22 @@ import { mixBits, textHash } from '../util/random.ts';
 import { deepEqual } from '../util/append-only-list.ts';
 
 export interface StateMachine {
-  /** Index of the last entry applied. */
+  /** The index of the last applied entry. */
   readonly applied: Index;
   /** In ascending order; `values[i]` belongs to `keys[i]`. */
   readonly keys: readonly string[];
   readonly values: readonly string[];
-  /** A hash of keys and values that follows each change: stores with the same content have the same. */
+  /** An incrementally updated hash of the keys and values. Equal stores have equal hashes. */
   readonly content: number;
-  /** What the last entry returned to its client. */
+  /** The result of the last applied entry. */
   readonly result: string;
   readonly remark: ResultRemark;
-  /** The rules of sessions that the last entry met. */
+  /** The session rules that fired for the last applied entry. */
   readonly fired: readonly Fired[];
   readonly sessions: Sessions;
 }
 
-/** What a result does not say: the key had no value, it is a stored answer (CL-3), or nothing was executed (CL-4). */
+/** Qualifies a result: the key had no value, the response was cached (CL-3), or the session had expired (CL-4). */
 export type ResultRemark = '' | 'noValue' | 'repeated' | 'expired';
 export type ApplyResult = Pick<StateMachine, 'result' | 'remark'>;
 
@@ -34,7 +34,7 @@ const NO_FIRED: readonly Fired[] = [];
 
 export const EMPTY_STATE_MACHINE: StateMachine = machineOf(0, [], [], 0, '', []);
 
-/** One shape for the engine. */
+/** Creates every state machine with the same object shape, which keeps the JavaScript engine's optimizations valid. */
 function machineOf(
   applied: Index,
   keys: readonly string[],
@@ -48,13 +48,13 @@ function machineOf(
 
 type Pairs = [key: string, value: string][];
 
-/** SN-1, CL-6: the store as text, with the sessions if there are any. */
+/** Serializes the store and any sessions for a snapshot (SN-1, CL-6). */
 export function serializeStateMachine({ keys, values, sessions }: StateMachine): string {
   const store = keys.map((key, i) => [key, values[i]]);
   return JSON.stringify(sessions.length === 0 ? store : { store, sessions });
 }
 
-/** SN-8: the store that a snapshot describes. */
+/** Rebuilds the state machine from a snapshot (SN-8). */
 export function restoreStateMachine({ index, data }: Snapshot): StateMachine {
   const parsed = JSON.parse(data) as Pairs | { store: Pairs; sessions: Sessions };
   const { store, sessions } = Array.isArray(parsed) ? { store: parsed, sessions: [] } : parsed;
@@ -64,23 +64,25 @@ export function restoreStateMachine({ index, data }: Snapshot): StateMachine {
   return machineOf(index, keys, values, content, '', sessions);
 }
 
-/** Of 30 bits, which the engine keeps without a box. */
+/** Hashes a key-value pair to 30 bits, so that V8 can store the result as a small integer without allocating. */
 const pairHash = (key: string, value: string): number =>
   mixBits(Math.imul(textHash(key), 31) ^ textHash(value)) & 0x3fffffff;
 
-/** What the store was after entry `index` of a log that still holds all that came after its snapshot. */
+/** Recomputes the state machine after entry `index` from the log's snapshot and entries. */
 export function stateMachineAt(log: Log, index: Index): StateMachine {
   const snapshot = snapshotOf(log);
   let machine = snapshot === null ? EMPTY_STATE_MACHINE : restoreStateMachine(snapshot);
   for (let next = log.base.index + 1; next <= index; next++) {
     const entry = entryAt(log, next);
-    // Only a broken rule leaves a gap.
+    // An entry is missing only if a broken rule has left a gap.
     if (entry !== undefined) machine = applyEntry(machine, entry);
   }
   return machine;
 }
 
-/** The last application made anywhere: whoever is next in line to do the same takes its outcome. */
+/**
+ * Caches the most recent apply at any server, so that the next server to apply the same entry can reuse the result.
+ */
 export interface ApplyCache {
   before: StateMachine;
   entry: Entry | null;
@@ -92,14 +94,16 @@ export const createApplyCache = (): ApplyCache => ({
   after: EMPTY_STATE_MACHINE,
 });
 
-/** Applies `entry` through the memo. A server that has rebuilt its state alone comes back to the shared value here. */
-export function applyCached(memo: ApplyCache, machine: StateMachine, entry: Entry): StateMachine {
-  if (memo.entry === entry && memo.before === machine) return memo.after;
+/**
+ * Applies `entry` using the cache. A server that has rebuilt an equal state separately gets the shared object again.
+ */
+export function applyCached(cache: ApplyCache, machine: StateMachine, entry: Entry): StateMachine {
+  if (cache.entry === entry && cache.before === machine) return cache.after;
   const computed = applyEntry(machine, entry);
-  const after = memo.entry === entry && sameContent(memo.after, computed) ? memo.after : computed;
-  memo.before = machine;
-  memo.entry = entry;
-  memo.after = after;
+  const after = cache.entry === entry && sameContent(cache.after, computed) ? cache.after : computed;
+  cache.before = machine;
+  cache.entry = entry;
+  cache.after = after;
   return after;
 }
 
@@ -116,7 +120,6 @@ export function applyEntry(machine: StateMachine, { payload, index }: Entry): St
   return withSessions(after, step);
 }
 
-/** What a read of this key returns. */
 export function readKey({ keys, values }: StateMachine, key: string): ApplyResult {
   const value = values[keys.indexOf(key)];
   return { result: value ?? '', remark: value === undefined ? 'noValue' : '' };
@@ -156,7 +159,7 @@ function withSessions(machine: StateMachine, { sessions, outcome, response, fire
   return { ...machine, result: response, remark: outcome === 'executed' ? '' : outcome, fired, sessions };
 }
 
-/** A command as people write it: `x=1`, `del x`, `x+1`, `get x`; '' for what is no command of this store. */
+/** Formats a command as `x=1`, `del x`, `x+1` or `get x`. Returns '' for an unknown operation. */
 export function clientCommandText(command: Command): string {
   const { op, key, value } = command;
   switch (op) {
@@ -183,9 +186,9 @@ function withValue(machine: StateMachine, applied: Index, position: number, key:
     return machineOf(applied, machine.keys, values, content, value, machine.sessions);
   }
   const next = machine.keys.findIndex((other) => other > key);
-  const place = next < 0 ? machine.keys.length : next;
-  const keys = [...machine.keys.slice(0, place), key, ...machine.keys.slice(place)];
-  const values = [...machine.values.slice(0, place), value, ...machine.values.slice(place)];
+  const insertAt = next < 0 ? machine.keys.length : next;
+  const keys = [...machine.keys.slice(0, insertAt), key, ...machine.keys.slice(insertAt)];
+  const values = [...machine.values.slice(0, insertAt), value, ...machine.values.slice(insertAt)];
   return machineOf(applied, keys, values, machine.content ^ pairHash(key, value), value, machine.sessions);
 }
 

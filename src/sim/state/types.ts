@@ -1,6 +1,6 @@
 /**
- * The words of the simulated world: the run (the one object everything else is derived from), what happens in it,
- * and what is told about it. Times are integer microseconds of simulated time since the start of the run.
+ * The simulator's core types: the run, from which everything else is derived, and its events and violations. All times
+ * are integer microseconds of simulated time since the start of the run.
  */
 import type { RunOptionValues } from '../settings/options.ts';
 import type { NamedCommand } from '../commands/index.ts';
@@ -14,48 +14,49 @@ import type { MutantId } from '../../raft/mutants/index.ts';
 import type { Index, Options, Server, ServerId, Term, TimerKind } from '../../raft/core/types.ts';
 
 export type Micros = number;
-/** Events are numbered from 0 in the order in which they are taken; -1 (`NO_EVENT`) means "none". */
+/** Events are numbered from 0 in the order in which they happen. -1 (`NO_EVENT`) means "none". */
 export type EventId = number;
 export const NO_EVENT: EventId = -1;
-/** Messages are numbered from 1 in the order of sending: "drop m7" means the same for ever. */
+/** Messages are numbered from 1 in the order in which they are sent, so "drop m7" means the same in every replay. */
 export type MessageId = number;
-/** Clients stand outside the cluster: an envelope from or to a client has this end. */
+/** The `from` or `to` of a message from or to any client. */
 export const CLIENT: ServerId = 0;
 
 export const SIMULATOR_VERSION = 1;
 
-/** The one object: what was set and what was done. Everything else follows from it deterministically. */
+/** A run's initial setup and its commands. The simulator derives everything else from these deterministically. */
 export interface Run {
   readonly simulatorVersion: number;
-  /** 32-bit unsigned. */
+  /** An unsigned 32-bit integer. */
   readonly seed: number;
   readonly options: RunOptions;
-  /** Servers that start with a history (Figure 7); those not named start fresh. */
+  /** Servers that start with a term, vote and log, as in Figure 7. All others start empty. */
   readonly initial?: readonly InitialServer[];
-  /** manual: nothing fires unless chosen, and each choice advances time by one millisecond. */
+  /**
+   * With the manual clock, only the events that the user chooses happen, and each advances time by one millisecond.
+   */
   readonly clock: 'auto' | 'manual';
   readonly commands: readonly RunCommand[];
 }
 
 export interface RunOptions extends RunOptionValues {
-  /** 1 to 51 (the page offers 1 to 9). */
+  /** The initial number of servers, from 1 to 51. */
   readonly servers: number;
   readonly maxEntries: number;
-  /** How clients read; absent for ReadIndex. */
+  /** The clients' read mode; absent for ReadIndex. */
   readonly reads?: ReadModeId;
-  /** A snapshot travels in so many parts; absent for as many as Raft's own default. */
+  /** The number of InstallSnapshot chunks per snapshot; absent for the default in `raft`. */
   readonly snapshotParts?: number;
-  /** Where the dials stand at the start; later moves are commands. */
+  /** The initial settings (`dials` is their stored name). Later changes are commands. */
   readonly dials: RunSettings;
-  /** The rules that are off from the start; absent for none, which is Raft as published. */
+  /** The rules that are off from the start; absent if all rules are on. */
   readonly unsafe?: readonly MutantId[];
-  /** Added to each disk write that takes time, drawn uniformly from [0, writeJitter]; absent for none. */
+  /** The maximum random delay added to each disk write, if the disk has latency; absent for none. */
   readonly writeJitter?: Micros;
   /**
-   * A candidate's requests leave so long after its timeout, drawn uniformly from [0, askWithin], while the write of its
-   * term is under way, as in the measurements of §9.3; absent: when that write is durable (PS-1). The log that they
-   * name must be durable all the same. Its own vote and all that it says as a leader wait as ever, so this makes it
-   * faster and nothing else.
+   * If set, a candidate sends RequestVote after a random delay of up to this long, while its new term is still being
+   * written to disk, as in the paper's measurements (§9.3). If absent, it waits for that write (PS-1). Its log must be
+   * durable either way, and its own vote and its messages as leader still wait for the disk, so safety is not affected.
    */
   readonly askWithin?: Micros;
 }
@@ -64,7 +65,7 @@ export interface InitialServer {
   readonly id: ServerId;
   readonly currentTerm: Term;
   readonly votedFor: ServerId;
-  /** Terms of the entries from index 1 on; commands are `set x <index>`. */
+  /** The terms of the entries, from index 1 on. Each entry's command is `set x <index>`. */
   readonly log: readonly Term[];
 }
 
@@ -76,46 +77,47 @@ export interface RunCommand extends NamedCommand {
 
 export type EventKind = 'boot' | 'deliver' | 'timeout' | 'written' | 'client' | 'command' | 'lost';
 
-/** One taken event. `before` and `after` share everything that did not change, so keeping them costs a pointer each. */
+/** An event that has happened. `before` and `after` share all unchanged state, so they are cheap to keep. */
 export interface SimEvent {
   readonly id: EventId;
   readonly at: Micros;
   readonly kind: EventKind;
-  /** Where it happened; CLIENT when no server took part. */
+  /** The server at which the event happened; CLIENT if no server took part. */
   readonly server: ServerId;
-  /** What brought it about: the sending, the setting of the timer, the issuing of the write, the command. */
+  /** The event that sent the message, set the timer, issued the disk write or otherwise caused this event. */
   readonly cause: EventId;
-  /** When that began: the timer was set, the write issued, the message sent; `at` where nothing was waited for. */
+  /** The time at which the message was sent, the timer set or the write issued. Equals `at` if there was no wait. */
   readonly since: Micros;
-  /** The event before it at the same server: together with `cause` this is happened-before. */
+  /** The previous event at the same server. Together with `cause`, this defines the happened-before relation. */
   readonly previous: EventId;
   readonly envelope: Envelope | null;
   readonly timer: TimerKind | null;
   readonly command: RunCommand | null;
+  /** Why `command` was rejected; null if it was executed or the event is not a command. */
   readonly refusal: CommandRejection | null;
-  /** Why `envelope` was lost here; null when nothing was lost. */
+  /** Why `envelope` was lost in this event; null if nothing was lost. */
   readonly lost: LossReason | null;
-  /** The client's operation as it stands after what the client did or heard here; null when no client took part. */
+  /** The state of the client's operation after this event; null if no client took part. */
   readonly operation: SimOperation | null;
-  /** The clients' requests that the server has answered here. */
+  /** The client requests that the server responded to in this event. */
   readonly served: readonly ServedRequest[];
-  /** Where a disk write was finished: the last index of the log on disk; else 0. */
+  /** If a disk write finished, the last log index on disk; otherwise 0. */
   readonly written: Index;
   readonly before: Server | null;
-  /** Where the server took a snapshot: as it was just before that, with the entries that then went; else null. */
+  /** If the server took a snapshot, its state just before the log was compacted; otherwise null. */
   readonly uncompacted: Server | null;
   readonly after: Server | null;
   readonly fired: readonly Fired[];
-  /** What servers followed when it was taken: a run may switch that on its way. */
+  /** The options in effect during the event. They can change during a run. */
   readonly options: Options;
-  /** Messages sent here: ids from `firstSent` on, `sent` of them. */
+  /** The event sent `sent` messages, with consecutive ids starting at `firstSent`. */
   readonly firstSent: MessageId;
   readonly sent: number;
-  /** Bit set of `EventMark`: what kind of interest it holds. */
+  /** A bit set of `EventMark` values. */
   readonly marks: number;
 }
 
-/** What makes an event worth a look; a bit each. */
+/** Bit flags that classify events for filtering and navigation. `refusal` marks a noteworthy rejection by a rule. */
 export const EventMark = {
   role: 1,
   term: 2,
@@ -125,17 +127,17 @@ export const EventMark = {
   apply: 32,
   append: 64,
   truncate: 128,
-  /** The reader broke something; see `act` for everything that the reader did. */
+  /** The user injected a fault. Such an event also has the mark `act`. */
   fault: 256,
   client: 512,
   violation: 1024,
   lost: 2048,
-  /** It reached a server that is paused and waits there; it is handled, as an event of its own, on resume. */
+  /** A message or finished write was queued at a paused server. It is handled in a separate event on resume. */
   waits: 4096,
-  /** The reader did it, or tried to: any command but a client's write or read. */
+  /** A user action, accepted or rejected: any command except a client's write or read. */
   act: 8192,
 } as const;
-/** Marks of a key event: what the Events list shows first and `next key event` stops at. */
+/** The marks of a key event. The Events list shows key events by default, and "Next key event" stops at them. */
 export const KEY_EVENT_MARKS =
   EventMark.role |
   EventMark.vote |
@@ -156,11 +158,11 @@ export type CheckId =
   | 'commitRule'
   | 'applyOrder';
 
-/** A failed check: which, where, and the two events that exclude each other. */
+/** A failed safety check. `event` and `against` are the two events that contradict each other. */
 export interface Violation {
   readonly check: CheckId;
   readonly event: EventId;
-  /** The earlier of the two events, NO_EVENT when only one is needed (the violating event shows it alone). */
+  /** The earlier of the two events; NO_EVENT if `event` is a violation by itself. */
   readonly against: EventId;
   readonly servers: readonly ServerId[];
   readonly index: Index;
@@ -172,23 +174,23 @@ export interface Violation {
 export interface DegradedLink {
   readonly from: ServerId;
   readonly to: ServerId;
-  /** Per cent of its messages, on top of what the whole network loses. */
+  /** The percentage of messages lost, in addition to the network's loss rate. */
   readonly loss: number;
   readonly delay: Micros;
 }
 
 export type LossReason = 'loss' | 'cut' | 'down' | 'dropped';
 
-/** What kind of message, and between whom. */
+/** A message's kind, sender and recipient. */
 export interface MessageSummary {
   readonly kind: MessageKind;
   readonly from: ServerId;
   readonly to: ServerId;
-  /** The client at one end; absent between servers. */
+  /** The client that sends or receives the message; absent between servers. */
   readonly client?: number;
 }
 
-/** What a message is to the eye (design: one message, one glyph). */
+/** A message's kind for display. Each kind has its own glyph and name. */
 export type MessageKind =
   | 'voteRequest'
   | 'voteGranted'
@@ -198,14 +200,14 @@ export type MessageKind =
   | 'stored'
   | 'mismatch'
   | 'oldTerm'
-  /** A part of a snapshot, and "it has arrived". */
+  /** An InstallSnapshot chunk, and the reply that acknowledges a chunk. */
   | 'snapshot'
   | 'snapshotPart'
   | 'preVoteRequest'
   | 'preVoteGranted'
   | 'preVoteRefused'
   | 'timeoutNow'
-  /** RI-5: a follower's question, and the leader's answer with or without a readIndex. */
+  /** A follower's ReadIndex request, and the leader's reply with or without a readIndex (RI-5). */
   | 'readIndexRequest'
   | 'readIndexGranted'
   | 'readIndexRefused'

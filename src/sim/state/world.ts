@@ -1,6 +1,6 @@
 /**
- * The world as a value that its own steps change in place: what a run has become at one instant. `forkWorld` makes an
- * independent copy cheaply, because servers, logs, machines and ghost lists are immutable and shared.
+ * The complete state of a run at one instant. Events mutate it in place. `forkWorld` makes an independent copy cheaply,
+ * because servers, logs, state machines and ghost lists are immutable and shared.
  */
 import type { MutantId } from '../../raft/mutants/index.ts';
 import type { Options, ServerId } from '../../raft/core/types.ts';
@@ -17,49 +17,52 @@ import type { AppendOnlyList } from '../util/append-only-list.ts';
 import type { MessageId, Micros, DegradedLink, Run, Violation } from './types.ts';
 
 export interface World {
-  /** The run so far; its commands from `nextCommand` on are still to come. */
+  /** The run being simulated. Its commands from `nextCommand` on have not been executed yet. */
   run: Run;
   nextCommand: number;
   options: Options & Partial<OptionValues>;
-  /** The rules that are off, in the order of their registry; `options.rules` follows from them. */
+  /** The rules that are off, in registry order. `options.rules` is derived from them. */
   unsafe: readonly MutantId[];
   /** Set forever once a rule has been off or a disk has lost data, because Raft's guarantees then no longer apply. */
   guaranteesVoid: boolean;
-  /** Nothing happens unless chosen; see `engine/manual-clock.ts`. */
+  /** Whether the clock is manual; see `engine/manual-clock.ts`. */
   manual: boolean;
+  /** The current settings. The name matches the stored field `RunOptions.dials`. */
   dials: Settings;
   now: Micros;
-  /** Events taken at exactly `now`. */
+  /** The number of events that have happened at exactly `now`. */
   takenNow: number;
-  /** Events taken so far: the id of the next one. */
+  /** The number of events so far, which is also the id of the next event. */
   events: number;
-  /** Messages between servers that have arrived. */
+  /** The number of messages delivered between servers. */
   deliveries: number;
   nextMessage: MessageId;
-  /** The next sequence number: orders what is due at the same time. */
+  /** The next sequence number. Sequence numbers order the events that are due at the same time. */
   seq: number;
   readonly queue: EventQueue;
-  /** Server i at position i - 1. */
+  /** Server i is at position i - 1. */
   readonly nodes: SimNode[];
-  /** By directed link (`linkIndex`): 1 where it is cut. */
+  /** 1 for each directed link that is cut, indexed by `linkIndex`. */
   cut: Uint8Array;
-  /** Links that lose or delay more than the dials say. */
+  /** The links that are flaky or slow. */
   poorLinks: readonly DegradedLink[];
-  /** By directed link: messages sent so far, the counter of its random streams. */
+  /** The number of messages sent on each directed link, which is also the counter of the link's random streams. */
   sentOn: Int32Array;
-  /** Messages that wait for the user. */
+  /** Messages that are held until the user delivers or releases them. */
   held: Envelope[];
   readonly clients: ClientPool;
   readonly memo: ApplyCache;
-  /** What the checks know and no server does; null when the world is not watched. */
+  /** The global state that the safety checks use; null if the checks are off. */
   readonly ghost: Ghost | null;
-  /** Broken safety properties, oldest first. */
+  /** The failed safety checks, oldest first. */
   violations: AppendOnlyList<Violation>;
-  /** Every event leaves its trace in this 32-bit number: two worlds with the same history have the same trail. */
+  /** A running 32-bit hash of all events. Worlds with the same history have the same trail. */
   trail: number;
-  /** The event that is being taken. */
+  /** The event in progress, or the last event between events. */
   draft: EventDraft;
-  /** Results of the entries applied in it, from index `firstResult` on. */
+  /**
+   * `results` has the results of the entries applied in the current event, starting at the log index `firstResult`.
+   */
   firstResult: number;
   results: ApplyResult[];
 }
@@ -68,7 +71,7 @@ export function nodeOf(world: World, server: ServerId): SimNode {
   return world.nodes[server - 1]!;
 }
 
-/** The place of a directed link in the world's tables; end 0 is the clients. */
+/** Returns the index of a directed link in `cut` and `sentOn`. Server 0 means the clients. */
 export function linkIndex(world: World, from: ServerId, to: ServerId): number {
   return from * (world.nodes.length + 1) + to;
 }

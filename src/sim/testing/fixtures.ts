@@ -2,12 +2,12 @@
 import { advanceTo, createWorld, defaultRun, executeCommand, type Run, type Settings, type World } from '../index.ts';
 import { MS } from '../util/time.ts';
 
-export function runWith(dials: Partial<Settings>, servers = 5, seed = 1): Run {
+export function runWith(settings: Partial<Settings>, servers = 5, seed = 1): Run {
   const run = defaultRun(seed, servers);
-  return { ...run, options: { ...run.options, dials: { ...run.options.dials, ...dials } } };
+  return { ...run, options: { ...run.options, dials: { ...run.options.dials, ...settings } } };
 }
 
-/** A world that has elected its first leader and heard its first heartbeats. */
+/** Returns a world after one simulated second, by which time it normally has a stable leader. */
 export function settledWorld(run: Run = defaultRun(1)): World {
   const world = createWorld(run);
   advanceTo(world, 1000 * MS);

@@ -1,6 +1,6 @@
 /**
- * The five safety properties and true commitment, computed as they are stated: by looking at everything after every
- * event, with nothing remembered but what happened. Slow, and meant to be obviously right.
+ * A naive implementation of the safety checks, which tests compare with the real ones. It follows the definitions
+ * directly and reexamines everything after every event. It is slow, but meant to be obviously correct.
  */
 import { type Entry, type Log, snapshotOf } from '../../raft/core/log.ts';
 import type { CheckId, Envelope, SimEvent, World } from '../index.ts';
@@ -13,20 +13,22 @@ import {
   serializeStateMachine,
 } from '../state/state-machine.ts';
 
-/** What a log has at an index: an entry, or a snapshot that covers it. */
-type Place = Entry | 'covered';
+/** A log's contents at one index: an entry, or 'covered' if the entry is in the snapshot. */
+type LogSlot = Entry | 'covered';
 
 interface Leader {
   readonly server: number;
   readonly term: number;
-  log: readonly Place[];
-  /** Who decides for it, as of its last event. */
-  members: Members;
-  /** By index: who has this leader's entry of its own term on disk and has acknowledged it to this leader. */
+  log: readonly LogSlot[];
+  /** The configuration that the leader used as of its last event. */
+  members: Voters;
+  /**
+   * For each index, the servers that have stored this leader's current-term entry and acknowledged it to this leader.
+   */
   readonly holders: Map<number, Set<number>>;
 }
-/** Old and new members: while there are old ones, a majority of each has to agree. */
-interface Members {
+/** A configuration. During joint consensus, `outgoing` is C_old, and both groups need a majority. */
+interface Voters {
   readonly voters: readonly number[];
   readonly outgoing: readonly number[];
 }
@@ -38,13 +40,13 @@ interface Row {
 
 export interface SafetyOracle {
   readonly ledger: Row[];
-  /** `check event index term servers`, each broken property once. */
+  /** Each distinct violation, formatted as `event check index term servers`. */
   readonly violations: string[];
 }
 
 type State = NonNullable<SimEvent['after']>;
-/** From one state of a server to another: an event, or a half of one in which it took a snapshot. */
-interface Part {
+/** One transition of a server. An event in which the server takes a snapshot is split into two transitions. */
+interface Transition {
   readonly event: SimEvent;
   readonly before: State;
   readonly after: State;
@@ -56,17 +58,17 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
   const ledger: Row[] = [];
   const violations: string[] = [];
   const reported = new Set<string>();
-  /** By index, who applied an entry there first, and what its state machine was then. */
+  /** For each index, the entry that was applied first, the server that applied it, and the resulting state. */
   const applied = new Map<number, { entry: Entry; server: number; state: string }>();
   const machines = new Map<number, StateMachine>();
-  /** `index term`: what it holds, and who held it first. */
+  /** Maps `index term` to the entry's content and the first server that had it. */
   const created = new Map<string, { readonly content: string; readonly server: number }>();
-  const founders: Members = { voters: world.nodes.map(({ id }) => id), outgoing: [] };
+  const initialVoters: Voters = { voters: world.nodes.map(({ id }) => id), outgoing: [] };
 
   const report = (check: CheckId, event: number, index: number, term: number, servers: readonly number[]): void => {
-    const what = `${check} ${index} ${term} ${servers.join()}`;
-    if (!reported.has(what)) violations.push(`${event} ${what}`);
-    reported.add(what);
+    const key = `${check} ${index} ${term} ${servers.join()}`;
+    if (!reported.has(key)) violations.push(`${event} ${key}`);
+    reported.add(key);
   };
 
   const leaderOf = (server: number, term: number): Leader | undefined =>
@@ -82,19 +84,19 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     ledger.push({ entry, committedIn, claimed });
   };
 
-  /** The last change of the members that a log holds up to an index, be it in a snapshot. */
-  const membersAt = ({ base, entries, length }: Log, index: number): Members => {
+  /** Returns the configuration at an index of a log, which may come from the snapshot. */
+  const configurationAt = ({ base, entries, length }: Log, index: number): Voters => {
     const changes = entries.slice(0, length).flatMap(({ index: at, payload }) => {
       return at <= index && payload.kind === 'configuration' ? [payload.configuration] : [];
     });
-    return changes.at(-1) ?? ('data' in base ? base.lastConfig : founders);
+    return changes.at(-1) ?? ('data' in base ? base.lastConfig : initialVoters);
   };
 
   /**
-   * Who decided at a leader during an event, one after the other, and up to where: a change of the members decides from
-   * the moment in which it is in the log, or is applied, where that is what counts.
+   * Returns the configurations that a leader used during an event, in order, each with the last index that it can
+   * commit. A configuration takes effect when it is appended, or when it is applied if `membersAtApply` is on.
    */
-  const decidedBy = (before: State, after: State): readonly { members: Members; upTo: number }[] => {
+  const configurationsUsed = (before: State, after: State): readonly { members: Voters; upTo: number }[] => {
     const { log } = after.persistent;
     const atApply = world.options.membersAtApply === true;
     const last = before.persistent.log.base.index + before.persistent.log.length;
@@ -104,14 +106,14 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     });
     return [
       ...changes.map(({ index }) => ({
-        members: membersAt(log, index - 1),
+        members: configurationAt(log, index - 1),
         upTo: atApply ? Math.max(index, last) : index - 1,
       })),
-      { members: membersAt(log, to), upTo: Infinity },
+      { members: configurationAt(log, to), upTo: Infinity },
     ];
   };
 
-  const commit = (event: number, leader: Leader, { voters, outgoing }: Members, upTo: number): void => {
+  const commit = (event: number, leader: Leader, { voters, outgoing }: Voters, upTo: number): void => {
     for (const [index, servers] of leader.holders) {
       const agree = (group: readonly number[]) => 2 * group.filter((id) => servers.has(id)).length > group.length;
       if (index > upTo || !agree(voters) || (outgoing.length > 0 && !agree(outgoing))) continue;
@@ -119,16 +121,16 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     }
   };
 
-  /** Log Matching as a statement about all logs there ever were. */
-  const lookAtLog = (event: number, server: number, log: Log): void => {
+  /** Checks Log Matching against every log that has ever existed. */
+  const checkLog = (event: number, server: number, log: Log): void => {
     let prevTerm = log.base.term;
-    for (const [i, entry] of placesOf(log).entries()) {
+    for (const [i, entry] of slotsOf(log).entries()) {
       if (entry === 'covered') continue;
       const key = `${entry.index} ${entry.term}`;
       const content = `${prevTerm} ${JSON.stringify(entry.payload)}`;
       const first = created.get(key) ?? { content, server };
       created.set(key, first);
-      // A log that jumps over an index holds an entry in a place where it was not made.
+      // A log that skips an index has an entry at the wrong position.
       if (first.content !== content || entry.index !== i + 1) {
         report('logMatching', event, i + 1, entry.term, [server, first.server]);
       }
@@ -136,9 +138,9 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     }
   };
 
-  const noteCopies = ({ term, log, holders }: Leader, server: number, disk: Log, upTo: number): void => {
-    // Its place in the log counts: a broken rule can put an entry where it does not belong.
-    for (const [i, entry] of placesOf(disk).entries()) {
+  const recordReplicas = ({ term, log, holders }: Leader, server: number, disk: Log, upTo: number): void => {
+    // Use the entry's position rather than its index, because a broken rule can put an entry at the wrong position.
+    for (const [i, entry] of slotsOf(disk).entries()) {
       if (entry === 'covered' || entry.term !== term || i >= upTo || !same(log[i], entry)) continue;
       holders.set(i + 1, (holders.get(i + 1) ?? new Set()).add(server));
     }
@@ -148,50 +150,50 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     const { before, uncompacted, after, server } = event;
     if (before === null || after === null) return;
     const disk = world.nodes[server - 1]!.durable;
-    if (uncompacted === null) return observePart({ event, before, after, disk });
-    // A disk that takes no time held until then what the server held.
+    if (uncompacted === null) return observeTransition({ event, before, after, disk });
+    // If the disk has no latency, it matched the server's uncompacted state until the snapshot.
     const diskBefore = disk.log === after.persistent.log ? uncompacted.persistent : disk;
-    observePart({ event, before, after: uncompacted, disk: diskBefore });
-    observePart({ event, before: uncompacted, after, disk });
+    observeTransition({ event, before, after: uncompacted, disk: diskBefore });
+    observeTransition({ event, before: uncompacted, after, disk });
   };
 
-  const observePart = ({ event, before, after, disk }: Part): void => {
+  const observeTransition = ({ event, before, after, disk }: Transition): void => {
     const { id, server, command } = event;
     const term = after.persistent.currentTerm;
-    const log = placesOf(after.persistent.log);
+    const log = slotsOf(after.persistent.log);
     const leads = after.volatile.role.name === 'leader';
-    const led = before.volatile.role.name === 'leader' && before.persistent.currentTerm === term;
+    const wasLeader = before.volatile.role.name === 'leader' && before.persistent.currentTerm === term;
 
-    if (leads && !led) {
+    if (leads && !wasLeader) {
       const first = leaders.find((leader) => leader.term === term);
       if (first !== undefined && first.server !== server) report('electionSafety', id, 0, term, [first.server, server]);
       const lacking = ledger.find((row, i) => row.committedIn < term && !holds(log[i], row.entry));
       if (lacking !== undefined) report('leaderCompleteness', id, lacking.entry.index, term, [server]);
       if (leaderOf(server, term) === undefined) {
-        leaders.push({ server, term, log, members: founders, holders: new Map() });
+        leaders.push({ server, term, log, members: initialVoters, holders: new Map() });
       }
     }
-    if (leads && led) {
-      const lost = placesOf(before.persistent.log).find((entry, i) => {
+    if (leads && wasLeader) {
+      const lost = slotsOf(before.persistent.log).find((entry, i) => {
         if (entry === 'covered') return false;
         return log[i] === 'covered' ? entry.index > before.volatile.lastApplied : !same(log[i], entry);
       }) as Entry | undefined;
       if (lost !== undefined) report('leaderAppendOnly', id, lost.index, term, [server]);
     }
     if (leads) leaderOf(server, term)!.log = log;
-    lookAtLog(id, server, after.persistent.log);
+    checkLog(id, server, after.persistent.log);
 
     for (const { to, body } of sentIn(world, event)) {
       if (body.type !== 'AppendEntriesResponse' || !body.success) continue;
       const leader = leaderOf(to, body.term);
-      if (leader !== undefined) noteCopies(leader, server, disk.log, body.matchIndex);
+      if (leader !== undefined) recordReplicas(leader, server, disk.log, body.matchIndex);
     }
     const own = leaderOf(server, disk.currentTerm);
-    if (own !== undefined) noteCopies(own, server, disk.log, Infinity);
-    // One that resigns as soon as it is no member has decided before.
-    if (leads || (led && command?.name !== 'restart')) {
+    if (own !== undefined) recordReplicas(own, server, disk.log, Infinity);
+    // A leader that steps down after removing itself may have committed entries first.
+    if (leads || (wasLeader && command?.name !== 'restart')) {
       const leader = leaderOf(server, term)!;
-      for (const { members, upTo } of decidedBy(before, after)) {
+      for (const { members, upTo } of configurationsUsed(before, after)) {
         commit(id, leader, members, upTo);
         leader.members = members;
       }
@@ -219,9 +221,9 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
         const row = ledger[index - 1];
         const entry = log[index - 1];
         if (entry === 'covered' || (row !== undefined && holds(entry, row.entry))) continue;
-        // A leader that needs nobody commits the changes that it makes in one event each by itself.
+        // A leader that is a majority by itself commits each configuration change of the event separately.
         const isOwnChange =
-          leads && entry?.payload.kind === 'configuration' && index > placesOf(before.persistent.log).length;
+          leads && entry?.payload.kind === 'configuration' && index > slotsOf(before.persistent.log).length;
         if (isFirst || isOwnChange) report('commitRule', id, index, entry?.term ?? term, [server]);
         isFirst = false;
       }
@@ -231,14 +233,14 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     }
     for (let position = before.volatile.lastApplied; position < after.volatile.lastApplied; position++) {
       const entry = log[position]!;
-      // It came with the snapshot.
+      // The entry was installed with the snapshot.
       if (entry === 'covered') continue;
       const { index } = entry;
       const machine = applyEntry(machines.get(server) ?? EMPTY_STATE_MACHINE, entry);
       machines.set(server, machine);
       const previous = log[position - 1];
       const first = applied.get(index);
-      // A log that jumps over an index is applied with that gap.
+      // A log that skips an index is applied with that gap, which violates apply order.
       if (index !== (previous === 'covered' ? position : (previous?.index ?? 0)) + 1)
         report('applyOrder', id, index, entry.term, [server]);
       else if (first === undefined) applied.set(index, { entry, server, state: serializeStateMachine(machine) });
@@ -247,18 +249,18 @@ export function createSafetyOracle(world: World): SafetyOracle & { observe(event
     }
   };
 
-  for (const { id, server } of world.nodes) lookAtLog(-1, id, server.persistent.log);
+  for (const { id, server } of world.nodes) checkLog(-1, id, server.persistent.log);
   return { ledger, violations, observe };
 }
 
-/** The two states agree with each other as Figure 3 says: the pairwise form of Log Matching. */
+/** Checks Log Matching for one pair of logs, as Figure 3 states it. */
 export function logsMatch(a: Log, b: Log): boolean {
-  const [mine, theirs] = [placesOf(a), placesOf(b)];
+  const [mine, theirs] = [slotsOf(a), slotsOf(b)];
   const last = mine.findLastIndex((entry, i) => termOf(entry) !== 0 && termOf(entry) === termOf(theirs[i]));
   return mine.every((entry, i) => i > last || entry === 'covered' || holds(theirs[i], entry));
 }
 
-/** Every message that left in this event, whatever became of it. */
+/** Returns every message that was sent in this event, including lost and held ones. */
 function sentIn({ queue, held }: World, { firstSent, sent }: SimEvent): Envelope[] {
   const queued = [...queue.heap.subarray(0, queue.size)]
     .filter((slot) => queue.kind[slot] === DueKind.message || queue.kind[slot] === DueKind.cut)
@@ -266,18 +268,18 @@ function sentIn({ queue, held }: World, { firstSent, sent }: SimEvent): Envelope
   return [...queued, ...held].filter(({ id }) => id >= firstSent && id < firstSent + sent);
 }
 
-const placesOf = ({ base, entries, length }: Log): Place[] => [
-  ...new Array<Place>(base.index).fill('covered'),
+const slotsOf = ({ base, entries, length }: Log): LogSlot[] => [
+  ...new Array<LogSlot>(base.index).fill('covered'),
   ...entries.slice(0, length),
 ];
 
-/** A server remembers through a restart which change of the members it has applied. */
+/** A server remembers across restarts which configuration entry it has applied. */
 const appliedAt = ({ persistent, volatile }: State): number =>
   Math.max(volatile.lastApplied, persistent.log.applied ?? 0);
 
-const termOf = (place: Place | undefined): number => (place === undefined || place === 'covered' ? 0 : place.term);
+const termOf = (slot: LogSlot | undefined): number => (slot === undefined || slot === 'covered' ? 0 : slot.term);
 
-const same = (a: Place | undefined, b: Entry): boolean => a !== undefined && JSON.stringify(a) === JSON.stringify(b);
+const same = (a: LogSlot | undefined, b: Entry): boolean => a !== undefined && JSON.stringify(a) === JSON.stringify(b);
 
-/** What a snapshot covers counts as present. */
-const holds = (place: Place | undefined, entry: Entry): boolean => place === 'covered' || same(place, entry);
+/** Whether the slot has this entry. Entries that the snapshot covers count as present. */
+const holds = (slot: LogSlot | undefined, entry: Entry): boolean => slot === 'covered' || same(slot, entry);

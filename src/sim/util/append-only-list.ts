@@ -1,7 +1,7 @@
 /**
- * A list that only grows, as a value: like a log, it is a shared array with a length. Appending in place is legal only
- * where the array ends, so a fork costs nothing and two forks never disturb each other. Where the like already follows
- * in the array, a replay is doing again what was done first, and shares it.
+ * An immutable list that only grows, stored as a shared array and a length. An append writes in place only at the end
+ * of the array, so forks are free and never affect each other. If the array already continues with an equal item, as it
+ * does during a replay, that item is shared.
  */
 export interface AppendOnlyList<T> {
   readonly items: readonly T[];
@@ -12,25 +12,25 @@ export function emptyList<T>(): AppendOnlyList<T> {
   return { items: [], length: 0 };
 }
 
-export function appendItem<T>(tail: AppendOnlyList<T>, item: T): AppendOnlyList<T> {
-  if (tail.length < tail.items.length && deepEqual(tail.items[tail.length], item)) {
-    return { items: tail.items, length: tail.length + 1 };
+export function appendItem<T>(list: AppendOnlyList<T>, item: T): AppendOnlyList<T> {
+  if (list.length < list.items.length && deepEqual(list.items[list.length], item)) {
+    return { items: list.items, length: list.length + 1 };
   }
-  const items = (tail.length === tail.items.length ? tail.items : tail.items.slice(0, tail.length)) as T[];
+  const items = (list.length === list.items.length ? list.items : list.items.slice(0, list.length)) as T[];
   items.push(item);
-  return { items, length: tail.length + 1 };
+  return { items, length: list.length + 1 };
 }
 
 /** The element at `position`, counted from 0; undefined beyond the end. */
-export function itemAt<T>(tail: AppendOnlyList<T>, position: number): T | undefined {
-  return position < tail.length ? tail.items[position] : undefined;
+export function itemAt<T>(list: AppendOnlyList<T>, position: number): T | undefined {
+  return position < list.length ? list.items[position] : undefined;
 }
 
-export function toArray<T>(tail: AppendOnlyList<T>): T[] {
-  return tail.items.slice(0, tail.length);
+export function toArray<T>(list: AppendOnlyList<T>): T[] {
+  return list.items.slice(0, list.length);
 }
 
-/** Equal plain data, numbers in typed arrays included. */
+/** Whether two values of plain data are equal, including the contents of typed arrays. */
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;

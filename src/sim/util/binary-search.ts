@@ -1,41 +1,44 @@
-/** Lists in the order of time. */
+/** Binary search and sampling for sorted lists. */
 
-/** Of a list that is sorted by what `holds` asks, how many items at its start it holds for. */
-export function countWhile<T>(items: readonly T[], holds: (item: T) => boolean): number {
-  return partitionPoint(0, items.length, (place) => holds(items[place]!));
+/** Counts the leading items that satisfy `predicate`. All items that satisfy it must come before those that don't. */
+export function countWhile<T>(items: readonly T[], predicate: (item: T) => boolean): number {
+  return partitionPoint(0, items.length, (position) => predicate(items[position]!));
 }
 
 /**
- * The places of the items from `from` to `to`, of the first `length`; `at` tells the time of a place. Of more than
- * `most` items about as many, evenly in time, each the last of its neighbours. However many items there are, this takes
- * some halvings for each it finds.
+ * Returns the positions of the items whose time is between `from` and `to`. `timeAt` gives the time at each of `length`
+ * sorted positions. If there are more than `maxCount` such items, the range is divided into `maxCount` equal intervals
+ * and the last item of each is returned. Each result costs one binary search.
  */
 export function sampleEvenly(
-  at: (place: number) => number,
+  timeAt: (position: number) => number,
   length: number,
   from: number,
   to: number,
-  most: number,
+  maxCount: number,
 ): number[] {
-  const first = partitionPoint(0, length, (place) => at(place) < from);
-  const end = partitionPoint(first, length, (place) => at(place) <= to);
-  const places: number[] = [];
-  const width = end - first <= most ? 0 : (to - from) / most;
+  const first = partitionPoint(0, length, (position) => timeAt(position) < from);
+  const end = partitionPoint(first, length, (position) => timeAt(position) <= to);
+  const positions: number[] = [];
+  const width = end - first <= maxCount ? 0 : (to - from) / maxCount;
   for (let i = first; i < end;) {
-    const limit = from + (Math.floor((at(i) - from) / width) + 1) * width;
-    i = width === 0 ? i + 1 : partitionPoint(i + 1, end, (place) => at(place) < limit);
-    places.push(i - 1);
+    const limit = from + (Math.floor((timeAt(i) - from) / width) + 1) * width;
+    i = width === 0 ? i + 1 : partitionPoint(i + 1, end, (position) => timeAt(position) < limit);
+    positions.push(i - 1);
   }
-  return places;
+  return positions;
 }
 
-/** The first place from `from` on for which `holds` does not hold, of a sorted list; `to` when there is none. */
-export function partitionPoint(from: number, to: number, holds: (place: number) => boolean): number {
+/**
+ * Returns the first position from `from` on at which `predicate` is false, or `to` if there is none. The list must be
+ * sorted by it.
+ */
+export function partitionPoint(from: number, to: number, predicate: (position: number) => boolean): number {
   let low = from;
   let high = to;
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (holds(middle)) low = middle + 1;
+    if (predicate(middle)) low = middle + 1;
     else high = middle;
   }
   return low;

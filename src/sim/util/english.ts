@@ -1,19 +1,20 @@
 /** Numbers and lists in English sentences. */
 
-export const plural = (n: number, one: string, many: string): string => (n === 1 ? one : many);
+export const plural = (n: number, singular: string, pluralForm: string): string => (n === 1 ? singular : pluralForm);
 
 /** "1 entry", "3 entries" */
-export const pluralize = (n: number, one: string, many: string): string => `${n} ${plural(n, one, many)}`;
+export const pluralize = (n: number, singular: string, pluralForm: string): string =>
+  `${n} ${plural(n, singular, pluralForm)}`;
 
 /** "a", "a and b", "a, b and c" */
-export const formatList = (items: readonly string[], word: 'and' | 'or'): string =>
-  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} ${word} ${items.at(-1)}`;
+export const formatList = (items: readonly string[], conjunction: 'and' | 'or'): string =>
+  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1)}`;
 
 /** "S1, S2 and S4" */
-export const serverNames = (ids: readonly number[], word: 'and' | 'or' = 'and'): string =>
+export const serverNames = (ids: readonly number[], conjunction: 'and' | 'or' = 'and'): string =>
   formatList(
     ids.map((id) => `S${id}`),
-    word,
+    conjunction,
   );
 
 /** Sorted server ids as ranges, which stay short in a large cluster: "S1–3", "S1, S3–5". */

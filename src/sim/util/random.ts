@@ -1,9 +1,9 @@
 /**
- * Randomness as a function: a draw is a hash of (seed, stream, counter), so nothing has to be remembered but counters,
- * and what one stream draws does not depend on how often another was asked.
+ * Counter-based random numbers: each draw is a hash of (seed, stream, counter). Only the counters need to be stored,
+ * and draws from one stream don't affect any other stream.
  */
 
-/** What a draw is for; each purpose at each server or directed link is a stream of its own. */
+/** The purpose of a draw. Each purpose has a separate stream for each server or directed link. */
 export const RandomPurpose = {
   electionTimeout: 1,
   electionJitter: 2,
@@ -13,7 +13,7 @@ export const RandomPurpose = {
   duplication: 6,
   duplicateLatency: 7,
   clientChoice: 8,
-  /** Of the user's dice, under the manual clock. */
+  /** Picks a random next event under the manual clock. */
   choice: 9,
   write: 10,
   asking: 11,
@@ -30,11 +30,11 @@ export function textHash(text: string): number {
 }
 
 /** One more than the highest server id (51), rounded up to a power of two. */
-const ENDS = 64;
+const ID_RANGE = 64;
 
 /** The stream of `purpose` on the directed link from `from` to `to`; a server's own streams have `to` 0. */
 export function streamOf(purpose: RandomPurpose, from: number, to: number): number {
-  return (purpose * ENDS + from) * ENDS + to;
+  return (purpose * ID_RANGE + from) * ID_RANGE + to;
 }
 
 const TWO_TO_32 = 0x1_0000_0000;
@@ -44,12 +44,12 @@ export function drawRandom(seed: number, stream: number, counter: number): numbe
   return mixBits(mixBits(seed ^ Math.imul(stream, 0x9e3779b1)) ^ Math.imul(counter, 0x85ebca6b)) >>> 0;
 }
 
-/** `bits` (32-bit unsigned) spread evenly over the integers from 0 to `max`. */
+/** Maps `bits`, an unsigned 32-bit integer, uniformly to an integer from 0 to `max`. */
 export function scaleRandom(bits: number, max: number): number {
   return Math.floor((bits / TWO_TO_32) * (max + 1));
 }
 
-/** A bijection of 32-bit integers in which every input bit moves every output bit (after MurmurHash3's finalizer). */
+/** A bijection on 32-bit integers in which every input bit affects every output bit (MurmurHash3's finalizer). */
 export function mixBits(value: number): number {
   let h = value;
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);

@@ -1,7 +1,7 @@
 /** Suggests the nearest known word for a misspelled one. */
 import { formatList } from './english.ts';
 
-/** Letters to add, remove or replace, and neighbours to swap. */
+/** Returns the number of insertions, deletions, substitutions and swaps of adjacent letters that turn `a` into `b`. */
 export function editDistance(a: string, b: string): number {
   const rows: number[][] = [Array.from({ length: b.length + 1 }, (_, j) => j)];
   for (let i = 1; i <= a.length; i++) {
@@ -17,11 +17,14 @@ export function editDistance(a: string, b: string): number {
   return rows[a.length]![b.length]!;
 }
 
-/** Nobody reads more. */
+/** Longer lists of allowed values are shortened to a few suggestions. */
 const MAX_LISTED = 16;
 const MAX_SUGGESTIONS = 5;
 
-/** "a, b or c": what may stand there. Of many words the nearest to `word`, and how many there are besides. */
+/**
+ * Lists the allowed values as "a, b or c". For a long list, it gives the values closest to `word` and the number of
+ * others.
+ */
 export function describeAllowed(word: unknown, known: readonly string[]): string {
   if (known.length <= MAX_LISTED) return formatList(known, 'or');
   const typed = typeof word === 'string' ? word.toLowerCase().slice(0, 40) : '';
@@ -32,7 +35,7 @@ export function describeAllowed(word: unknown, known: readonly string[]): string
   return `${ranked.slice(0, MAX_SUGGESTIONS).join(', ')} or one of ${known.length - MAX_SUGGESTIONS} others`;
 }
 
-/** A word that is the beginning or a part of another is near to it, however much follows. */
+/** Like `editDistance`, but a candidate that contains the typed text ranks first, however long it is. */
 function distance(typed: string, candidate: string): number {
   const isPart = typed.length > 2 && candidate.includes(typed);
   return isPart ? candidate.indexOf(typed) - candidate.length : editDistance(typed, candidate);

@@ -7,5 +7,5 @@ export const HOUR = 3_600_000_000;
 /** The time that each step takes under the manual clock, so that the steps appear apart on the timeline. */
 export const MANUAL_STEP_TIME = MS;
 
-/** One year: no run lasts longer. */
+/** The maximum length of a run: one year. */
 export const MAX_RUN_TIME = 365 * 24 * HOUR;

@@ -1,4 +1,4 @@
-// The engine in a module worker of a real Chromium: the place where it runs in the product.
+// Benchmarks the simulator in a Chromium Web Worker, which is where the app runs it.
 import { engineRows } from './rows.mjs';
 import { measureInWorkers } from '../harness/browser-runner.mjs';
 

@@ -1,4 +1,4 @@
-// The engine in Node.
+// Benchmarks the simulator in Node.
 import { engineRows } from './rows.mjs';
 import { runInNode } from '../harness/node-runner.mjs';
 

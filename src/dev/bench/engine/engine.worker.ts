@@ -1,4 +1,4 @@
-/** The engine benchmark inside a module worker: the place where the simulator runs in the product. */
+/** Runs the engine benchmark in a Web Worker, which is where the app runs the simulator. */
 import { compareEngines, measureEndurance } from './throughput.ts';
 import { ENGINE_WORKLOADS } from '../harness/workloads.ts';
 

@@ -1,7 +1,7 @@
 /**
- * Deliveries per second of the simulator beside the reference loop, both running the same workload: n servers, a
- * steady leader, heartbeat 50 ms, election timeout 150-300 ms, one-way latency 10-15 ms, one client command every
- * 100 simulated ms. Only messages between servers count. Runs in Node and in a browser's worker alike.
+ * Compares the simulator's message deliveries per second with those of the reference loop, in Node or in a worker. Both
+ * run the same workload: n servers, a stable leader, heartbeats every 50 ms, election timeouts of 150-300 ms, a one-way
+ * latency of 10-15 ms, and one client command every 100 simulated ms. Only messages between servers count.
  */
 import { advance, createHistory } from '../../../history/index.ts';
 import { advanceTo, createWorld, defaultRun } from '../../../sim/index.ts';
@@ -13,14 +13,14 @@ const COMMAND_EVERY = 100_000;
 
 export type EngineVariant = 'reference' | 'bare' | 'full';
 
-/** One timed stretch: simulated seconds covered, messages delivered between servers, wall milliseconds it took. */
+/** One measurement: the simulated time covered, the messages delivered between servers, and the real time taken. */
 export interface EngineTiming {
   readonly simulatedSeconds: number;
   readonly deliveries: number;
   readonly milliseconds: number;
 }
 
-/** Anything that can be driven to a simulated time and counts its deliveries. */
+/** The interface that the simulator and the reference loop share for this benchmark. */
 interface Engine {
   run(until: number): void;
   deliveries(): number;
@@ -33,7 +33,7 @@ function workload(servers: number, simulatedSeconds: number): Run {
     const args = { op: 'set', key: 'x', value: String(commands.length % 1000), target: 0 };
     commands.push({ at, after: 0, name: 'write', args });
   }
-  const dials = {
+  const settings = {
     ...run.options.dials,
     latency: 10_000,
     jitter: 5_000,
@@ -41,7 +41,7 @@ function workload(servers: number, simulatedSeconds: number): Run {
     electionTimeoutMin: 150_000,
     electionTimeoutMax: 300_000,
   };
-  return { ...run, options: { ...run.options, dials }, commands };
+  return { ...run, options: { ...run.options, dials: settings }, commands };
 }
 
 function createEngine(variant: EngineVariant, servers: number, simulatedSeconds: number): Engine {
@@ -70,7 +70,7 @@ function referenceEngine(servers: number): Engine {
   };
 }
 
-/** Drives `engine` on from `from` to `to` (simulated seconds) and times it. */
+/** Advances `engine` from `from` to `to`, both in simulated seconds, and measures how long that takes. */
 export function timeEngine(engine: Engine, to: number, from: number): EngineTiming {
   const before = engine.deliveries();
   const start = performance.now();
@@ -81,28 +81,28 @@ export function timeEngine(engine: Engine, to: number, from: number): EngineTimi
 
 export interface EngineComparison {
   readonly servers: number;
-  /** Median over the rounds, each in deliveries per second. */
+  /** Median deliveries per second: of the reference loop, and of the simulator without and with history and checks. */
   readonly reference: number;
   readonly bare: number;
   readonly full: number;
-  /** Median of the ratios taken round by round, so that a drifting machine cancels out. */
+  /** The median ratio to the reference loop. Ratios are computed per round, so changes in machine load cancel out. */
   readonly bareRatio: number;
   readonly fullRatio: number;
-  /** Simulated seconds per second of one core, with history and checks. */
+  /** Simulated seconds per real second on one core, with history and checks. */
   readonly fullPace: number;
 }
 
-/** Times the three in turn, `rounds` times, after a warm-up of each. */
+/** Times each variant `rounds` times, alternating between them, after one warm-up round. */
 export function compareEngines(servers: number, simulatedSeconds: number, rounds: number): EngineComparison {
   const variants = ['reference', 'bare', 'full'] as const;
   const rates: Record<EngineVariant, number[]> = { reference: [], bare: [], full: [] };
   const paces: number[] = [];
   for (let round = -1; round < rounds; round++) {
     for (const variant of variants) {
-      const stretch = timeEngine(createEngine(variant, servers, simulatedSeconds), simulatedSeconds, 0);
+      const timing = timeEngine(createEngine(variant, servers, simulatedSeconds), simulatedSeconds, 0);
       if (round < 0) continue;
-      rates[variant].push(rateOf(stretch));
-      if (variant === 'full') paces.push((stretch.simulatedSeconds / stretch.milliseconds) * 1000);
+      rates[variant].push(rateOf(timing));
+      if (variant === 'full') paces.push((timing.simulatedSeconds / timing.milliseconds) * 1000);
     }
   }
   const ratio = (variant: EngineVariant) => median(rates[variant].map((rate, round) => rate / rates.reference[round]!));
@@ -118,13 +118,17 @@ export function compareEngines(servers: number, simulatedSeconds: number, rounds
 }
 
 /**
- * Deliveries per second in minute 5 and in minute 60 of the same run, with history and checks: medians over several
- * lives of that run, because a minute is over in some ten milliseconds and one collection of garbage would decide.
+ * Returns the deliveries per second in minute 5 and minute 60 of one run, with history and checks. The results are
+ * medians of several repetitions, because a simulated minute takes only about 10 ms and one garbage collection would
+ * skew it.
  */
-export function measureEndurance(servers: number, lives = 9): { readonly minute5: number; readonly minute60: number } {
+export function measureEndurance(
+  servers: number,
+  repetitions = 9,
+): { readonly minute5: number; readonly minute60: number } {
   const early: number[] = [];
   const late: number[] = [];
-  for (let life = 0; life < lives; life++) {
+  for (let i = 0; i < repetitions; i++) {
     const engine = createEngine('full', servers, 3600);
     engine.run(240 * SECOND);
     early.push(rateOf(timeEngine(engine, 300, 240)));

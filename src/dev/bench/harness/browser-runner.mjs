@@ -1,4 +1,4 @@
-// One measurement in a fresh browser, with a time limit and a line of progress.
+// Runs one measurement in a fresh browser, with a time limit.
 import { buildApp } from '../../build/app.mjs';
 import { root } from '../../setup/install.mjs';
 import { withPage } from '../../browser/with-page.mjs';
@@ -8,33 +8,33 @@ import { LONG_WAIT_MS, SHORT_WAIT_MS, withTimeout } from './deadline.mjs';
 /** @typedef {import('playwright').Page} Page */
 
 /**
- * Measures the product's page. `use` opens it.
+ * Builds and serves the app, then runs the measurement `use`, which must navigate to the given URL itself.
  * @template T
  * @param {string} name
  * @param {{ width: number, height: number }} viewport
- * @param {(page: Page, address: string) => Promise<T>} use
+ * @param {(page: Page, url: string) => Promise<T>} use
  * @returns {Promise<T>}
  */
 export async function measureApp(name, viewport, use) {
-  await withTimeout(LONG_WAIT_MS, 'the build of the page', buildApp());
+  await withTimeout(LONG_WAIT_MS, 'the app to build', buildApp());
   console.error(`  Measuring: ${name}`);
-  return withPage(`${root}/dist`, viewport, (page, address) => {
+  return withPage(`${root}/dist`, viewport, (page, url) => {
     page.setDefaultTimeout(SHORT_WAIT_MS);
-    return withTimeout(3 * SHORT_WAIT_MS, `the measurement “${name}”`, use(page, address));
+    return withTimeout(3 * SHORT_WAIT_MS, `the measurement “${name}”`, use(page, url));
   });
 }
 
 /**
- * Measures in the benchmarks' own page, which is already open when `use` is called.
+ * Builds and opens the benchmark page, then runs the measurement `use` on it.
  * @template T
  * @param {string} name
  * @param {(page: Page) => Promise<T>} use
  * @returns {Promise<T>}
  */
 export async function measureInWorkers(name, use) {
-  const folder = await withTimeout(LONG_WAIT_MS, 'the build of the benchmarks', buildBench());
-  return withPage(folder, { width: 800, height: 600 }, async (page, address) => {
-    await page.goto(address, { timeout: SHORT_WAIT_MS });
+  const folder = await withTimeout(LONG_WAIT_MS, 'the benchmarks to build', buildBench());
+  return withPage(folder, { width: 800, height: 600 }, async (page, url) => {
+    await page.goto(url, { timeout: SHORT_WAIT_MS });
     return withTimeout(LONG_WAIT_MS, `the measurement “${name}”`, use(page));
   });
 }

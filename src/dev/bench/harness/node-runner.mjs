@@ -1,4 +1,4 @@
-// A benchmark in Node: bundled (Node 20 does not strip types), then run in a process of its own.
+// Runs a benchmark in a separate Node process. It is bundled first, because Node 20 can't run TypeScript.
 import { spawnSync } from 'node:child_process';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -20,13 +20,13 @@ export async function runInNode(path) {
     build: { ssr: fileURLToPath(new URL(`../${path}.node.ts`, import.meta.url)), outDir, emptyOutDir: true },
     ssr: { noExternal: true },
   });
-  await withTimeout(LONG_WAIT_MS, `the build of the benchmark ${name}`, built);
+  await withTimeout(LONG_WAIT_MS, `the ${name} benchmark to build`, built);
   const file = `${outDir}/${name}.node.js`;
   const { stdout, stderr, status, error } = spawnSync(process.execPath, ['--expose-gc', file], {
     encoding: 'utf8',
     timeout: LONG_WAIT_MS,
   });
-  if (error && 'code' in error && error.code === 'ETIMEDOUT') throw timeoutError(LONG_WAIT_MS, `the benchmark ${name}`);
-  if (status !== 0) throw new Error(`The benchmark ${name} failed.\n${stderr}`);
+  if (error && 'code' in error && error.code === 'ETIMEDOUT') throw timeoutError(LONG_WAIT_MS, `the ${name} benchmark`);
+  if (status !== 0) throw new Error(`The ${name} benchmark failed.\n${stderr}`);
   return JSON.parse(stdout);
 }

@@ -1,9 +1,9 @@
-// The benchmarks' page with its workers, built like the product's.
+// Builds the benchmark page and its workers for the same target as the app.
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { root } from '../../setup/install.mjs';
 
-/** @returns {Promise<string>} the folder of the build */
+/** @returns {Promise<string>} the output folder */
 export async function buildBench() {
   const outDir = `${root}/node_modules/.cache/bench/browser`;
   await build({

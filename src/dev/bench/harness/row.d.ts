@@ -1,4 +1,7 @@
-/** One line of the benchmark's table; `met` says whether the bound holds, where there is one. */
+/**
+ * One row of the results table. `figure` names the metric, `bound` is its target, and `met` says whether it was
+ * reached.
+ */
 export interface BenchRow {
   figure: string;
   value: string;

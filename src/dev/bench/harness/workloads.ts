@@ -1,27 +1,30 @@
-/** How long each cluster size is simulated, so that one stretch of the reference takes some tens of milliseconds. */
+/**
+ * The simulated time for each cluster size is chosen so that one round of the reference loop takes tens of
+ * milliseconds.
+ */
 export const ENGINE_WORKLOADS = [
   { servers: 5, simulatedSeconds: 1500, rounds: 7 },
   { servers: 25, simulatedSeconds: 250, rounds: 5 },
   { servers: 51, simulatedSeconds: 120, rounds: 5 },
 ] as const;
 
-/** Moves through long runs: so many seeks, drags and steps back in a run of so many events. */
+/** Each kind of navigation (seek, drag, step back) is repeated `times` times in a run of `events` events. */
 export const NAVIGATION_WORKLOADS = [
   { servers: 5, events: 1_000_000, times: 10_000 },
   { servers: 51, events: 1_000_000, times: 2_000 },
 ] as const;
 
-/** Simulated hours after which the heap is weighed. */
+/** The number of simulated hours after which the heap size is measured. */
 export const MEMORY_RUN_HOURS = 8;
 
-/** Events all over those hours that are gone to after the weighing. */
+/** The number of random events to seek to afterward, to check that the whole run is still reachable. */
 export const MEMORY_SEEK_COUNT = 1000;
 
-/** Asked through the channel, as the page does. */
+/** The navigation workloads for requests that the page sends to the real simulation worker. */
 export const CHANNEL_WORKLOADS = [
   { servers: 5, events: 1_000_000, times: 3_000 },
   { servers: 51, events: 1_000_000, times: 1_000 },
 ] as const;
 
-/** Random moves, until so many of them have led back to what was seen. */
+/** Random navigation continues until it has returned to a previously seen position `comparisons` times. */
 export const CONSISTENCY_WORKLOAD = { servers: 5, events: 1_000_000, comparisons: 10_000 } as const;

@@ -1,4 +1,4 @@
-/** Whether everything is as it was first seen, wherever one goes: prints its result as one line of JSON. */
+/** Runs the history consistency check in Node and prints its result as one line of JSON. */
 import { CONSISTENCY_WORKLOAD } from '../harness/workloads.ts';
 import { checkConsistency } from './consistency.ts';
 

@@ -1,7 +1,7 @@
 /**
- * Whether what one comes back to is what was first seen: a run of a million events with crashes and partitions is lived
- * through, many short stretches of it event by event; then the page seeks, steps, steps back, acts in the past, takes
- * back, does again, changes branches, and each keyframe is compared with the one that was first seen at its place.
+ * Checks that returning to a moment of a run always shows the same state. It simulates a long run with crashes and
+ * partitions, and records the keyframes of many short samples. It then seeks, steps, issues commands in the past,
+ * undoes, redoes and switches branches at random, and compares each keyframe with the first one seen at that position.
  */
 import type { BranchId, Moment } from '../../../history/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
@@ -15,104 +15,107 @@ import { CommandTracker, hashKeyframe } from './frame-hash.ts';
 export interface ConsistencyResult {
   readonly events: number;
   readonly moves: number;
-  /** Keyframes at places that had been seen before. */
+  /** The number of keyframes at positions that had been seen before. */
   readonly compared: number;
   readonly mismatches: number;
   readonly branches: number;
 }
 
-/** Seen event by event: so many stretches of so many events. */
-const STRETCHES = 400;
-const LENGTH = 25;
-const LONG = 9500 * SECOND;
+/** The number of samples, each of which is `SAMPLE_LENGTH` consecutive events. */
+const SAMPLES = 400;
+const SAMPLE_LENGTH = 25;
+const RUN_DURATION = 9500 * SECOND;
 
-/** Moves until it has come back so many times to a place that had been seen. */
+/** Navigates at random until it has returned to a previously seen position `comparisons` times. */
 export async function checkConsistency(
   servers: number,
   events: number,
   comparisons: number,
 ): Promise<ConsistencyResult> {
-  // Wall time stands still, so every answer is the same each time.
+  // A frozen real-time clock makes the replies deterministic.
   const handle = createSimulationService(() => 0);
-  const die = createBenchRandom();
-  const line = new CommandTracker();
+  const random = createBenchRandom();
+  const tracker = new CommandTracker();
   const seen = new Map<string, number>();
-  const places: Moment[] = [];
+  const positions: Moment[] = [];
   let [compared, mismatches] = [0, 0];
   let branches: readonly BranchId[] = [1];
 
-  const hear = (frame: Frame): Frame => {
-    line.hear(frame);
+  const track = (frame: Frame): Frame => {
+    tracker.track(frame);
     branches = frame.branches?.map(({ id }) => id) ?? branches;
     return frame;
   };
-  /** Null where it could not be done: nothing to undo, nothing before. */
+  /** Returns null if the request is rejected, such as when there is nothing to undo. */
   const request = async (move: MoveRequest): Promise<Frame | null> => {
     const reply = await handle({ ...move, view: BENCH_VIEWPORT });
-    return reply.ok ? hear(reply.value) : null;
+    return reply.ok ? track(reply.value) : null;
   };
-  /** The whole picture of where we stand: from anywhere else, back to here. */
-  const whole = async (frame: Frame): Promise<Frame> => {
+  /** Returns a keyframe for the position of `frame`. Seeking away and back forces the worker to send one. */
+  const toKeyframe = async (frame: Frame): Promise<Frame> => {
     if (frame.keyframe) return frame;
     const { events, now } = frame;
     await request({ type: 'seek', to: events === 0 ? { kind: 'end' } : { kind: 'start' } });
     return (await request({ type: 'seek', to: { kind: 'moment', moment: { events, now } } }))!;
   };
-  const see = async (frame: Frame): Promise<void> => {
-    const keyframe = await whole(frame);
-    const place = line.placeOf(keyframe);
-    const picture = hashKeyframe(keyframe);
-    const before = seen.get(place);
-    if (before === undefined) seen.set(place, picture);
+  const compareKeyframe = async (frame: Frame): Promise<void> => {
+    const keyframe = await toKeyframe(frame);
+    const position = tracker.positionOf(keyframe);
+    const hash = hashKeyframe(keyframe);
+    const before = seen.get(position);
+    if (before === undefined) seen.set(position, hash);
     else {
       compared++;
-      if (before !== picture) mismatches++;
+      if (before !== hash) mismatches++;
     }
   };
 
-  hear(frameOf(await handle({ type: 'openRun', run: createFaultyRun(servers, LONG), at: 0 })));
+  track(frameOf(await handle({ type: 'openRun', run: createFaultyRun(servers, RUN_DURATION), at: 0 })));
   const perSecond = await eventsPerSecond(request);
   let frame = (await request({ type: 'seek', to: { kind: 'end' } }))!;
-  for (let stretch = 1; frame.events < events; stretch++) {
-    const to = Math.round(((stretch * events) / STRETCHES / perSecond) * SECOND);
+  for (let sample = 1; frame.events < events; sample++) {
+    const to = Math.round(((sample * events) / SAMPLES / perSecond) * SECOND);
     frame = (await request({
       type: 'advance',
       to: Math.max(to, frame.now),
       budgetMs: UNLIMITED_BUDGET_MS,
       stopOnKey: false,
     }))!;
-    for (let i = 0; i < LENGTH; i++) {
+    for (let i = 0; i < SAMPLE_LENGTH; i++) {
       frame = (await request({ type: 'step' }))!;
-      places.push({ events: frame.events, now: frame.now });
-      await see(frame);
+      positions.push({ events: frame.events, now: frame.now });
+      await compareKeyframe(frame);
     }
   }
-  const lived = frame.end.events;
+  const totalEvents = frame.end.events;
 
   compared = 0;
-  let most = 1;
+  let maxBranches = 1;
   let moves = 0;
   for (; compared < comparisons; moves++) {
     const moved = await move();
-    if (moved !== null) await see(moved);
-    most = Math.max(most, branches.length);
+    if (moved !== null) await compareKeyframe(moved);
+    maxBranches = Math.max(maxBranches, branches.length);
   }
-  return { events: lived, moves, compared, mismatches, branches: most };
+  return { events: totalEvents, moves, compared, mismatches, branches: maxBranches };
 
-  /** One of all the ways through time, most often to a place that was seen. */
+  /** Makes one random navigation request, usually to a position that was seen before. */
   async function move(): Promise<Frame | null> {
-    const place = places[die(places.length - 1)]!;
-    switch (die(19)) {
+    const position = positions[random(positions.length - 1)]!;
+    switch (random(19)) {
       case 0:
         return request({ type: 'undo' });
       case 1:
         return request({ type: 'redo' });
       case 2:
-        return request({ type: 'changeBranch', change: { op: 'show', branch: branches[die(branches.length - 1)]! } });
+        return request({
+          type: 'changeBranch',
+          change: { op: 'show', branch: branches[random(branches.length - 1)]! },
+        });
       case 3: {
-        if (die(3) > 0) return null;
-        const server = 1 + die(servers - 1);
-        return request({ type: 'runCommand', name: die(1) === 0 ? 'crash' : 'timeout', args: { server } });
+        if (random(3) > 0) return null;
+        const server = 1 + random(servers - 1);
+        return request({ type: 'runCommand', name: random(1) === 0 ? 'crash' : 'timeout', args: { server } });
       }
       case 4:
       case 5:
@@ -125,18 +128,18 @@ export async function checkConsistency(
         return request({ type: 'stepBack' });
       case 11:
       case 12:
-        return request({ type: 'seek', to: { kind: 'time', at: place.now } });
+        return request({ type: 'seek', to: { kind: 'time', at: position.now } });
       case 13:
-        return request({ type: 'seek', to: { kind: 'before', event: place.events } });
+        return request({ type: 'seek', to: { kind: 'before', event: position.events } });
       case 14:
         return request({ type: 'seek', to: { kind: 'end' } });
       default:
-        return request({ type: 'seek', to: { kind: 'moment', moment: place } });
+        return request({ type: 'seek', to: { kind: 'moment', moment: position } });
     }
   }
 }
 
-/** How much happens in this life, to spread what is looked at over all of it. */
+/** Estimates the run's event rate, so that the samples can be spread over the whole run. */
 async function eventsPerSecond(request: (move: MoveRequest) => Promise<Frame | null>): Promise<number> {
   const frame = (await request({
     type: 'advance',

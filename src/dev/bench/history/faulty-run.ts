@@ -1,4 +1,4 @@
-/** The lives that the benchmarks of the history lead, and what they count with. */
+/** The run with faults and the random number generator that the history benchmarks share. */
 import {
   type CommandInput,
   type CommandName,
@@ -9,43 +9,43 @@ import {
 } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
 
-/** A round of faults takes so long: a crash, a restart, a partition, the network whole again. */
+/** The duration of one round of faults: a crash, a restart, a partition and its healing. */
 const ROUND = 20 * SECOND;
 
-/** A client writes every 100 ms; every so many rounds one of faults. */
-export function createFaultyRun(servers: number, simulated: Micros, faultsEvery = 1): Run {
+/** Creates a run in which a client writes every 100 ms, and one in every `faultsEvery` rounds has faults. */
+export function createFaultyRun(servers: number, duration: Micros, faultsEvery = 1): Run {
   const commands: RunCommand[] = [];
-  const doAt = <Name extends CommandName>(at: Micros, name: Name, args: CommandInput<Name>) =>
+  const addCommand = <Name extends CommandName>(at: Micros, name: Name, args: CommandInput<Name>) =>
     commands.push({ at, after: 0, name, args });
-  for (let at = SECOND; at < simulated; at += SECOND / 10) {
-    doAt(at, 'write', { op: 'set', key: 'x', value: String(commands.length % 1000), target: 0 });
+  for (let at = SECOND; at < duration; at += SECOND / 10) {
+    addCommand(at, 'write', { op: 'set', key: 'x', value: String(commands.length % 1000), target: 0 });
     const round = Math.floor(at / ROUND);
     if (round % faultsEvery !== 0) continue;
     const victim = 1 + ((round / faultsEvery) % servers);
     switch (at % ROUND) {
       case 5 * SECOND:
-        doAt(at, 'crash', { server: victim });
+        addCommand(at, 'crash', { server: victim });
         break;
       case 8 * SECOND:
-        doAt(at, 'restart', { server: victim });
+        addCommand(at, 'restart', { server: victim });
         break;
       case 12 * SECOND:
-        doAt(at, 'partition', { sides: [sideFrom(victim, servers)] });
+        addCommand(at, 'partition', { sides: [minorityWith(victim, servers)] });
         break;
       case 15 * SECOND:
-        doAt(at, 'healAll', {});
+        addCommand(at, 'healAll', {});
     }
   }
   return { ...defaultRun(1, servers), commands };
 }
 
-/** A minority, with the given server in it. */
-function sideFrom(first: number, servers: number): number[] {
+/** Returns a minority of the servers that includes `first`. */
+function minorityWith(first: number, servers: number): number[] {
   const size = Math.max(1, (servers - 1) >> 1);
   return Array.from({ length: size }, (_, i) => 1 + ((first - 1 + i) % servers)).sort((a, b) => a - b);
 }
 
-/** Uniform whole numbers from 0 to `max`, the same ones each time. */
+/** Returns a uniformly distributed integer from 0 to `max`. The sequence is the same for the same seed. */
 export type BenchRandom = (max: number) => number;
 
 export function createBenchRandom(seed = 12345): BenchRandom {

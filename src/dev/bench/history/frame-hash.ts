@@ -1,13 +1,13 @@
-/** What a keyframe shows, as one number, and where it stands: the same place has the same picture, however come to. */
+/** Hashes keyframes and identifies their positions, to check that a position looks the same however it was reached. */
 import type { RunCommand } from '../../../sim/index.ts';
 import type { Frame } from '../../../workers/simulation/frame/types.ts';
 
 /**
- * All that is drawn. Left out are revisions, which count frames, and what lies ahead: how far the branch is known, its
- * commands still to come, what could be undone.
+ * Hashes everything that the page draws. Revision counters are left out, and so is anything that depends on the future:
+ * the known length of the branch, its later commands, and the undo state.
  */
 export function hashKeyframe(frame: Frame): number {
-  if (!frame.keyframe || frame.logs === null || frame.network === null) throw new Error('Only a keyframe shows all.');
+  if (!frame.keyframe || frame.logs === null || frame.network === null) throw new Error('Expected a keyframe.');
   const { now, events, takenNow, manual, servers, timers, messages, messagesLeftOut, logs, network } = frame;
   return hash(
     JSON.stringify(
@@ -20,31 +20,31 @@ export function hashKeyframe(frame: Frame): number {
         network,
         [frame.clients, frame.violations],
       ],
-      plain,
+      jsonReplacer,
     ),
   );
 }
 
-/** Typed arrays as lists, and numbers that JSON does not know by their names. */
-function plain(key: string, value: unknown): unknown {
+/** A JSON replacer that omits revisions and converts typed arrays and non-finite numbers to strings. */
+function jsonReplacer(key: string, value: unknown): unknown {
   if (key === 'revision') return undefined;
   if (ArrayBuffer.isView(value)) return Array.from(value as unknown as ArrayLike<number>, String);
   return typeof value === 'number' && !Number.isFinite(value) ? String(value) : value;
 }
 
-/** The commands of the line that is shown, as its frames tell of them. */
+/** Reconstructs the current branch's list of commands from the updates in its frames. */
 export class CommandTracker {
   private commands: readonly RunCommand[] = [];
-  /** Of the first so many commands. */
+  /** `hashes[n]` is the hash of the first n commands. */
   private hashes: number[] = [0];
 
-  hear({ run, commands }: Frame): void {
-    if (run !== null) this.follow(0, run.commands);
-    else if (commands !== null) this.follow(commands.keep, commands.added);
+  track({ run, commands }: Frame): void {
+    if (run !== null) this.replaceAfter(0, run.commands);
+    else if (commands !== null) this.replaceAfter(commands.keep, commands.added);
   }
 
-  /** A moment is what its run has made of it so far: how many events, at what time, of which commands. */
-  placeOf({ now, events, takenNow }: Frame): string {
+  /** Returns a key for the frame's position: its event count, its time, and a hash of the commands executed so far. */
+  positionOf({ now, events, takenNow }: Frame): string {
     let [low, high] = [0, this.commands.length];
     while (low < high) {
       const middle = (low + high) >> 1;
@@ -55,14 +55,14 @@ export class CommandTracker {
     return `${events} ${now} ${this.hashes[low]}`;
   }
 
-  private follow(keep: number, added: readonly RunCommand[]): void {
+  private replaceAfter(keep: number, added: readonly RunCommand[]): void {
     this.commands = [...this.commands.slice(0, keep), ...added];
     this.hashes.length = keep + 1;
     for (const command of added) this.hashes.push(hash(JSON.stringify(command), this.hashes.at(-1)));
   }
 }
 
-/** 52 bits of two different hashes: among some ten thousand pictures no two are equal by chance. */
+/** Combines two hashes into 52 bits, enough to make collisions among tens of thousands of keyframes unlikely. */
 function hash(text: string, seed = 0): number {
   let a = 0x811c9dc5 ^ seed;
   let b = 0x41c6ce57 ^ seed;

@@ -1,4 +1,4 @@
-/** What hours of a run weigh, in a process with nothing else in it, started with --expose-gc; prints a line of JSON. */
+/** Measures the memory use of a run that lasts hours, and prints it as one line of JSON. Requires `--expose-gc`. */
 import { shownHistory } from '../../../history/index.ts';
 import { MEMORY_RUN_HOURS, MEMORY_SEEK_COUNT } from '../harness/workloads.ts';
 import { simulateHours, loadRecentEvents, checkReachability } from './memory.ts';
@@ -9,11 +9,13 @@ const bytes = (): number => {
   return heapUsed + arrayBuffers;
 };
 
-const empty = bytes();
-const worker = simulateHours(5, MEMORY_RUN_HOURS);
-const { events } = shownHistory(worker.session.branches).end;
+const baseline = bytes();
+const longSession = simulateHours(5, MEMORY_RUN_HOURS);
+const { events } = shownHistory(longSession.session.branches).end;
 const heap = bytes();
-const whole = loadRecentEvents(worker);
-const recent = (bytes() - heap) / whole;
-const reached = checkReachability(worker, MEMORY_SEEK_COUNT);
-console.log(JSON.stringify({ hours: MEMORY_RUN_HOURS, events, heap, recent, old: (heap - empty) / events, reached }));
+const cachedEvents = loadRecentEvents(longSession);
+const recent = (bytes() - heap) / cachedEvents;
+const reached = checkReachability(longSession, MEMORY_SEEK_COUNT);
+console.log(
+  JSON.stringify({ hours: MEMORY_RUN_HOURS, events, heap, recent, old: (heap - baseline) / events, reached }),
+);

@@ -1,6 +1,6 @@
 /**
- * What the worker holds after hours of a run with some faults, of which the page asked frames all the while; and whether
- * every event of it can still be reached.
+ * Builds the state that the simulation worker has after playing a run with faults for hours, and checks that every
+ * event of the run can still be reached.
  */
 import { createBranches, createHistory, eventById, shownHistory } from '../../../history/index.ts';
 import { HOUR, SECOND } from '../../../sim/util/time.ts';
@@ -16,83 +16,83 @@ import { BENCH_VIEWPORT } from './requests.ts';
 import { createBenchRandom, createFaultyRun } from './faulty-run.ts';
 import { CommandTracker, hashKeyframe } from './frame-hash.ts';
 
-/** All that the handler keeps. A page could not have opened a run with so many commands: they were given as it went. */
+/** The worker's state after a long run. It is built directly, because `openRun` would reject this many commands. */
 export interface LongSession {
   readonly session: SimulationSession;
-  /** By place, what was seen there first. */
+  /** The hash of the first keyframe seen at each position. */
   readonly seen: ReadonlyMap<string, number>;
-  readonly line: CommandTracker;
+  readonly tracker: CommandTracker;
 }
 
-/** Now and then a frame, and some hundred times the whole picture. */
+/** The simulated time between two frames. */
 const FRAMES_EVERY = 10 * SECOND;
-const PICTURES = 400;
-/** One round of faults in so many. */
-const FAULTS = 30;
+const KEYFRAME_COUNT = 400;
+/** One in this many rounds has faults. */
+const FAULTS_EVERY = 30;
 const NEVER = () => false;
 
 export function simulateHours(servers: number, hours: number): LongSession {
   const until = hours * HOUR;
-  const history = createHistory(createFaultyRun(servers, until, FAULTS));
+  const history = createHistory(createFaultyRun(servers, until, FAULTS_EVERY));
   const session = createSession(createBranches(history));
-  const line = new CommandTracker();
+  const tracker = new CommandTracker();
   const seen = new Map<string, number>();
-  const pictureEvery = until / PICTURES;
-  for (let to = 0, picture = pictureEvery; to <= until; to += FRAMES_EVERY) {
-    line.hear(shown(session, advanceSession(session, { to, stopOnKey: false, exhausted: NEVER })));
-    if (to < picture) continue;
-    picture += pictureEvery;
-    shown(session, seekSession(session, { kind: 'start' }));
-    const frame = shown(session, seekSession(session, { kind: 'end' }));
-    seen.set(line.placeOf(frame), hashKeyframe(frame));
+  const keyframeInterval = until / KEYFRAME_COUNT;
+  for (let to = 0, nextKeyframeAt = keyframeInterval; to <= until; to += FRAMES_EVERY) {
+    tracker.track(buildFrame(session, advanceSession(session, { to, stopOnKey: false, exhausted: NEVER })));
+    if (to < nextKeyframeAt) continue;
+    nextKeyframeAt += keyframeInterval;
+    buildFrame(session, seekSession(session, { kind: 'start' }));
+    const frame = buildFrame(session, seekSession(session, { kind: 'end' }));
+    seen.set(tracker.positionOf(frame), hashKeyframe(frame));
   }
-  return { session, line, seen };
+  return { session, tracker, seen };
 }
 
 export interface ReachabilityResult {
-  /** Random events that were gone to. */
+  /** The number of random events that were sought. */
   readonly events: number;
-  /** Of these, those at which not the very event was found. */
+  /** The number of those seeks that did not arrive at the right event. */
   readonly missing: number;
-  /** Pictures that were seen while it was lived, and how many of them are different now. */
-  readonly pictures: number;
+  /** The number of keyframes recorded during the run. `mismatches` counts the ones that differ when revisited. */
+  readonly keyframes: number;
   readonly mismatches: number;
 }
 
-export function checkReachability({ session, line, seen }: LongSession, events: number): ReachabilityResult {
+export function checkReachability({ session, tracker, seen }: LongSession, events: number): ReachabilityResult {
   const history = shownHistory(session.branches);
-  const die = createBenchRandom();
+  const random = createBenchRandom();
   let [missing, mismatches] = [0, 0];
   for (let i = 0; i < events; i++) {
-    const event = die(history.end.events - 1);
-    const frame = shown(session, seekSession(session, { kind: 'after', event }));
+    const event = random(history.end.events - 1);
+    const frame = buildFrame(session, seekSession(session, { kind: 'after', event }));
     const found = eventById(history, event);
     if (frame.events !== event + 1 || found?.id !== event || found.at !== frame.now) missing++;
   }
-  for (const [place, picture] of seen) {
-    const [events, now] = place.split(' ').map(Number) as [number, number];
-    const frame = shown(session, seekSession(session, { kind: 'moment', moment: { events, now } }));
-    if (line.placeOf(frame) !== place || hashKeyframe(whole(session, frame)) !== picture) mismatches++;
+  for (const [position, hash] of seen) {
+    const [events, now] = position.split(' ').map(Number) as [number, number];
+    const frame = buildFrame(session, seekSession(session, { kind: 'moment', moment: { events, now } }));
+    if (tracker.positionOf(frame) !== position || hashKeyframe(toKeyframe(session, frame)) !== hash) mismatches++;
   }
-  return { events, missing, pictures: seen.size, mismatches };
+  return { events, missing, keyframes: seen.size, mismatches };
 }
 
-/** Where nothing moved, the frame left out what was told. */
-function whole(session: SimulationSession, frame: Frame): Frame {
+/** Returns a keyframe for the position of `frame`. A seek that doesn't move returns only the changes. */
+function toKeyframe(session: SimulationSession, frame: Frame): Frame {
   if (frame.keyframe) return frame;
   const { events, now } = frame;
-  shown(session, seekSession(session, { kind: 'start' }));
-  return shown(session, seekSession(session, { kind: 'moment', moment: { events, now } }));
+  buildFrame(session, seekSession(session, { kind: 'start' }));
+  return buildFrame(session, seekSession(session, { kind: 'moment', moment: { events, now } }));
 }
 
-/** Looks at so many stretches, which are then kept whole, and says how many events those hold. */
+/** Loads the most recent segments into the cache, and returns the number of cached events. */
 export function loadRecentEvents({ session }: LongSession): number {
   const history = shownHistory(session.branches);
   for (let i = 1; i <= 12; i++) eventById(history, history.end.events - i * history.segmentSize - 1);
   return [...history.segmentCache.values()].reduce((sum, { length }) => sum + length, 0);
 }
 
-function shown(session: SimulationSession, done: MoveResult): Frame {
-  if ('problem' in done) throw new Error(done.problem.message);
-  return buildSessionFrame(session, BENCH_VIEWPORT, done);
+function buildFrame(session: SimulationSession, result: MoveResult): Frame {
+  if ('problem' in result) throw new Error(result.problem.message);
+  return buildSessionFrame(session, BENCH_VIEWPORT, result);
 }

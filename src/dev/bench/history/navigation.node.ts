@@ -1,11 +1,11 @@
-/** Moving through a long run in Node, through the worker's handler: prints its result as one line of JSON. */
+/** Runs the navigation benchmark in Node against the worker's request handler, and prints one line of JSON. */
 import { createSimulationService } from '../../../workers/simulation/service.ts';
 import { type NavigationTimes, measureNavigation } from './navigation.ts';
 import { NAVIGATION_WORKLOADS } from '../harness/workloads.ts';
 
-const done: NavigationTimes[] = [];
+const results: NavigationTimes[] = [];
 for (const { servers, events, times } of NAVIGATION_WORKLOADS)
-  done.push(
+  results.push(
     await measureNavigation(
       createSimulationService(() => performance.now()),
       servers,
@@ -13,4 +13,4 @@ for (const { servers, events, times } of NAVIGATION_WORKLOADS)
       times,
     ),
   );
-console.log(JSON.stringify(done));
+console.log(JSON.stringify(results));

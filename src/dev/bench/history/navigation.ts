@@ -1,6 +1,6 @@
 /**
- * Moving through a run of a million events in which servers crash, the network parts and clients write: what the page
- * asks, and how long it waits for the frame. In Node, in a worker, and from the page through the worker's channel.
+ * Measures how long navigation requests take in a long run with crashes, partitions and client writes. The same code
+ * runs in Node, inside a worker, and on a page that sends the requests to a worker.
  */
 import { EventMark } from '../../../sim/index.ts';
 import { SECOND } from '../../../sim/util/time.ts';
@@ -14,22 +14,22 @@ export interface LatencyPercentiles {
   readonly max: number;
 }
 
-/** Wall times in milliseconds from the request to its answer. */
+/** The real time from each request to its reply, in milliseconds. */
 export interface NavigationTimes {
   readonly servers: number;
   readonly events: number;
   readonly seek: LatencyPercentiles;
-  /** By time, near to where one is, as when dragging. */
+  /** Seeks to a nearby time, as when the user drags the timeline. */
   readonly drag: LatencyPercentiles;
   readonly stepBack: LatencyPercentiles;
   readonly find: LatencyPercentiles;
   readonly timeline: LatencyPercentiles;
 }
 
-/** Longer than any run of a million events here, in simulated time; a run may have 100,000 commands. */
-const LONG = 9500 * SECOND;
-/** Wall milliseconds after which the run is asked on; it overshoots by what happens in the last of them. */
-const SLICE = 40;
+/** Enough simulated time for a million events, while staying below the limit of 100,000 commands in a run. */
+const RUN_DURATION = 9500 * SECOND;
+/** The real-time budget of each `advance` request. The last request overshoots the wanted number of events. */
+const ADVANCE_BUDGET_MS = 40;
 
 export async function measureNavigation(
   request: SimulationCall<null>,
@@ -37,25 +37,31 @@ export async function measureNavigation(
   events: number,
   times: number,
 ): Promise<NavigationTimes> {
-  frameOf(await request({ type: 'openRun', run: createFaultyRun(servers, LONG), at: 0 }));
-  const go = { type: 'advance', to: LONG, budgetMs: SLICE, stopOnKey: false, view: BENCH_VIEWPORT } as const;
-  let now = frameOf(await request(go));
-  while (now.end.events < events) now = frameOf(await request(go));
-  const { end } = now;
-  const die = createBenchRandom();
+  frameOf(await request({ type: 'openRun', run: createFaultyRun(servers, RUN_DURATION), at: 0 }));
+  const advanceRequest = {
+    type: 'advance',
+    to: RUN_DURATION,
+    budgetMs: ADVANCE_BUDGET_MS,
+    stopOnKey: false,
+    view: BENCH_VIEWPORT,
+  } as const;
+  let frame = frameOf(await request(advanceRequest));
+  while (frame.end.events < events) frame = frameOf(await request(advanceRequest));
+  const { end } = frame;
+  const random = createBenchRandom();
 
-  const look = async (move: SimulationRequest<keyof MoveApi>) => {
-    now = frameOf(await request(move));
+  const navigate = async (move: SimulationRequest<keyof MoveApi>) => {
+    frame = frameOf(await request(move));
   };
-  const anywhere = () =>
-    look({ type: 'seek', to: { kind: 'after', event: die(end.events - 1) }, view: BENCH_VIEWPORT });
+  const seekRandomly = () =>
+    navigate({ type: 'seek', to: { kind: 'after', event: random(end.events - 1) }, view: BENCH_VIEWPORT });
   const drag = () => {
-    const near = now.now + die(4 * SECOND) - 2 * SECOND;
-    const at = near < 0 || near > end.now ? die(end.now) : near;
-    return look({ type: 'seek', to: { kind: 'time', at }, view: BENCH_VIEWPORT });
+    const near = frame.now + random(4 * SECOND) - 2 * SECOND;
+    const at = near < 0 || near > end.now ? random(end.now) : near;
+    return navigate({ type: 'seek', to: { kind: 'time', at }, view: BENCH_VIEWPORT });
   };
   const find = () =>
-    look({
+    navigate({
       type: 'findEvent',
       goal: { kind: 'marks', marks: EventMark.role },
       direction: -1,
@@ -69,28 +75,28 @@ export async function measureNavigation(
   return {
     servers,
     events: end.events,
-    seek: await timed(times, anywhere),
+    seek: await timed(times, seekRandomly),
     drag: await timed(times, drag),
-    stepBack: await timed(times, () => look({ type: 'stepBack', view: BENCH_VIEWPORT }), anywhere),
-    find: await timed(times / 10, find, anywhere),
+    stepBack: await timed(times, () => navigate({ type: 'stepBack', view: BENCH_VIEWPORT }), seekRandomly),
+    find: await timed(times / 10, find, seekRandomly),
     timeline: await timed(100, timeline),
   };
 }
 
-/** `before` is done each time without being timed. */
+/** Times `work` repeatedly. `before` runs before each repetition and is not timed. */
 async function timed(
   times: number,
   work: () => unknown,
   before: () => unknown = () => undefined,
 ): Promise<LatencyPercentiles> {
-  const taken: number[] = [];
+  const durations: number[] = [];
   for (let i = 0; i < times; i++) {
     await before();
     const start = performance.now();
     await work();
-    taken.push(performance.now() - start);
+    durations.push(performance.now() - start);
   }
-  taken.sort((a, b) => a - b);
-  const at = (share: number) => taken[Math.min(taken.length - 1, Math.floor(taken.length * share))]!;
-  return { p50: at(0.5), p95: at(0.95), max: taken[taken.length - 1]! };
+  durations.sort((a, b) => a - b);
+  const at = (share: number) => durations[Math.min(durations.length - 1, Math.floor(durations.length * share))]!;
+  return { p50: at(0.5), p95: at(0.95), max: durations[durations.length - 1]! };
 }

@@ -1,12 +1,12 @@
-/** The history's benchmark inside a module worker: the place where the simulator runs in the product. */
+/** Runs the navigation benchmark in a Web Worker, which is where the app runs the simulator. */
 import { createSimulationService } from '../../../workers/simulation/service.ts';
 import { type NavigationTimes, measureNavigation } from './navigation.ts';
 import { NAVIGATION_WORKLOADS } from '../harness/workloads.ts';
 
 self.onmessage = async () => {
-  const done: NavigationTimes[] = [];
+  const results: NavigationTimes[] = [];
   for (const { servers, events, times } of NAVIGATION_WORKLOADS)
-    done.push(
+    results.push(
       await measureNavigation(
         createSimulationService(() => performance.now()),
         servers,
@@ -14,5 +14,5 @@ self.onmessage = async () => {
         times,
       ),
     );
-  self.postMessage(done);
+  self.postMessage(results);
 };

@@ -1,4 +1,4 @@
-/** What the history benchmarks share for sending requests to the simulation worker. */
+/** Constants and helpers for sending requests to the simulation worker, shared by the history benchmarks. */
 import type { Frame, FrameViewport } from '../../../workers/simulation/frame/types.ts';
 import type { SimulationReply } from '../../../workers/simulation/protocol.ts';
 

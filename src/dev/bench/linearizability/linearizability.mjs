@@ -1,4 +1,4 @@
-// Checking clients' histories in a module worker of a real Chromium.
+// Benchmarks the linearizability checker in a Chromium Web Worker.
 import { measureInWorkers } from '../harness/browser-runner.mjs';
 
 export const title = 'Linearizability, worker in Chromium';

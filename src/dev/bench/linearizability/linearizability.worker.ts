@@ -1,4 +1,6 @@
-/** The linearizability checker in a module worker. Each history is checked once, as in the page: no warming up. */
+/**
+ * Times the linearizability checker in a Web Worker. As in the app, each history is checked once, without a warm-up.
+ */
 import { checkHistory, type HistoryOperation } from '../../../linearizability/index.ts';
 import {
   OPERATION_MIXES,
@@ -8,7 +10,7 @@ import {
 } from '../../../linearizability/workloads.ts';
 import type { BenchRow } from '../harness/row.d.ts';
 
-type Plan = readonly [
+type Workload = readonly [
   mix: keyof typeof OPERATION_MIXES,
   operations: number,
   clients: number,
@@ -16,8 +18,8 @@ type Plan = readonly [
   boundMs?: number,
 ];
 
-const PLANS: readonly Plan[] = [
-  ...(['register', 'appends', 'puts', 'counter', 'store'] as const).flatMap((mix): Plan[] => [
+const WORKLOADS: readonly Workload[] = [
+  ...(['register', 'appends', 'puts', 'counter', 'store'] as const).flatMap((mix): Workload[] => [
     [mix, 1000, 10, 1, 1000],
     [mix, 5000, 10, 1, 10_000],
   ]),
@@ -25,16 +27,17 @@ const PLANS: readonly Plan[] = [
   ['puts', 100_000, 20, 3],
 ];
 
-function rowsOf([mix, operations, clients, keys, boundMs]: Plan): BenchRow[] {
+function rowsOf([mix, operations, clients, keys, boundMs]: Workload): BenchRow[] {
   const good = generateHistory({ mix: OPERATION_MIXES[mix], operations, clients, keys, lost: 2 }, seededRandomInt(1));
-  // Among five values an old one is seldom wrong, so the register forgets its value instead.
+  // The register has only five values, so an old value is often still correct. Its stale read returns the initial state
+  // instead.
   const bad = withStaleRead(good, operations / 2, mix === 'register' ? operations : 10 * clients);
   const row = (history: readonly HistoryOperation[], expected: string): BenchRow => {
     const start = performance.now();
     const { kind } = checkHistory(history);
     const ms = performance.now() - start;
     return {
-      figure: `${mix}, ${operations} operations of ${clients} clients, ${history === good ? 'correct' : 'one old read'}`,
+      figure: `${mix}, ${operations} operations by ${clients} clients, ${history === good ? 'correct' : 'one stale read'}`,
       value: `${ms.toFixed(0)} ms, ${kind}`,
       reference: expected,
       ...(boundMs !== undefined && { bound: `<= ${boundMs} ms` }),
@@ -44,4 +47,4 @@ function rowsOf([mix, operations, clients, keys, boundMs]: Plan): BenchRow[] {
   return [row(good, 'linearizable'), row(bad, 'notLinearizable')];
 }
 
-self.onmessage = () => self.postMessage(PLANS.flatMap(rowsOf));
+self.onmessage = () => self.postMessage(WORKLOADS.flatMap(rowsOf));

@@ -1,10 +1,10 @@
-// How many different states the search sees in a second on one core, and what it takes to remember them.
+// Measures the model checker's speed, in distinct states per second on one core, and its memory use.
 import { runInNode } from '../harness/node-runner.mjs';
 
-export const title = 'All runs, Node';
+export const title = 'Model checker, Node';
 
 /** @param {import('./model-checker.node.ts').ModelCheckerTiming} timed */
-const text = ({ states, seconds }) =>
+const formatTiming = ({ states, seconds }) =>
   `${states} states, ${seconds.toFixed(1)} s = ${Math.round(states / seconds / 1000)} k/s`;
 
 /**
@@ -13,7 +13,7 @@ const text = ({ states, seconds }) =>
  */
 const rate = (figure, timed) => ({
   figure,
-  value: text(timed),
+  value: formatTiming(timed),
   bound: '>= 100 k/s',
   met: timed.states / timed.seconds >= 100_000,
 });
@@ -21,11 +21,11 @@ const rate = (figure, timed) => ({
 export async function measure() {
   const { real, packed, five, complete, peakBytes } = await runInNode('model-checker/model-checker');
   return [
-    { ...rate('3 servers, 4 terms, 2 entries, beside the packed model', real), reference: text(packed) },
-    rate('5 servers of the page, can a committed entry be lost', five),
-    rate('3 servers, 3 terms, 2 entries, 2 in flight, all checks', complete),
+    { ...rate('3 servers, 4 terms, 2 entries, vs. the bit-packed reference', real), reference: formatTiming(packed) },
+    rate('default 5-server cluster, search for a lost committed entry', five),
+    rate('3 servers, 3 terms, 2 entries, 2 messages in flight, all checks', complete),
     {
-      figure: 'the same, peak memory of the process',
+      figure: 'peak memory of the previous search',
       value: `${Math.round(peakBytes / 1e6)} MB`,
       bound: '<= 1000 MB',
       met: peakBytes <= 1e9,

@@ -1,4 +1,4 @@
-/** The search through all runs beside a packed model of the same protocol: prints its result as one line of JSON. */
+/** Compares the model checker with a bit-packed reference model of the same protocol, and prints one line of JSON. */
 import { BreadthFirstSearch } from '../../../model-checker/engine/breadth-first-search.ts';
 import { referenceStates } from '../../../model-checker/engine/testing/reference-model.ts';
 import { StateSpace } from '../../../model-checker/engine/state-space.ts';
@@ -15,22 +15,23 @@ import { advanceTo, createWorld, defaultRun, type World } from '../../../sim/ind
 
 export interface ModelCheckerTiming {
   readonly states: number;
-  /** Of the processor, the collector's threads included. */
+  /** CPU time, including the garbage collector's threads. */
   readonly seconds: number;
 }
 
 function timed(count: () => number): ModelCheckerTiming {
-  const began = process.cpuUsage();
+  const startUsage = process.cpuUsage();
   const states = count();
-  const { user, system } = process.cpuUsage(began);
+  const { user, system } = process.cpuUsage(startUsage);
   return { states, seconds: (user + system) / 1e6 };
 }
 
-function statesOf(world: World, question: ModelCheckQuery, bounds: ModelCheckBounds): number {
-  const opened = startModelCheck(world, question, bounds);
-  if (!opened.ok) throw new Error(opened.problem);
-  const { states, result } = opened.search.advance(Infinity);
-  if (result?.kind !== 'none') throw new Error(`The search has ended as ${result?.kind}.`);
+function statesOf(world: World, query: ModelCheckQuery, bounds: ModelCheckBounds): number {
+  const started = startModelCheck(world, query, bounds);
+  if (!started.ok) throw new Error(started.problem);
+  const { states, result } = started.search.advance(Infinity);
+  if (result?.kind !== 'none')
+    throw new Error(`Expected the search to find nothing, but its result is “${result?.kind}”.`);
   return states;
 }
 
@@ -42,8 +43,8 @@ const peakBytes = process.resourceUsage().maxRSS * 1024;
 const five = timed(() => {
   const world = createWorld(defaultRun(1));
   advanceTo(world, 1_000_000);
-  const question: ModelCheckQuery = { kind: 'committedLost' };
-  return statesOf(world, question, defaultBoundsFor(world, question));
+  const query: ModelCheckQuery = { kind: 'committedLost' };
+  return statesOf(world, query, defaultBoundsFor(world, query));
 });
 
 const bounds = { term: 4, entries: 2, flights: 0 };

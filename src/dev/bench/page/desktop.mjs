@@ -1,4 +1,4 @@
-// The page in headless Chromium without a GPU at 1440x900, worker running: frames, main-thread work, message sizes.
+// Measures frame times, main-thread work and worker message sizes in headless Chromium at 1440x900, without a GPU.
 import { SHORT_WAIT_MS, withTimeout } from '../harness/deadline.mjs';
 import { startPlaying, countDroppedFrames, p95FrameTime, WARM_UP_MS, recordFrameTimes } from './frame-times.mjs';
 import { measureApp } from '../harness/browser-runner.mjs';
@@ -19,7 +19,7 @@ export async function measure() {
   for (const { servers, work, bytes } of cases) {
     for (const speed of [1, 100]) {
       const name = `${servers} servers, ${speed}x`;
-      const result = await measureApp(name, VIEWPORT, (page, address) => drive(page, address, servers, speed));
+      const result = await measureApp(name, VIEWPORT, (page, url) => measurePlayback(page, url, servers, speed));
       const dropped = (100 * result.dropped) / (result.frames + result.dropped);
       rows.push(
         {
@@ -28,18 +28,18 @@ export async function measure() {
           bound: '<= 17.5 ms',
           met: result.p95 <= 17.5,
         },
-        { figure: `${name}, dropped`, value: `${dropped.toFixed(1)} %`, bound: '<= 2 %', met: dropped <= 2 },
+        { figure: `${name}, dropped frames`, value: `${dropped.toFixed(1)}%`, bound: '<= 2%', met: dropped <= 2 },
         {
-          figure: `${name}, main-thread work a frame`,
+          figure: `${name}, main-thread work per frame`,
           value: `${result.work.toFixed(2)} ms`,
           bound: `<= ${work} ms`,
           met: result.work <= work,
         },
         {
-          figure: `${name}, messages a frame, largest`,
-          value: `${(result.messages / result.pictures).toFixed(2)}, ${(result.largest / 1000).toFixed(1)} kB`,
+          figure: `${name}, worker messages per frame, largest message`,
+          value: `${(result.messages / result.animationFrames).toFixed(2)}, ${(result.largest / 1000).toFixed(1)} kB`,
           bound: `<= 1, ${bytes / 1000} kB`,
-          met: result.messages <= result.pictures + 1 && result.largest <= bytes,
+          met: result.messages <= result.animationFrames + 1 && result.largest <= bytes,
         },
       );
     }
@@ -48,47 +48,54 @@ export async function measure() {
   return rows;
 }
 
-/** From a press on the slider of the whole run to the picture of that moment. @param {number} servers */
+/**
+ * Measures the frames from a click on the timeline until the page shows that moment.
+ * @param {number} servers
+ */
 async function seekRow(servers) {
-  const waits = await measureApp(`${servers} servers, slider`, VIEWPORT, async (page, address) => {
-    await page.addInitScript(countToNextClock);
-    await startPlaying(page, address, servers, 100);
+  const waits = await measureApp(`${servers} servers, slider`, VIEWPORT, async (page, url) => {
+    await page.addInitScript(installSeekCounter);
+    await startPlaying(page, url, servers, 100);
     await page.waitForTimeout(WARM_UP_MS);
     await page.getByRole('button', { name: 'Pause' }).click();
     const box = await page.getByRole('region', { name: 'Whole run' }).getByRole('slider').boundingBox();
-    if (box === null) throw new Error('The slider of the whole run has no place.');
+    if (box === null) throw new Error('The timeline slider is not visible.');
     /** @type {number[]} */
     const frames = [];
     for (let i = 0; i < SEEKS; i++) {
-      const place = 0.02 + (((i * 37) % SEEKS) / SEEKS) * 0.8;
+      const fraction = 0.02 + (((i * 37) % SEEKS) / SEEKS) * 0.8;
       // The listener must be in place before the click: otherwise the click can overtake it and is never counted.
       await page.evaluate('countFromNextPress()');
-      await page.mouse.click(box.x + place * box.width, box.y + box.height / 2);
-      const next = withTimeout(SHORT_WAIT_MS, 'the press on the slider', page.evaluate('framesToNextClock'));
+      await page.mouse.click(box.x + fraction * box.width, box.y + box.height / 2);
+      const next = withTimeout(SHORT_WAIT_MS, 'the click on the timeline', page.evaluate('framesToNextClock'));
       frames.push(/** @type {number} */ (await next));
     }
     return frames.sort((a, b) => a - b);
   });
   const worst = waits[Math.floor(waits.length * 0.95)] ?? Infinity;
   return {
-    figure: `${servers} servers, from a press on the slider to the picture, p50 and p95`,
+    figure: `${servers} servers, delay from a timeline click to the update, p50 and p95`,
     value: `${waits[waits.length >> 1]} and ${worst} frames`,
     bound: '<= 2 frames',
     met: worst <= 2,
   };
 }
 
-/** The space-time diagram while it plays. @param {number} servers @param {number} work */
+/**
+ * Measures frame times while the space-time diagram is playing.
+ * @param {number} servers
+ * @param {number} work the target for main-thread work per frame, in milliseconds
+ */
 async function spaceTimeRows(servers, work) {
   /** @type {import('../harness/row.d.ts').BenchRow[]} */
   const rows = [];
   for (const speed of [1, 100]) {
     const name = `${servers} servers, ${speed}x, space-time`;
-    const { p95, perFrame } = await measureApp(name, VIEWPORT, async (page, address) => {
-      await startPlaying(page, address, servers, speed);
+    const { p95, perFrame } = await measureApp(name, VIEWPORT, async (page, url) => {
+      await startPlaying(page, url, servers, speed);
       await page.keyboard.press('e');
       await page
-        .getByRole('button', { name: /^Back to stage/ })
+        .getByRole('button', { name: /^Back to cluster/ })
         .first()
         .waitFor();
       await page.waitForTimeout(WARM_UP_MS);
@@ -96,7 +103,7 @@ async function spaceTimeRows(servers, work) {
       return { p95: p95FrameTime(frames), perFrame: (seconds * 1000) / frames.length };
     });
     rows.push({
-      figure: `${name}: frame p95, main-thread work a frame`,
+      figure: `${name}: frame p95, main-thread work per frame`,
       value: `${p95.toFixed(1)} ms, ${perFrame.toFixed(2)} ms`,
       bound: `<= 17.5 ms, ${work} ms`,
       met: p95 <= 17.5 && perFrame <= work,
@@ -107,17 +114,17 @@ async function spaceTimeRows(servers, work) {
 
 /**
  * @param {import('playwright').Page} page
- * @param {string} address
+ * @param {string} url
  * @param {number} servers
  * @param {number} speed
  */
-async function drive(page, address, servers, speed) {
-  await page.addInitScript(countMessages);
-  await startPlaying(page, address, servers, speed);
+async function measurePlayback(page, url, servers, speed) {
+  await page.addInitScript(installMessageCounter);
+  await startPlaying(page, url, servers, speed);
   await page.waitForTimeout(WARM_UP_MS);
   const { frames, seconds } = await recordFrameTimes(page);
-  const counted = /** @type {{ messages: number, pictures: number, largest: number }} */ (
-    await withTimeout(SHORT_WAIT_MS, 'the messages of the worker', page.evaluate('measureMessages(1500)'))
+  const counted = /** @type {{ messages: number, animationFrames: number, largest: number }} */ (
+    await withTimeout(SHORT_WAIT_MS, 'the worker’s messages', page.evaluate('measureMessages(1500)'))
   );
   return {
     frames: frames.length,
@@ -125,13 +132,13 @@ async function drive(page, address, servers, speed) {
     dropped: countDroppedFrames(frames),
     work: (seconds * 1000) / frames.length,
     messages: counted.messages,
-    pictures: counted.pictures,
+    animationFrames: counted.animationFrames,
     largest: counted.largest,
   };
 }
 
-/** In the page, before anything else: lets a later call count the frames from a press to the next time on the clock. */
-function countToNextClock() {
+/** An init script that defines `countFromNextPress`, which counts the frames from a click until the clock changes. */
+function installSeekCounter() {
   const clock = () => /\d+\.\d{3} s/.exec(document.querySelector('#transport')?.textContent ?? '')?.[0];
   Object.assign(window, {
     countFromNextPress() {
@@ -142,7 +149,7 @@ function countToNextClock() {
             const before = clock();
             let frames = 0;
             const next = () => {
-              // Before the picture of this frame: what has changed by now is in it.
+              // This callback runs before the frame is painted, so the frame includes any change made so far.
               frames++;
               if (clock() !== before || frames > 100) resolve(frames);
               else requestAnimationFrame(next);
@@ -157,12 +164,12 @@ function countToNextClock() {
   });
 }
 
-/** In the page, before anything else: lets a later call weigh what the worker sends. */
-function countMessages() {
-  let weighing = false;
+/** An init script that defines `measureMessages`, which counts and sizes the messages from workers. */
+function installMessageCounter() {
+  let measuring = false;
   let count = 0;
   let largest = 0;
-  const weigh = (/** @type {any} */ value) => {
+  const sizeOf = (/** @type {any} */ value) => {
     let typed = 0;
     const text = JSON.stringify(value, (_, item) => {
       if (!ArrayBuffer.isView(item)) return item;
@@ -177,23 +184,23 @@ function countMessages() {
     constructor(url, options) {
       super(url, options);
       this.addEventListener('message', (event) => {
-        if (!weighing) return;
+        if (!measuring) return;
         if (event.data.reply.value?.keyframe !== undefined) count++;
-        largest = Math.max(largest, weigh(event.data));
+        largest = Math.max(largest, sizeOf(event.data));
       });
     }
   };
   Object.assign(window, {
     measureMessages: (/** @type {number} */ milliseconds) =>
       new Promise((resolve) => {
-        weighing = true;
+        measuring = true;
         let frames = 0;
         const start = performance.now();
         requestAnimationFrame(function frame(now) {
           frames++;
           if (now - start < milliseconds) return requestAnimationFrame(frame);
-          weighing = false;
-          return resolve({ messages: count, pictures: frames, largest });
+          measuring = false;
+          return resolve({ messages: count, animationFrames: frames, largest });
         });
       }),
   });

@@ -1,4 +1,4 @@
-// The page while it plays: from frame to frame, and what the main thread works meanwhile.
+// Measures frame times and main-thread work while the simulation is playing.
 import { SHORT_WAIT_MS, withTimeout } from '../harness/deadline.mjs';
 
 export const WARM_UP_MS = 3000;
@@ -6,47 +6,62 @@ const MEASURE_MS = 5000;
 
 /**
  * @param {import('playwright').Page} page
- * @param {string} address
+ * @param {string} url
  * @param {number} servers
  * @param {number | string} speed
  */
-export async function startPlaying(page, address, servers, speed) {
-  await page.goto(`${address}#cluster?seed=1&servers=${servers}`);
+export async function startPlaying(page, url, servers, speed) {
+  await page.goto(`${url}#cluster?seed=1&servers=${servers}`);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await page
-    .getByText(/leads term/)
+    .getByText(/is the leader of term/)
     .first()
     .waitFor();
   await page.getByRole('combobox', { name: /speed/i }).selectOption(`${speed}`);
 }
 
-/** Frames for a while, and the seconds that the main thread worked meanwhile. @param {import('playwright').Page} page */
+/**
+ * Records frame times for `MEASURE_MS`, and the seconds of main-thread work during that time.
+ * @param {import('playwright').Page} page
+ */
 export async function recordFrameTimes(page) {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable');
-  const before = await metrics(devtools);
+  const before = await taskSeconds(devtools);
   const frames = await withTimeout(SHORT_WAIT_MS, 'animation frames', page.evaluate(recordFrames, MEASURE_MS));
-  return { frames, seconds: (await metrics(devtools)) - before };
+  return { frames, seconds: (await taskSeconds(devtools)) - before };
 }
 
-/** The frame in twenty that comes latest, in milliseconds. @param {readonly number[]} frames */
+/**
+ * Returns the 95th percentile of the frame times, in milliseconds.
+ * @param {readonly number[]} frames
+ */
 export function p95FrameTime(frames) {
   const sorted = [...frames].sort((a, b) => a - b);
   return sorted[Math.floor(sorted.length * 0.95)] ?? Infinity;
 }
 
-/** Frames that never came: one that took the time of two or more left the others out. @param {readonly number[]} frames */
+/**
+ * Counts dropped frames at 60 Hz: a frame that lasts n intervals has dropped n - 1 frames.
+ * @param {readonly number[]} frames
+ */
 export function countDroppedFrames(frames) {
   return frames.reduce((sum, frame) => sum + Math.max(0, Math.round(frame / (1000 / 60)) - 1), 0);
 }
 
-/** Seconds of main-thread tasks so far. @param {import('playwright').CDPSession} devtools */
-async function metrics(devtools) {
+/**
+ * Returns the total duration of main-thread tasks so far, in seconds.
+ * @param {import('playwright').CDPSession} devtools
+ */
+async function taskSeconds(devtools) {
   const { metrics: list } = await devtools.send('Performance.getMetrics');
   return list.find(({ name }) => name === 'TaskDuration')?.value ?? 0;
 }
 
-/** In the page: the time from each frame to the next. @param {number} milliseconds */
+/**
+ * Runs in the page and returns the time between consecutive frames.
+ * @param {number} milliseconds
+ */
 function recordFrames(milliseconds) {
   return new Promise((/** @type {(frames: number[]) => void} */ resolve) => {
     /** @type {number[]} */

@@ -1,18 +1,18 @@
-// What the first picture costs to load: everything asked for until the cluster stands there, compressed as a host would.
+// Measures the first download: the compressed size of all files that are requested before the cluster appears.
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { root } from '../../setup/install.mjs';
 import { measureApp } from '../harness/browser-runner.mjs';
 
-export const title = 'First picture, bytes over the wire';
+export const title = 'First download, compressed size';
 
 export async function measure() {
   /** @type {string[]} */
-  const files = await measureApp('first picture', { width: 1440, height: 900 }, async (page, address) => {
-    await page.addInitScript(noteFirstPicture);
-    await page.goto(address);
+  const files = await measureApp('first download', { width: 1440, height: 900 }, async (page, url) => {
+    await page.addInitScript(recordFirstRender);
+    await page.goto(url);
     await page.getByRole('button', { name: /^S5, / }).waitFor();
-    return page.evaluate('filesOfFirstPicture()');
+    return page.evaluate('filesBeforeFirstRender()');
   });
   const sizes = { code: 0, fonts: 0 };
   for (const file of files) {
@@ -32,20 +32,22 @@ export async function measure() {
   ];
 }
 
-/** In the page, before anything else: notes when the servers are there, and later tells what was asked for by then. */
-function noteFirstPicture() {
-  let there = Infinity;
-  const watch = new MutationObserver(() => {
+/**
+ * An init script that records when the servers appear, and defines a function that lists the files requested by then.
+ */
+function recordFirstRender() {
+  let renderedAt = Infinity;
+  const observer = new MutationObserver(() => {
     if (!document.querySelector('[aria-label^="S5, "]')) return;
-    there = performance.now();
-    watch.disconnect();
+    renderedAt = performance.now();
+    observer.disconnect();
   });
-  watch.observe(document, { childList: true, subtree: true });
+  observer.observe(document, { childList: true, subtree: true });
   Object.assign(window, {
-    filesOfFirstPicture: () =>
+    filesBeforeFirstRender: () =>
       performance
         .getEntriesByType('resource')
-        .filter(({ startTime }) => startTime <= there)
+        .filter(({ startTime }) => startTime <= renderedAt)
         .map(({ name }) => new URL(name).pathname.slice(1)),
   });
 }

@@ -20,7 +20,7 @@ export const CLIENT_PREDICATES = {
   },
   clientFinishes: (_, { id, operation }, { client = FIRST_CLIENT, outcome }) =>
     operation?.returnedBy === id && operation.client === client && (outcome === 'any' || operation.outcome === outcome),
-  /** A retry after an unknown outcome. Following a redirect is not a retry. */
+  /** Holds for a retry after an unknown outcome. Following a redirect is not a retry. */
   clientRetries: (_, { id, operation }) => operation?.askedBy === id && operation.search === 'repeats',
   readWaits: (_, event, args) => {
     const reads = event.after?.volatile.reads;

@@ -8,7 +8,7 @@ import type { ConditionPredicates } from './types.ts';
 
 export const ELECTION_PREDICATES = {
   leaderElected: (_, event, { server }) => isEventAtServer(event, server) && becomesLeader(event),
-  /** It increments its term and votes for itself (EL-1), after a timeout, a PreVote round or TimeoutNow. */
+  /** The server increments its term and votes for itself (EL-1), after a timeout, a PreVote round or TimeoutNow. */
   startsElection: (_, event, { server }) => {
     const { before, after } = event;
     if (before === null || after === null || before.persistent === after.persistent || !isEventAtServer(event, server))
@@ -16,7 +16,7 @@ export const ELECTION_PREDICATES = {
     const { currentTerm, votedFor } = after.persistent;
     return currentTerm > before.persistent.currentTerm && votedFor === after.id;
   },
-  /** A new or repeated PreVote round (PV-1). */
+  /** The server starts a new or repeated PreVote round (PV-1). */
   asksFirst: (_, event, { server }) => {
     const { timer, before, after } = event;
     return (
@@ -26,7 +26,9 @@ export const ELECTION_PREDICATES = {
       after?.volatile.role.name === 'preCandidate'
     );
   },
-  /** For an older term (RV-1), another candidate (RV-2) or a log that ends too early (RV-3). */
+  /**
+   * The server denies a vote because of a stale term (RV-1), an earlier vote (RV-2) or the election restriction (RV-3).
+   */
   voteRefused: (_, event, { server }) => isEventAtServer(event, server) && event.fired.some(isVoteRejection),
   /** True for the vote that leaves every candidate short of a majority (§5.2). */
   voteSplits: (world, { marks, before, after }) => {
@@ -38,7 +40,10 @@ export const ELECTION_PREDICATES = {
       isSplitVote(world, servers.with(voter.id - 1, voter), after.persistent.currentTerm);
     return isSplitWith(after) && !isSplitWith(before);
   },
-  /** EL-4. This is not always a split vote: it may be the only candidate, or another server may have won the term. */
+  /**
+   * A candidate times out (EL-4). That need not be a split vote: it may be the only candidate, or another server may
+   * have won.
+   */
   candidateTimesOut: (_, { timer, before, after }) =>
     timer === 'election' && before?.volatile.role.name === 'candidate' && before !== after,
   /** A leader is elected while the old one still leads, or a paused leader resumes after that election. */
@@ -47,12 +52,12 @@ export const ELECTION_PREDICATES = {
     if (!wakes && !becomesLeader(event)) return false;
     return nodes.some(({ id, status, server }) => id !== event.server && status === 'up' && isLeader(server));
   },
-  /** CheckQuorum. Stepping down because of a higher term doesn't count. */
+  /** The leader steps down because of CheckQuorum. Stepping down because of a higher term doesn't count. */
   leaderResigns: (_, event, { server }) => {
     const { timer, before, after } = event;
     return timer === 'election' && isEventAtServer(event, server) && isLeader(before) && !isLeader(after);
   },
-  /** The target of a leadership transfer (LT-3). */
+  /** The target of a leadership transfer starts its election (LT-3). */
   successorStarts: (_, event, { server }) => {
     const { envelope, before, after } = event;
     return envelope?.body.type === 'TimeoutNowRequest' && isEventAtServer(event, server) && before !== after;

@@ -25,11 +25,11 @@ export function committedConfigurationChange({
 }: SimEvent): { readonly before: Configuration; readonly now: Configuration } | null {
   if (!isLeader(before) || after === null || after.volatile.commitIndex <= before!.volatile.commitIndex) return null;
   const { log } = (uncompacted ?? after).persistent;
-  const membersAt = ({ volatile }: Server) => configurationAt(log, volatile.commitIndex, options);
-  return { before: membersAt(before!), now: membersAt(after) };
+  const committedAt = ({ volatile }: Server) => configurationAt(log, volatile.commitIndex, options);
+  return { before: committedAt(before!), now: committedAt(after) };
 }
 
 /** Whether a variable of the server reaches `value` in this event. */
-export function reaches({ before, after }: SimEvent, value: number, of: (server: Server) => number): boolean {
-  return before !== null && after !== null && of(before) < value && of(after) >= value;
+export function reaches({ before, after }: SimEvent, value: number, valueOf: (server: Server) => number): boolean {
+  return before !== null && after !== null && valueOf(before) < value && valueOf(after) >= value;
 }

@@ -22,19 +22,22 @@ export const REPLICATION_PREDICATES = {
     if (envelope?.body.type !== 'InstallSnapshotRequest' || !isEventAtServer(event, server)) return false;
     return before?.persistent.log.base !== after?.persistent.log.base;
   },
-  /** Figure 8: the entry is of an older term, so the leader waits for one of its own (CM-1). */
+  /**
+   * A majority stores an entry from an earlier term, but the leader must wait for one from its own term (CM-1, Figure
+   * 8).
+   */
   waitsForOwnTerm: (_, { fired }) => fired.some(lacksOwnTermEntry),
-  /** Seen at the leader, which may have removed itself (MC-9). Committing C_old,new doesn't count. */
+  /** Holds at the leader, even if it has removed itself (MC-9). Committing C_old,new doesn't count. */
   membersChange: (_, event) => {
-    const decided = committedConfigurationChange(event);
-    return decided !== null && decided.now.outgoing.length === 0 && !sameConfiguration(decided.before, decided.now);
+    const change = committedConfigurationChange(event);
+    return change !== null && change.now.outgoing.length === 0 && !sameConfiguration(change.before, change.now);
   },
   /** The leader has advanced commitIndex over the change (MC-3). */
   becomesVoter: (_, event, { server }) => {
-    const decided = committedConfigurationChange(event);
-    if (decided === null) return false;
-    const before = settledVoters(decided.before);
-    return settledVoters(decided.now).some((id) => !before.includes(id) && (server === 0 || server === id));
+    const change = committedConfigurationChange(event);
+    if (change === null) return false;
+    const before = settledVoters(change.before);
+    return settledVoters(change.now).some((id) => !before.includes(id) && (server === 0 || server === id));
   },
 } satisfies Partial<ConditionPredicates>;
 
@@ -48,6 +51,6 @@ export function haveAppliedSameLog(servers: readonly Server[]): boolean {
   );
 }
 
-/** During joint consensus, the voters of C_old (JC-2). */
+/** Returns the voters, or those of C_old during joint consensus (JC-2). */
 const settledVoters = ({ voters, outgoing }: Configuration): readonly ServerId[] =>
   outgoing.length === 0 ? voters : outgoing;

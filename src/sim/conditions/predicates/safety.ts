@@ -5,7 +5,10 @@ import { type EventId, EventMark } from '../../state/types.ts';
 import type { World } from '../../state/world.ts';
 import type { ConditionPredicates } from './types.ts';
 
-/** A world only moves forward, so each response is checked once. `wrong` is the first that is not linearizable. */
+/**
+ * Caches the check for each world, so each response is checked once. `wrong` is the first response that is not
+ * linearizable.
+ */
 const checked = new WeakMap<World, { readonly linearization: LinearizationRecord; wrong?: EventId | undefined }>();
 
 export const SAFETY_PREDICATES = {

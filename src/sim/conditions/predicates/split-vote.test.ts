@@ -21,7 +21,7 @@ function stepsThatSatisfy(name: ConditionName, servers: number, script: string):
     const [from, to] = [Number(first), Number(second)];
     if (command === 'isolate') return executeCommand(world, 'partition', { sides: [[from]] });
     if (command !== 'deliver') return executeCommand(world, findCommand(command)!.id, { server: from });
-    const message = messagesInFlight(world).findLast((one) => one.from === from && one.to === to)!;
+    const message = messagesInFlight(world).findLast((candidate) => candidate.from === from && candidate.to === to)!;
     return executeCommand(world, 'deliver', { message: message.id });
   }
   return script.split(', ').filter((step) => {

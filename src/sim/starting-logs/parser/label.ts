@@ -3,7 +3,7 @@ import type { ServerId } from '../../../raft/core/types.ts';
 import { showValue } from '../../util/validation.ts';
 
 export interface LabeledRow {
-  /** As typed, without its colon; '' if the row has no label. */
+  /** The label as typed, without its colon; '' if the row has no label. */
   readonly label: string;
   /** The number in a label such as "S2" or "node 2"; null if the label has none. */
   readonly server: ServerId | null;
@@ -11,7 +11,7 @@ export interface LabeledRow {
   readonly text: string;
 }
 
-/** "(leader)" or "for term 8" after a name. */
+/** Matches a remark after a name, such as "(leader)" or "for term 8". */
 const REMARK = String.raw`(?: ?\((?!empty|none)\p{L}[^()]*\)| (?:(?:for|of|in) )?term \d+)?`;
 
 /** Each pattern captures the server's number, if the label has one. */
@@ -26,7 +26,7 @@ const LABELS = [
   String.raw`\p{L}[\p{L}\d_-]{0,19}${REMARK}(?= ?[:=])`,
 ].map((label) => new RegExp(String.raw`^[\s|]*(${label})(?![\p{L}\d]) ?[:=]? ?(?:[\t,;] ?)?`, 'iu'));
 
-/** `row` is normalized. */
+/** Splits a row into its label and its text. `row` must have gone through `normalizeLogText`. */
 export function splitLabel(row: string): LabeledRow {
   for (const pattern of LABELS) {
     const [match, label, number] = pattern.exec(row) ?? [];
@@ -36,7 +36,9 @@ export function splitLabel(row: string): LabeledRow {
   return { label: '', server: null, text: row };
 }
 
-/** For a label that says more than a server's number, such as "S1 (term 3)": the rest of it has no effect. Otherwise ''. */
+/**
+ * Returns a note that the label has no effect if it says more than a server number, as in "S1 (term 3)". Otherwise ''.
+ */
 export function labelNote({ label, server }: LabeledRow): string {
   const isPlain = label === '' || (server !== null && !/\(\p{L}|term/iu.test(label));
   return isPlain ? '' : `“${showValue(label)}” is treated as a label and has no effect on the server’s state.`;

@@ -17,13 +17,13 @@ export interface LogContext {
 export interface ParsedLog {
   /** The entries before the first problem. */
   readonly log: readonly Term[];
-  /** The cause and the place; '' if the whole text was read. */
+  /** An error message; '' if the whole text was parsed. */
   readonly problem: string;
   /** How the text was read, if it has a second possible meaning; otherwise ''. */
   readonly note: string;
 }
 
-/** Stands for an empty log, or for an empty cell after the last entry. */
+/** Matches a placeholder for an empty log, or for an empty cell after the last entry. */
 const PLACEHOLDER = /^(?:[-–—_.∅]*|\(?(?:empty|none)\)?)$/i;
 
 /** Accepts "1 1 2", "1,1,2", "[1, 1, 2]", "[1][1][2]", "| 1 | 1 | 2 |", tab-separated cells and "112". */
@@ -48,7 +48,7 @@ export function parseLog(text: string, context: LogContext): ParsedLog {
   return { log, problem, note: '' };
 }
 
-/** Text that `parseLog` reads as this log in any context. */
+/** Formats a log so that `parseLog` reads it back unchanged in any context. */
 export const formatLog = (log: readonly Term[]): string =>
   log.length === 1 && log[0]! > 10 ? `[${log[0]}]` : log.join(' ');
 
@@ -59,7 +59,10 @@ interface Cells {
   readonly mixed?: boolean;
 }
 
-/** Null unless the text is digits without separators. No term is 0, so "10" has only one meaning. */
+/**
+ * Splits text such as "112" into terms. Returns null unless the text is digits without separators. No term is 0, so
+ * "10" is never split.
+ */
 function splitDigits(line: string, { maxTerm, highestPlausibleTerm }: LogContext): Cells | null {
   const [, digits] = /^ ?([1-9]{2,}) ?$/.exec(line) ?? [];
   if (digits === undefined) return null;
@@ -88,7 +91,7 @@ function splitCells(line: string): Cells {
   return { cells, note: `The text mixes separators. It is read as one log with ${cells.length} entries.` };
 }
 
-/** A loop, because a regular expression that is anchored only at the end takes quadratic time. */
+/** Uses a loop, because a regular expression that is anchored only at the end takes quadratic time. */
 function withoutTrailing(text: string, character: RegExp): string {
   let end = text.length;
   while (end > 0 && character.test(text[end - 1]!)) end--;

@@ -7,14 +7,14 @@ import { normalizeLogText } from './normalization.ts';
 export const MAX_TYPED_TERM = 99;
 
 export interface LogsContext {
-  /** For each text; the entries before `firstIndex` don't count. */
+  /** The maximum number of entries in each text. The entries before `firstIndex` don't count. */
   readonly maxEntries: number;
   readonly firstIndex: Index;
-  /** By server; null where the user has not set one. */
+  /** Each server's currentTerm, starting with S1; null if the user has not set it. */
   readonly currentTerms?: readonly (Term | null)[];
 }
 
-/** S1 comes first. Each log starts at index 1: see `omittedEntriesText`. */
+/** Parses one text per server, starting with S1. Each result starts at index 1; see `omittedEntriesText`. */
 export function parseLogs(
   texts: readonly string[],
   { maxEntries, firstIndex, currentTerms = [] }: LogsContext,

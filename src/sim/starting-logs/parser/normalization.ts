@@ -7,10 +7,10 @@ export function normalizeLogText(text: string): string {
       .replaceAll(/\r\n?|[\v\u0085\u2028\u2029]/g, '\n')
       .replaceAll(/\p{Cf}/gu, '')
       .replaceAll(/[^\S\t\n]+/g, ' ')
-      // Full-width characters, and subscripts in labels such as S₁.
+      // Convert full-width characters, and subscripts in labels such as S₁.
       .replaceAll(/[\uff01-\uff5e]|(?<=\p{L})[₀-₉]+/gu, (part) => part.normalize('NFKC'))
       .replaceAll(/[│┃║]/g, '|')
-      // Code fences, and list bullets before labels.
+      // Remove code fences, and list bullets before labels.
       .replaceAll(/^ ?```[a-z]* ?$|^ ?[-•*] (?=[\p{L}(*])/gmu, '')
       // Quotes around several terms group them, as brackets do.
       .replaceAll(/["“]([^"“”\n]*)["”]/g, (_, inner: string) =>

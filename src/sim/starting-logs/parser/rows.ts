@@ -10,7 +10,10 @@ export interface TextLine {
 /** Table borders, the rule below a Markdown header, and the brackets around a list that spans several lines. */
 const DECORATION = /^(?=.*(?:-{3}|[=─-╿]{2}|[+:]-|-[+:]))[-=+|:\s─-╿]+$|^\s*[[\]{}]\s*$/;
 
-/** `text` is normalized. Blank lines between other lines are kept, because they may be empty logs. */
+/**
+ * Returns the lines of normalized text, without borders. Blank lines between other lines are kept, because they may be
+ * empty logs.
+ */
 export function contentLines(text: string): readonly TextLine[] {
   const all = text.split('\n').map((line, i) => ({ number: i + 1, text: line.replace(/^ | $/g, '') }));
   // Markdown also allows single dashes below the header. In any other row they are empty cells.
@@ -25,7 +28,9 @@ export function contentLines(text: string): readonly TextLine[] {
   return content.map(({ number, text }) => ({ number, text: text.slice(indent) }));
 }
 
-/** From the one that most likely ends a log to the one that most likely ends an entry. Brackets protect their content. */
+/**
+ * Separators, ordered from most to least likely to separate logs rather than entries. They don't match inside brackets.
+ */
 const SEPARATORS = ['[;/]', '[|]', ','].map((separator) => new RegExp(`${separator}(?![^[({]*[\\])}])`));
 const SEVERAL_TERMS = /\d[\s,|]+\d/;
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseLogs, parseLogTable } from './index.ts';
 import type { LogTableOptions } from './table.ts';
 
-/** The table, with each log as its terms from the first index on, or as its problem. */
+/** Parses a table, and returns each log as its terms from the first index on, or as its error message. */
 function read(text: string, options?: LogTableOptions) {
   const parsed = parseLogTable(text, options);
   if (!parsed.ok) return { problem: parsed.problem };

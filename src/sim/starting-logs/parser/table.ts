@@ -6,7 +6,7 @@ import { type LabeledRow, labelNote, splitLabel } from './label.ts';
 import { normalizeLogText } from './normalization.ts';
 import { contentLines, type TextLine, splitLine } from './rows.ts';
 
-/** The entries before the first index are filled in, so it limits the length of the logs. */
+/** The entries before the first index are filled in, so this limit bounds the length of the logs. */
 export const MAX_FIRST_INDEX = 200;
 const MAX_CHARACTERS = 10_000;
 
@@ -14,7 +14,7 @@ export interface ParsedLogTable {
   /** The text of each log without its label, in the order of the servers. */
   readonly rows: readonly string[];
   readonly firstServer: ServerId;
-  /** From the index row; null if the table has none. */
+  /** The first index in the index row; null if the table has none. */
   readonly firstIndex: Index | null;
   /** Sentences about how the layout was read. */
   readonly notes: readonly string[];
@@ -28,7 +28,7 @@ export interface ParsedLogTable {
 export interface LogTableOptions {
   /** The server that gets the first row, unless the labels are server numbers. */
   readonly firstServer?: ServerId;
-  /** Resolves the ambiguity `indexRow`. */
+  /** Reads an ambiguous first row as the index row. */
   readonly hasIndexRow?: boolean;
 }
 
@@ -69,7 +69,7 @@ function readTable(text: string, { firstServer = 1, hasIndexRow = false }: LogTa
 const unframed = (line: string): string => line.replace(/^[\s|,;]+/, '');
 const hasLabel = ({ text }: TextLine): boolean => splitLabel(unframed(text)).label !== '';
 
-/** Starts with a word and doesn't list numbers, as in "Figure 7" or "Logs:". */
+/** Whether the line starts with a word and doesn't list numbers, as in "Figure 7" or "Logs:". */
 function isHeading(line: TextLine): boolean {
   const text = unframed(line.text);
   if (!/^(?:#+ )?\p{L}/u.test(text) || /\d[\s,;|]+\d|\b(?:empty|none)\b/i.test(text)) return false;
@@ -95,7 +95,10 @@ function withoutHeadings(lines: readonly TextLine[], notes: string[]): readonly 
 const INDEX_LABEL =
   /^(?:(?:log ?)?(?:index(?:es)?|indices|idx|entry|entries|slot|position)|server|node|replica|i|#)(?![\p{L}\d])/iu;
 
-/** Null if the first line is a log. An unlabeled 1 2 3 is certain only above labeled rows, since it is also a valid log. */
+/**
+ * Parses the first line as an index row, or returns null if it is a log. An unlabeled "1 2 3" is also a valid log, so
+ * it is certainly an index row only above labeled rows.
+ */
 function readIndexRow([first, ...others]: readonly TextLine[], hasIndexRow: boolean) {
   const text = unframed(first!.text);
   const numbers = (text.match(/\d+/g) ?? []).map(Number);
@@ -144,7 +147,7 @@ function readRows(lines: readonly TextLine[], isOnlyLine: boolean, notes: string
   return rows.length > 0 ? rows : [splitLabel('')];
 }
 
-/** Below a "Server" heading, a row that starts with a bare number has lost its label, or that number is the label. */
+/** Requires a label on every row below a "Server" heading. A bare leading number could be either a label or a term. */
 function requireLabels(headings: readonly TextLine[], rows: readonly TextLine[]): void {
   const heading = headings.find(({ text }) => /^(?:server|node|replica) ?[\t,;|]/i.test(unframed(text)));
   const unlabeled = rows.find((line) => unframed(line.text) !== '' && !hasLabel(line));

@@ -1,13 +1,16 @@
 import type { ServerLog } from '../validity.ts';
 
-/** '1 1 2' for each server, from S1 on; all have reached the latest of these terms unless said. */
+/**
+ * Builds servers from logs such as '1 1 2', starting with S1. Each currentTerm defaults to the highest term in the
+ * logs.
+ */
 export function serverLogsFrom(logs: readonly string[], terms: readonly number[] = []): readonly ServerLog[] {
   const read = logs.map((log) => log.split(' ').filter(Boolean).map(Number));
   const latest = Math.max(0, ...read.flat());
   return read.map((log, i) => ({ id: i + 1, currentTerm: terms[i] ?? latest, log }));
 }
 
-/** Every log of at most two entries up to this term. */
+/** Returns every log with at most two entries and no term above `term`. */
 export const shortLogs = (term: number): readonly string[] => {
   const terms = Array.from({ length: term }, (_, i) => i + 1);
   return ['', ...terms.flatMap((a) => [`${a}`, ...terms.filter((b) => b >= a).map((b) => `${a} ${b}`)])];
