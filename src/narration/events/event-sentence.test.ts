@@ -1063,7 +1063,7 @@ const cases: Readonly<Record<What, readonly Case[]>> = {
     [
       { what: 'commanded', name: 'crash', args: { server: 1 }, refusal: null },
       'You crash S1',
-      'The server keeps only the term, vote and log that it has written to disk.',
+      'The server keeps only the state that it has written to disk.',
       'you',
       'fault',
     ],

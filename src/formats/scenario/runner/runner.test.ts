@@ -96,7 +96,7 @@ describe('waits', () => {
 describe('acts', () => {
   test('a refused command is an event of the run, and its reason is told', () => {
     const played = play(MANUAL_CLUSTER, [{ do: 'restart', server: 'S3' }, CRASH]);
-    expect(problemsOf(played)).toEqual(['Step 1: S3 is already running.']);
+    expect(problemsOf(played)).toEqual(['Step 1: S3 is not down, so it can’t be restarted.']);
     expect(played.result.failures[0]).toMatchObject({ step: 0, event: 3 });
     expect(events(played).map(({ refusal }) => refusal?.reason)).toContain('serverIsNotDown');
     expect(played.history.world.nodes[2]!.status).toBe('down');
