@@ -134,7 +134,7 @@ describe('the safety checks agree with the naive oracle after every event', { ta
     ['changesBeforeCommit'],
     ['countsRemovedLeader'],
   ] as const satisfies readonly MutantId[][])(
-    'during membership changes, with the broken rule %s',
+    'during membership changes (broken rule, if any: %s)',
     { timeout: 60_000 },
     (...unsafe) => {
       let changes = 0;

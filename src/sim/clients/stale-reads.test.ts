@@ -6,11 +6,11 @@ import { findStaleReadEvidence, isStale, toServedRead } from './stale-reads.ts';
 
 /** A finished operation on x that showed `result` at log index `index`. */
 function finished(op: string, result: string, index: number, overrides: Partial<SimOperation> = {}): SimOperation {
-  const way = op === 'get' ? 'any' : null;
+  const mode = op === 'get' ? 'any' : null;
   const times = { invokedBy: 1, returnedBy: 2 };
   return {
     command: { op, key: 'x' },
-    way,
+    way: mode,
     outcome: 'done',
     result,
     remark: '',

@@ -163,7 +163,7 @@ function executeRandomFault(world: World, random: RandomSource, faults: readonly
  * Makes a rival start an election just after the other servers have acknowledged the leader. As soon as a new leader
  * has completed a write, the key is read from the old leader. Random faults rarely fit all of this into one lease.
  */
-function replaceLeader(world: World, random: RandomSource, way: ReadModeId, breaksClocks: boolean): void {
+function replaceLeader(world: World, random: RandomSource, mode: ReadModeId, breaksClocks: boolean): void {
   healClientFaults(world);
   const old = newestLeader(world);
   const rival = pickRandom(world.nodes, random);
@@ -182,7 +182,7 @@ function replaceLeader(world: World, random: RandomSource, way: ReadModeId, brea
   const id = world.clients.nextOperation;
   executeCommand(world, 'write', { key: 'x', value: String(id), target: newestLeader(world)?.id ?? 0 });
   advanceUntil(world, () => world.clients.open.every((operation) => operation.id !== id));
-  executeCommand(world, 'read', { key: 'x', way, target: old.id });
+  executeCommand(world, 'read', { key: 'x', way: mode, target: old.id });
   executeCommand(world, 'setDial', { dial: 'writeRate', value: writeRate });
 }
 
@@ -220,7 +220,7 @@ function answersReads(world: World, modes: readonly ReadModeId[]): boolean {
   // Retries can leave hundreds of entries, which may be repaired and sent one at a time.
   for (let i = 0; i < 10 && world.clients.open.length > 0; i++) advanceTo(world, world.now + TIME_TO_ELECT);
   const first = world.clients.nextOperation;
-  for (const way of modes) executeCommand(world, 'read', { key: 'n', way });
+  for (const mode of modes) executeCommand(world, 'read', { key: 'n', way: mode });
   executeCommand(world, 'write', { key: 'last', value: 'word' });
   advanceTo(world, world.now + TIME_TO_ELECT / 2);
   const answered = toArray(world.clients.closed).filter(

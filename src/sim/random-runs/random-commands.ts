@@ -105,12 +105,12 @@ export function randomArgs(
 
 /** Returns a random configuration, which may include one new server. */
 function randomMembers({ nodes }: World, random: RandomSource): CommandArgs {
-  const known = nodes.map(({ id }) => id);
-  const ids = random(2) === 0 && nodes.length < MAX_RANDOM_SERVERS ? [...known, nodes.length + 1] : known;
-  const places = ids.map((id) => ({ id, place: random(5) }));
-  const voters = places.filter(({ place }) => place > 1).map(({ id }) => id);
-  const learners = places.filter(({ place }) => place === 1).map(({ id }) => id);
-  return voters.length === 0 ? { voters: [known[0]!], learners: [] } : { voters, learners };
+  const existing = nodes.map(({ id }) => id);
+  const ids = random(2) === 0 && nodes.length < MAX_RANDOM_SERVERS ? [...existing, nodes.length + 1] : existing;
+  const draws = ids.map((id) => ({ id, roll: random(5) }));
+  const voters = draws.filter(({ roll }) => roll > 1).map(({ id }) => id);
+  const learners = draws.filter(({ roll }) => roll === 1).map(({ id }) => id);
+  return voters.length === 0 ? { voters: [existing[0]!], learners: [] } : { voters, learners };
 }
 
 function randomValue(world: World, param: CommandParam, random: RandomSource): CommandArgs[string] {

@@ -22,11 +22,11 @@ export const SAFETY_PREDICATES = {
   /** The response to a `set` can't break linearizability, because the write may have taken effect just before it. */
   notLinearizable: (world, { id, operation }) => {
     if (operation?.returnedBy !== id || operation.outcome !== 'done' || operation.command['op'] === 'set') return false;
-    const known = checked.get(world) ?? { linearization: createLinearizationRecord() };
-    checked.set(world, known);
-    known.wrong ??= extendLinearization({ linearization: known.linearization, end: world })?.operations.at(
+    const cached = checked.get(world) ?? { linearization: createLinearizationRecord() };
+    checked.set(world, cached);
+    cached.wrong ??= extendLinearization({ linearization: cached.linearization, end: world })?.operations.at(
       -1,
     )!.returnedBy;
-    return known.wrong === id;
+    return cached.wrong === id;
   },
 } satisfies Partial<ConditionPredicates>;

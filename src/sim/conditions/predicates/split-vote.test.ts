@@ -63,8 +63,8 @@ test('in random runs without crashes, a term with a split vote never gets a lead
   let splits = 0;
   for (let seed = 1; seed <= 30; seed++) {
     const run = defaultRun(seed, 3 + (seed % 3));
-    const dials = { ...run.options.dials, electionTimeoutMin: 150_000, electionTimeoutMax: 165_000 };
-    const world = createWorld({ ...run, options: { ...run.options, dials } });
+    const settings = { ...run.options.dials, electionTimeoutMin: 150_000, electionTimeoutMax: 165_000 };
+    const world = createWorld({ ...run, options: { ...run.options, dials: settings } });
     const split = new Set<number>();
     const won = new Set<number>();
     while (world.now < 1_000_000) {
