@@ -40,7 +40,7 @@ export const faults: GlossarySection = {
       name: 'Cluster size',
       aliases: ['odd number', 'even number', 'how many servers', 'fault tolerance', 'number of servers'],
       definition:
-        'A cluster of 2f + 1 servers tolerates f failures. Most clusters have an odd number of servers, because one extra server adds no fault tolerance: three servers and four servers both tolerate one failure.',
+        'A cluster of 2f + 1 servers tolerates f failures. Most clusters have an odd number of servers, because adding one server to an odd-sized cluster does not improve its fault tolerance: three servers and four servers both tolerate one failure.',
       section: '§5.1, diss. §3.3',
       links: ['lesson/sizes', 'lesson/a-majority', 'scenario/four-servers', 'scenario/three-servers', 'question/q22'],
     },

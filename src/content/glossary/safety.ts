@@ -93,7 +93,7 @@ export const safety: GlossarySection = {
         'commit rule',
       ],
       definition:
-        'An entry from a previous term is not committed just because the current leader has replicated it on a majority. It is committed indirectly, when a later entry from the leader’s current term is committed.',
+        'An entry from a previous term is not committed just because the current leader has replicated it on a majority. If the entry is still uncommitted, it becomes committed indirectly when a later entry from the leader’s current term is committed.',
       section: '§5.4.2, diss. §3.6.2',
       links: [
         'lesson/figure-8',

@@ -140,7 +140,7 @@ export const elections: readonly QuizItem[] = [
             text: '150–175 ms',
             right: true,
             because:
-              'A little randomness prevents most split votes, and a narrow range keeps the timeouts short. The paper still recommends 150–300 ms as a conservative choice that makes split votes and unnecessary leader changes unlikely (§9.3).',
+              'A little randomness prevents most split votes, and a narrow range keeps the timeouts short. The paper still recommends 150–300 ms as a conservative choice that is unlikely to cause unnecessary leader changes (§9.3).',
           },
           {
             text: '150–300 ms',
@@ -198,7 +198,7 @@ export const elections: readonly QuizItem[] = [
             text: 'The election timeouts, to keep the data safe',
             misconception: 'Raft’s safety depends on timing.',
             because:
-              'Timeouts that are too short prevent the cluster from electing a leader and making progress, but they never put committed entries at risk.',
+              'Timeouts that are too short can prevent the cluster from electing a leader and making progress, but they never put committed entries at risk.',
           },
           {
             text: 'The quorum size, to allow for slow servers',

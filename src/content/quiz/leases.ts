@@ -19,7 +19,7 @@ export const leases: readonly QuizItem[] = [
             text: 'Yes, because a new leader can be elected',
             right: true,
             because:
-              'A follower can acknowledge a heartbeat and vote for another candidate a moment later, while the lease is still valid. Leases therefore require leader stickiness (dissertation §6.4.1, rule LL-2).',
+              'A follower can acknowledge a heartbeat and vote for another candidate a moment later, while the lease is still valid. Leases (dissertation §6.4.1) therefore require leader stickiness (rule LL-2).',
           },
         ],
       },
@@ -36,7 +36,7 @@ export const leases: readonly QuizItem[] = [
             text: 'Neither start an election nor grant a vote',
             right: true,
             because:
-              'A new leader would need a vote from the majority that acknowledged the heartbeat, so the lease is safe as long as none of those servers votes (dissertation §6.4.1, rule LL-2).',
+              'A new leader would need a vote from the majority that acknowledged the heartbeat, so the lease is safe as long as none of those servers votes (rule LL-2).',
           },
           {
             text: 'Keep running without crashing',

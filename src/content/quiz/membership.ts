@@ -119,7 +119,7 @@ export const membership: readonly QuizItem[] = [
             text: 'Two leaders could start competing changes',
             right: true,
             because:
-              'Each new configuration overlaps the configuration that it came from. But when two leaders start from the same configuration, their two new configurations can have disjoint majorities.',
+              'The majorities of each new configuration overlap those of the configuration that it came from. But when two leaders start from the same configuration, their two new configurations can have disjoint majorities.',
           },
           {
             text: 'A removed server could vote for a candidate',
@@ -200,7 +200,7 @@ export const membership: readonly QuizItem[] = [
         ],
       },
       {
-        text: 'S1 and S2 are voters, and S3 is a learner. A configuration entry that promotes S3 to voter is committed on S1 and S2, but S3 has not received it. If S1 crashes, can S2 be elected?',
+        text: 'S1 and S2 are voters, and S3 is a learner. A configuration entry that promotes S3 to voter is stored on S1 and S2 and is committed, but S3 has not received it. If S1 crashes, can S2 be elected?',
         answers: [
           {
             text: 'No, because S3 still considers itself a learner',
@@ -228,7 +228,7 @@ export const membership: readonly QuizItem[] = [
     proof: { run: { scenario: 'remove-before-add' }, at: 'stuck' },
     variants: [
       {
-        text: 'All three servers in a cluster are running, and you want to replace one of them with a new server. Which order lets the cluster tolerate a crash at every step?',
+        text: 'All three servers in a cluster are running, and you want to replace one of them with a new server, which will catch up before it becomes a voter. Which order lets the cluster tolerate a crash at every step?',
         answers: [
           {
             text: 'Remove the old server first',
@@ -340,7 +340,7 @@ export const membership: readonly QuizItem[] = [
             text: 'It starts elections',
             right: true,
             because:
-              'The removed server stops receiving heartbeats, so it times out and starts elections. Its higher terms force the leader to step down, unless leader stickiness or PreVote prevents that (§6).',
+              'The removed server stops receiving heartbeats, so it times out and starts elections. Its higher terms can force the leader to step down, which is the problem that leader stickiness solves (§6).',
           },
           {
             text: 'It keeps following the leader',

@@ -28,7 +28,7 @@ export const partitions: readonly QuizItem[] = [
             text: 'Yes, an entry that S2 also has',
             right: true,
             because:
-              'An entry that S1 started replicating before the election can still reach a majority afterward. Any such entry is already in S2’s log, so Leader Completeness holds (§5.4).',
+              'An entry that S1 started replicating before the election can still reach a majority afterward. Any entry that reaches a majority in term 1 is already in S2’s log, so Leader Completeness holds (§5.4).',
           },
           {
             text: 'Yes, an entry that S1 creates now',

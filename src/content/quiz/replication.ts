@@ -53,7 +53,7 @@ export const replication: readonly QuizItem[] = [
             text: 'No, and the entry can never be committed',
             misconception: 'Entries from earlier terms can never be committed.',
             because:
-              'As soon as an entry from term 6 is replicated on a majority, every entry before it in the log is committed too.',
+              'As soon as S3 has replicated an entry from term 6 on a majority, every earlier entry in S3’s log is committed too.',
           },
         ],
       },

@@ -67,7 +67,7 @@ export const safety: readonly QuizItem[] = [
             text: 'Replicating an entry from term 5 on a majority',
             right: true,
             because:
-              'Once an entry from term 5 is stored on a majority, the election restriction ensures that every later leader has that entry and all entries before it (§5.4.2).',
+              'Once the leader of term 5 has replicated an entry from its own term on a majority, the election restriction ensures that every later leader has that entry and all entries before it (§5.4.2).',
           },
           {
             text: 'Responding to the client that sent the command',

@@ -147,7 +147,8 @@ export const INVARIANT_CLAIMS = {
       }),
   },
   'only-leaders-change-logs': {
-    statement: 'A follower’s log changes only when the follower receives an AppendEntries RPC that contains entries.',
+    statement:
+      'Without snapshots, a follower’s log changes only when the follower receives an AppendEntries RPC that contains entries.',
     isViolatedBy: (taken) => {
       const { choice } = taken;
       return ofAny(taken, (was, { id, persistent: { log } }) => {
@@ -163,7 +164,7 @@ export const INVARIANT_CLAIMS = {
     },
   },
   'removes-only-by-replacing': {
-    statement: 'A server deletes entries only when a conflicting entry replaces the first of them.',
+    statement: 'Without snapshots, a server deletes entries only when a conflicting entry replaces the first of them.',
     isViolatedBy: (taken) =>
       ofAny(taken, ({ persistent: { log: was } }, { persistent: { log } }) => {
         return lastIndex(log) < lastIndex(was) && sharePrefix(log, was, lastIndex(log));
