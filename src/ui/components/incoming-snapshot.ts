@@ -1,17 +1,19 @@
-/** What arrives of a snapshot. */
+/** The progress of a snapshot that a server is receiving. */
 import type { ServerId } from '../../raft/core/types.ts';
 import type { State } from '../store/index.ts';
 
 export interface IncomingSnapshot {
   readonly from: ServerId;
-  /** The snapshot covers all entries up to here. */
+  /** The snapshot's lastIncludedIndex. */
   readonly last: number;
-  /** The parts that are there, of all. */
+  /** The number of chunks received so far. `of` is the total number of chunks. */
   readonly parts: number;
   readonly of: number;
 }
 
-/** The snapshot that a leader sends to server `id` and that is not installed yet; null for none. */
+/**
+ * Returns the snapshot that a leader is sending to server `id`, or null if there is none that remains to be installed.
+ */
 export function findIncomingSnapshot({ servers }: Pick<State, 'servers'>, id: ServerId): IncomingSnapshot | null {
   const { receiving = null, commitIndex = 0 } = servers[id] ?? {};
   const [newest] = servers

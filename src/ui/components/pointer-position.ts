@@ -6,7 +6,10 @@ interface PointerAt {
   readonly currentTarget: Element;
 }
 
-/** Where a pointer is in what hears it, in pixels of its own: on a presentation they are larger than those of the window. */
+/**
+ * Returns the pointer's position within the event's `currentTarget`, in that element's own pixels. These differ from
+ * window pixels in a presentation, which is scaled up.
+ */
 export function pointerPositionIn({ clientX, clientY, currentTarget }: PointerAt): Point {
   const { left, top, width } = currentTarget.getBoundingClientRect();
   const scale = width / (currentTarget as HTMLElement).offsetWidth || 1;

@@ -1,7 +1,7 @@
-/** Small choices of a reader that this device remembers. Where the browser keeps nothing, they last as long as the page. */
+/** Small UI preferences that are kept in `localStorage`. If storage is unavailable, they are not remembered. */
 type Preference = 'teachersNote' | 'panelWidth' | 'choicesOpen' | 'tourOffered';
 
-const keyOf = (habit: Preference): string => `raftarium.${habit}`;
+const keyOf = (name: Preference): string => `raftarium.${name}`;
 
 /** Keys that an earlier release wrote. They are read until the user makes a new choice. */
 const FORMER_KEYS: Readonly<Partial<Record<Preference, string>>> = { panelWidth: 'raftarium.railWidth' };
@@ -15,11 +15,11 @@ export function savePreference(name: Preference, choice: string): void {
   try {
     localStorage.setItem(keyOf(name), choice);
   } catch {
-    // Nothing is lost but the choice.
+    // Storage is blocked or full. Losing a preference is harmless.
   }
 }
 
-/** What stands under a key of this device; null for nothing, and where nothing can be read. */
+/** Reads a value from `localStorage`. Returns null if the key is missing or storage is unavailable. */
 export function readStoredValue(key: string): string | null {
   try {
     return localStorage.getItem(key);

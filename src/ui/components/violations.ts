@@ -1,4 +1,6 @@
-/** The way to what has gone wrong first: a safety property, else an answer to a client. */
+/**
+ * Helpers for jumping to the first violation. A safety violation takes precedence over a linearizability violation.
+ */
 import { actions, mainViolation, type State, useStore } from '../store/index.ts';
 
 export const selectHasViolation = ({ violations, verdict }: State): boolean =>
@@ -9,6 +11,6 @@ export function showFirstViolation(): void {
   actions.openPanel('safety');
   const violation = mainViolation(violations);
   if (violation !== undefined) actions.select({ kind: 'event', event: violation.event });
-  // The bars that conflict are seen only about their time.
+  // Seek to the conflict, because its bars are visible only around that time.
   else if (verdict.kind === 'notLinearizable') actions.seekMoment({ events: verdict.conflict.event + 1, now: 0 });
 }

@@ -1,18 +1,21 @@
-/** Which messages get words: at most six at once, votes first, then appends, refusals, the rest (design §4.2). */
+/**
+ * At most this many messages are labeled at a time. Election messages have priority, then replication, and heartbeats
+ * come last.
+ */
 import { sort } from 'd3';
 
-const MOST_LABELS = 6;
+const MAX_LABELS = 6;
 
 interface LabelCandidate {
   readonly kind: string;
   readonly deliverAt: number;
 }
 
-/** Most telling first. */
+/** Sorts messages by label priority, highest first, and then by arrival time. */
 export const byLabelPriority = <M extends LabelCandidate>(messages: readonly M[]): readonly M[] =>
   sort(messages, labelPriorityOf, ({ deliverAt }) => deliverAt);
 
-/** Lower is more telling. */
+/** A lower number means a higher priority. */
 export const labelPriorityOf = ({ kind }: { readonly kind: string }): number => rank[kind] ?? 9;
 
 const rank: Readonly<Record<string, number>> = {
@@ -37,7 +40,10 @@ const rank: Readonly<Record<string, number>> = {
   heartbeat: 4,
 };
 
-/** Ids of the messages to label. Of one sender's equal messages only the first is labelled: one word says it for all. */
+/**
+ * Returns the ids of the messages to label. If a server sends several messages of one kind, only the first gets a
+ * label.
+ */
 export function chooseLabeledMessages(
   messages: readonly {
     readonly id: number;
@@ -55,7 +61,7 @@ export function chooseLabeledMessages(
   });
   return new Set(
     byLabelPriority(first)
-      .slice(0, MOST_LABELS)
+      .slice(0, MAX_LABELS)
       .map(({ id }) => id),
   );
 }

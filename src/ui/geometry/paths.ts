@@ -1,4 +1,4 @@
-/** Path strings, to tenths of a pixel: finer than the eye. */
+/** Creates an SVG path builder that rounds to tenths of a pixel, which is finer than anyone can see. */
 import { pathRound, type Path } from 'd3';
 import type { Point } from './plane.ts';
 
@@ -9,21 +9,21 @@ interface Segment {
   readonly b: Point;
 }
 
-/** Segments that need not meet, as one path. */
+/** Combines separate line segments into one path. */
 export function segmentsPath(segments: Iterable<Segment>): string {
   const path = newPath();
   for (const { a, b } of segments) addSegment(path, a.x, a.y, b.x, b.y);
   return path.toString();
 }
 
-/** Level lines from x to x + width, one at each y: the edges of a bar. */
+/** Returns a horizontal line from `x` to `x + width` at each y, such as the two edges of a bar. */
 export function horizontalLinesPath(x: number, width: number, ...ys: readonly number[]): string {
   const path = newPath();
   for (const y of ys) addSegment(path, x, y, x + width, y);
   return path.toString();
 }
 
-/** Crosses around points, each arm so many pixels across and down. */
+/** Returns an × at each point. Each arm extends `arm` pixels horizontally and vertically. */
 export function crossesPath(points: Iterable<Point>, arm: number): string {
   const path = newPath();
   for (const { x, y } of points) {
@@ -33,7 +33,7 @@ export function crossesPath(points: Iterable<Point>, arm: number): string {
   return path.toString();
 }
 
-/** Of length zero it is a dot where line caps are round. */
+/** Adds a line segment. With round line caps, a segment of length 0 is drawn as a dot. */
 export function addSegment(path: Path, x0: number, y0: number, x1: number, y1: number): void {
   path.moveTo(x0, y0);
   path.lineTo(x1, y1);

@@ -1,4 +1,4 @@
-/** Points, segments and boxes of the plane, in CSS pixels with y downwards. */
+/** Basic 2D geometry for points, segments and boxes. Units are CSS pixels, and y increases downward. */
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -14,9 +14,9 @@ export function distance(a: Point, b: Point): number {
   return Math.hypot(b.x - a.x, b.y - a.y);
 }
 
-/** The point a share of the way from a to b. */
-export function pointBetween(a: Point, b: Point, share: number): Point {
-  return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
+/** Returns the point at the given fraction of the way from `a` to `b`. */
+export function pointBetween(a: Point, b: Point, fraction: number): Point {
+  return { x: a.x + (b.x - a.x) * fraction, y: a.y + (b.y - a.y) * fraction };
 }
 
 export const boxCenter = ({ left, right, top, bottom }: Box): Point => ({
@@ -24,7 +24,10 @@ export const boxCenter = ({ left, right, top, bottom }: Box): Point => ({
   y: (top + bottom) / 2,
 });
 
-/** The point of the segment ab nearest to p, as a share of the way from a to b. */
+/**
+ * Finds the point on the segment from `a` to `b` that is nearest to `p`, and returns its position as a fraction from 0
+ * to 1.
+ */
 export function nearestFraction(p: Point, a: Point, b: Point): number {
   const [dx, dy] = [b.x - a.x, b.y - a.y];
   const length = dx * dx + dy * dy;
@@ -36,12 +39,15 @@ export function distanceToSegment(p: Point, a: Point, b: Point): number {
   return distance(p, pointBetween(a, b, nearestFraction(p, a, b)));
 }
 
-/** True when the segments ab and cd have a point in common. */
+/** Whether the segment from `a` to `b` touches or crosses the segment from `c` to `d`. */
 export function segmentsCross(a: Point, b: Point, c: Point, d: Point): boolean {
   return sideOfLine(a, b, c) * sideOfLine(a, b, d) <= 0 && sideOfLine(c, d, a) * sideOfLine(c, d, b) <= 0;
 }
 
-/** Which side of the line ab the point p lies on: positive, negative or 0 on it (twice the area of the triangle). */
+/**
+ * Returns twice the signed area of the triangle. The sign tells which side of the line through `a` and `b` the point
+ * `p` is on, and 0 means on the line.
+ */
 export function sideOfLine(a: Point, b: Point, p: Point): number {
   return (b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x);
 }
@@ -62,7 +68,7 @@ export function distanceToBox(p: Point, box: Box): number {
   return Math.hypot(dx, dy);
 }
 
-/** From the segment ab to the nearest point of a box; 0 where they meet. */
+/** Returns the shortest distance between a segment and a box, or 0 if they touch. */
 export function segmentDistanceToBox(a: Point, b: Point, box: Box): number {
   if (segmentMeetsBox(a, b, box)) return 0;
   const { left, right, top, bottom } = box;

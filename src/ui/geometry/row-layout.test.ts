@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { rowLayout, screenClassOf, chooseVisibleRows, availableTimelineHeight } from './row-layout.ts';
 
-describe('screens', () => {
+describe('screen classes', () => {
   test.each([
     [1440, 900, 'desktop'],
     [1920, 1080, 'wide'],
@@ -12,12 +12,13 @@ describe('screens', () => {
     [1280, 600, 'low'],
     [1366, 657, 'low'],
     [1536, 730, 'desktop'],
-  ] as const)('%i x %i is %s', (width, height, screen) => expect(screenClassOf(width, height)).toBe(screen));
+  ] as const)('classifies %i × %i as %s', (width, height, screen) => expect(screenClassOf(width, height)).toBe(screen));
 
-  test('a low page has rows once they are unfolded', () => expect(screenClassOf(1366, 657, true)).toBe('desktop'));
+  test('treats a small laptop as a desktop once the timeline is expanded', () =>
+    expect(screenClassOf(1366, 657, true)).toBe('desktop'));
 });
 
-describe('rows', () => {
+describe('row heights', () => {
   test.each([
     [1, 'desktop', 39],
     [5, 'desktop', 39],
@@ -29,9 +30,11 @@ describe('rows', () => {
     [25, 'desktop', 26],
     [5, 'tablet', 30],
     [5, 'phone', 26],
-  ] as const)('%i servers on a %s: %i px', (servers, screen, row) => expect(rowLayout(servers, screen).row).toBe(row));
+  ] as const)('gives %i servers on a %s screen rows of %i px', (servers, screen, row) =>
+    expect(rowLayout(servers, screen).row).toBe(row),
+  );
 
-  test('the timeline of five servers is 248 px high, that of more at most 284', () => {
+  test('makes the timeline 248 px high for five servers, and at most 284 px for more', () => {
     expect(rowLayout(5, 'desktop').height).toBe(248);
     for (const servers of [6, 7, 8, 9, 25, 51]) expect(rowLayout(servers, 'desktop').height).toBeLessThanOrEqual(284);
   });
@@ -42,20 +45,23 @@ describe('rows', () => {
     [730, 22, 448],
     [780, 27, 470],
     [900, 39, 470],
-  ])('a page %i high has rows of %i px, and the cluster at least %i', (height, row, stage) => {
-    const layout = rowLayout(5, 'desktop', availableTimelineHeight(height));
-    const sign = height < 800 ? 56 : 80;
-    expect(layout.row).toBe(row);
-    expect(layout.visible).toBe(5);
-    expect(height - sign - 52 - layout.height - layout.overview).toBeGreaterThanOrEqual(stage);
-  });
+  ])(
+    'on a page %i px high, uses rows of %i px and leaves the cluster view at least %i px',
+    (height, row, clusterHeight) => {
+      const layout = rowLayout(5, 'desktop', availableTimelineHeight(height));
+      const headline = height < 800 ? 56 : 80;
+      expect(layout.row).toBe(row);
+      expect(layout.visible).toBe(5);
+      expect(height - headline - 52 - layout.height - layout.overview).toBeGreaterThanOrEqual(clusterHeight);
+    },
+  );
 
-  test('nine rows are all seen; of twenty-five nine', () => {
+  test('shows at most nine rows', () => {
     expect(rowLayout(9, 'desktop').visible).toBe(9);
     expect(rowLayout(25, 'desktop').visible).toBe(9);
   });
 
-  test('a phone shows five rows and a whole run that a finger hits, a short page one strip of 28', () => {
+  test('shows five rows and a touch-sized overview on a phone, and a single strip on a short screen', () => {
     expect(rowLayout(5, 'phone')).toMatchObject({ visible: 5, height: 150, overview: 44 });
     expect(rowLayout(9, 'phone')).toMatchObject({ visible: 5, height: 150 });
     expect(rowLayout(5, 'short').height).toBe(28);
@@ -63,21 +69,22 @@ describe('rows', () => {
   });
 });
 
-describe('shown rows', () => {
+describe('visible rows', () => {
   const servers = (pinned: readonly number[]) =>
     Array.from({ length: 12 }, (_, i) => ({ id: i + 1, pinned: pinned.includes(i + 1) }));
 
-  test('are in the order of ids while all fit', () =>
+  test('are sorted by id if all of them fit', () =>
     expect(chooseVisibleRows(servers([7]).slice(0, 9), 9, 0)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]));
 
-  test('have leader and candidates on top when they scroll', () => {
+  test('start with the leader and the candidates if the rows scroll', () => {
     expect(chooseVisibleRows(servers([7]), 5, 0)).toEqual([7, 1, 2, 3, 4]);
     expect(chooseVisibleRows(servers([3, 7]), 5, 4)).toEqual([3, 7, 6, 8, 9]);
   });
 
-  test('end with the last server', () => expect(chooseVisibleRows(servers([7]), 5, 99)).toEqual([7, 9, 10, 11, 12]));
+  test('stop scrolling at the last server', () =>
+    expect(chooseVisibleRows(servers([7]), 5, 99)).toEqual([7, 9, 10, 11, 12]));
 
-  test('still scroll when everyone is a candidate', () => {
+  test('still scroll if every server is a candidate', () => {
     const all = servers([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
     expect(chooseVisibleRows(all, 5, 0)).toEqual([1, 2, 3, 4, 5]);
     expect(chooseVisibleRows(all, 5, 7)).toEqual([1, 2, 3, 11, 12]);

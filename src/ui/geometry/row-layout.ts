@@ -1,101 +1,116 @@
-/** The rows that timeline and logs share: one row, one server, the same order and the same height (design §1, §2). */
+/**
+ * Computes the rows that the timeline and the logs share. Each server has one row, with the same position and height in
+ * both views.
+ */
 import type { ServerId } from '../../raft/core/types.ts';
 
 /**
- * The breakpoints of design §2; `short` is any page less than 640 px high, `low` a laptop's, where the cluster needs the height
- * of the timeline, `presentation` the picture in front of a class.
+ * The layout breakpoints. 'low' is a small laptop, where the timeline collapses to leave room for the cluster view.
+ * 'short' is even less tall, such as a phone in landscape. 'presentation' is the projector view.
  */
 export type ScreenClass = 'wide' | 'desktop' | 'low' | 'tablet' | 'phone' | 'short' | 'presentation';
 
 export interface RowLayout {
   readonly screen: ScreenClass;
-  /** Pixels per row. */
+  /** The height of a row. All lengths here are in pixels. */
   readonly row: number;
-  /** Pixels above the first row and below the last. */
+  /** The height of the header above the rows. `axis` is the height of the time axis below them. */
   readonly header: number;
   readonly axis: number;
-  /** Pixels left of the timeline for glyph and id. */
+  /** The width of the column of row headers to the left of the timeline. */
   readonly gutter: number;
-  /** Rows that are seen at once. */
+  /** The number of server rows that are visible at a time. */
   readonly visible: number;
-  /** Rows of clients below those of the servers, and the pixels of each. */
+  /** The number of client rows below the server rows. `clientRow` is the height of each. */
   readonly clients: number;
   readonly clientRow: number;
-  /** header + visible rows + those of clients + axis. */
+  /** The total height of the header, the visible server rows, the client rows and the axis. */
   readonly height: number;
-  /** Pixels below the axis for the whole run. */
+  /** The height of the overview of the whole run, below the axis. */
   readonly overview: number;
 }
 
 const SMALLEST_ROW = 26;
-/** On a laptop, below so many pixels for all of the timeline. */
+/** The minimum row height when the timeline has less than `TIGHT_HEIGHT` pixels, as on a laptop. */
 const SMALLEST_TIGHT_ROW = 22;
-const TIGHT = 270;
-/** With the transport, 52, the timeline is at most 332 px high; the whole run lies below it. */
-const MOST_TIMELINE = 280;
+const TIGHT_HEIGHT = 270;
+/** The maximum height of the timeline, not counting the playback controls or the overview. */
+const MAX_TIMELINE = 280;
 const TABLET_TIMELINE = 218;
 const PHONE_TIMELINE = 150;
-/** The whole run is a slider under a finger there. */
-const TOUCHED = 44;
+/** On touch screens, the overview must be tall enough to drag with a finger. */
+const TOUCH_OVERVIEW = 44;
 const STRIP = 28;
 const LOW_STRIP = 40;
-/** Of the 540 px that a presentation is high before it is enlarged; nine rows are as low as their terms stay legible. */
+/**
+ * These heights refer to a presentation's 540 px layout, before it is scaled up. The smallest row keeps term numbers
+ * legible with nine servers.
+ */
 const PROJECTOR_TIMELINE = 156;
 const MAX_PROJECTOR_TIMELINE = 216;
 const SMALLEST_PROJECTOR_ROW = 21;
 
-/** From 560 px on a page that is wide enough has the same parts as a higher one; below, they take turns. */
-const LOWEST_LAPTOP = 560;
-/** Up to here the timeline of a laptop is a strip. */
-const LOW = 730;
-/** The cluster has so much before anything else grows; where the reader has unfolded the timeline, so much at least. */
-const STAGE = 470;
-const LEAST_STAGE = 320;
-/** Transport, and the sign with one line or with two. */
-const TRANSPORT = 52;
+/** From this height on, a wide page shows all views together. On a shorter page, the user switches between them. */
+const MIN_LAPTOP_HEIGHT = 560;
+/** Below this page height, a laptop's timeline collapses to a strip. */
+const LOW_SCREEN_HEIGHT = 730;
+/**
+ * The cluster view gets this height before the timeline grows. If the user expands the timeline on a small laptop, the
+ * cluster view can shrink to `MIN_STAGE_HEIGHT`.
+ */
+const STAGE_HEIGHT = 470;
+const MIN_STAGE_HEIGHT = 320;
+/** The heights of the playback controls, and of the compact and full headline bars. */
+const PLAYBACK_CONTROLS = 52;
 const HEADLINE = 56;
 const FULL_HEADLINE = 80;
 const FULL_HEADLINE_FROM = 800;
-/** More than any timeline takes. */
-const PLENTY = 320;
+/** This is more height than any timeline needs. */
+const AMPLE_HEIGHT = 320;
 
-/** `unfolded`: the reader wants the rows of the timeline on a low page. */
+/** Classifies a page size. `unfolded` is whether the user has expanded the timeline on a small laptop. */
 export function screenClassOf(width: number, height: number, unfolded = false): ScreenClass {
-  if (width >= 900 && height >= LOWEST_LAPTOP && height < LOW && !unfolded) return 'low';
-  if (height < (width >= 900 ? LOWEST_LAPTOP : 640)) return 'short';
+  if (width >= 900 && height >= MIN_LAPTOP_HEIGHT && height < LOW_SCREEN_HEIGHT && !unfolded) return 'low';
+  if (height < (width >= 900 ? MIN_LAPTOP_HEIGHT : 640)) return 'short';
   if (width < 600) return 'phone';
   if (width < 900) return 'tablet';
   return width < 1800 ? 'desktop' : 'wide';
 }
 
-/** Pixels that the cluster leaves to timeline and whole run on a page so high. */
+/** Returns the height that is left for the timeline and its overview on a page of the given height. */
 export function availableTimelineHeight(height: number): number {
-  const sign = height < FULL_HEADLINE_FROM ? HEADLINE : FULL_HEADLINE;
-  return Math.min(PLENTY, height - sign - TRANSPORT - (height < LOW ? LEAST_STAGE : STAGE));
+  const headline = height < FULL_HEADLINE_FROM ? HEADLINE : FULL_HEADLINE;
+  return Math.min(
+    AMPLE_HEIGHT,
+    height - headline - PLAYBACK_CONTROLS - (height < LOW_SCREEN_HEIGHT ? MIN_STAGE_HEIGHT : STAGE_HEIGHT),
+  );
 }
 
-/** How high the rows of a cluster are on a screen; `room` is what the cluster leaves them. */
-export function rowLayout(servers: number, screen: ScreenClass, room = PLENTY, clientCount = 0): RowLayout {
-  const alone = serverRows(servers, screen, room);
-  if (clientCount === 0) return { ...alone, clients: 0, clientRow: 0 };
-  const isRoomy = (screen === 'desktop' || screen === 'wide') && room >= TIGHT;
-  const clients = clientCount <= NEVER_FOLDED ? clientCount : isRoomy ? MOST_CLIENTS : FEW_CLIENTS;
-  const clientRow = isRoomy && clients < MOST_CLIENTS ? CLIENT_ROW : SMALL_CLIENT_ROW;
-  // The servers move closer together before the cluster gives up any room.
-  const { header, axis, visible } = alone;
-  const least = Math.min(alone.row, isRoomy || visible === 1 ? SMALLEST_ROW : SMALLEST_TIGHT_ROW);
-  const row = Math.max(least, alone.row - Math.ceil((clients * clientRow) / visible));
-  return { ...alone, row, clients, clientRow, height: header + visible * row + clients * clientRow + axis };
+/** Computes the rows for a cluster. `room` is the height that is available for the timeline. */
+export function rowLayout(servers: number, screen: ScreenClass, room = AMPLE_HEIGHT, clientCount = 0): RowLayout {
+  const withoutClients = serverRows(servers, screen, room);
+  if (clientCount === 0) return { ...withoutClients, clients: 0, clientRow: 0 };
+  const isRoomy = (screen === 'desktop' || screen === 'wide') && room >= TIGHT_HEIGHT;
+  const clients = clientCount <= MAX_CLIENTS_ALWAYS_SHOWN ? clientCount : isRoomy ? MAX_CLIENT_ROWS : TIGHT_CLIENT_ROWS;
+  const clientRow = isRoomy && clients < MAX_CLIENT_ROWS ? CLIENT_ROW : SMALL_CLIENT_ROW;
+  // Shrink the server rows before taking any height from the cluster view.
+  const { header, axis, visible } = withoutClients;
+  const minRow = Math.min(withoutClients.row, isRoomy || visible === 1 ? SMALLEST_ROW : SMALLEST_TIGHT_ROW);
+  const row = Math.max(minRow, withoutClients.row - Math.ceil((clients * clientRow) / visible));
+  return { ...withoutClients, row, clients, clientRow, height: header + visible * row + clients * clientRow + axis };
 }
 
-/** Other clients are folded. Two rows hold a stale read and the write that it missed. */
-const MOST_CLIENTS = 4;
-const FEW_CLIENTS = 2;
-const NEVER_FOLDED = 3;
+/**
+ * The number of client rows with and without ample room. Other clients are hidden. Two rows are enough for a stale read
+ * and the write that it missed.
+ */
+const MAX_CLIENT_ROWS = 4;
+const TIGHT_CLIENT_ROWS = 2;
+const MAX_CLIENTS_ALWAYS_SHOWN = 3;
 const CLIENT_ROW = 36;
 const SMALL_CLIENT_ROW = 27;
 
-/** Pixels of all rows, of servers and clients. */
+/** Returns the combined height of the server rows and the client rows. */
 export const allRowsHeight = ({ height, header, axis }: RowLayout): number => height - header - axis;
 
 type ServerRowSizes = Omit<RowLayout, 'clients' | 'clientRow'>;
@@ -109,18 +124,25 @@ function serverRows(servers: number, screen: ScreenClass, room: number): ServerR
       return { screen, row, header: 0, axis: 0, gutter: 96, visible: 1, height: row, overview: 0 };
     }
     case 'phone':
-      return fitted(screen, count, 26, 26, { header: 20, axis: 0, gutter: 54, overview: TOUCHED }, PHONE_TIMELINE);
+      return fitRows(
+        screen,
+        count,
+        26,
+        26,
+        { header: 20, axis: 0, gutter: 54, overview: TOUCH_OVERVIEW },
+        PHONE_TIMELINE,
+      );
     case 'tablet':
-      return fitted(
+      return fitRows(
         screen,
         count,
         30,
         SMALLEST_ROW,
-        { header: 26, axis: 27, gutter: 92, overview: TOUCHED },
+        { header: 26, axis: 27, gutter: 92, overview: TOUCH_OVERVIEW },
         TABLET_TIMELINE,
       );
     case 'presentation':
-      return fitted(
+      return fitRows(
         screen,
         count,
         count <= 5 ? 34 : 26,
@@ -130,52 +152,58 @@ function serverRows(servers: number, screen: ScreenClass, room: number): ServerR
       );
     case 'desktop':
     case 'wide': {
-      const most = screen === 'wide' && count <= 5 ? 46 : 39;
+      const maxRow = screen === 'wide' && count <= 5 ? 46 : 39;
       const roomy = { header: 26, axis: 27, gutter: 96, overview: 24 };
-      if (count <= 5 && 77 + count * most <= room) return fitted(screen, count, most, SMALLEST_ROW, roomy, Infinity);
+      if (count <= 5 && 77 + count * maxRow <= room)
+        return fitRows(screen, count, maxRow, SMALLEST_ROW, roomy, Infinity);
       const tight = { header: 22, axis: 22, gutter: count > 9 ? 112 : count > 5 ? 104 : 96, overview: 20 };
-      const least = room < TIGHT ? SMALLEST_TIGHT_ROW : SMALLEST_ROW;
-      const budget = Math.max(tight.header + tight.axis + 5 * least, Math.min(MOST_TIMELINE, room - tight.overview));
-      return fitted(screen, count, most, least, tight, budget);
+      const minRow = room < TIGHT_HEIGHT ? SMALLEST_TIGHT_ROW : SMALLEST_ROW;
+      const budget = Math.max(tight.header + tight.axis + 5 * minRow, Math.min(MAX_TIMELINE, room - tight.overview));
+      return fitRows(screen, count, maxRow, minRow, tight, budget);
     }
   }
 }
 
-function fitted(
+function fitRows(
   screen: ScreenClass,
   count: number,
-  most: number,
-  least: number,
-  around: Pick<RowLayout, 'header' | 'axis' | 'gutter' | 'overview'>,
+  maxRow: number,
+  minRow: number,
+  margins: Pick<RowLayout, 'header' | 'axis' | 'gutter' | 'overview'>,
   budget: number,
 ): ServerRowSizes {
-  const room = budget - around.header - around.axis;
-  const row = Math.max(least, Math.min(most, Math.floor(room / count)));
+  const room = budget - margins.header - margins.axis;
+  const row = Math.max(minRow, Math.min(maxRow, Math.floor(room / count)));
   const visible = Math.min(count, Math.floor(Math.max(room, row) / row));
-  return { screen, row, ...around, visible, height: around.header + visible * row + around.axis };
+  return { screen, row, ...margins, visible, height: margins.header + visible * row + margins.axis };
 }
 
-/** Futures of the run above the timeline, one below the other; none while there is only one. */
+/** The height of one branch in the list above the timeline. */
 export const BRANCH_HEIGHT = 28;
-const MOST_BRANCHES = 4;
+const MAX_BRANCHES = 4;
 
-/** Pixels of the strip of branches: only where the frame is wide enough for it. */
+/**
+ * Returns the height of the branch list. The list is shown only on large screens, and only if the run has several
+ * branches.
+ */
 export function branchesHeight(branches: number, screen: ScreenClass): number {
   const isShown = branches > 1 && (screen === 'desktop' || screen === 'wide');
-  return isShown ? Math.min(MOST_BRANCHES, branches) * BRANCH_HEIGHT + 8 : 0;
+  return isShown ? Math.min(MAX_BRANCHES, branches) * BRANCH_HEIGHT + 8 : 0;
 }
 
 interface RowServer {
   readonly id: ServerId;
-  /** Leaders and candidates stay on top when not all rows fit. */
+  /** Whether the row stays at the top when not all rows fit. This is set for leaders and candidates. */
   readonly pinned: boolean;
 }
 
-/** The servers whose rows are seen, from the top; `first` counts the rows scrolled away. */
+/**
+ * Returns the servers that have a visible row, from top to bottom. `first` is the number of rows scrolled off the top.
+ */
 export function chooseVisibleRows(servers: readonly RowServer[], visible: number, first: number): readonly ServerId[] {
-  const ids = (of: readonly RowServer[]) => of.map(({ id }) => id);
+  const ids = (list: readonly RowServer[]) => list.map(({ id }) => id);
   if (servers.length <= visible) return ids(servers);
-  // Even a cluster of candidates leaves rows to scroll through.
+  // Keep some rows scrollable, even if every server is a candidate.
   const pinned = ids(servers.filter((server) => server.pinned)).slice(0, Math.max(1, visible - 2));
   const others = ids(servers).filter((id) => !pinned.includes(id));
   const room = visible - pinned.length;

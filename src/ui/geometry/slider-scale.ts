@@ -1,26 +1,32 @@
-/** Where a dial's value stands on its slider: times and entries on a cubic scale, so that few and many both have room. */
+/**
+ * The number of steps on a setting's slider. Durations and entry counts use a cubic scale, so that both small and large
+ * values are easy to pick.
+ */
 import { scalePow } from 'd3';
 import type { SettingDefinition } from '../../sim/settings/settings.ts';
 
 export const SLIDER_STEPS = 1000;
 
-/** From positions to values. */
+/** Returns the scale from slider positions to values. */
 const scaleOf = ({ unit, min, max }: SettingDefinition) =>
   scalePow([0, SLIDER_STEPS], [min, max])
     .exponent(unit === 'ms' || unit === 'entries' ? 3 : 1)
     .clamp(true);
 
-export const sliderPositionOf = (dial: SettingDefinition, value: number): number =>
-  Math.round(scaleOf(dial).invert(value));
+export const sliderPositionOf = (setting: SettingDefinition, value: number): number =>
+  Math.round(scaleOf(setting).invert(value));
 
-/** The nearest value the dial can stand at. */
-export const sliderValueAt = (dial: SettingDefinition, position: number): number =>
-  Math.round(scaleOf(dial)(position) / dial.step) * dial.step;
+/** Returns the value at a slider position, rounded to the setting's step. */
+export const sliderValueAt = (setting: SettingDefinition, position: number): number =>
+  Math.round(scaleOf(setting)(position) / setting.step) * setting.step;
 
-/** Where the slider moved to from `value`: at least one step on, so that no press of a key is lost to rounding. */
-export function valueAfterSliderMove(dial: SettingDefinition, value: number, position: number): number {
-  const next = sliderValueAt(dial, position);
-  const direction = Math.sign(position - sliderPositionOf(dial, value));
+/**
+ * Returns the new value after the slider moves to `position`. The value changes by at least one step, so that rounding
+ * never swallows a key press.
+ */
+export function valueAfterSliderMove(setting: SettingDefinition, value: number, position: number): number {
+  const next = sliderValueAt(setting, position);
+  const direction = Math.sign(position - sliderPositionOf(setting, value));
   if (next !== value || direction === 0) return next;
-  return Math.min(dial.max, Math.max(dial.min, value + direction * dial.step));
+  return Math.min(setting.max, Math.max(setting.min, value + direction * setting.step));
 }

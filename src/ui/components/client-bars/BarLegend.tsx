@@ -10,7 +10,10 @@ const ITEMS = [
   ['conflict', 'not linearizable'],
 ] as const;
 
-/** What the bars of clients mean. Their names say the same to screen readers. */
+/**
+ * The legend for the operation bars. It is hidden from screen readers, because each bar's accessible name has the same
+ * information.
+ */
 export function BarLegend() {
   return <BarLegendItems hasPoints hasConflict={useStore(selectConflictingOperations).length > 0} inRow={false} />;
 }
@@ -18,11 +21,11 @@ export function BarLegend() {
 interface LegendProps {
   readonly hasPoints: boolean;
   readonly hasConflict: boolean;
-  /** One row that wraps, instead of two columns. */
+  /** Whether to lay out the items in one wrapping row instead of two columns. */
   readonly inRow: boolean;
 }
 
-/** The same legend for bars that don't come from the run. */
+/** The legend itself. Use it directly for bars that don't come from the open run. */
 export function BarLegendItems({ hasPoints, hasConflict, inRow }: LegendProps): ReactNode {
   const isShown = { done: true, point: hasPoints, unknown: true, conflict: hasConflict };
   return (

@@ -8,16 +8,19 @@ import styles from './bars.module.css';
 
 interface Props {
   readonly placed: PlacedClientBar;
-  /** The tooltip. */
+  /** The text of the bar's tooltip. */
   readonly name: string;
-  /** The text of its badge, if it is part of a conflict. */
+  /** The text of the badge that marks the bar as part of a linearizability violation. */
   readonly sign: string;
-  /** It has the focus, or its end is selected. */
+  /** Whether to draw a ring around the bar, because it has the focus or its last event is selected. */
   readonly ringed: boolean;
   readonly onClick: () => void;
 }
 
-/** One operation from its call to its answer. Without an answer it stays open: it may yet take effect. */
+/**
+ * Draws one client operation as a bar from request to response. If the outcome is unknown, the bar is open on the
+ * right, because the operation may still take effect.
+ */
 export function BarShape({ placed, name, sign, ringed, onClick }: Props) {
   const { bar, number, left, right, y, height, point, badge, label } = placed;
   const half = height / 2;

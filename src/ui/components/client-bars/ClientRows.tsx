@@ -25,57 +25,63 @@ const clientRowsText = {
 } as const;
 
 interface Props {
-  /** How many rows there is room for. All else is in pixels. */
+  /** The number of rows that fit. The row height and the other lengths are in pixels. */
   readonly rows: number;
   readonly row: number;
   readonly top: number;
   readonly gutter: number;
   readonly width: number;
-  /** Per microsecond. */
+  /** Pixels per microsecond. */
   readonly scale: number;
-  /** The time at the left edge of the plot; asked in every frame. */
+  /** Returns the time at the left edge of the plot. It is called on every animation frame. */
   readonly left: () => Micros;
 }
 
 const STRIPS = ['past', 'strip'] as const;
-const unjudged = ({ point: _point, stale: _stale, ...bar }: OperationBar): OperationBar => bar;
-/** Pixels of the chip for an earlier operation, beside its words. */
-const CHIP = 34;
+const withoutVerdict = ({ point: _point, stale: _stale, ...bar }: OperationBar): OperationBar => bar;
+/** The width of an earlier operation's chip without its text, in pixels. */
+const CHIP_WIDTH = 34;
 
-/** The clients' history up to the present, below the servers of a picture and on its time axis. */
+/**
+ * Draws each client's operations up to the current time. The rows go below the servers of a diagram and share its time
+ * axis.
+ */
 export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, width, scale, left }: Props) {
   const clients = useVisibleClients(rows);
   const { bars, base, now, playing } = useClientBars(clients, left, width / scale);
   const conflicting = useStore(selectConflictingOperations);
-  const judges = useStore(selectShowsVerdicts);
+  const showsVerdicts = useStore(selectShowsVerdicts);
   const selected = useStore(selectChosenClient);
   const event = useStore(({ selection }) => (selection.kind === 'event' ? selection.event : -1));
-  const unseen = useStore((state) => state.viewAs !== 0);
+  const isDimmed = useStore((state) => state.viewAs !== 0);
 
   const placed = useMemo(() => {
-    const told = (bars ?? conflicting.toSorted((a, b) => a.id - b.id)).map((bar) => {
+    const labeled = (bars ?? conflicting.toSorted((a, b) => a.id - b.id)).map((bar) => {
       const number = conflicting.findIndex(({ id }) => id === bar.id) + 1;
-      const shown = judges && number === 0 ? bar : unjudged(bar);
+      const shown = showsVerdicts && number === 0 ? bar : withoutVerdict(bar);
       return { bar: shown, texts: barLabels(shown), number };
     });
-    const room = { base, scale, row, width, now, playing };
+    const layout = { base, scale, row, width, now, playing };
     return clients.map((client) =>
       placeClientBars(
-        told.filter(({ bar }) => bar.client === client),
-        room,
-        sum(earlierOf(conflicting, client, base), (bar) => CHIP + textWidth(earlierLabel(bar), BAR_FONT_SIZE, true)),
+        labeled.filter(({ bar }) => bar.client === client),
+        layout,
+        sum(
+          earlierConflictsOf(conflicting, client, base),
+          (bar) => CHIP_WIDTH + textWidth(earlierLabel(bar), BAR_FONT_SIZE, true),
+        ),
       ),
     );
-  }, [bars, conflicting, judges, clients, base, now, playing, scale, row, width]);
+  }, [bars, conflicting, showsVerdicts, clients, base, now, playing, scale, row, width]);
 
-  // While time goes on the frame ends at the now-line, so a bar that waits grows with it.
-  const places = useCallback(() => {
+  // During playback, the bars are clipped at the playhead, so a pending operation's bar appears to grow.
+  const offsets = useCallback(() => {
     const edge = left();
     const end = !playing ? width : Math.max(0, Math.min(width, Math.round((live.playhead - edge) * scale) + 1));
     const [past, strip] = showLeftOf(end, Math.round((base - edge) * scale), width);
     return { past, strip };
   }, [left, playing, base, scale, width]);
-  const { past, strip } = useTranslateX(STRIPS, places);
+  const { past, strip } = useTranslateX(STRIPS, offsets);
 
   const { at, focused, gridProps, cellProps } = useRovingGrid(
     clients.length,
@@ -89,19 +95,24 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
 
   return (
     <div className={styles.rows} style={{ top, height: rows * row }} data-narrow={gutter < 80 || undefined}>
-      <div className={styles.plot} style={{ left: gutter, width }} data-unseen={unseen || undefined} aria-hidden="true">
+      <div
+        className={styles.plot}
+        style={{ left: gutter, width }}
+        data-unseen={isDimmed || undefined}
+        aria-hidden="true"
+      >
         <div className={styles.past} ref={past}>
           <SlidingStrip moving={strip}>
-            {placed.map((own, i) => (
+            {placed.map((clientBars, i) => (
               <g key={clients[i]} transform={`translate(0 ${i * row})`}>
-                {own.map((one, j) => (
+                {clientBars.map((placedBar, j) => (
                   <BarShape
-                    key={one.bar.id}
-                    placed={one}
-                    name={barName(one.bar, conflicting)}
-                    sign={conflictSign(one.number, conflicting.length)}
-                    onClick={() => actions.seekEvent(one.bar.event)}
-                    ringed={focused ? at.row === i && at.column === j + 1 : one.bar.event === event}
+                    key={placedBar.bar.id}
+                    placed={placedBar}
+                    name={barName(placedBar.bar, conflicting)}
+                    sign={conflictSign(placedBar.number, conflicting.length)}
+                    onClick={() => actions.seekEvent(placedBar.bar.event)}
+                    ringed={focused ? at.row === i && at.column === j + 1 : placedBar.bar.event === event}
                   />
                 ))}
               </g>
@@ -147,33 +158,40 @@ export const ClientRows = memo(function ClientRows({ rows, row, top, gutter, wid
           </div>
         ))}
       </div>
-      <Folded shown={clients} />
+      <HiddenClientsButton shown={clients} />
     </div>
   );
 });
 
-/** While the wrong answer is in sight, what it conflicts with stays at the left edge. */
-const earlierOf = (conflicting: readonly OperationBar[], client: number, base: Micros): readonly OperationBar[] =>
+/**
+ * Returns the client's conflicting operations that have scrolled out of view. They stay pinned to the left edge while
+ * another part of the conflict is visible.
+ */
+const earlierConflictsOf = (
+  conflicting: readonly OperationBar[],
+  client: number,
+  base: Micros,
+): readonly OperationBar[] =>
   conflicting.some(({ to }) => to >= base) ? conflicting.filter((bar) => bar.client === client && bar.to < base) : [];
 const earlierLabel = (bar: OperationBar): string => clientRowsText.earlier(barLabels(bar)[0]!);
 
 function Earlier({ client, base }: { readonly client: number; readonly base: Micros }) {
   const conflicting = useStore(selectConflictingOperations);
-  return earlierOf(conflicting, client, base).map((bar) => (
+  return earlierConflictsOf(conflicting, client, base).map((bar) => (
     <span key={bar.id}>
       <b>{conflicting.indexOf(bar) + 1}</b> {earlierLabel(bar)}
     </span>
   ));
 }
 
-/** How many clients have no row. It selects the next of them, which gives it one. */
-function Folded({ shown }: { readonly shown: readonly number[] }) {
+/** Shows how many clients have no row. A click selects the next hidden client, which gives that client a row. */
+function HiddenClientsButton({ shown }: { readonly shown: readonly number[] }) {
   const count = useStore((state) => state.network.clients.length);
   const selected = useStore(selectChosenClient);
-  const folded = range(1, count + 1).filter((id) => !shown.includes(id));
-  const client = folded.find((id) => id > selected) ?? folded[0];
+  const hidden = range(1, count + 1).filter((id) => !shown.includes(id));
+  const client = hidden.find((id) => id > selected) ?? hidden[0];
   if (client === undefined) return null;
-  const label = clientRowsText.more(folded.length);
+  const label = clientRowsText.more(hidden.length);
   return (
     <button
       type="button"
@@ -182,7 +200,7 @@ function Folded({ shown }: { readonly shown: readonly number[] }) {
       title={label}
       onClick={() => actions.select({ kind: 'client', client })}
     >
-      +{folded.length}
+      +{hidden.length}
     </button>
   );
 }

@@ -5,38 +5,41 @@ import { actions, type State, useStore } from '../../store/index.ts';
 import { keepRefreshing, refreshIntervalAt } from '../timeline/refresh.ts';
 import { useTimelineViewport } from '../../store/viewports/timeline.ts';
 
-interface Seen {
-  /** Null: too many to draw. */
+interface FetchedBars {
+  /** Null if there are too many operations to draw. */
   readonly bars: readonly OperationBar[] | null;
-  /** The left edge of the window, and the present, when they came. */
+  /** The time at the window's left edge when the bars were fetched. `now` and `playing` date from the same fetch. */
   readonly base: Micros;
   readonly now: Micros;
   readonly playing: boolean;
 }
 
-const NOTHING: Seen = { bars: [], base: 0, now: 0, playing: false };
+const NO_BARS: FetchedBars = { bars: [], base: 0, now: 0, playing: false };
 const isSameMoment = (a: State, b: State): boolean =>
   a.events === b.events && a.clock === b.clock && a.epoch === b.epoch && a.playing === b.playing;
 
-function pace(): number {
+function refreshInterval(): number {
   const { playing, speed } = useStore.getState();
   return playing ? refreshIntervalAt(speed) : 0;
 }
 
-/** The bars in the window that begins at `left()` and is `span` wide, fresh a few times a second. */
-export function useClientBars(clients: readonly number[], left: () => Micros, span: Micros): Seen {
-  const [seen, setSeen] = useState(NOTHING);
+/**
+ * Returns the bars in the time window that starts at `left()` and lasts `span`. They are refreshed a few times per
+ * second.
+ */
+export function useClientBars(clients: readonly number[], left: () => Micros, span: Micros): FetchedBars {
+  const [fetched, setFetched] = useState(NO_BARS);
   useEffect(() => {
-    const ask = async (stopped: () => boolean): Promise<void> => {
+    const refresh = async (stopped: () => boolean): Promise<void> => {
       const base = left();
-      const answer = await actions.fetchOperationBars({ from: base, to: base + span }, clients);
+      const reply = await actions.fetchOperationBars({ from: base, to: base + span }, clients);
       const { clock: now, playing } = useStore.getState();
-      if (answer !== null && !stopped()) setSeen({ bars: answer.bars, base, now, playing });
+      if (reply !== null && !stopped()) setFetched({ bars: reply.bars, base, now, playing });
     };
-    return keepRefreshing(ask, pace, (onChange) => [
+    return keepRefreshing(refresh, refreshInterval, (onChange) => [
       useStore.subscribe((state, before) => !isSameMoment(state, before) && onChange()),
       useTimelineViewport.subscribe(onChange),
     ]);
   }, [clients, left, span]);
-  return seen;
+  return fetched;
 }

@@ -1,4 +1,4 @@
-/** Which clients have a row, the same in the timeline and in the space-time diagram. */
+/** Chooses the clients that get a row, so that the timeline and the space-time diagram show the same clients. */
 import { useEffect, useMemo } from 'react';
 import { chooseVisibleClients } from '../../geometry/timeline/client-bars.ts';
 import type { OperationBar } from '../../../history/client-verdict.ts';
@@ -7,7 +7,9 @@ import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
 
 const NO_BARS: readonly OperationBar[] = [];
 
-/** The operations that no order explains, unless a lesson is asking. */
+/**
+ * Selects the operations that make the history non-linearizable. The list is empty while a lesson question is open.
+ */
 export const selectConflictingOperations = (state: State): readonly OperationBar[] =>
   state.verdict.kind === 'notLinearizable' && selectShowsVerdicts(state) ? state.verdict.conflict.operations : NO_BARS;
 
@@ -26,9 +28,9 @@ export function useVisibleClients(rows: number): readonly number[] {
   }, [selected]);
   const pinned = useStore((state) => state.pinnedClient);
   return useMemo(() => {
-    const rivals = conflicting.map(({ client }) => client).reverse();
+    const conflictingClients = conflicting.map(({ client }) => client).reverse();
     return conflict === -1 || conflict === pinned.conflictEvent
-      ? chooseVisibleClients(count, rows, pinned.client, rivals)
-      : chooseVisibleClients(count, rows, 0, [...rivals, pinned.client]);
+      ? chooseVisibleClients(count, rows, pinned.client, conflictingClients)
+      : chooseVisibleClients(count, rows, 0, [...conflictingClients, pinned.client]);
   }, [count, rows, pinned, conflict, conflicting]);
 }

@@ -1,11 +1,11 @@
 /** Helpers for the client settings, which are in the Inspect panel. */
 import type { NetworkState, State } from '../../store/index.ts';
 
-/** A lesson, a presentation and an embedded picture have no side panel. */
+/** Lessons, presentations and embedded pages have no side panel. */
 export const selectHasSidePanel = ({ lesson, presenting, embedded }: State): boolean =>
   lesson === null && !presenting && !embedded;
 
-/** The arguments of `cutClient` that cut this one link, or heal it. */
+/** Returns the arguments for `cutClient` that cut or heal one link and leave the client's other links unchanged. */
 export function toggleClientLinkArgs(
   { clients }: NetworkState,
   client: number,

@@ -3,9 +3,9 @@ import type { ClientOperationState } from '../../store/index.ts';
 import { serversAwaitedBy, clientStatusLine, describeClient, selectClient } from './client-status.ts';
 import { scene } from '../../testing/scene.ts';
 
-const [asking] = scene.clients;
+const [pendingOperation] = scene.clients;
 const operation = (changes: Partial<ClientOperationState>): ClientOperationState => ({
-  ...asking!,
+  ...pendingOperation!,
   command: 'x=8',
   ...changes,
 });
@@ -18,20 +18,20 @@ test.each([
   ['done', 'done: x=8', 'Client, knows that x=8 succeeded.'],
   ['unknown', 'unknown: x=8', 'Client, cannot know whether x=8 was executed.'],
   ['gaveUp', 'gave up: x=8', 'Client, gave up, and x=8 was not executed.'],
-] as const)('a client that %s says so', (state, line, name) => {
-  const knows = operation({ state });
-  expect(clientStatusLine(knows)[0]).toBe(line);
-  expect(describeClient(knows)).toBe(name);
+] as const)('describes a client in state "%s" in its status line and for screen readers', (state, line, name) => {
+  const status = operation({ state });
+  expect(clientStatusLine(status)[0]).toBe(line);
+  expect(describeClient(status)).toBe(name);
 });
 
-test('what it came to know last is told, of whichever operation that is', () => {
+test('selects the operation whose state changed most recently', () => {
   const early = operation({ request: 1, state: 'unknown', since: 30 });
   const late = operation({ request: 2, state: 'done', since: 20 });
   expect(selectClient({ clients: [early, late] })).toBe(early);
   expect(selectClient({ clients: [] })).toBeUndefined();
 });
 
-test('it waits for those that it has asked and has not heard from', () => {
+test('lists each server that a client is waiting for once', () => {
   const states = ['asks', 'sentOn', 'tries', 'looks', 'done', 'unknown', 'gaveUp'] as const;
   expect(serversAwaitedBy(states.map((state, i) => operation({ state, target: i + 1 })))).toEqual([1, 2, 3]);
   expect(serversAwaitedBy([operation({}), operation({})])).toEqual([1]);
@@ -46,11 +46,11 @@ test.each([
   [{ state: 'repeats' }, 'C2, retrying x=8 at S1, no response yet.'],
   [{ state: 'done', remark: 'repeated', result: '8' }, 'C2, done: x=8, saved response 8.'],
   [{ state: 'unknown', remark: 'expired' }, 'C2, unknown: x=8, session expired.'],
-] as const)('reads and sessions: %j', (changes, name) => {
+] as const)('describes reads and sessions: %j', (changes, name) => {
   expect(describeClient(operation(changes), 'C2')).toBe(name);
 });
 
-test('the answer to an increment is shown, and a value that only looks like one is not taken for it', () => {
+test('shows the result of an increment, but not of a write whose value looks like an increment', () => {
   expect(clientStatusLine(operation({ state: 'done', command: 'n+1', result: '2' }))[0]).toBe('n+1 returned 2');
   expect(clientStatusLine(operation({ state: 'done', command: 'x=n+1', result: 'n+1' }))[0]).toBe('done: x=n+1');
 });

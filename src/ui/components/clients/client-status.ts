@@ -5,31 +5,40 @@ import type { ClientStatus } from '../../../sim/index.ts';
 import type { ClientOperationState, State } from '../../store/index.ts';
 import { selectShowsVerdicts } from '../question/lesson-selectors.ts';
 
-type Knows = ClientStatus & Partial<Pick<ClientOperationState, 'result' | 'remark' | 'registers'>>;
+type OperationStatus = ClientStatus & Partial<Pick<ClientOperationState, 'result' | 'remark' | 'registers'>>;
 
-/** What it has come to know last; undefined before its first operation. */
+/** Selects the client's most recently updated operation, or undefined if the client has no operations yet. */
 export const selectClient = ({ clients }: Pick<State, 'clients'>, id = 1): ClientOperationState | undefined =>
   greatest(
     clients.filter(({ client }) => client === id),
     (a, b) => a.since - b.since || a.request - b.request,
   );
 
-/** One client that only writes is "the client". Where answers are checked or sessions kept, each goes by its number. */
+/**
+ * Whether clients are called C1, C2 and so on. A single client that only writes and has no session is just called
+ * "Client".
+ */
 export const selectClientsAreNumbered = ({ network, verdict }: State): boolean =>
   verdict.clients > 0 || network.clients.length > 1 || network.options.sessions;
 
-/** The first answer that no order explains, if it may be told; else undefined. */
+/**
+ * Selects the first linearizability violation. Returns undefined if there is none, or if a lesson is hiding verdicts.
+ */
 export const selectConflict = (state: State): LinearizabilityConflict | undefined =>
   state.verdict.kind === 'notLinearizable' && selectShowsVerdicts(state) ? state.verdict.conflict : undefined;
 
-/** What we know of a client's last answer, and it cannot; undefined where nothing is known to be wrong with it. */
+/**
+ * Returns the status line for a last response that the checker found to be wrong, which the client itself can't know.
+ * Returns undefined if the response isn't known to be wrong.
+ */
 export function wrongResponseLine(
   conflict: LinearizabilityConflict | undefined,
-  knows: ClientOperationState | undefined,
+  operation: ClientOperationState | undefined,
 ): Line | undefined {
-  if (conflict === undefined || knows === undefined) return undefined;
+  if (conflict === undefined || operation === undefined) return undefined;
   const { wrong, newer, cause } = conflict;
-  if (wrong.id !== knows.request) return knows.stale && knows.returnedAt >= wrong.to ? ['stale'] : undefined;
+  if (wrong.id !== operation.request)
+    return operation.stale && operation.returnedAt >= wrong.to ? ['stale'] : undefined;
   if (cause?.kind === 'twice' && cause.write.id === wrong.id) return ['executed twice', 'twice'];
   if (cause?.kind !== 'stale') return ['not linearizable', 'wrong'];
   return newer === null
@@ -37,39 +46,43 @@ export function wrongResponseLine(
     : [`stale: ${wrong.key} is now ${newer}`, `stale: ${wrong.key} is ${newer}`, 'stale'];
 }
 
-/** For screen readers, no more than these eyes see; a question of a lesson may be about what a lone writer knows. */
+/**
+ * Selects the client's accessible name, which reveals no more than the screen does. While a lesson question is open, it
+ * omits an unnumbered client's status, which could give away the answer.
+ */
 export function selectClientName(state: State, id = 1): string {
-  const knows =
+  const operation =
     state.viewAs === 0 && (selectClientsAreNumbered(state) || selectShowsVerdicts(state))
       ? selectClient(state, id)
       : undefined;
-  const name = describeClient(knows, selectClientsAreNumbered(state) ? `C${id}` : 'Client');
-  const wrong = wrongResponseLine(selectConflict(state), knows);
+  const name = describeClient(operation, selectClientsAreNumbered(state) ? `C${id}` : 'Client');
+  const wrong = wrongResponseLine(selectConflict(state), operation);
   return wrong ? `${name.slice(0, -1)}, ${wrong[0]}.` : name;
 }
 
-/** The servers from which it waits for an answer. */
+/** Returns the servers from which the given operations are waiting for a response. */
 export const serversAwaitedBy = (clients: readonly ClientStatus[]): readonly number[] => [
-  ...new Set(clients.filter(({ state }) => WAITS.has(state)).map(({ target }) => target)),
+  ...new Set(clients.filter(({ state }) => WAITING_STATES.has(state)).map(({ target }) => target)),
 ];
-const WAITS: ReadonlySet<ClientStatus['state']> = new Set(['asks', 'sentOn', 'tries', 'repeats']);
+const WAITING_STATES: ReadonlySet<ClientStatus['state']> = new Set(['asks', 'sentOn', 'tries', 'repeats']);
 
-/** A list of texts, the longest first: the one that fits is shown. */
+/** Variants of one status line, longest first. The view shows the first variant that fits. */
 type Line = readonly string[];
 
-export const clientStatusLine = (knows: Knows): Line => sessionLine(knows) ?? readLine(knows) ?? writeLine(knows);
+export const clientStatusLine = (operation: OperationStatus): Line =>
+  sessionLine(operation) ?? readLine(operation) ?? writeLine(operation);
 
-function sessionLine({ state, target, command, registers, remark, result }: Knows): Line | undefined {
+function sessionLine({ state, target, command, registers, remark, result }: OperationStatus): Line | undefined {
   if (remark === 'expired')
     return [`${state === 'unknown' ? state : 'gave up'}: ${command}, session expired`, 'session expired', 'expired'];
   if (remark === 'repeated')
     return [`done: ${command}, saved response ${result}`, `saved response ${result}`, 'saved response', 'done'];
-  return registers && WAITS.has(state)
+  return registers && WAITING_STATES.has(state)
     ? [`opening a session with S${target}`, 'opening a session', 'registering']
     : undefined;
 }
 
-function readLine({ state, target, command, result, remark }: Knows): Line | undefined {
+function readLine({ state, target, command, result, remark }: OperationStatus): Line | undefined {
   const key = /^get (\S+)$/.exec(command)?.[1];
   if (key === undefined) return undefined;
   if (remark === 'noValue') return [`read ${key}: no value`, `${key} has no value`, 'no value'];
@@ -82,8 +95,8 @@ function readLine({ state, target, command, result, remark }: Knows): Line | und
   return [`reading ${key} from S${target}`, `sent to S${target}`, `to S${target}`];
 }
 
-function writeLine({ state, target, command, result }: Knows): Line {
-  // The answer to an increment shows how often it was executed.
+function writeLine({ state, target, command, result }: OperationStatus): Line {
+  // The result of an increment shows how many times the increment was executed.
   if (state === 'done' && result && /^[^=]+\+1$/.test(command))
     return [`${command} returned ${result}`, `got ${result}`, state];
   switch (state) {
@@ -119,10 +132,10 @@ const SPOKEN_STATUS: Readonly<Record<ClientStatus['state'], (command: string, ta
   gaveUp: (command) => `gave up, and ${command} was not executed`,
 };
 
-/** For screen readers: "Client, sent x=8 to S4, no response yet." */
-export function describeClient(knows: Knows | undefined, name = 'Client'): string {
-  if (!knows) return `${name}.`;
-  const [line] = sessionLine(knows) ?? readLine(knows) ?? [];
-  if (line === undefined) return `${name}, ${SPOKEN_STATUS[knows.state](knows.command, knows.target)}.`;
-  return `${name}, ${line}${WAITS.has(knows.state) ? ', no response yet' : ''}.`;
+/** Returns a sentence for screen readers, such as "Client, sent x=8 to S4, no response yet." */
+export function describeClient(operation: OperationStatus | undefined, name = 'Client'): string {
+  if (!operation) return `${name}.`;
+  const [line] = sessionLine(operation) ?? readLine(operation) ?? [];
+  if (line === undefined) return `${name}, ${SPOKEN_STATUS[operation.state](operation.command, operation.target)}.`;
+  return `${name}, ${line}${WAITING_STATES.has(operation.state) ? ', no response yet' : ''}.`;
 }

@@ -5,27 +5,30 @@ import { extraParameterOf } from './available-commands.ts';
 
 interface Props {
   readonly command: CatalogCommand;
-  /** What the selection gives. */
+  /** The arguments that come from the current selection. */
   readonly args: CommandArgs;
   readonly onDone: () => void;
 }
 
 const PERCENT = / in percent$/;
 
-/** The one figure that a command asks for; a refusal stands at the field. */
+/**
+ * A form for the one number that a command still needs. If the command is rejected, the reason appears next to the
+ * field.
+ */
 export function AmountForm({ command, args, onDone }: Props) {
   const param = extraParameterOf(command, args);
   if (param?.type !== 'duration' && param?.type !== 'integer') return null;
   const isTime = param.type === 'duration';
-  const carryOut = async (figure: number) => {
-    const refusal = await actions.command(command.id, {
+  const runCommand = async (amount: number) => {
+    const error = await actions.command(command.id, {
       ...args,
-      [param.name]: isTime ? Math.round(figure * 1000) : figure,
+      [param.name]: isTime ? Math.round(amount * 1000) : amount,
     });
-    if (refusal === '') onDone();
-    return refusal;
+    if (error === '') onDone();
+    return error;
   };
-  // "Delay" goes on with "by"; a longer name leaves no room for that.
+  // A one-word label is joined with the parameter's label, as in "Delay by". Longer labels don't fit.
   const isVerb = !command.label.includes(' ');
   return (
     <NumberForm
@@ -33,7 +36,7 @@ export function AmountForm({ command, args, onDone }: Props) {
       initial={(param.default ?? param.min) / (isTime ? 1000 : 1)}
       unit={isTime ? 'ms' : PERCENT.test(param.label) ? '%' : ''}
       submit={isVerb ? command.label : 'Set'}
-      onSubmit={carryOut}
+      onSubmit={runCommand}
     />
   );
 }

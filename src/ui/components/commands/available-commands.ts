@@ -1,6 +1,6 @@
 /**
- * Which commands make sense for a thing as it is: menus and cards leave out what would be refused at sight. What only
- * the simulation can know it refuses with its sentence.
+ * Determines which commands apply to a server, message or link in its current state, so that menus and cards can omit
+ * the rest. The simulator may still reject an offered command for a reason that the page can't see.
  */
 import type { CommandArgs } from '../../../sim/commands/params.ts';
 import type { CommandName, CommandParam } from '../../../sim/index.ts';
@@ -21,18 +21,26 @@ export const commandsForServer = (server: ServerState): readonly CatalogCommand[
 export const commandsForMessage = (message: MessageInFlight): readonly CatalogCommand[] =>
   catalog.commands.filter(({ subject, id }) => subject === 'message' && isOfferedForMessage(id, message));
 
-/** What a command asks for besides what is selected; undefined where it can be done at once. */
+/**
+ * Returns the parameter that the user must still provide, or undefined if the command can run with the given arguments.
+ */
 export const extraParameterOf = ({ params, fault }: CatalogCommand, given: CommandArgs): CommandParam | undefined =>
-  params.find((param) => !(param.name in given) && !('unsafe' in param) && !isLeftAlone(param, fault));
+  params.find((param) => !(param.name in given) && !('unsafe' in param) && !isOptional(param, fault));
 
-/** Nobody is asked for what says enough where it is not given: whoever leads, or a default that is no fault's amount. */
-const isLeftAlone = (param: CommandParam, isFault = false): boolean =>
+/**
+ * Whether a parameter can be omitted. A target defaults to the leader, and an integer can use its default unless it is
+ * the amount of a fault.
+ */
+const isOptional = (param: CommandParam, isFault = false): boolean =>
   param.type === 'target' || (param.type === 'integer' && param.default !== undefined && !isFault);
 
-/** In the order of buttons: more of them fit into a row, and what is done most often has the shortest names. */
+/**
+ * Sorts buttons by label length, shortest first. More buttons then fit in a row, and the most common actions have the
+ * shortest labels.
+ */
 export const sortByLabelLength = <Named extends { readonly label: string }>(
-  offers: readonly Named[],
-): readonly Named[] => [...offers].sort((a, b) => a.label.length - b.label.length);
+  commands: readonly Named[],
+): readonly Named[] => [...commands].sort((a, b) => a.label.length - b.label.length);
 
 export const isOfferedForServer = (id: CommandName, server: ServerState): boolean =>
   findCommand(id)?.isOffered?.({ server }) ?? true;
@@ -48,22 +56,25 @@ interface LinkCommand {
   readonly help: string;
 }
 
-/** What can be done to a link now, in the order of the registry: what is done one way (`from`, `to`) for each way. */
+/**
+ * Returns the commands that currently apply to a link, in registry order. A one-way command appears once for each
+ * direction.
+ */
 export function commandsForLink(network: NetworkState, a: number, b: number): readonly LinkCommand[] {
   return catalog.commands
     .filter(({ subject }) => subject === 'link')
     .flatMap(({ id, label, key, help, params }) => {
-      const ways = params.some(({ name }) => name === 'from')
-        ? [way(label, a, b), way(label, b, a)]
+      const variants = params.some(({ name }) => name === 'from')
+        ? [forDirection(label, a, b), forDirection(label, b, a)]
         : [{ label, args: { a, b } }];
-      return ways
+      return variants
         .filter(({ args }) => isOfferedForLink(id, network, args))
         .map(({ label, args }) => ({ command: id, key, help, label, args }));
     });
 }
 
 /** Fills in the direction: `Cut one direction` becomes `Cut S1 to S2`. */
-const way = (label: string, from: number, to: number) => ({
+const forDirection = (label: string, from: number, to: number) => ({
   label: label.replace('one direction', `S${from} to S${to}`),
   args: { from, to },
 });
@@ -79,17 +90,17 @@ function isOfferedForLink(id: CommandName, network: NetworkState, ends: Readonly
   );
 }
 
-/** Whether nothing passes from the one to the other; the way back is another question. */
+/** Whether messages from `from` to `to` are blocked. The opposite direction is independent. */
 export const isDirectionCut = (cuts: NetworkState['cuts'], from: number, to: number): boolean =>
   cuts.some(([a, b]) => a === from && b === to);
 
-/** Undefined unless this direction is flaky or slow. */
+/** Returns the loss and delay of this direction, or undefined if it is neither flaky nor slow. */
 export const findDegradedDirection = (
-  { degradedLinks: poor }: NetworkState,
+  { degradedLinks }: NetworkState,
   from: number,
   to: number,
-): DegradedLink | undefined => poor.find((link) => link.from === from && link.to === to);
+): DegradedLink | undefined => degradedLinks.find((link) => link.from === from && link.to === to);
 
-/** `50% loss, +100 ms`. */
+/** Returns a label such as `50% loss, +100 ms`. */
 export const describeDegradation = ({ loss, delay }: DegradedLink): string =>
   [loss > 0 && `${loss}% loss`, delay > 0 && `+${delay / 1000} ms`].filter(Boolean).join(', ');

@@ -1,4 +1,4 @@
-/** The parameters of a condition, as forms offer them. */
+/** Default values, options and labels for the parameters of a condition in a form. */
 import type { OfferedCondition } from '../../../narration/navigation/run-until.ts';
 import type { NamedCondition } from '../../../sim/conditions/parse.ts';
 import type { CommandArgs, CommandParam } from '../../../sim/index.ts';
@@ -30,7 +30,7 @@ const CHOICES: Readonly<Record<string, string>> = {
   refuses: 'a command is rejected because the session expired',
 };
 
-/** Without `args`, as its form begins. */
+/** Builds a condition. Without `args`, each parameter gets the initial value of its form field. */
 export function buildCondition({ id, params }: OfferedCondition, args?: CommandArgs): NamedCondition {
   const initial = params.map((param) => [
     param.name,
@@ -39,7 +39,7 @@ export function buildCondition({ id, params }: OfferedCondition, args?: CommandA
   return { name: id as NamedCondition['name'], args: args ?? Object.fromEntries(initial) };
 }
 
-/** Values with their labels; null for what is typed. */
+/** Returns the [value, label] pairs for a parameter's dropdown, or null if the user types the value. */
 export function parameterOptions(param: CommandParam, size: number): readonly (readonly [string, string])[] | null {
   const servers = Array.from({ length: size }, (_, i) => [String(i + 1), `S${i + 1}`] as const);
   switch (param.type) {

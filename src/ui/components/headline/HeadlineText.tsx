@@ -53,7 +53,7 @@ export function HeadlineSentences({ text, support }: SentencesProps): ReactNode 
   );
 }
 
-/** The mark of the house: a rhombus with a bar, the signal of a clear track. */
+/** The Raftarium logo: a rhombus with a horizontal bar, modeled on a railway signal. */
 export function Logo() {
   return (
     <svg width="26" height="26" viewBox="0 0 26 26" aria-hidden="true">

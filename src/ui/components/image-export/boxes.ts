@@ -1,25 +1,25 @@
-/** Boxes of the page (ground, border, outline) as shapes. */
+/** Draws CSS boxes (background, border and outline) as SVG shapes. */
 import { toHexColor, isTransparent, createSvgElement, type SvgRect, type SvgSheet } from './svg.ts';
 
 const SIDES = ['Top', 'Right', 'Bottom', 'Left'] as const;
 const px = (text: string) => Number.parseFloat(text) || 0;
 
-/** The box of an element or of its `::before` or `::after`; `rect` is its border box on the screen. */
+/** Draws the box of an element or a pseudo-element. `rect` is its border box in screen coordinates. */
 export function drawBox(rect: SvgRect, style: CSSStyleDeclaration, into: SVGElement, sheet: SvgSheet): void {
   const x = rect.x - sheet.left;
   const y = rect.y - sheet.top;
   const { width, height } = rect;
   if (width <= 0 || height <= 0) return;
   const radius = px(style.borderTopLeftRadius);
-  const fill = ground(style, sheet);
+  const fill = backgroundFill(style, sheet);
   const corners = polygonOf(style, { x, y, width, height });
   if (corners !== '') {
-    // Cut to a polygon, the border shows only as its colour.
-    const colour = px(style.borderTopWidth) > 0 ? toHexColor(style.borderTopColor) : fill;
-    into.append(createSvgElement('path', { d: corners, fill: colour, 'fill-rule': 'nonzero' }));
+    // A box that is clipped to a polygon is filled with its border color, if it has a border.
+    const color = px(style.borderTopWidth) > 0 ? toHexColor(style.borderTopColor) : fill;
+    into.append(createSvgElement('path', { d: corners, fill: color, 'fill-rule': 'nonzero' }));
     return;
   }
-  const border = sameBorder(style);
+  const border = uniformBorderWidth(style);
   const inset = border / 2;
   if (fill !== 'none' || border > 0)
     into.append(
@@ -41,37 +41,37 @@ export function drawBox(rect: SvgRect, style: CSSStyleDeclaration, into: SVGElem
   drawOutline({ x, y, width, height }, radius, style, into);
 }
 
-/** Its width where all four sides are one border that can be seen; else 0. */
-function sameBorder(style: CSSStyleDeclaration): number {
+/** Returns the border width if all four sides have the same visible border, and 0 otherwise. */
+function uniformBorderWidth(style: CSSStyleDeclaration): number {
   const width = px(style.borderTopWidth);
-  const alike = SIDES.every(
+  const isUniform = SIDES.every(
     (side) =>
       style[`border${side}Width`] === style.borderTopWidth && style[`border${side}Color`] === style.borderTopColor,
   );
-  return alike && style.borderTopStyle !== 'none' && !isTransparent(style.borderTopColor) ? width : 0;
+  return isUniform && style.borderTopStyle !== 'none' && !isTransparent(style.borderTopColor) ? width : 0;
 }
 
 function drawSides({ x, y, width, height }: SvgRect, style: CSSStyleDeclaration, into: SVGElement): void {
   for (const side of SIDES) {
-    const thick = px(style[`border${side}Width`]);
-    const colour = style[`border${side}Color`];
-    if (thick === 0 || style[`border${side}Style`] === 'none' || isTransparent(colour)) continue;
+    const thickness = px(style[`border${side}Width`]);
+    const color = style[`border${side}Color`];
+    if (thickness === 0 || style[`border${side}Style`] === 'none' || isTransparent(color)) continue;
     const d = {
-      Top: `M${x},${y + thick / 2}h${width}`,
-      Right: `M${x + width - thick / 2},${y}v${height}`,
-      Bottom: `M${x},${y + height - thick / 2}h${width}`,
-      Left: `M${x + thick / 2},${y}v${height}`,
+      Top: `M${x},${y + thickness / 2}h${width}`,
+      Right: `M${x + width - thickness / 2},${y}v${height}`,
+      Bottom: `M${x},${y + height - thickness / 2}h${width}`,
+      Left: `M${x + thickness / 2},${y}v${height}`,
     };
     into.append(
-      createSvgElement('path', { d: d[side], stroke: toHexColor(colour), 'stroke-width': thick, fill: 'none' }),
+      createSvgElement('path', { d: d[side], stroke: toHexColor(color), 'stroke-width': thickness, fill: 'none' }),
     );
   }
 }
 
 function drawOutline({ x, y, width, height }: SvgRect, radius: number, style: CSSStyleDeclaration, into: SVGElement) {
-  const thick = px(style.outlineWidth);
-  if (style.outlineStyle === 'none' || thick === 0 || isTransparent(style.outlineColor)) return;
-  const out = px(style.outlineOffset) + thick / 2;
+  const thickness = px(style.outlineWidth);
+  if (style.outlineStyle === 'none' || thickness === 0 || isTransparent(style.outlineColor)) return;
+  const out = px(style.outlineOffset) + thickness / 2;
   into.append(
     createSvgElement('rect', {
       x: x - out,
@@ -81,37 +81,37 @@ function drawOutline({ x, y, width, height }: SvgRect, radius: number, style: CS
       rx: radius + out,
       fill: 'none',
       stroke: toHexColor(style.outlineColor),
-      'stroke-width': thick,
-      ...dashes(style.outlineStyle, thick),
+      'stroke-width': thickness,
+      ...dashes(style.outlineStyle, thickness),
     }),
   );
 }
 
-/** As browsers draw them: dashes twice as long as thick, dots as wide as thick. */
-function dashes(kind: string, thick: number): { readonly 'stroke-dasharray'?: string } {
-  if (kind === 'dashed') return { 'stroke-dasharray': `${2 * thick} ${1.6 * thick}` };
-  return kind === 'dotted' ? { 'stroke-dasharray': `${thick} ${thick}` } : {};
+/** Approximates how browsers draw borders: dashes are twice as long as they are thick, and dots are square. */
+function dashes(kind: string, thickness: number): { readonly 'stroke-dasharray'?: string } {
+  if (kind === 'dashed') return { 'stroke-dasharray': `${2 * thickness} ${1.6 * thickness}` };
+  return kind === 'dotted' ? { 'stroke-dasharray': `${thickness} ${thickness}` } : {};
 }
 
-/** The colour, or the gradient of two colours that the page uses for what is half full or fades. */
-function ground(style: CSSStyleDeclaration, sheet: SvgSheet): string {
+/** Returns the SVG fill for a box's background, which is either a color or a linear gradient. */
+function backgroundFill(style: CSSStyleDeclaration, sheet: SvgSheet): string {
   const gradient = /^linear-gradient\((.*)\)$/.exec(style.backgroundImage)?.[1];
   if (gradient === undefined) return isTransparent(style.backgroundColor) ? 'none' : toHexColor(style.backgroundColor);
   const [first, ...rest] = gradient.split(/,(?![^(]*\))/).map((part) => part.trim());
-  const turned = { 'to right': [0, 0, 1, 0], 'to left': [1, 0, 0, 0] }[first ?? ''];
-  const [x1, y1, x2, y2] = turned ?? [0, 0, 0, 1];
-  const stops = turned ? rest : [first ?? '', ...rest];
+  const direction = { 'to right': [0, 0, 1, 0], 'to left': [1, 0, 0, 0] }[first ?? ''];
+  const [x1, y1, x2, y2] = direction ?? [0, 0, 0, 1];
+  const stops = direction ? rest : [first ?? '', ...rest];
   const id = `ground-${++sheet.count}`;
   const element = createSvgElement('linearGradient', { id, x1: x1!, y1: y1!, x2: x2!, y2: y2! });
   stops.forEach((stop, i) => {
-    const [, colour = '', at = ''] = /^(.*?\)|\w+)(?: ([\d.]+%))?$/.exec(stop) ?? [];
+    const [, color = '', at = ''] = /^(.*?\)|\w+)(?: ([\d.]+%))?$/.exec(stop) ?? [];
     element.append(
       createSvgElement('stop', {
         offset: at || `${(100 * i) / (stops.length - 1)}%`,
-        // A fade to nothing keeps the colour that it comes from.
-        ...(isTransparent(colour)
+        // A transparent stop takes the color of the first stop, so that only the opacity fades.
+        ...(isTransparent(color)
           ? { 'stop-color': toHexColor(/^(.*?\))/.exec(stops[0]!)?.[1] ?? ''), 'stop-opacity': 0 }
-          : { 'stop-color': toHexColor(colour) }),
+          : { 'stop-color': toHexColor(color) }),
       }),
     );
   });
@@ -119,14 +119,14 @@ function ground(style: CSSStyleDeclaration, sheet: SvgSheet): string {
   return `url(#${id})`;
 }
 
-/** The path of `clip-path: polygon(...)`; '' for no such thing. */
+/** Converts `clip-path: polygon(...)` to path data. Returns '' if the box isn't clipped to a polygon. */
 function polygonOf(style: CSSStyleDeclaration, { x, y, width, height }: SvgRect): string {
   const points = /^polygon\((.*)\)$/.exec(style.clipPath)?.[1];
   if (points === undefined) return '';
-  const share = (text: string, whole: number) => (text.endsWith('%') ? (px(text) / 100) * whole : px(text));
+  const toPixels = (text: string, whole: number) => (text.endsWith('%') ? (px(text) / 100) * whole : px(text));
   const corners = points.split(', ').map((point) => {
     const [left = '', top = ''] = point.split(' ');
-    return `${x + share(left, width)},${y + share(top, height)}`;
+    return `${x + toPixels(left, width)},${y + toPixels(top, height)}`;
   });
   return `M${corners.join('L')}z`;
 }

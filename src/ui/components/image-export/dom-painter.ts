@@ -1,7 +1,6 @@
 /**
- * What a part of the page shows, as SVG: its boxes, its texts and its drawings, in the order in which the browser
- * paints them. Only what our own views use is understood; `foreignObject` would bring the page's HTML along, but few
- * viewers show it.
+ * Converts part of the page to SVG: its boxes, text and inline SVG, in the browser's painting order. Only the CSS that
+ * our own views use is supported. `foreignObject` would be simpler, but few image viewers can display it.
  */
 import { drawBox } from './boxes.ts';
 import { copyInlineSvg } from './inline-svg.ts';
@@ -15,7 +14,7 @@ import {
   type SvgSheet,
 } from './svg.ts';
 
-/** What one presses, and what only screen readers see, is not part of a picture. */
+/** Controls and text for screen readers are left out of an image. */
 const LEFT_OUT = 'button:not([role=gridcell] button), input, select, [data-control], .visually-hidden, [hidden]';
 
 export function paintElement(element: HTMLElement, into: SVGElement, sheet: SvgSheet): void {
@@ -28,7 +27,7 @@ export function paintElement(element: HTMLElement, into: SVGElement, sheet: SvgS
   if (style.visibility !== 'hidden') drawBox(rect, style, group, sheet);
   paintPseudo(element, '::before', rect, group, sheet);
   const inside = clips(style) ? clipped(rect, sheet) : createSvgElement('g');
-  for (const node of inOrder(element)) {
+  for (const node of inPaintOrder(element)) {
     if (node instanceof SVGSVGElement) {
       if (getComputedStyle(node).display !== 'none') copyInlineSvg(node, inside, sheet);
     } else if (node instanceof HTMLElement) paintElement(node, inside, sheet);
@@ -41,8 +40,8 @@ export function paintElement(element: HTMLElement, into: SVGElement, sheet: SvgS
   else into.append(...group.childNodes);
 }
 
-/** Later positioned boxes lie on earlier ones, and `z-index` on all (CSS 2.2, appendix E, as far as our views go). */
-function inOrder(element: HTMLElement): readonly Node[] {
+/** Returns the child nodes in painting order. This is the part of CSS 2.2, Appendix E, that our views need. */
+function inPaintOrder(element: HTMLElement): readonly Node[] {
   const level = (node: Node): number => {
     if (!(node instanceof Element)) return -0.5;
     const { zIndex, position } = getComputedStyle(node);
@@ -56,7 +55,7 @@ function inOrder(element: HTMLElement): readonly Node[] {
 
 const clips = ({ overflowX, overflowY }: CSSStyleDeclaration) => overflowX !== 'visible' || overflowY !== 'visible';
 
-/** A group of which only what lies in the box is seen. */
+/** Creates a group that clips its children to the given box. */
 function clipped({ x, y, width, height }: SvgRect, sheet: SvgSheet): SVGGElement {
   const id = `clip-${++sheet.count}`;
   const clip = createSvgElement('clipPath', { id });
@@ -65,7 +64,7 @@ function clipped({ x, y, width, height }: SvgRect, sheet: SvgSheet): SVGGElement
   return createSvgElement('g', { 'clip-path': `url(#${id})` });
 }
 
-/** A box that the style sheet adds; ours are all placed absolutely. */
+/** Paints the box of a pseudo-element. All of ours are absolutely positioned, so other kinds are skipped. */
 function paintPseudo(
   element: Element,
   which: '::before' | '::after',
@@ -87,10 +86,10 @@ interface Line {
   readonly bottom: number;
 }
 
-/** Text of the page as `text` elements: a line of a paragraph is one, and stands where it stood. */
+/** Writes a text node as one SVG `text` element per rendered line, each at its position on the page. */
 function writeText(node: Text, style: CSSStyleDeclaration, into: SVGElement, sheet: SvgSheet): void {
   if (node.data.trim() === '') return;
-  const cut = style.textOverflow === 'ellipsis' ? cutAt(node) : Infinity;
+  const cut = style.textOverflow === 'ellipsis' ? truncationEdge(node) : Infinity;
   for (const line of linesOf(node)) {
     const text = shortened(line, cut, node);
     if (text.trim() === '') continue;
@@ -104,7 +103,10 @@ function writeText(node: Text, style: CSSStyleDeclaration, into: SVGElement, she
   }
 }
 
-/** By the letters that are shown: blanks that the browser swallows have no box. */
+/**
+ * Splits a text node into its rendered lines by measuring each character. Collapsed white space has no box, so it is
+ * skipped.
+ */
 function linesOf(node: Text): Line[] {
   const lines: Line[] = [];
   const range = document.createRange();
@@ -127,7 +129,7 @@ function linesOf(node: Text): Line[] {
   return lines;
 }
 
-/** A line's box is as high as its font reaches up and down (CSS 2.2, 10.6.1). */
+/** Finds a line's baseline. The height of a line's box is the font's ascent plus its descent (CSS 2.2, §10.6.1). */
 function baseline({ top, bottom }: Line, style: CSSStyleDeclaration): number {
   const letter = measureText('x', fontOf(style));
   if (!letter) return bottom;
@@ -137,15 +139,15 @@ function baseline({ top, bottom }: Line, style: CSSStyleDeclaration): number {
 
 const fontOf = ({ fontWeight, fontSize, fontFamily }: CSSStyleDeclaration) => `${fontWeight} ${fontSize} ${fontFamily}`;
 
-/** Where the browser cuts the text off and puts an ellipsis. */
-function cutAt(node: Text): number {
+/** Returns the x coordinate at which the browser truncates the text, or Infinity if the text fits. */
+function truncationEdge(node: Text): number {
   const box = node.parentElement!;
   return box.scrollWidth > box.clientWidth ? box.getBoundingClientRect().right : Infinity;
 }
 
-/** As many letters as have room with the ellipsis, taken as one and a half letters wide. */
+/** Truncates a line at the x coordinate `cut`. The ellipsis is assumed to be 1.5 characters wide. */
 function shortened({ text, left, right }: Line, cut: number, node: Text): string {
   if (right <= cut + 0.5 || node.parentElement === null) return text;
-  const each = (right - left) / text.length;
-  return `${text.slice(0, Math.max(0, Math.floor((cut - left) / each - 1.5)))}…`;
+  const characterWidth = (right - left) / text.length;
+  return `${text.slice(0, Math.max(0, Math.floor((cut - left) / characterWidth - 1.5)))}…`;
 }

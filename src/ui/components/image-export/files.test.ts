@@ -6,18 +6,18 @@ const open = (name: string, title: string): OpenScenario => ({ name, title, stor
 const state = (scenario: OpenScenario | null) =>
   ({ scenario, size: 5, clock: 1_288_400, run: { seed: 7 } }) as Pick<State, 'scenario' | 'run' | 'size' | 'clock'>;
 
-test('a library scenario gives its name', () => {
+test('names the file after a library scenario', () => {
   expect(exportFileName(state(open('figure-8', 'Figure 8, without the rule')), 'svg')).toBe(
     'raftarium-figure-8-1.288s.svg',
   );
 });
 
-test('each part of the screen has a name of its own', () => {
+test('includes the exported view in the file name, unless all views are exported', () => {
   expect(exportFileName(state(open('figure-8', '')), 'svg', 'logs')).toBe('raftarium-figure-8-logs-1.288s.svg');
   expect(exportFileName(state(open('figure-8', '')), 'svg', 'all')).toBe('raftarium-figure-8-1.288s.svg');
 });
 
-test('any other gives its title, in letters that every file system takes', () => {
+test('uses the title of any other scenario, reduced to safe characters', () => {
   expect(exportFileName(state(open('', 'Übung 3: "S1/S2" <cut>…')), 'png')).toBe(
     'raftarium-ubung-3-s1-s2-cut-1.288s.png',
   );
@@ -25,6 +25,6 @@ test('any other gives its title, in letters that every file system takes', () =>
   expect(exportFileName(state(open('', 'a word and '.repeat(20))), 'csv').length).toBeLessThan(75);
 });
 
-test('a fresh cluster gives its size and seed', () => {
+test('uses the cluster size and the seed if no scenario is open', () => {
   expect(exportFileName(state(null), 'ndjson')).toBe('raftarium-5-servers-seed-7-1.288s.ndjson');
 });

@@ -1,4 +1,6 @@
-/** Drawings of the page, copied with their looks and with the patterns that they refer to. */
+/**
+ * Copies the page's inline SVG into an exported image, with its computed styles and the patterns that it references.
+ */
 import { plainStroke } from './strokes.ts';
 import {
   applyStyle,
@@ -10,20 +12,23 @@ import {
   type SvgSheet,
 } from './svg.ts';
 
-/** Belongs to the page alone. */
+/** Attributes that have no meaning outside the page. */
 const LEFT_OUT = /^(class|style|role|tabindex|id|aria-.*|data-.*)$/;
 
-/** An `svg` of the page, where it stands on the sheet. */
+/** Copies an `svg` element to the corresponding position in the image. */
 export function copyInlineSvg(svg: SVGSVGElement, into: SVGElement, sheet: SvgSheet): void {
   const style = getComputedStyle(svg);
-  const group = createSvgElement('g', { transform: place(svg, sheet) });
+  const group = createSvgElement('g', { transform: viewBoxTransform(svg, sheet) });
   const inside = applyStyle(group, style, DEFAULT_SVG_STYLE);
   copyChildren(svg, group, inside, sheet);
   if (group.childElementCount > 0) into.append(group);
 }
 
-/** From the drawing's own units to those of the sheet: what the browser does with `viewBox` (SVG 2, 8.2). */
-function place(svg: SVGSVGElement, { left, top }: SvgSheet): string {
+/**
+ * Returns the transform from the element's coordinates to the image's, applying `viewBox` as a browser does (SVG 2,
+ * §8.2).
+ */
+function viewBoxTransform(svg: SVGSVGElement, { left, top }: SvgSheet): string {
   const { x, y, width, height } = svg.getBoundingClientRect();
   const at = `translate(${roundCoordinate(x - left)} ${roundCoordinate(y - top)})`;
   const box = svg.viewBox.baseVal;
@@ -36,42 +41,44 @@ function place(svg: SVGSVGElement, { left, top }: SvgSheet): string {
   return `${at} translate(${roundCoordinate(dx)} ${roundCoordinate(dy)}) scale(${scale}) translate(${-box.x} ${-box.y})`;
 }
 
-function copyChildren(from: Element, into: SVGElement, around: SvgStyle, sheet: SvgSheet): void {
-  for (const child of from.children) if (child instanceof SVGElement) copy(child, into, around, sheet);
+function copyChildren(from: Element, into: SVGElement, inherited: SvgStyle, sheet: SvgSheet): void {
+  for (const child of from.children) if (child instanceof SVGElement) copy(child, into, inherited, sheet);
 }
 
-function copy(element: SVGElement, into: SVGElement, around: SvgStyle, sheet: SvgSheet): void {
+function copy(element: SVGElement, into: SVGElement, inherited: SvgStyle, sheet: SvgSheet): void {
   if (element.matches('defs, [data-control], [transform="scale(0)"]')) return;
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.visibility === 'hidden' || style.opacity === '0') return;
-  const twin = bare(element);
-  const inside = applyStyle(twin, style, around);
-  plainStroke(element, style, twin);
-  bringAlong(inside, sheet);
-  if (element instanceof SVGTextElement) copyText(element, twin);
-  else copyChildren(element, twin, inside, sheet);
-  if (isEmpty(twin)) return;
-  if (style.paintOrder !== 'normal' && style.stroke !== 'none') into.append(edgeOf(twin));
-  into.append(twin);
+  const clone = shallowClone(element);
+  const inside = applyStyle(clone, style, inherited);
+  plainStroke(element, style, clone);
+  copyReferencedPatterns(inside, sheet);
+  if (element instanceof SVGTextElement) copyText(element, clone);
+  else copyChildren(element, clone, inside, sheet);
+  if (isEmpty(clone)) return;
+  if (style.paintOrder !== 'normal' && style.stroke !== 'none') into.append(splitOffStroke(clone));
+  into.append(clone);
 }
 
-/** Few programs know `paint-order`: the edge that lies under its letters is an element of its own. */
-function edgeOf(twin: SVGElement): SVGElement {
-  const edge = twin.cloneNode(true) as SVGElement;
+/**
+ * Moves an element's stroke to a separate element that is drawn underneath, because few programs support `paint-order`.
+ */
+function splitOffStroke(clone: SVGElement): SVGElement {
+  const edge = clone.cloneNode(true) as SVGElement;
   edge.setAttribute('fill', 'none');
-  twin.setAttribute('stroke', 'none');
+  clone.setAttribute('stroke', 'none');
   return edge;
 }
 
-/** The element alone, with what makes its form. */
-function bare(element: SVGElement): SVGElement {
-  const twin = element.cloneNode(false) as SVGElement;
-  for (const { name, value } of [...twin.attributes]) {
-    if (LEFT_OUT.test(name)) twin.removeAttribute(name);
-    // A share of the drawing that it came from, and not of the sheet.
-    else if (value.endsWith('%')) twin.setAttribute(name, String(lengthOf(element, name)));
+/** Clones an element without its children and without the attributes that only the page needs. */
+function shallowClone(element: SVGElement): SVGElement {
+  const clone = element.cloneNode(false) as SVGElement;
+  for (const { name, value } of [...clone.attributes]) {
+    if (LEFT_OUT.test(name)) clone.removeAttribute(name);
+    // A percentage refers to the original `svg` element, so convert it to an absolute length.
+    else if (value.endsWith('%')) clone.setAttribute(name, String(lengthOf(element, name)));
   }
-  return twin;
+  return clone;
 }
 
 function lengthOf(element: SVGElement, name: string): number {
@@ -79,13 +86,13 @@ function lengthOf(element: SVGElement, name: string): number {
   return length instanceof SVGAnimatedLength ? roundCoordinate(length.baseVal.value) : 0;
 }
 
-/** Its lines may stand in places of their own. */
+/** Copies text along with its `tspan` elements, which may have their own positions. */
 function copyText(from: SVGTextContentElement, into: SVGElement): void {
   for (const node of from.childNodes) {
     if (node instanceof SVGTSpanElement) {
-      const twin = bare(node);
-      copyText(node, twin);
-      into.append(twin);
+      const clone = shallowClone(node);
+      copyText(node, clone);
+      into.append(clone);
     } else if (node instanceof Text) into.append(node.data);
   }
   if (from.childElementCount === 0) fixTextWidth(into, from.getComputedTextLength());
@@ -98,16 +105,16 @@ const isEmpty = (element: SVGElement): boolean =>
       ? element.childElementCount === 0
       : element.tagName === 'path' && !element.getAttribute('d');
 
-/** Patterns that a look paints with come into the definitions of the sheet, once. */
-function bringAlong(look: SvgStyle, sheet: SvgSheet): void {
-  for (const value of [look['fill'], look['stroke']]) {
+/** Copies the patterns that a style's fill and stroke reference into the image's `defs`, once each. */
+function copyReferencedPatterns(svgStyle: SvgStyle, sheet: SvgSheet): void {
+  for (const value of [svgStyle['fill'], svgStyle['stroke']]) {
     const id = /url\("?#([^")]+)"?\)/.exec(value ?? '')?.[1];
     const source = id === undefined || sheet.known.has(id) ? null : document.getElementById(id);
     if (!id || !(source instanceof SVGElement)) continue;
     sheet.known.add(id);
-    const twin = bare(source);
-    twin.id = id;
-    copyChildren(source, twin, DEFAULT_SVG_STYLE, sheet);
-    sheet.defs.append(twin);
+    const clone = shallowClone(source);
+    clone.id = id;
+    copyChildren(source, clone, DEFAULT_SVG_STYLE, sheet);
+    sheet.defs.append(clone);
   }
 }

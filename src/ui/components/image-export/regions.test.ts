@@ -3,7 +3,7 @@ import { arrangeRegions, type RegionBox } from './regions.ts';
 
 const places = (boxes: readonly RegionBox[]) => arrangeRegions(boxes).map(({ piece, x, y }) => [piece, x, y]);
 
-test('on the wide screen the stage stands over the middle, and the rows of timeline and logs stay in line', () => {
+test('centers the cluster view above the timeline and the logs, whose rows stay aligned', () => {
   const stage: RegionBox = { piece: 'stage', left: 0, top: 80, width: 1020, height: 496 };
   const timeline: RegionBox = { piece: 'timeline', left: 0, top: 628, width: 1020, height: 272 };
   const logs: RegionBox = { piece: 'logs', left: 1020, top: 576, width: 420, height: 299 };
@@ -14,7 +14,7 @@ test('on the wide screen the stage stands over the middle, and the rows of timel
   ]);
 });
 
-test('on a phone all stand one below the other', () => {
+test('stacks all views on a phone', () => {
   const stage: RegionBox = { piece: 'stage', left: 0, top: 84, width: 390, height: 336 };
   const timeline: RegionBox = { piece: 'timeline', left: 0, top: 420, width: 390, height: 166 };
   expect(places([stage, timeline])).toEqual([
@@ -23,11 +23,11 @@ test('on a phone all stand one below the other', () => {
   ]);
 });
 
-test('one view is the whole picture', () => {
+test('places a single view at the origin', () => {
   expect(places([{ piece: 'logs', left: 1020, top: 576, width: 420, height: 299 }])).toEqual([['logs', 0, 0]]);
 });
 
-test('logs without the timeline take the ids of its rows along', () => {
+test('places the timeline’s server labels next to the logs when only the logs are exported', () => {
   const heads: RegionBox = { piece: 'heads', left: 0, top: 628, width: 96, height: 248 };
   const logs: RegionBox = { piece: 'logs', left: 1020, top: 576, width: 420, height: 299 };
   expect(places([heads, logs])).toEqual([

@@ -1,12 +1,15 @@
-/** What pictures are made of, and where it stands in them. */
+/** Finds the regions of the page that can be exported, and arranges them in an image. */
 
-/** Views: each marks itself with `data-picture`. */
+/** The views that can be exported. Each marks its root element with `data-picture`. */
 const PARTS = ['stage', 'spaceTime', 'timeline', 'logs'] as const;
 type Part = (typeof PARTS)[number];
-/** The servers' ids beside the timeline: logs that share its rows have none of their own. */
+/**
+ * 'heads' is the column of server labels next to the timeline. Logs that share the timeline's rows have no labels of
+ * their own.
+ */
 export type ExportRegion = Part | 'heads';
 
-/** A part, or all that are on the screen. */
+/** One view, or all views that are on the screen. */
 export type ExportSubject = Part | 'all';
 
 export function findRegion(part: ExportRegion): HTMLElement | null {
@@ -14,16 +17,16 @@ export function findRegion(part: ExportRegion): HTMLElement | null {
   return element && element.getBoundingClientRect().height > 0 ? element : null;
 }
 
-/** What there is to choose from now: each part that is on the screen, and all of them where there are several. */
+/** Returns each view that is currently on the screen, plus 'all' if there are several. */
 export function availableSubjects(): readonly ExportSubject[] {
   const parts = PARTS.filter((part) => findRegion(part) !== null);
   return parts.length > 1 ? [...parts, 'all'] : parts;
 }
 
-/** What a motif is made of, as far as it is on the screen. */
-export function regionsOf(motif: ExportSubject): readonly ExportRegion[] {
-  const heads = motif === 'logs' && findRegion('logs')?.dataset['alone'] === undefined;
-  const pieces: readonly ExportRegion[] = motif === 'all' ? PARTS : heads ? ['heads', motif] : [motif];
+/** Returns the visible regions that make up a subject. */
+export function regionsOf(subject: ExportSubject): readonly ExportRegion[] {
+  const needsLabels = subject === 'logs' && findRegion('logs')?.dataset['alone'] === undefined;
+  const pieces: readonly ExportRegion[] = subject === 'all' ? PARTS : needsLabels ? ['heads', subject] : [subject];
   return pieces.filter((piece) => findRegion(piece) !== null);
 }
 
@@ -37,34 +40,39 @@ export interface RegionBox {
 interface Placed {
   readonly x: number;
   readonly y: number;
-  /** Nothing stands beside it. */
+  /** Whether the region has its row of the image to itself. */
   readonly alone: boolean;
 }
 
-const BETWEEN = 12;
+const GAP = 12;
 
 /**
- * One below the other, in the middle. Logs that share their rows with the timeline beside them keep them; the side
- * panel and the transport leave no gap.
+ * Stacks the regions and centers them. Logs that are next to the timeline on the screen stay next to it, with their
+ * rows aligned. The side panel and the playback controls leave no gap in the image.
  */
-export function arrangeRegions<Some extends RegionBox>(boxes: readonly Some[]): readonly (Some & Placed)[] {
+export function arrangeRegions<Box extends RegionBox>(boxes: readonly Box[]): readonly (Box & Placed)[] {
   const logs = boxes.find(({ piece }) => piece === 'logs');
   const rows = boxes.find(({ piece }) => piece === 'timeline' || piece === 'heads');
-  const dock = rows && logs && logs.left >= rows.left + rows.width - 1 ? [rows, logs] : [];
-  const top = Math.min(...dock.map((box) => box.top));
-  const widest = Math.max(total(dock), ...boxes.map(({ width }) => width));
+  const sideBySide = rows && logs && logs.left >= rows.left + rows.width - 1 ? [rows, logs] : [];
+  const top = Math.min(...sideBySide.map((box) => box.top));
+  const widest = Math.max(totalWidth(sideBySide), ...boxes.map(({ width }) => width));
   let y = 0;
   const above = boxes
-    .filter((box) => !dock.includes(box))
+    .filter((box) => !sideBySide.includes(box))
     .map((box) => {
       const placed = { ...box, x: (widest - box.width) / 2, y, alone: true };
-      y += box.height + BETWEEN;
+      y += box.height + GAP;
       return placed;
     });
   return [
     ...above,
-    ...dock.map((box, i) => ({ ...box, x: total(dock.slice(0, i)), y: y + box.top - top, alone: false })),
+    ...sideBySide.map((box, i) => ({
+      ...box,
+      x: totalWidth(sideBySide.slice(0, i)),
+      y: y + box.top - top,
+      alone: false,
+    })),
   ];
 }
 
-const total = (boxes: readonly RegionBox[]): number => boxes.reduce((sum, { width }) => sum + width, 0);
+const totalWidth = (boxes: readonly RegionBox[]): number => boxes.reduce((sum, { width }) => sum + width, 0);

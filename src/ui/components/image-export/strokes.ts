@@ -1,28 +1,30 @@
-/** Strokes as every program draws them: only browsers know `pathLength`, and strokes that do not grow with their drawing. */
+/**
+ * Rewrites a stroke in plain units, because only browsers support `pathLength` and `vector-effect: non-scaling-stroke`.
+ */
 import { roundCoordinate } from './svg.ts';
 
-export function plainStroke(element: SVGElement, style: CSSStyleDeclaration, twin: SVGElement): void {
+export function plainStroke(element: SVGElement, style: CSSStyleDeclaration, clone: SVGElement): void {
   if (!(element instanceof SVGGeometryElement)) return;
-  twin.removeAttribute('pathLength');
+  clone.removeAttribute('pathLength');
   const [along, across] = unitsOf(element, style);
   if (along === 1 && across === 1) return;
-  twin.setAttribute('stroke-width', times(style.strokeWidth, across));
+  clone.setAttribute('stroke-width', scaleLengths(style.strokeWidth, across));
   if (style.strokeDasharray === 'none') return;
-  twin.setAttribute('stroke-dasharray', times(style.strokeDasharray, along));
-  twin.setAttribute('stroke-dashoffset', times(style.strokeDashoffset, along));
+  clone.setAttribute('stroke-dasharray', scaleLengths(style.strokeDasharray, along));
+  clone.setAttribute('stroke-dashoffset', scaleLengths(style.strokeDashoffset, along));
 }
 
-/** What a dash's length and a stroke's width are counted in, in units of the drawing. */
+/** Returns the factors that convert dash lengths and the stroke width to the drawing's units. */
 function unitsOf(element: SVGGeometryElement, { vectorEffect }: CSSStyleDeclaration): readonly [number, number] {
   const units = element.pathLength.baseVal;
-  const each = units > 0 ? element.getTotalLength() / units : 1;
+  const unitLength = units > 0 ? element.getTotalLength() / units : 1;
   const matrix = vectorEffect === 'non-scaling-stroke' ? element.getScreenCTM() : null;
-  if (matrix === null) return [each, 1];
-  // Lines that are stretched lie along x.
+  if (matrix === null) return [unitLength, 1];
+  // This assumes that the line is horizontal, which is true of all our stretched lines.
   const { a, b, c, d } = matrix;
   const stretched = Math.hypot(a, b);
-  return stretched === 0 ? [1, 1] : [each / stretched, stretched / Math.abs(a * d - b * c)];
+  return stretched === 0 ? [1, 1] : [unitLength / stretched, stretched / Math.abs(a * d - b * c)];
 }
 
-const times = (lengths: string, factor: number): string =>
+const scaleLengths = (lengths: string, factor: number): string =>
   lengths.replace(/-?[\d.]+(px)?/g, (length) => String(roundCoordinate(Number.parseFloat(length) * factor)));

@@ -1,4 +1,7 @@
-/** Elements of a picture, made by hand, and their looks: outside of the page there is no style sheet. */
+/**
+ * Helpers that create the SVG elements of an exported image. Styles are written as attributes, because the image has no
+ * style sheet.
+ */
 export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
 export function createSvgElement<Name extends keyof SVGElementTagNameMap>(
@@ -11,7 +14,7 @@ export function createSvgElement<Name extends keyof SVGElementTagNameMap>(
   return element;
 }
 
-/** Hundredths of a pixel are as fine as anybody sees, and shorter. */
+/** Rounds to hundredths of a pixel, which looks the same and keeps the file small. */
 export const roundCoordinate = (value: number): number => Math.round(value * 100) / 100;
 
 export interface SvgRect {
@@ -21,18 +24,20 @@ export interface SvgRect {
   readonly height: number;
 }
 
-/** What a picture is drawn into: where its corner lies on the screen, and the definitions that it refers to. */
+/** The image that is being drawn: the screen position of its origin, and its `defs` element. */
 export interface SvgSheet {
   left: number;
   top: number;
   readonly defs: SVGDefsElement;
-  /** Ids of the page that were copied into `defs`. */
+  /** The ids of the page's elements that have already been copied into `defs`. */
   readonly known: Set<string>;
-  /** For ids of our own. */
+  /** A counter for generating unique ids. */
   count: number;
 }
 
-/** Of shapes, with their initial values in SVG; a fill is always said. All are inherited. */
+/**
+ * The inherited properties of shapes, with their initial values. `fill` has none here, so that it is always written.
+ */
 const INHERITED: Readonly<Record<string, string>> = {
   fill: '',
   'fill-opacity': '1',
@@ -45,76 +50,82 @@ const INHERITED: Readonly<Record<string, string>> = {
   'stroke-dasharray': 'none',
   'stroke-dashoffset': '0px',
 };
-const OWN: Readonly<Record<string, string>> = { opacity: '1' };
-const OF_TEXT: Readonly<Record<string, string>> = { 'text-anchor': 'start', 'text-decoration-line': 'none' };
+const NOT_INHERITED: Readonly<Record<string, string>> = { opacity: '1' };
+const TEXT_PROPERTIES: Readonly<Record<string, string>> = { 'text-anchor': 'start', 'text-decoration-line': 'none' };
 
 export type SvgStyle = Readonly<Record<string, string>>;
 export const DEFAULT_SVG_STYLE: SvgStyle = INHERITED;
 
-/** Writes what differs from the look around it; the answer is the look inside. */
-export function applyStyle(element: SVGElement, style: CSSStyleDeclaration, around: SvgStyle): SvgStyle {
+/**
+ * Writes the properties that differ from the inherited style, and returns the style that the element's children
+ * inherit.
+ */
+export function applyStyle(element: SVGElement, style: CSSStyleDeclaration, inherited: SvgStyle): SvgStyle {
   const inside: Record<string, string> = {};
   for (const name in INHERITED) {
     const value = (inside[name] = style.getPropertyValue(name));
-    if (value !== around[name]) element.setAttribute(name, plain(value));
+    if (value !== inherited[name]) element.setAttribute(name, toAttributeValue(value));
   }
-  for (const name in OWN) {
+  for (const name in NOT_INHERITED) {
     const value = style.getPropertyValue(name);
-    if (value !== OWN[name]) element.setAttribute(name, plain(value));
+    if (value !== NOT_INHERITED[name]) element.setAttribute(name, toAttributeValue(value));
   }
   if (element.tagName === 'text') applyTextStyle(element, style);
   return inside;
 }
 
-/** Letters: what the root of a picture does not say already. */
+/** Writes the text properties that the element doesn't inherit from the image's root. */
 export function applyTextStyle(element: SVGElement, style: CSSStyleDeclaration): void {
-  for (const name in OF_TEXT) {
+  for (const name in TEXT_PROPERTIES) {
     const value = style.getPropertyValue(name);
-    if (value !== OF_TEXT[name]) element.setAttribute(name.replace('-line', ''), value);
+    if (value !== TEXT_PROPERTIES[name]) element.setAttribute(name.replace('-line', ''), value);
   }
   if (isMono(style)) element.setAttribute('font-family', MONO_FONT_STACK);
-  element.setAttribute('font-size', plain(style.fontSize));
-  // Most programs know hundreds alone.
+  element.setAttribute('font-size', toAttributeValue(style.fontSize));
+  // Most programs support only font weights that are multiples of 100.
   const weight = Math.floor(Number(style.fontWeight) / 100) * 100;
   if (weight !== 400) element.setAttribute('font-weight', String(weight));
   if (style.fontVariantNumeric !== 'normal') element.setAttribute('font-variant', style.fontVariantNumeric);
 }
 
-/** Other programs have other fonts than the one in the file: the text keeps its width. */
+/** Fixes the width of a text, so that it still fits in programs that ignore the embedded font. */
 export function fixTextWidth(text: SVGElement, width: number): void {
   if (width <= 0) return;
   text.setAttribute('textLength', String(roundCoordinate(width)));
   text.setAttribute('lengthAdjust', 'spacingAndGlyphs');
 }
 
-/** Arial is about as wide, for programs that do not fit a text. */
+/**
+ * Arial is the first fallback because it has about the same width, which matters in programs that ignore `textLength`.
+ */
 export const UI_FONT_STACK = "'Atkinson Hyperlegible Next', Arial, Helvetica, sans-serif";
 export const MONO_FONT_STACK = "'Atkinson Hyperlegible Mono', ui-monospace, monospace";
 const isMono = (style: CSSStyleDeclaration) => style.fontFamily.includes('Mono');
 
-/** '5px, 4px' is '5, 4': attributes count in pixels anyway; a colour without its blanks. */
-function plain(value: string): string {
+/**
+ * Converts a computed CSS value to an attribute value. For example, '5px, 4px' becomes '5, 4', and colors become hex.
+ */
+function toAttributeValue(value: string): string {
   return toHexColor(value)
     .replace(/(\d)px/g, '$1')
     .replace(/url\("(#[^"]+)"\)/g, 'url($1)');
 }
 
-/** Every viewer knows '#10202b'. */
-export function toHexColor(colour: string): string {
-  const parts = /^rgb\((\d+), (\d+), (\d+)\)$/.exec(colour)?.slice(1);
-  return parts ? `#${parts.map((part) => Number(part).toString(16).padStart(2, '0')).join('')}` : colour;
+/** Converts `rgb(...)` to hex notation, which every viewer supports. Other values are returned unchanged. */
+export function toHexColor(color: string): string {
+  const parts = /^rgb\((\d+), (\d+), (\d+)\)$/.exec(color)?.slice(1);
+  return parts ? `#${parts.map((part) => Number(part).toString(16).padStart(2, '0')).join('')}` : color;
 }
 
-/** Nothing is to be seen of it: transparent in whatever notation. */
-export const isTransparent = (colour: string): boolean => colour === 'transparent' || /^rgba\(.*, 0\)$/.test(colour);
+export const isTransparent = (color: string): boolean => color === 'transparent' || /^rgba\(.*, 0\)$/.test(color);
 
-/** A colour of the tokens as it is now: while a picture is drawn, that of print. */
+/** Returns the current value of a color token. During an export, this is the light theme's value. */
 export const tokenColor = (token: string): string =>
   getComputedStyle(document.documentElement).getPropertyValue(token).trim();
 
 let canvas: CanvasRenderingContext2D | null = null;
 
-/** A text as the browser sets it; undefined where there is no canvas to try it on. */
+/** Measures text in the given font. Returns undefined if no canvas is available. */
 export function measureText(text: string, font: string): TextMetrics | undefined {
   canvas ??= document.createElement('canvas').getContext('2d');
   if (canvas) canvas.font = font;

@@ -1,15 +1,15 @@
 import { useStore, type State } from '../../store/index.ts';
 
-/** Resolves when the cluster is there to be seen: what it can do without is loaded from then on. */
+/** Resolves once the cluster has been rendered. Code that the first paint doesn't need is loaded after that. */
 export function afterFirstPaint(): Promise<void> {
   return new Promise((resolve) => {
-    const isThere = ({ phase }: State) => phase !== 'loading';
-    const drawn = () => void setTimeout(resolve);
-    if (isThere(useStore.getState())) return drawn();
-    const leave = useStore.subscribe((state) => {
-      if (!isThere(state)) return;
-      leave();
-      drawn();
+    const isLoaded = ({ phase }: State) => phase !== 'loading';
+    const resolveAfterRender = () => void setTimeout(resolve);
+    if (isLoaded(useStore.getState())) return resolveAfterRender();
+    const unsubscribe = useStore.subscribe((state) => {
+      if (!isLoaded(state)) return;
+      unsubscribe();
+      resolveAfterRender();
     });
   });
 }

@@ -21,31 +21,35 @@ export interface MembershipChangeAssessment {
   readonly text: string;
 }
 
-/** `size`: so many servers there are; `atOnce`: the rule is off that lets one voter change at a time. */
+/**
+ * Describes how a membership change would proceed, or why it is invalid. `size` is the number of existing servers, and
+ * `skipsJointConsensus` is set if the majority overlap requirement is turned off.
+ */
 export function assessMembershipChange(
   before: PlannedConfiguration,
   wanted: PlannedConfiguration,
   size: number,
-  atOnce: boolean,
+  skipsJointConsensus: boolean,
 ): MembershipChangeAssessment {
-  const refused = (text: string): MembershipChangeAssessment => ({ isPossible: false, text });
-  const strangers = [...wanted.voters, ...wanted.learners].filter((id) => id > size).sort((a, b) => a - b);
-  const gap = strangers.findIndex((id, i) => id !== size + 1 + i);
-  if (wanted.voters.length === 0) return refused(assessmentText.noVoters);
-  if (gap >= 0) return refused(assessmentText.gap(serverNames([strangers[gap]!]), serverNames([size + 1 + gap])));
-  const come = wanted.voters.filter((id) => !before.voters.includes(id));
-  const changing = come.length + before.voters.filter((id) => !wanted.voters.includes(id)).length;
-  if (changing === 0 && String(before.learners) === String(wanted.learners)) return refused(assessmentText.same);
+  const invalid = (text: string): MembershipChangeAssessment => ({ isPossible: false, text });
+  const newServers = [...wanted.voters, ...wanted.learners].filter((id) => id > size).sort((a, b) => a - b);
+  const gap = newServers.findIndex((id, i) => id !== size + 1 + i);
+  if (wanted.voters.length === 0) return invalid(assessmentText.noVoters);
+  if (gap >= 0) return invalid(assessmentText.gap(serverNames([newServers[gap]!]), serverNames([size + 1 + gap])));
+  const addedVoters = wanted.voters.filter((id) => !before.voters.includes(id));
+  const changedVoterCount = addedVoters.length + before.voters.filter((id) => !wanted.voters.includes(id)).length;
+  if (changedVoterCount === 0 && String(before.learners) === String(wanted.learners))
+    return invalid(assessmentText.same);
   const steps =
-    changing === 0
+    changedVoterCount === 0
       ? assessmentText.learners
-      : changing === 1
+      : changedVoterCount === 1
         ? assessmentText.one
-        : atOnce
+        : skipsJointConsensus
           ? assessmentText.unsafe
           : assessmentText.joint(serversText(before.voters), serversText(wanted.voters));
   return {
     isPossible: true,
-    text: steps + (come.length > 0 ? assessmentText.catchUp(serverNames(come)) : ''),
+    text: steps + (addedVoters.length > 0 ? assessmentText.catchUp(serverNames(addedVoters)) : ''),
   };
 }

@@ -1,28 +1,28 @@
-/** The members as the reader wants them. */
+/** Helpers for editing the configuration that the user wants to change to. */
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { State } from '../../store/index.ts';
 
 export type MemberKind = 'voter' | 'learner' | 'none';
 export type PlannedConfiguration = Pick<Configuration, 'voters' | 'learners'>;
 
-/** Who the members will be when all that the leader has been asked for is done. */
+/** Returns the configuration that will apply once all membership changes requested from the leader are complete. */
 export const plannedConfiguration = ({ now, change }: State['members']): PlannedConfiguration =>
   change?.wanted.at(-1) ?? now;
 
 export const memberKindOf = ({ voters, learners }: PlannedConfiguration, id: number): MemberKind =>
   voters.includes(id) ? 'voter' : learners.includes(id) ? 'learner' : 'none';
 
-/** With a server in another place. */
+/** Returns a copy of the configuration in which the server is a voter, a learner or not a member. */
 export function withMemberKind(
   { voters, learners }: PlannedConfiguration,
   id: number,
-  place: MemberKind,
+  kind: MemberKind,
 ): PlannedConfiguration {
-  const put = (ids: readonly number[], where: MemberKind) =>
-    [...ids.filter((one) => one !== id), ...(place === where ? [id] : [])].sort((a, b) => a - b);
-  return { voters: put(voters, 'voter'), learners: put(learners, 'learner') };
+  const updateList = (ids: readonly number[], listKind: MemberKind) =>
+    [...ids.filter((other) => other !== id), ...(kind === listKind ? [id] : [])].sort((a, b) => a - b);
+  return { voters: updateList(voters, 'voter'), learners: updateList(learners, 'learner') };
 }
 
-/** Whoever votes leaves, whoever does not becomes a voter. */
+/** Removes the server if it is a voter, and otherwise makes it a voter. */
 export const toggleVoter = (members: PlannedConfiguration, server: number): PlannedConfiguration =>
   withMemberKind(members, server, memberKindOf(members, server) === 'voter' ? 'none' : 'voter');

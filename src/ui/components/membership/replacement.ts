@@ -1,52 +1,57 @@
-/** MC-14: how far the replacement of a server is that was asked for last. */
+/** The progress of the most recently requested server replacement (MC-14). */
 import type { State } from '../../store/index.ts';
 
 export interface ServerReplacement {
   readonly old: number;
   readonly fresh: number;
   readonly step: ReplacementStep;
-  /** Who leads now has not been asked for what is left: the leader before crashed, or has given up. */
+  /**
+   * Whether no leader is carrying out the remaining steps, because the leader that got the request crashed or gave up.
+   */
   readonly isDropped: boolean;
 }
-/** What it is at: the new server gets the log, becomes a member, then the old one leaves. */
+/** The current step: the new server catches up, then it joins, and then the old server is removed. */
 export type ReplacementStep = 'catchesUp' | 'joins' | 'leaves' | 'done';
 
-type Moment = Pick<State, 'run' | 'clock' | 'takenNow' | 'servers' | 'members'>;
+type ReplacementState = Pick<State, 'run' | 'clock' | 'takenNow' | 'servers' | 'members'>;
 
-/** Null while none was asked for, or something else since. */
-export function currentReplacement(moment: Moment): ServerReplacement | null {
-  const asked = lastAsked(moment);
-  if (asked === null) return null;
-  const { change, step } = moment.members;
-  const isMember = (id: number): boolean => moment.servers[id]?.standing !== 'none';
-  const at = (now: ReplacementStep): ServerReplacement => ({
-    ...asked,
+/** Returns null if no replacement has been requested, or if another membership change has been requested since. */
+export function currentReplacement(state: ReplacementState): ServerReplacement | null {
+  const request = lastRequest(state);
+  if (request === null) return null;
+  const { change, step } = state.members;
+  const isMember = (id: number): boolean => state.servers[id]?.standing !== 'none';
+  const atStep = (now: ReplacementStep): ServerReplacement => ({
+    ...request,
     step: now,
     isDropped: now !== 'done' && change === null && step === null,
   });
-  if (!isMember(asked.fresh)) return at('catchesUp');
-  if (isMember(asked.old)) return at(step?.now === 'new' ? 'joins' : 'leaves');
-  return at(step === null ? 'done' : 'leaves');
-}
-
-/** New servers are named in turn, so the acts before say how the new one is called. */
-function lastAsked({ run, clock, takenNow }: Moment): Pick<ServerReplacement, 'old' | 'fresh'> | null {
-  let size = run?.options.servers ?? 0;
-  let asked: Pick<ServerReplacement, 'old' | 'fresh'> | null = null;
-  for (const { at, after, name, args } of run?.commands ?? []) {
-    if (at > clock || (at === clock && after >= takenNow)) break;
-    if (name === 'replaceServer') asked = { old: Number(args.server), fresh: ++size };
-    if (name !== 'addServer' && name !== 'changeMembers') continue;
-    asked = null;
-    const wanted = [args.voters, args.learners].flatMap((ids) => (Array.isArray(ids) ? ids.map(Number) : []));
-    size = name === 'addServer' ? size + 1 : Math.max(size, ...wanted);
-  }
-  return asked;
+  if (!isMember(request.fresh)) return atStep('catchesUp');
+  if (isMember(request.old)) return atStep(step?.now === 'new' ? 'joins' : 'leaves');
+  return atStep(step === null ? 'done' : 'leaves');
 }
 
 /**
- * MC-12: servers that were removed and run on without knowing it. They hear no leader any more, and by their own log they
- * may stand for election.
+ * Finds the latest replacement command. New servers are numbered consecutively, so the earlier commands determine the
+ * new server's id.
+ */
+function lastRequest({ run, clock, takenNow }: ReplacementState): Pick<ServerReplacement, 'old' | 'fresh'> | null {
+  let size = run?.options.servers ?? 0;
+  let request: Pick<ServerReplacement, 'old' | 'fresh'> | null = null;
+  for (const { at, after, name, args } of run?.commands ?? []) {
+    if (at > clock || (at === clock && after >= takenNow)) break;
+    if (name === 'replaceServer') request = { old: Number(args.server), fresh: ++size };
+    if (name !== 'addServer' && name !== 'changeMembers') continue;
+    request = null;
+    const wanted = [args.voters, args.learners].flatMap((ids) => (Array.isArray(ids) ? ids.map(Number) : []));
+    size = name === 'addServer' ? size + 1 : Math.max(size, ...wanted);
+  }
+  return request;
+}
+
+/**
+ * Returns the running servers that were removed but don't know it (MC-12). They get no more heartbeats, and their own
+ * logs still list them as voters, so they may start elections.
  */
 export const unawareRemovedServers = ({ servers, members }: Pick<State, 'servers' | 'members'>): readonly number[] =>
   servers.flatMap((server) => {

@@ -2,16 +2,16 @@ import { type KeyboardEvent, type ReactNode, useRef } from 'react';
 import { nextCardIndex } from './card-navigation.ts';
 
 /**
- * Cards with arrows between them in the order of the page. A card is what has `data-card`, its name; one of them is the
- * tab stop. `onMove`: the focus has moved to it.
+ * Adds arrow key navigation to a list of cards. Each card has its name in `data-card`, and one card is the tab stop.
+ * `onMove` is called with the name of the card that received the focus.
  */
 export function CardList(props: { readonly onMove: (name: string) => void; readonly children: ReactNode }) {
   const list = useRef<HTMLDivElement>(null);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
     const cards = [...(list.current?.querySelectorAll<HTMLElement>('[data-card]') ?? [])];
-    const here = cards.indexOf(document.activeElement as HTMLElement);
-    const next = here < 0 ? null : nextCardIndex(event.key, here, cards.map(placeOf));
+    const current = cards.indexOf(document.activeElement as HTMLElement);
+    const next = current < 0 ? null : nextCardIndex(event.key, current, cards.map(positionOf));
     if (next === null) return;
     event.preventDefault();
     cards[next]!.focus();
@@ -24,7 +24,7 @@ export function CardList(props: { readonly onMove: (name: string) => void; reado
   );
 }
 
-function placeOf(element: HTMLElement): { readonly x: number; readonly y: number } {
+function positionOf(element: HTMLElement): { readonly x: number; readonly y: number } {
   const { left, top, width } = element.getBoundingClientRect();
   return { x: left + width / 2, y: top };
 }

@@ -7,16 +7,16 @@ import { isMac } from '../../hooks/use-copy.ts';
 import { pageText } from './text.ts';
 import styles from './OverlayPage.module.css';
 
-const toRun = () => actions.setPage('run');
-const toSearch = () => actions.openDialog('search');
+const backToRun = () => actions.setPage('run');
+const openSearch = () => actions.openDialog('search');
 
-/** A page over the run, which is kept as it is: a headline, what the page shows, and Escape leads back (design §7a). */
+/** A full-screen page with its own headline. It covers the run without changing it, and Escape returns to the run. */
 export function OverlayPage(props: {
   readonly title: string;
   readonly sentence: string;
-  /** Other pages, beside the way back. */
+  /** Links to other pages, shown next to the back button. */
   readonly navigation?: ReactNode;
-  /** True where Escape had something to stop, so that the page stays. It must not change. */
+  /** Returns true if it handled Escape, in which case the page stays open. The function's identity must be stable. */
   readonly onEscape?: () => boolean;
   readonly children: ReactNode;
 }) {
@@ -25,7 +25,7 @@ export function OverlayPage(props: {
   useEffect(() => {
     const element = dialog.current!;
     element.showModal();
-    // A key that finds the focus nowhere belongs to what lies on top, never to what is hidden.
+    // If no dialog or popover has the focus, keep the key away from the hidden run and move the focus to this page.
     const listen = (event: globalThis.KeyboardEvent) => {
       if (event.target instanceof Element && event.target.closest('dialog, [popover]')) return;
       event.stopPropagation();
@@ -40,14 +40,14 @@ export function OverlayPage(props: {
     };
   }, [onEscape]);
   const onKeyDown = (event: KeyboardEvent) => {
-    // Escape is the dialog's; whoever has another use for it has stopped it. Keys of the run below mean nothing here.
+    // The run's shortcuts don't apply on this page. A child that needs Escape for itself has already stopped the event.
     event.stopPropagation();
-    // On a Mac, Ctrl + K is the text field's own.
+    // On a Mac, Ctrl + K is a text editing shortcut.
     const isSearch = event.key.toLowerCase() === 'k' && (isMac() ? event.metaKey : event.ctrlKey) && !event.altKey;
     if (event.key !== 'Escape' && !isSearch) return;
     event.preventDefault();
-    if (isSearch) toSearch();
-    else if (!onEscape?.()) toRun();
+    if (isSearch) openSearch();
+    else if (!onEscape?.()) backToRun();
   };
   return (
     <dialog
@@ -56,7 +56,7 @@ export function OverlayPage(props: {
       aria-label={title}
       tabIndex={-1}
       onKeyDown={onKeyDown}
-      onClose={({ currentTarget }) => !currentTarget.open && toRun()}
+      onClose={({ currentTarget }) => !currentTarget.open && backToRun()}
     >
       <header className={headline.headline}>
         <span className={headline.mark}>
@@ -64,11 +64,11 @@ export function OverlayPage(props: {
         </span>
         <HeadlineSentences text={title} support={sentence} />
         <div className={headline.navigation}>
-          <IconButton label={pageText.searchAll} tip={pageText.searchTip(isMac())} look="headline" onClick={toSearch}>
+          <IconButton label={pageText.searchAll} tip={pageText.searchTip(isMac())} look="headline" onClick={openSearch}>
             <icons.Search />
           </IconButton>
           {navigation}
-          <Button look="headline" className={headline.strong} onClick={toRun} aria-label={pageText.back}>
+          <Button look="headline" className={headline.strong} onClick={backToRun} aria-label={pageText.back}>
             <span className={styles.long}>{pageText.back}</span>
             <span className={styles.short}>{pageText.backShort}</span>
             <kbd className={styles.key}>Esc</kbd>
@@ -80,19 +80,22 @@ export function OverlayPage(props: {
   );
 }
 
-/** What was asked for once it is there: undefined until then, null when it did not come. `ask` must not change. */
-export function useLoaded<Answer>(
-  ask: () => Promise<Answer>,
-): readonly [answer: Answer | null | undefined, again: () => void] {
-  const [answer, setAnswer] = useState<Answer | null | undefined>(undefined);
-  const again = useCallback(() => {
-    ask().then(setAnswer, () => setAnswer(null));
-  }, [ask]);
-  useEffect(again, [again]);
-  return [answer, again];
+/**
+ * Calls `load` and returns its result, along with a function that retries. The result is undefined while loading, and
+ * null if loading failed. The identity of `load` must be stable.
+ */
+export function useLoaded<Result>(
+  load: () => Promise<Result>,
+): readonly [answer: Result | null | undefined, again: () => void] {
+  const [result, setResult] = useState<Result | null | undefined>(undefined);
+  const retry = useCallback(() => {
+    load().then(setResult, () => setResult(null));
+  }, [load]);
+  useEffect(retry, [retry]);
+  return [result, retry];
 }
 
-/** While a page waits for its content, and when that did not come. */
+/** The message that a page shows while its content loads, with a retry button if loading failed. */
 export function PageLoadStatus(props: {
   readonly text: string;
   readonly failed: boolean;

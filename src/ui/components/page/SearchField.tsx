@@ -1,4 +1,4 @@
-/** Where words to look for are typed, and the marks where they were found; `text-search.ts` finds them. */
+/** The search field, and text with highlighted matches. The matching itself is in `text-search.ts`. */
 import type { ComponentProps, RefObject } from 'react';
 import { icons } from '../../kit/controls/index.ts';
 import { CONFIGURATION_SUBSCRIPT, SubscriptText } from '../text/SubscriptText.tsx';
@@ -12,11 +12,10 @@ interface Props extends Omit<ComponentProps<'input'>, 'onChange' | 'value' | 're
   readonly field: RefObject<HTMLInputElement | null>;
   readonly text: string;
   readonly onSearch: (text: string) => void;
-  /** The key that leads here. */
+  /** The keyboard shortcut that focuses the field, or '' for none. */
   readonly hint?: string;
 }
 
-/** Words to look for. */
 export function SearchField({ field, text, onSearch, hint = '/', ...input }: Props) {
   return (
     <label className={styles.search}>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 
-/** One of the things that a shelf has to choose from. `count`: at its right, how many there are. */
+/** One selectable category in a page's sidebar, with its number of items on the right. */
 export function SidebarRow(props: {
   readonly title: string;
   readonly count: ReactNode;

@@ -1,4 +1,4 @@
-/** What an opened card is made of. */
+/** Components for the details of a selected card. */
 import { useRef } from 'react';
 import { Button, cx } from '../../kit/controls/index.ts';
 import { actions } from '../../store/index.ts';
@@ -8,7 +8,7 @@ import { SubscriptText } from '../text/SubscriptText.tsx';
 import { pageText } from './text.ts';
 import styles from './card-details.module.css';
 
-/** A term of a list and what is said of it. */
+/** One term of a description list, with its description. */
 export function Fact({ term, text }: { readonly term: string; readonly text: string }) {
   return (
     <>
@@ -20,35 +20,38 @@ export function Fact({ term, text }: { readonly term: string; readonly text: str
   );
 }
 
-/** A readable link, by what stands behind its `#`; where the clipboard refuses, the link itself, selected. */
+/**
+ * A button that copies a link whose fragment is `to`. If the clipboard is unavailable, the link appears in a selected
+ * text field instead.
+ */
 export function CopyLink({ to, name }: { readonly to: string; readonly name: string }) {
   const field = useRef<HTMLInputElement>(null);
   const { copied, copy } = useCopy(field);
   const link = `${actions.getShareBaseUrl()}#${to}`;
-  const refused = copied === 'refused';
+  const copyFailed = copied === 'refused';
   return (
     <>
       <Button onClick={() => void copy(link)}>{pageText.copyLink}</Button>
       <p role="status" className={styles.said}>
         {copied === 'yes' && pageText.copied}
-        {refused && pageText.copyByHand(isMac())}
+        {copyFailed && pageText.copyByHand(isMac())}
       </p>
       <input
         ref={field}
-        className={cx(styles.link, !refused && 'visually-hidden')}
-        tabIndex={refused ? 0 : -1}
+        className={cx(styles.link, !copyFailed && 'visually-hidden')}
+        tabIndex={copyFailed ? 0 : -1}
         readOnly
         value={link}
         aria-label={name}
-        aria-hidden={!refused}
+        aria-hidden={!copyFailed}
       />
     </>
   );
 }
 
 /**
- * For whoever teaches it. A reader who folds it finds the next one folded too. `shown`: open for whoever has neither
- * opened nor folded one, so not where it would tell a student the answers.
+ * A collapsible note for teachers. The user's choice to expand or collapse it carries over to other notes. `shown` sets
+ * whether it is expanded by default, so pass false if the note gives away answers.
  */
 export function TeacherNote({ text, shown = true }: { readonly text: string; readonly shown?: boolean }) {
   return (

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
 import { nextCardIndex } from './card-navigation.ts';
 
-// 0 1
-// 2 3   and, a pack below,   4
-const places = [
+// Cards 0 to 3 form a 2×2 grid. Card 4 is in a separate group below, in the left column.
+const positions = [
   { x: 100, y: 0 },
   { x: 300, y: 0 },
   { x: 100, y: 250 },
@@ -26,6 +25,6 @@ test.each([
   ['Home', 3, 0],
   ['End', 0, 4],
   ['x', 0, null],
-])('%s from card %i leads to %o', (key, here, there) => {
-  expect(nextCardIndex(key, here, places)).toBe(there);
+])('%s moves from card %i to %o', (key, from, expected) => {
+  expect(nextCardIndex(key, from, positions)).toBe(expected);
 });

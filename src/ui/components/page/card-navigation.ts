@@ -1,34 +1,37 @@
-/** Arrows among things that lie in rows. */
-interface Place {
+/** Arrow key navigation among cards that are laid out in rows. */
+interface Position {
   readonly x: number;
   readonly y: number;
 }
 
-/** Where a key leads from the place `here`: the next one in reading order, or the nearest of the row above or below. */
-export function nextCardIndex(key: string, here: number, places: readonly Place[]): number | null {
-  const from = places[here]!;
+/**
+ * Returns the index of the card that a key moves to, or null if the focus stays. Left and Right follow reading order,
+ * and Up and Down choose the nearest card in the adjacent row.
+ */
+export function nextCardIndex(key: string, current: number, positions: readonly Position[]): number | null {
+  const from = positions[current]!;
   switch (key) {
     case 'ArrowRight':
-      return here + 1 < places.length ? here + 1 : null;
+      return current + 1 < positions.length ? current + 1 : null;
     case 'ArrowLeft':
-      return here > 0 ? here - 1 : null;
+      return current > 0 ? current - 1 : null;
     case 'ArrowDown':
-      return nearestInRow(Math.min(...places.filter(({ y }) => y > from.y + 1).map(({ y }) => y)));
+      return nearestInRow(Math.min(...positions.filter(({ y }) => y > from.y + 1).map(({ y }) => y)));
     case 'ArrowUp':
-      return nearestInRow(Math.max(...places.filter(({ y }) => y < from.y - 1).map(({ y }) => y)));
+      return nearestInRow(Math.max(...positions.filter(({ y }) => y < from.y - 1).map(({ y }) => y)));
     case 'Home':
       return 0;
     case 'End':
-      return places.length - 1;
+      return positions.length - 1;
     default:
       return null;
   }
 
   function nearestInRow(y: number): number | null {
     let best: number | null = null;
-    places.forEach((place, i) => {
-      const isNearer = best === null || Math.abs(place.x - from.x) < Math.abs(places[best]!.x - from.x);
-      if (Math.abs(place.y - y) <= 1 && isNearer) best = i;
+    positions.forEach((position, i) => {
+      const isNearer = best === null || Math.abs(position.x - from.x) < Math.abs(positions[best]!.x - from.x);
+      if (Math.abs(position.y - y) <= 1 && isNearer) best = i;
     });
     return best;
   }

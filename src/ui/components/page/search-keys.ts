@@ -1,15 +1,15 @@
-/** Keys of a page with a search field above its cards. */
+/** Keyboard handling for a page that has a search field above its cards. */
 import type { KeyboardEvent, RefObject } from 'react';
 
 interface Search {
   readonly field: RefObject<HTMLInputElement | null>;
-  /** What Escape does first; null: it leads back to the run. */
+  /** Returns the action for Escape, or null to let Escape close the page. */
   readonly escape: (inField: boolean) => (() => void) | null;
-  /** From the field to what was found. */
+  /** Moves the focus from the field to the first result. */
   readonly toFound: () => void;
 }
 
-/** Escape goes back by one, `/` leads to the field, Down and Enter from there to the first card that was found. */
+/** Escape goes back one level, `/` focuses the field, and Down or Enter moves from the field to the first result. */
 export function handleSearchKey(event: KeyboardEvent, { field, escape, toFound }: Search): void {
   const inField = event.target === field.current;
   const back = event.key === 'Escape' ? escape(inField) : null;

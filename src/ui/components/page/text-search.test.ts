@@ -8,17 +8,17 @@ import {
   searchTermsOf,
 } from './text-search.ts';
 
-test('a text is cut where words stand, whatever their case, and loses nothing', () => {
+test('splits text at matches regardless of case, without losing characters', () => {
   const pieces = splitAtMatches('A majority, a Majority.', searchTermsOf('majority'));
   expect(pieces.map(({ text, hit }) => (hit ? `[${text}]` : text)).join('')).toBe('A [majority], a [Majority].');
 });
 
-test('what means something to a pattern is looked for as it was typed', () => {
+test('treats regular expression characters literally', () => {
   const pieces = splitAtMatches('enough (or so).', searchTermsOf('(or .'));
   expect(pieces.filter(({ hit }) => hit).map(({ text }) => text)).toEqual(['(or', '.']);
 });
 
-describe('a word is found', () => {
+describe('matching search terms', () => {
   test.each([
     ['quorums', 'A quorum decides.'],
     ['majority', 'Any two majorities overlap.'],
@@ -31,16 +31,16 @@ describe('a word is found', () => {
     ["leader's", 'a leader’s log'],
     ['5.4', '§5.4.2'],
     ['major', 'A majority.'],
-  ])('%o in %o', (typed, text) => expect(containsAllTerms([text], searchTermsOf(typed))).toBe(true));
+  ])('finds %o in %o', (typed, text) => expect(containsAllTerms([text], searchTermsOf(typed))).toBe(true));
   test.each([
     ['lease', 'Release the message.'],
     ['cap', 'A landscape.'],
     ['CM-2', 'CM-1'],
     ['vote majority', 'A vote.'],
-  ])('%o not in %o', (typed, text) => expect(containsAllTerms([text], searchTermsOf(typed))).toBe(false));
+  ])('does not find %o in %o', (typed, text) => expect(containsAllTerms([text], searchTermsOf(typed))).toBe(false));
 });
 
-test('a name is the same however it is written, and no other', () => {
+test('matches a whole phrase or its beginning, ignoring case, hyphens and plurals', () => {
   expect(isSamePhrase('Split vote', searchTermsOf('split-votes'))).toBe(true);
   expect(isSamePhrase('Split vote', searchTermsOf('split'))).toBe(false);
   expect(startsWithTerms('Split vote', searchTermsOf('split vo'))).toBe(true);

@@ -1,41 +1,44 @@
-/** Looking for words: what was typed, whether a text has it, and where it stands there. */
+/** Text search: splits a query into terms, tests whether a text matches, and locates the matches. */
 
-/** What was typed, word by word, in small letters. */
+/** Splits a query into lowercase words. */
 export const searchTermsOf = (text: string): readonly string[] => text.toLowerCase().split(/\s+/).filter(Boolean);
 
-/** Every word is found somewhere in these. */
+/** Whether every term occurs in at least one of the texts. */
 export function containsAllTerms(texts: readonly string[], terms: readonly string[]): boolean {
-  const said = texts.join('\n');
-  return terms.every((term) => compiled(patternOf(term)).test(said));
+  const joined = texts.join('\n');
+  return terms.every((term) => compiled(patternOf(term)).test(joined));
 }
 
-/** A text cut where the words begin and end. */
+/** Splits a text into pieces that alternate between matches and other text. */
 export function splitAtMatches(
   text: string,
   terms: readonly string[],
 ): readonly { readonly text: string; readonly hit: boolean }[] {
   if (terms.length === 0) return [{ text, hit: false }];
-  // Split by a group that is captured: hits stand at odd places.
+  // Splitting at a capturing group puts the matches at the odd positions.
   return text
     .split(new RegExp(`(${terms.map(patternOf).join('|')})`, 'gu'))
     .map((piece, i) => ({ text: piece, hit: i % 2 === 1 }))
     .filter((piece) => piece.text !== '');
 }
 
-/** The same words in the same order, one name of a thing: "up to date" is "Up-to-date", and "quorums" is "quorum". */
-export const isSamePhrase = (text: string, terms: readonly string[]): boolean => isLike(text, terms, '^', '$');
+/**
+ * Whether the terms match the whole text, in order. For example, "up to date" matches "Up-to-date", and "quorums"
+ * matches "quorum".
+ */
+export const isSamePhrase = (text: string, terms: readonly string[]): boolean => matchesPhrase(text, terms, '^', '$');
 
-/** The text begins with these words, the last of which may not be finished. */
-export const startsWithTerms = (text: string, terms: readonly string[]): boolean => isLike(text, terms, '^', '');
+/** Whether the text starts with the terms. The last term may be an incomplete word. */
+export const startsWithTerms = (text: string, terms: readonly string[]): boolean => matchesPhrase(text, terms, '^', '');
 
-/** The same, and all of them are whole. */
+/** Whether the text starts with the terms, as complete words. */
 export const startsWithWholeTerms = (text: string, terms: readonly string[]): boolean =>
-  isLike(text, terms, '^', '(?![\\p{L}\\p{N}])');
+  matchesPhrase(text, terms, '^', '(?![\\p{L}\\p{N}])');
 
-const isLike = (text: string, terms: readonly string[], from: string, to: string): boolean =>
+const matchesPhrase = (text: string, terms: readonly string[], from: string, to: string): boolean =>
   terms.length > 0 && compiled(from + terms.map(patternOf).join('[\\s‐‑-]+') + to).test(text);
 
-/** A search asks hundreds of texts for the same words. */
+/** Compiled patterns are cached, because one search tests hundreds of texts for the same terms. */
 const patterns = new Map<string, RegExp>();
 function compiled(pattern: string): RegExp {
   const known = patterns.get(pattern) ?? new RegExp(pattern, 'u');
@@ -44,20 +47,21 @@ function compiled(pattern: string): RegExp {
 }
 
 /**
- * A word is found where a word begins, also within `commitIndex`: "lease" is not in "release". Capitals, hyphens, the
- * kind of apostrophe, singular and plural make no difference.
+ * Builds the pattern for a term. A term matches only at the start of a word or of a camelCase part, so "index" is found
+ * in `commitIndex`, but "lease" isn't found in "release". Case, hyphens, apostrophe style and plural endings are
+ * ignored.
  */
 function patternOf(term: string): string {
-  const [stem, ending] = withoutNumber(term);
+  const [stem, ending] = splitPluralEnding(term);
   const [first = '', ...rest] = [...stem];
-  const begins = /[\p{L}\p{N}]/u.test(first)
-    ? `(?:(?<![\\p{L}\\p{N}])${anyCase(first)}|(?<=\\p{Ll})${literally(first.toUpperCase())})`
+  const wordStart = /[\p{L}\p{N}]/u.test(first)
+    ? `(?:(?<![\\p{L}\\p{N}])${anyCase(first)}|(?<=\\p{Ll})${escapeRegExp(first.toUpperCase())})`
     : anyCase(first);
-  return begins + rest.map(anyCase).join('') + ending;
+  return wordStart + rest.map(anyCase).join('') + ending;
 }
 
-/** A word without what says one or many, and the endings that may stand there. */
-function withoutNumber(word: string): readonly [stem: string, ending: string] {
+/** Splits a word into its stem and a pattern that matches its singular and plural endings. */
+function splitPluralEnding(word: string): readonly [stem: string, ending: string] {
   if (/[^aeiou\W]ies$/.test(word)) return [word.slice(0, -3), '(?:y|ies)'];
   if (/\w[^aeiou\W]y$/.test(word)) return [word.slice(0, -1), '(?:y|ies)'];
   if (/\w(s|x|z|ch|sh)es$/.test(word)) return [word.slice(0, -2), '(?:es?)?'];
@@ -69,7 +73,7 @@ function anyCase(letter: string): string {
   if (/[-‐‑]/.test(letter)) return '[\\s‐‑-]?';
   if (/['’]/.test(letter)) return "['’]";
   const capital = letter.toUpperCase();
-  return capital === letter ? literally(letter) : `[${letter}${capital}]`;
+  return capital === letter ? escapeRegExp(letter) : `[${letter}${capital}]`;
 }
 
-const literally = (letter: string): string => letter.replace(/[.*+?^${}()|[\]\\/]/, '\\$&');
+const escapeRegExp = (letter: string): string => letter.replace(/[.*+?^${}()|[\]\\/]/, '\\$&');

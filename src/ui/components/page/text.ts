@@ -13,7 +13,7 @@ export const pageText = {
   minutesName: (n: number) => pluralize(n, 'minute', 'minutes'),
   misconception: 'Common misconception',
   inFact: 'In fact',
-  done: (n: number, of: number) => `${n} of ${of} completed`,
+  done: (n: number, total: number) => `${n} of ${total} completed`,
   copyLink: 'Copy link',
   copied: 'Copied',
   copyByHand: manualCopyHint,

@@ -8,12 +8,12 @@ import styles from './AnswerVerdict.module.css';
 interface Props {
   readonly right: boolean;
   readonly label: string;
-  /** The label stands out from the text. */
+  /** Whether the label is bold. */
   readonly strong?: boolean;
   readonly text: string;
 }
 
-/** A tick or a cross with what it is about: "You said: S3". */
+/** A check mark or a cross, followed by a labeled answer such as "Your answer: S3". */
 export function AnswerVerdict({ right, label, strong = false, text }: Props) {
   return (
     <p className={styles.verdict} data-look={right ? 'right' : 'wrong'}>

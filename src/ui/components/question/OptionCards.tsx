@@ -6,14 +6,14 @@ import styles from './OptionCards.module.css';
 
 interface Props {
   readonly options: readonly AnswerOption[];
-  /** -1: none yet. */
+  /** The index of the chosen option, or -1 if there is none yet. */
   readonly chosen: number;
-  /** By letters, as a class has them on the wall; the keys are numbers all the same. */
+  /** Whether to label the options with letters, as a presentation does. The keyboard shortcuts are still numbers. */
   readonly lettered?: boolean;
   readonly onChoose: (option: number) => void;
 }
 
-/** Numbered answers, one of which is picked; their numbers are keys too. */
+/** Numbered options as radio buttons. Each number is also the option's keyboard shortcut. */
 export function OptionCards({ options, chosen, lettered = false, onChoose }: Props) {
   const name = useId();
   return (
@@ -34,7 +34,7 @@ export function OptionCards({ options, chosen, lettered = false, onChoose }: Pro
   );
 }
 
-/** Of what was seen: a press answers at once. */
+/** Options for a question about what the student just saw. A click submits the answer immediately. */
 export function OptionButtons({ options, onChoose }: Omit<Props, 'chosen' | 'lettered'>) {
   return (
     <ul className={styles.options} aria-label={questionText.options}>

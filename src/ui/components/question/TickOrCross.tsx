@@ -1,4 +1,4 @@
-/** Whether it is so: a tick or a cross, told by shape. `label` where no word stands beside it. */
+/** A check mark or a cross. Pass `label` if there is no text next to the icon. */
 export function TickOrCross({ right, label }: { readonly right: boolean; readonly label?: string }) {
   const named = label === undefined ? { 'aria-hidden': true } : { role: 'img', 'aria-label': label };
   return (

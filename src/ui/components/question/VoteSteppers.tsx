@@ -4,16 +4,16 @@ import cards from './OptionCards.module.css';
 import styles from './VoteSteppers.module.css';
 
 interface Props {
-  /** What the hands are raised for, by its short name: "1", "S3". */
+  /** The short label of each option, such as "1" or "S3". */
   readonly options: readonly string[];
   readonly hands: readonly number[];
   readonly onSet: (option: number, count: number) => void;
 }
 
-/** More hands than this are in no hall. */
+/** The highest vote count, which is more than any lecture hall holds. */
 const MAX_HANDS = 9999;
 
-/** A count for each option, tapped or typed. */
+/** Counters for a show of hands, one per option. Each has plus and minus buttons and accepts a typed number. */
 export function VoteSteppers({ options, hands, onSet }: Props) {
   const set = (option: number, count: number) => onSet(option, Math.max(0, Math.min(MAX_HANDS, count)));
   return (

@@ -1,4 +1,7 @@
-/** Answers as words, and which of the things on the picture may be one. Pure. */
+/**
+ * Pure functions that parse and format lesson answers, and find the items on the screen that can be chosen as an
+ * answer.
+ */
 import { chosenText } from '../../../content/lessons/poll-choices.ts';
 import { correctOptions, optionText, type WrongAnswerFeedback } from '../../../formats/multiple-choice.ts';
 import type { LessonAnswer, AnswerPrompt, LessonQuestion } from '../../../content/lessons/types.ts';
@@ -40,23 +43,29 @@ export const messageRefOf = ({ kind, from, to }: Pick<MessageInFlight, 'kind' | 
 export const isSameMessageRef = (a: AnswerMessageRef, b: AnswerMessageRef): boolean =>
   a.type === b.type && a.from === b.from && a.to === b.to;
 
-/** Of several that are meant by the same words the one that was sent first. */
+/** Finds the message that `ref` describes. If several messages match, returns the one that was sent first. */
 export function findMessage(messages: readonly MessageInFlight[], ref: AnswerMessageRef): MessageInFlight | undefined {
   return [...messages]
     .sort((a, b) => a.sentAt - b.sentAt || a.id - b.id)
-    .find((one) => isSameMessageRef(messageRefOf(one), ref));
+    .find((candidate) => isSameMessageRef(messageRefOf(candidate), ref));
 }
 
-/** What a click on a message may mean, each once, in the order of servers. */
+/**
+ * Returns the messages that can be chosen as an answer: one per type, sender and receiver, sorted by sender and then
+ * receiver.
+ */
 export function selectableMessages(messages: readonly MessageInFlight[]): readonly MessageInFlight[] {
-  const first = messages.filter((one) => findMessage(messages, messageRefOf(one)) === one);
+  const first = messages.filter((candidate) => findMessage(messages, messageRefOf(candidate)) === candidate);
   return first.sort((a, b) => a.from - b.from || a.to - b.to || a.id - b.id);
 }
 
-/** More entries than any lesson asks for. */
+/** This is longer than any log that a lesson asks for. */
 export const MAX_ANSWER_LOG_LENGTH = 12;
 
-/** "1 1 4", "114" where no term has two digits, and whatever else is typed, as terms. */
+/**
+ * Parses a typed log such as "1 1 4" into terms, ignoring other characters. With `oneDigit`, "114" gives the same
+ * result.
+ */
 export function parseLogAnswer(text: string, oneDigit: boolean): readonly number[] {
   const numbers = text.match(oneDigit ? /\d/g : /\d+/g) ?? [];
   return numbers.slice(0, MAX_ANSWER_LOG_LENGTH).map(Number);
@@ -64,12 +73,15 @@ export function parseLogAnswer(text: string, oneDigit: boolean): readonly number
 
 export const termsOfLogAnswer = (log: string): readonly number[] => log.trim().split(/\s+/).filter(Boolean).map(Number);
 
-/** Whether several servers may be clicked: also where one is right and some believe in several. */
+/**
+ * Whether the student can choose several servers. This is the case if the correct answer or an anticipated wrong answer
+ * has more than one.
+ */
 export function allowsSeveralServers({ right, wrong = [] }: Extract<AnswerPrompt, { kind: 'server' }>): boolean {
   return right.length > 1 || wrong.some(({ answer }) => [answer].flat().length > 1);
 }
 
-/** A chosen server joins or leaves the others; of one alone the newest counts. */
+/** Toggles a server in the draft answer. Unless `several` is set, the server replaces the previous choice. */
 export function toggleServerInAnswer(
   draft: LessonAnswer | null,
   server: number,
@@ -82,7 +94,6 @@ export function toggleServerInAnswer(
   return servers.length === 0 ? null : { kind: 'server', servers };
 }
 
-/** What was answered, as the reader would say it. */
 export function answerText(answer: LessonAnswer, { prompt }: LessonQuestion): string {
   switch (answer.kind) {
     case 'choice':

@@ -1,4 +1,4 @@
-/** What of the open lesson the views look at; each answer is the same object as long as nothing of it changed. */
+/** Selectors for the open lesson. Each returns the same object for as long as the selected data is unchanged. */
 import type { LessonStep, LessonHighlight } from '../../../content/lessons/types.ts';
 import type { OpenLesson, State } from '../../store/index.ts';
 
@@ -7,40 +7,51 @@ export const selectLessonPhase = (state: State) => state.lesson?.position.phase 
 
 export const currentLessonStep = ({ lesson, position }: OpenLesson): LessonStep => lesson.steps[position.step]!;
 
-/** How the step is best seen: as the step before where it says nothing of it. */
+/** Returns the view that the current step asks for. A step that names no view keeps the previous step's view. */
 export function preferredViewOf({ lesson, position }: OpenLesson): NonNullable<LessonStep['shows']> {
   return lesson.steps.slice(0, position.step + 1).findLast(({ shows }) => shows !== undefined)?.shows ?? 'timeline';
 }
 
-/** On the way to a question, while it is open and while the run decides it, nothing is told that would judge. */
-const UNDECIDED: ReadonlySet<string> = new Set(['asking', 'watching', 'observing', 'replaying']);
+/**
+ * The phases between asking a question and explaining its answer. Views hide verdicts during these phases, and while
+ * the run advances to a question.
+ */
+const QUESTION_PHASES: ReadonlySet<string> = new Set(['asking', 'watching', 'observing', 'replaying']);
 export const selectShowsVerdicts = ({ lesson }: State): boolean =>
   lesson?.position.phase === 'going'
     ? currentLessonStep(lesson).question === undefined
-    : !UNDECIDED.has(lesson?.position.phase ?? '');
+    : !QUESTION_PHASES.has(lesson?.position.phase ?? '');
 
-/** While the run is on its way to the step there is nothing yet to point at. */
-const POINTS: ReadonlySet<string> = new Set(['reading', 'doing', 'asking', 'observing', 'explaining']);
-const NOTHING: readonly LessonHighlight[] = [];
+/**
+ * The phases that show a step's highlights. While the run is advancing to the step, the highlighted items may not exist
+ * yet.
+ */
+const HIGHLIGHT_PHASES: ReadonlySet<string> = new Set(['reading', 'doing', 'asking', 'observing', 'explaining']);
+const NO_HIGHLIGHTS: readonly LessonHighlight[] = [];
 
 export function selectHighlights({ lesson }: State): readonly LessonHighlight[] {
-  return lesson && POINTS.has(lesson.position.phase) ? (currentLessonStep(lesson).highlight ?? NOTHING) : NOTHING;
+  return lesson && HIGHLIGHT_PHASES.has(lesson.position.phase)
+    ? (currentLessonStep(lesson).highlight ?? NO_HIGHLIGHTS)
+    : NO_HIGHLIGHTS;
 }
 
-/** The answer that is being given, or the one that was: it is marked on the picture until the step is over. */
+/** Selects the draft answer, or the submitted answer if there is no draft. Views mark it until the step ends. */
 export const selectPickedAnswer = ({ lesson }: State) => (lesson ? (lesson.draft ?? lesson.position.answer) : null);
 
-/** Of one server's log: what is pointed at and what is picked, as text, so that rows are drawn anew only for their own. */
+/**
+ * Creates a selector for the highlighted and chosen entries in one server's log. The result is a string, so that a row
+ * renders again only when its own marks change.
+ */
 export const markedEntries = (server: number) => (state: State) => {
   if (state.lesson === null) return '';
   const pick = selectPickedAnswer(state);
   const picked = pick?.kind === 'entry' && pick.server === server ? `pick ${pick.index}` : '';
-  const lit = selectHighlights(state).flatMap((one) =>
-    one.kind === 'log' && one.server === server
+  const highlighted = selectHighlights(state).flatMap((highlight) =>
+    highlight.kind === 'log' && highlight.server === server
       ? ['log']
-      : one.kind === 'entry' && one.server === server
-        ? [`hi ${one.index}`]
+      : highlight.kind === 'entry' && highlight.server === server
+        ? [`hi ${highlight.index}`]
         : [],
   );
-  return [picked, ...lit].filter(Boolean).join(',');
+  return [picked, ...highlighted].filter(Boolean).join(',');
 };

@@ -1,5 +1,5 @@
 import { actions, type Syllabus } from '../../store/index.ts';
 import { useLoaded } from '../page/OverlayPage.tsx';
 
-/** Undefined until it is known. */
+/** Returns the syllabus, or undefined if it is still loading or failed to load. */
 export const useSyllabus = (): Syllabus | undefined => useLoaded(actions.fetchSyllabus)[0] ?? undefined;

@@ -9,7 +9,7 @@ import { quorumGridRows } from './rows.ts';
 const draw = (configuration: Configuration, agreed: readonly number[]) =>
   renderView(<QuorumGrid label="Who has agreed" rows={quorumGridRows(configuration, agreed, 2)} />);
 
-test('old and new members are a row each, with a box for who belongs and a dot for who does not', () => {
+test('draws a row each for C_old and C_new, with boxes for members and dots for other servers', () => {
   const view = draw({ voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [6] }, [1, 2, 3, 6]);
   expect(screen.getAllByRole('listitem')).toHaveLength(2);
   expect(textOf(view)).toContain('Old configuration (2 needed): S1, S2 and S3 have agreed.');
@@ -22,7 +22,7 @@ test('old and new members are a row each, with a box for who belongs and a dot f
   expect(textOf(view), 'a learner has no column: it does not count').not.toContain('S6');
 });
 
-test('nine servers are boxes, more are counts', () => {
+test('draws boxes for up to nine servers, and only counts for more', () => {
   const members = (size: number) => ({ voters: range(1, size + 1), outgoing: [], learners: [] });
   expect(draw(members(9), [1]).querySelectorAll('svg')).toHaveLength(9);
   const many = draw(members(51), range(1, 27));

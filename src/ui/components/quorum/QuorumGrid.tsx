@@ -3,21 +3,21 @@ import { termColorSlot } from '../../kit/term-colors.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
 import styles from './QuorumGrid.module.css';
 
-/** A group of servers, and who of them has agreed to what the grid is about. */
+/** A group of servers, and the members that have agreed to the decision. */
 export interface QuorumGridRow {
   readonly name: ReactNode;
   readonly note: string;
   readonly members: readonly number[];
   readonly agreed: readonly number[];
-  /** At the end of the row: the count, and what it means. */
+  /** The count at the end of the row. `verdict` says what the count means. */
   readonly count: string;
   readonly verdict: string;
   readonly tone?: 'safe' | 'danger';
-  /** The same for whoever does not see the row. */
+  /** A description of the row for screen readers. */
   readonly sentence: string;
-  /** Agreement is drawn in the colours of the term in which it counts. */
+  /** The term whose color fills the boxes of the servers that agreed. */
   readonly term: number;
-  /** What the row tells of can be looked at: its name is a button then. */
+  /** If this is set, the row's name is a button that opens the row's details. */
   readonly onOpen?: () => void;
   readonly isOpen?: boolean;
 }
@@ -25,14 +25,20 @@ export interface QuorumGridRow {
 interface Props {
   readonly label: string;
   readonly rows: readonly QuorumGridRow[];
-  /** What the groups have in common: it has no members of its own, and a dash where nobody agreed to all. */
+  /**
+   * A footer row for the overlap of the groups. It has no members of its own, and shows a dash for each server that
+   * didn't agree in every group.
+   */
   readonly foot?: QuorumGridRow;
 }
 
-/** Of more servers only the counts are told. */
-const MOST_COLUMNS = 9;
+/** With more servers than this, the grid shows only counts. */
+const MAX_COLUMNS = 9;
 
-/** Who must agree, and who has: a column for each server, a row for each group that needs a majority of its own. */
+/**
+ * Shows which servers must agree and which have agreed. It has a column for each server, and a row for each group that
+ * needs its own majority.
+ */
 export function QuorumGrid({ label, rows, foot }: Props) {
   const columns = useMemo(() => columnsOf(rows), [rows]);
   return (
@@ -62,7 +68,7 @@ export function QuorumGrid({ label, rows, foot }: Props) {
 
 function columnsOf(rows: readonly QuorumGridRow[]): readonly number[] {
   const servers = [...new Set(rows.flatMap(({ members }) => members))];
-  return servers.length > MOST_COLUMNS ? [] : servers.sort((a, b) => a - b);
+  return servers.length > MAX_COLUMNS ? [] : servers.sort((a, b) => a - b);
 }
 
 interface RowProps extends QuorumGridRow {

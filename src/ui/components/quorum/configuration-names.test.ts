@@ -3,27 +3,27 @@ import { scene } from '../../testing/scene.ts';
 import { configurationName, selectHasMembershipChanged } from './configuration-names.ts';
 
 const old = { index: 0, configuration: { voters: [1, 2, 3], outgoing: [], learners: [] } };
-const both = { index: 5, configuration: { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] } };
+const joint = { index: 5, configuration: { voters: [3, 4, 5], outgoing: [1, 2, 3], learners: [] } };
 const later = { index: 6, configuration: { voters: [3, 4, 5], outgoing: [], learners: [] } };
-const nobody = { index: 0, configuration: { voters: [], outgoing: [], learners: [] } };
+const empty = { index: 0, configuration: { voters: [], outgoing: [], learners: [] } };
 const namesOf = (members: Parameters<typeof configurationName>[0]) =>
   [1, 2, 3, 4, 5].map((id) => configurationName(members, id));
 
-test('while old and new members must both agree, short words tell who knows of it', () => {
+test('uses the names C_old and C_old,new during joint consensus', () => {
   const members = {
     ...scene.members,
-    now: both.configuration,
-    known: [old, both, nobody],
+    now: joint.configuration,
+    known: [old, joint, empty],
     configurationByServer: [-1, 1, 0, 1, 2, 1],
   };
   expect(namesOf(members)).toEqual(['C_old,new', 'C_old', 'C_old,new', 'none yet', 'C_old,new']);
 });
 
-test('afterwards the members are named again, whatever a removed server still believes', () => {
+test('lists the voters again once no member uses C_old,new, even if a removed server still does', () => {
   const members = {
     ...scene.members,
     now: later.configuration,
-    known: [both, later],
+    known: [joint, later],
     configurationByServer: [-1, 0, 1, 1, 1, 0],
   };
   expect(namesOf(members), 'S5 is a member and has not heard of it').toEqual([
@@ -42,8 +42,8 @@ test('afterwards the members are named again, whatever a removed server still be
   ]);
 });
 
-test('nothing is said of members before they have ever changed', () => {
+test('detects whether the membership has ever changed', () => {
   expect(selectHasMembershipChanged(scene)).toBe(false);
   expect(selectHasMembershipChanged({ ...scene, size: 6 }), 'a server has come').toBe(true);
-  expect(selectHasMembershipChanged({ ...scene, members: { ...scene.members, known: [both] } })).toBe(true);
+  expect(selectHasMembershipChanged({ ...scene, members: { ...scene.members, known: [joint] } })).toBe(true);
 });

@@ -21,16 +21,19 @@ export function configurationName(members: Members, id: number): string {
   return joint && isSame(joint.voters) ? configurationLabels.new : serversText(voters);
 }
 
-/** A server that has been removed may go by it for ever, and changes nothing any more. */
+/**
+ * Finds a joint configuration that a current member uses. Removed servers don't count, because they may keep using it
+ * forever.
+ */
 function jointIn({ now, configurationByServer, known }: Members): Configuration | undefined {
   return known.find(
-    ({ configuration }, place) =>
+    ({ configuration }, position) =>
       configuration.outgoing.length > 0 &&
-      [...now.voters, ...now.outgoing].some((id) => configurationByServer[id] === place),
+      [...now.voters, ...now.outgoing].some((id) => configurationByServer[id] === position),
   )?.configuration;
 }
 
-/** Whether the members have ever changed: where they have not, nothing is said of them. */
+/** Whether the membership has ever changed. Until it has, views don't mention configurations. */
 export function selectHasMembershipChanged({ run, size, members }: Pick<State, 'run' | 'size' | 'members'>): boolean {
   if (run === null) return false;
   const { servers } = run.options;

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { scene, makeServer, sceneServers } from '../../testing/scene.ts';
 import { nextDecision } from './pending-decisions.ts';
 
-test('the newest term in which somebody asks decides next: an election, or the leader’s next entry', () => {
+test('picks the election or the commit, whichever is in the highest term', () => {
   expect(nextDecision(scene)).toMatchObject({ kind: 'election', server: 4, term: 4, agreed: [4] });
-  const led = sceneServers.map((one) => (one?.id === 4 ? makeServer(4) : one)) as typeof sceneServers;
-  expect(nextDecision({ ...scene, servers: led })).toMatchObject({
+  const withLeader = sceneServers.map((server) => (server?.id === 4 ? makeServer(4) : server)) as typeof sceneServers;
+  expect(nextDecision({ ...scene, servers: withLeader })).toMatchObject({
     kind: 'commit',
     server: 1,
     index: 6,
@@ -13,15 +13,15 @@ test('the newest term in which somebody asks decides next: an election, or the l
   });
 });
 
-test('a leader with nothing left to commit needs agreement to the entry that comes next', () => {
+test('picks the next unwritten entry if the leader has committed its whole log', () => {
   const leader = makeServer(1, { role: 'leader', lastIndex: 5, matchIndex: [0, 5, 5, 5, 5, 4] });
-  const led = sceneServers.map((one) =>
-    one?.id === 1 ? leader : one?.id === 4 ? makeServer(4) : one,
+  const withLeader = sceneServers.map((server) =>
+    server?.id === 1 ? leader : server?.id === 4 ? makeServer(4) : server,
   ) as typeof sceneServers;
-  expect(nextDecision({ ...scene, servers: led })).toMatchObject({ index: 6, agreed: [] });
+  expect(nextDecision({ ...scene, servers: withLeader })).toMatchObject({ index: 6, agreed: [] });
 });
 
-test('nobody decides while nobody leads or wants to', () => {
-  const idle = sceneServers.map((one) => one && makeServer(one.id));
+test('returns null if there is no leader and no candidate', () => {
+  const idle = sceneServers.map((server) => server && makeServer(server.id));
   expect(nextDecision({ ...scene, servers: idle })).toBeNull();
 });

@@ -1,14 +1,17 @@
-/** What a majority decides next, who has to agree, and who has: for the panel, the stage and the presentation alike. */
+/**
+ * Computes the next decision that needs a majority, and which servers have agreed to it. The side panel, the cluster
+ * view and presentations all use this.
+ */
 import { leaderOf, configurationKnownTo, progressOfLeader } from '../../../narration/index.ts';
 import type { QuorumDecision } from '../../../sim/index.ts';
 import type { ServerState, State } from '../../store/index.ts';
 
-/** Not decided yet, so there is no event that did it. */
+/** A decision that is still open, and therefore has no deciding event. */
 export type PendingDecision = Omit<QuorumDecision, 'event'>;
 
 type Situation = Pick<State, 'size' | 'servers' | 'members' | 'network' | 'logs' | 'unsafe'>;
 
-/** EL-3: who has voted for a candidate, or would (PV-4). */
+/** Returns a candidate's election, with the servers that have granted their votes (EL-3) or pre-votes (PV-4). */
 export const pendingElection = (
   state: Pick<State, 'members' | 'size'>,
   { id, currentTerm, votes }: ServerState,
@@ -21,7 +24,9 @@ export const pendingElection = (
   agreed: votes.flatMap((vote, voter) => (vote === 1 ? [voter] : [])),
 });
 
-/** CM-1: who has the entry, as far as the leader has heard. */
+/**
+ * Returns the commit of an entry, with the servers that store the entry according to the leader's matchIndex (CM-1).
+ */
 export const pendingCommit = (
   state: Pick<State, 'members' | 'size'>,
   { id, currentTerm, matchIndex }: ServerState,
@@ -35,18 +40,18 @@ export const pendingCommit = (
   agreed: matchIndex.flatMap((match, server) => (server > 0 && match >= index ? [server] : [])),
 });
 
-/** The next entry that a leader can commit, be it one that nobody has written yet. */
+/** Returns the next entry that the leader can commit, which may not have been written yet. */
 export function nextPendingCommit(state: Situation, leader: ServerState): PendingDecision {
   const progress = progressOfLeader(state, leader);
   const index = 'next' in progress ? progress.next.index : leader.lastIndex + (progress.needs === 'unknown' ? 0 : 1);
   return pendingCommit(state, leader, index);
 }
 
-/** What the cluster decides next, in the newest term in which somebody asks; null while nobody does. */
+/** Returns the pending decision of the leader or candidate with the highest term, or null if there is neither. */
 export function nextDecision(state: Situation): PendingDecision | null {
   const leader = state.servers[leaderOf(state)?.id ?? 0];
   const candidates = state.servers.filter((server) => server?.status === 'up' && server.role === 'candidate');
-  const [asking] = [...(leader ? [leader] : []), ...candidates].sort((a, b) => b.currentTerm - a.currentTerm);
-  if (asking === undefined) return null;
-  return asking === leader ? nextPendingCommit(state, asking) : pendingElection(state, asking);
+  const [proposer] = [...(leader ? [leader] : []), ...candidates].sort((a, b) => b.currentTerm - a.currentTerm);
+  if (proposer === undefined) return null;
+  return proposer === leader ? nextPendingCommit(state, proposer) : pendingElection(state, proposer);
 }

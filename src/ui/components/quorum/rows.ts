@@ -1,4 +1,4 @@
-/** The rows of a quorum grid: the groups that must agree to one decision. */
+/** Builds the rows of a quorum grid, one for each group of servers that must agree to a decision. */
 import { type QuorumRow, quorumRows, quorumSentence, serversText } from '../../../narration/index.ts';
 import type { Configuration } from '../../../raft/core/types.ts';
 import type { QuorumGridRow } from './QuorumGrid.tsx';
@@ -10,7 +10,9 @@ const quorumRowText = {
   needs: (needed: number) => `needs ${needed}`,
 } as const;
 
-/** One group, or while the members change the old and the new ones, each with its own majority (JC-1). */
+/**
+ * Returns one row, or during joint consensus a row each for C_old and C_new, which need separate majorities (JC-1).
+ */
 export const quorumGridRows = (
   configuration: Configuration,
   agreed: readonly number[],

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { renderView } from '../../testing/render-view.ts';
 import { DisabledRuleChip } from './DisabledRuleChip.tsx';
 
-test('is there while a rule is off, and says which', () => {
+test('appears only while a rule is turned off, and names the rule', () => {
   expect(renderView(<DisabledRuleChip />)).toBeEmptyDOMElement();
   renderView(<DisabledRuleChip />, { unsafe: ['commitsByCount'] });
   expect(screen.getByRole('button', { name: 'Rule off: current-term commit rule (CM-1)' })).toHaveAccessibleDescription(

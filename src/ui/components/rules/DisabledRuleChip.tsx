@@ -3,9 +3,9 @@ import { actions, useStore } from '../../store/index.ts';
 import { SubscriptText } from '../text/SubscriptText.tsx';
 import styles from './rules.module.css';
 
-const openIt = (label: string) => `${label}. Click to open this rule in the Rules tab.`;
+const tooltipFor = (label: string) => `${label}. Click to open this rule in the Rules tab.`;
 
-/** In sight all the time that a rule is off; leads to it. Nothing while all are on. */
+/** A chip that is shown while any rule is turned off. A click opens the first such rule. */
 export function DisabledRuleChip() {
   const unsafe = useStore((state) => state.unsafe);
   const [first] = unsafe;
@@ -16,7 +16,7 @@ export function DisabledRuleChip() {
       type="button"
       className={styles.chip}
       data-control=""
-      title={openIt(label)}
+      title={tooltipFor(label)}
       onClick={() => actions.openRule(rule)}
     >
       <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">

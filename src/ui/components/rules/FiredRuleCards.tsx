@@ -12,17 +12,20 @@ const labels = {
   more: (count: number) => `Show ${count} more ${plural(count, 'rule', 'rules')}`,
 } as const;
 
-/** The rules that acted or refused in an event, with their live values; the most telling one first. */
+/**
+ * Shows the rules that were applied in an event, with the values that they used. The rule that the event's sentence
+ * mentions comes first.
+ */
 export function FiredRuleCards({ row }: { row: EventRow }) {
   const [open, setOpen] = useState(false);
-  const told = sentenceOf(row).rule;
-  const fired = [...row.fired].sort((a, b) => Number(b.rule === told) - Number(a.rule === told));
+  const mainRule = sentenceOf(row).rule;
+  const fired = [...row.fired].sort((a, b) => Number(b.rule === mainRule) - Number(a.rule === mainRule));
   const more = fired.length - 1;
   return (
     <>
-      {(open ? fired : fired.slice(0, 1)).map((one, i) => (
-        <RuleCard key={i} rule={one.rule} verdict={one.verdict}>
-          <NarrationText parts={ruleSentence(one, row)} bullets />
+      {(open ? fired : fired.slice(0, 1)).map((firing, i) => (
+        <RuleCard key={i} rule={firing.rule} verdict={firing.verdict}>
+          <NarrationText parts={ruleSentence(firing, row)} bullets />
         </RuleCard>
       ))}
       {more > 0 && !open && (
@@ -40,7 +43,7 @@ interface CardProps {
   readonly children: ReactNode;
 }
 
-/** What there is to say of a rule; the title leads to it. */
+/** A card with text about a rule. A click on the title opens the rule. */
 export const RuleCard = ({ rule, verdict, children }: CardProps) => (
   <div className={styles.card} data-verdict={verdict}>
     <button type="button" className={styles.head} title={openRuleLabel(rule)} onClick={() => actions.openRule(rule)}>

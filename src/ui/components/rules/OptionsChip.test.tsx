@@ -10,7 +10,7 @@ function chipWith(options: Partial<State['network']['options']>): HTMLElement | 
   return screen.queryByRole('button');
 }
 
-test('is there while servers go beyond the paper, and says whose options they follow', () => {
+test('appears only while protocol extensions are on, and names the preset', () => {
   const [paper, etcd] = catalog.presets;
   expect(chipWith(paper!.switches)).toBeNull();
   expect(chipWith({ ...paper!.switches, noop: false })).toBeNull();

@@ -9,10 +9,13 @@ const labels = {
 
 const selectPreset = ({ network }: State) => presetOf(network.options);
 
-/** Servers do something that the paper does not ask for. Without a no-op, as in many scenarios, they do less. */
+/**
+ * Whether the servers use an extension to the paper's protocol. Turning off the no-op entry, as many scenarios do,
+ * doesn't count.
+ */
 export const selectUsesExtensions = (state: State): boolean => selectPreset(state)?.id !== 'paper';
 
-/** In sight while servers go beyond the paper; leads to their options. */
+/** A chip that is shown while any protocol extension is on. A click opens the protocol options. */
 export function OptionsChip() {
   const preset = useStore(selectPreset);
   if (preset?.id === 'paper') return null;

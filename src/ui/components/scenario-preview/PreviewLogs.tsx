@@ -15,25 +15,25 @@ import type { ScenarioPreview } from '../../store/index.ts';
 import { countCoveredColumns, logOfServer, logRowCells, visibleIndexRange } from '../../geometry/logs/table.ts';
 import styles from './Preview.module.css';
 
-/** Cells are wider than they are high, and leave each row some air. */
-const HIGHEST = 25;
-const WIDEST = 120;
+/** The maximum size of a cell, in pixels. */
+const MAX_CELL_HEIGHT = 25;
+const MAX_CELL_WIDTH = 120;
 
 /** The logs at the end of a scenario, with terms only. They are SVG, because a preview scales with its card. */
 export function PreviewLogs({ preview }: { readonly preview: ScenarioPreview }) {
   const { logs, servers, size } = preview;
   const { left, room, row, first, shrunk } = previewLayout(size);
   const columns = columnLayout(room, logs.entries, true);
-  const seen = visibleIndexRange(logs, columns.columns);
-  const height = Math.min(HIGHEST, row - 4);
-  const to = Math.min(seen.last, logs.longest);
-  const drawn = { first: seen.first, last: to };
-  // Few entries are drawn wide: half a picture without anything says nothing.
-  const pitch = Math.max(columns.pitch, Math.min(WIDEST, room / (to - seen.first + 1)));
+  const visible = visibleIndexRange(logs, columns.columns);
+  const height = Math.min(MAX_CELL_HEIGHT, row - 4);
+  const to = Math.min(visible.last, logs.longest);
+  const drawn = { first: visible.first, last: to };
+  // Short logs get wider cells, so that half of the preview isn't left empty.
+  const pitch = Math.max(columns.pitch, Math.min(MAX_CELL_WIDTH, room / (to - visible.first + 1)));
   const box = { y: -height / 2, width: pitch - CELL_GAP, height, rx: 3 };
   return servers.slice(1, size + 1).map(({ id, commitIndex, status, snapshotIndex }, i) => (
     <g key={id} transform={`translate(${left} ${first + i * row})`}>
-      {snapshotIndex >= seen.first && (
+      {snapshotIndex >= visible.first && (
         <Snapshot
           last={snapshotIndex}
           box={{ ...box, x: 0, width: countCoveredColumns(drawn, snapshotIndex) * pitch - CELL_GAP }}
@@ -42,16 +42,16 @@ export function PreviewLogs({ preview }: { readonly preview: ScenarioPreview }) 
       )}
       {logRowCells(logOfServer(logs, id, snapshotIndex), drawn).map(({ index, state, entry }) => {
         if (state === 'covered') return null;
-        const place = { ...box, x: (index - seen.first) * pitch };
+        const place = { ...box, x: (index - visible.first) * pitch };
         if (!entry) return <rect key={index} className={styles.missing} {...place} />;
         return <Entry key={index} entry={entry} state={state} box={place} shrunk={shrunk} />;
       })}
-      {commitIndex >= seen.first && commitIndex <= to && (
+      {commitIndex >= visible.first && commitIndex <= to && (
         <rect
           className={styles.bar}
           data-danger={hasUnsafeCommitIndex(logs, id, commitIndex) || undefined}
           data-hollow={status === 'down' || undefined}
-          x={(commitIndex - seen.first + 1) * pitch - CELL_GAP / 2 - 1.7}
+          x={(commitIndex - visible.first + 1) * pitch - CELL_GAP / 2 - 1.7}
           y={-height / 2 - 2}
           width={3.4}
           height={height + 4}
@@ -66,17 +66,23 @@ interface BoxProps {
   readonly shrunk: number;
 }
 
-/** What a log begins with in the place of entries: sheets that lie on each other, and which entries they are. */
+/** Draws the snapshot at the start of a log as stacked sheets, labeled with the entries that it covers. */
 function Snapshot({ last, box, shrunk }: BoxProps & { readonly last: number }) {
   const { x, width } = box;
   const text = formatUpTo(last);
-  const plate = textWidth(text, 12.6 * shrunk, true) + 8;
+  const labelWidth = textWidth(text, 12.6 * shrunk, true) + 8;
   return (
     <g>
       <rect className={styles.cell} {...box} x={x + 3} y={box.y - 3} />
       <rect className={styles.cell} {...box} />
       <rect className={styles.hatching} {...box} />
-      <rect className={styles.plate} x={x + (width - plate) / 2} y={-8 * shrunk} width={plate} height={16 * shrunk} />
+      <rect
+        className={styles.plate}
+        x={x + (width - labelWidth) / 2}
+        y={-8 * shrunk}
+        width={labelWidth}
+        height={16 * shrunk}
+      />
       <text className={styles.term} x={x + width / 2} y={4.5 * shrunk} fontSize={12.6 * shrunk}>
         {text}
       </text>
@@ -84,7 +90,7 @@ function Snapshot({ last, box, shrunk }: BoxProps & { readonly last: number }) {
   );
 }
 
-/** Of a cell on a majority: the part below its text that is filled. */
+/** The filled strip at the bottom of an entry that is stored on a majority, as a fraction of the cell's height. */
 const FOOT = 0.26;
 
 function Entry({ entry, state, box, shrunk }: BoxProps & { readonly entry: LogEntryData; readonly state: EntryState }) {

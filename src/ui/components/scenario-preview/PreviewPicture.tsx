@@ -11,12 +11,14 @@ import { tilePieces, type TimelineTile } from '../timeline/tiles.ts';
 import { PreviewLogs } from './PreviewLogs.tsx';
 import styles from './Preview.module.css';
 
-/** How a scenario ends, in the grammar of the timeline or of the logs; five lines where that is not known. */
+/**
+ * A thumbnail of a scenario's timeline or final logs. Until the preview is available, it shows five placeholder lines.
+ */
 export const PreviewPicture = memo(function PreviewPicture(props: {
   readonly preview: ScenarioPreview | null;
-  /** Its logs in place of its history. */
+  /** Whether to show the logs instead of the timeline. */
   readonly showsLogs: boolean;
-  /** Of the cluster, for the rows that stand there until the preview does. */
+  /** The cluster size to assume until the preview is available. */
   readonly servers: number;
 }) {
   const { preview, showsLogs, servers } = props;
@@ -42,17 +44,17 @@ export const PreviewPicture = memo(function PreviewPicture(props: {
   );
 });
 
-/** The timeline of a scenario up to its end: one tile without axis and words. */
+/** Draws the scenario's timeline as a single tile, without an axis or labels. */
 function Timeline({ preview }: { readonly preview: ScenarioPreview }) {
   const { timeline, end, size } = preview;
   const { left, room, row, first } = previewLayout(size);
   const ids = range(1, size + 1);
-  const stretch = previewTimeRange(timeline, end, room);
-  const { from, to, scale } = stretch;
+  const timeRange = previewTimeRange(timeline, end, room);
+  const { from, to, scale } = timeRange;
   const tile: TimelineTile = { index: 0, from, to, timeline };
-  const tracks = timeline.tracks.map(({ server, pieces }) => ({ server, pieces: previewPieces(pieces, stretch) }));
-  const told: TimelineTile = { ...tile, timeline: { ...timeline, tracks } };
-  const part = { scale, x: 0, ids, row };
+  const tracks = timeline.tracks.map(({ server, pieces }) => ({ server, pieces: previewPieces(pieces, timeRange) }));
+  const simplifiedTile: TimelineTile = { ...tile, timeline: { ...timeline, tracks } };
+  const tileProps = { scale, x: 0, ids, row };
   return (
     <g className={styles.timeline} transform={`translate(${left} ${first - row / 2})`}>
       <PartitionBands
@@ -62,11 +64,11 @@ function Timeline({ preview }: { readonly preview: ScenarioPreview }) {
         scale={scale}
         row={row}
       />
-      <TileLines tile={tile} {...part} />
-      <TileMarks tile={told} {...part} />
+      <TileLines tile={tile} {...tileProps} />
+      <TileMarks tile={simplifiedTile} {...tileProps} />
       {from > 0 &&
         ids.map((id, i) => {
-          const piece = pieceAt(tilePieces(told, id), from);
+          const piece = pieceAt(tilePieces(simplifiedTile, id), from);
           if (!piece || piece.status === 'down' || piece.at === from) return null;
           return <TermBulletShape key={id} term={piece.term} radius={bulletRadius(row)} y={(i + 0.5) * row} />;
         })}

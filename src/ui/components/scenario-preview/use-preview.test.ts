@@ -2,45 +2,45 @@ import { expect, test } from 'vitest';
 import type { ScenarioPreview } from '../../store/index.ts';
 import { createPreviewCache } from './use-preview.ts';
 
-/** Answers when it is told to. */
-function slowly() {
-  const asked: { readonly name: string; answer(preview: ScenarioPreview | null): void }[] = [];
+/** Creates a fake fetch function whose requests the test resolves manually. */
+function manualFetch() {
+  const requests: { readonly name: string; answer(preview: ScenarioPreview | null): void }[] = [];
   const fetch = (name: string) =>
     new Promise<ScenarioPreview | null>((answer) => {
-      asked.push({ name, answer });
+      requests.push({ name, answer });
     });
-  return { asked, fetch, names: () => asked.map(({ name }) => name) };
+  return { asked: requests, fetch, names: () => requests.map(({ name }) => name) };
 }
 const preview = {} as ScenarioPreview;
 const settled = () => new Promise((resolve) => setTimeout(resolve));
 
-test('two are made at a time, in the order in which they were asked for', async () => {
-  const { asked, fetch, names } = slowly();
+test('fetches two previews at a time, in the order of the requests', async () => {
+  const { asked: requests, fetch, names } = manualFetch();
   const previewOf = createPreviewCache(fetch);
   for (const name of ['a', 'b', 'c', 'd']) void previewOf(name);
   await settled();
   expect(names()).toEqual(['a', 'b']);
-  asked[1]!.answer(preview);
+  requests[1]!.answer(preview);
   await settled();
   expect(names()).toEqual(['a', 'b', 'c']);
 });
 
-test('each is made once, unless it could not be made', async () => {
-  const { asked, fetch, names } = slowly();
+test('fetches each preview once, but retries after a failure', async () => {
+  const { asked: requests, fetch, names } = manualFetch();
   const previewOf = createPreviewCache(fetch);
   const first = previewOf('a');
   expect(previewOf('a')).toBe(first);
   await settled();
-  asked[0]!.answer(null);
+  requests[0]!.answer(null);
   expect(await first).toBeNull();
   const second = previewOf('a');
   await settled();
-  asked[1]!.answer(preview);
+  requests[1]!.answer(preview);
   expect(await second).toBe(preview);
   expect(names()).toEqual(['a', 'a']);
 });
 
-test('one that fails holds up nobody', async () => {
+test('continues with the other previews when one fails', async () => {
   const previewOf = createPreviewCache((name) =>
     name === 'a' ? Promise.reject(new Error('gone')) : Promise.resolve(preview),
   );

@@ -1,64 +1,68 @@
-/** Previews as cards come into view: a few at a time, each made once. */
+/** Loads scenario previews as their cards scroll into view, a few at a time, and caches them. */
 import { useEffect, useState, type RefObject } from 'react';
 import { actions, type ScenarioPreview } from '../../store/index.ts';
 
 type Fetch = (name: string) => Promise<ScenarioPreview | null>;
 
-/** The simulation makes them one after the other: more at once would only keep it from the run. */
-const AT_ONCE = 2;
+/** The worker computes previews one by one, so more concurrent requests would only delay the open run. */
+const MAX_CONCURRENT = 2;
 
 export function createPreviewCache(fetch: Fetch): Fetch {
-  const known = new Map<string, Promise<ScenarioPreview | null>>();
+  const cache = new Map<string, Promise<ScenarioPreview | null>>();
   const waiting: (() => void)[] = [];
-  let underWay = 0;
+  let inFlight = 0;
 
   async function make(name: string): Promise<ScenarioPreview | null> {
-    if (underWay === AT_ONCE) await new Promise<void>((begin) => waiting.push(begin));
-    else underWay++;
+    if (inFlight === MAX_CONCURRENT) await new Promise<void>((begin) => waiting.push(begin));
+    else inFlight++;
     const preview = await fetch(name).catch(() => null);
-    // What could not be made now may be made when it is asked for again.
-    if (preview === null) known.delete(name);
-    // Its place goes to the next one.
+    // Don't cache a failure, so that the next request tries again.
+    if (preview === null) cache.delete(name);
+    // Pass this slot to the next waiting request.
     const begin = waiting.shift();
     if (begin) begin();
-    else underWay--;
+    else inFlight--;
     return preview;
   }
 
   return (name) => {
-    const preview = known.get(name) ?? make(name);
-    known.set(name, preview);
+    const preview = cache.get(name) ?? make(name);
+    cache.set(name, preview);
     return preview;
   };
 }
 
 const previewOf = createPreviewCache((name) => actions.fetchPreview(name));
 
-/** So many pixels before a card is seen its picture is asked for. */
-const AHEAD = '240px';
+/** How far outside the viewport a card can be when its preview is requested. */
+const PRELOAD_MARGIN = '240px';
 
-/** The preview of a scenario once its place is, or is about to be, in view; null until it is there. */
-export function usePreview(name: string, place: RefObject<Element | null>): ScenarioPreview | null {
-  const [kept, setKept] = useState<{ readonly name: string; readonly preview: ScenarioPreview | null } | null>(null);
+/**
+ * Loads a scenario's preview once `container` is in or near the viewport. Returns null until the preview has loaded.
+ */
+export function usePreview(name: string, container: RefObject<Element | null>): ScenarioPreview | null {
+  const [loaded, setLoaded] = useState<{ readonly name: string; readonly preview: ScenarioPreview | null } | null>(
+    null,
+  );
   useEffect(() => {
-    let wanted = true;
-    const ask = () =>
+    let isCurrent = true;
+    const load = () =>
       void previewOf(name).then((preview) => {
-        if (wanted) setKept({ name, preview });
+        if (isCurrent) setLoaded({ name, preview });
       });
     const observer = new IntersectionObserver(
       (entries) => {
         if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
         observer.disconnect();
-        ask();
+        load();
       },
-      { rootMargin: AHEAD },
+      { rootMargin: PRELOAD_MARGIN },
     );
-    if (place.current) observer.observe(place.current);
+    if (container.current) observer.observe(container.current);
     return () => {
-      wanted = false;
+      isCurrent = false;
       observer.disconnect();
     };
-  }, [name, place]);
-  return kept?.name === name ? kept.preview : null;
+  }, [name, container]);
+  return loaded?.name === name ? loaded.preview : null;
 }

@@ -9,22 +9,22 @@ const labels = {
   failed: 'The run couldn’t be saved. Try again in a moment.',
 } as const;
 
-/** Keeps the run that is shown, with the notes of its bookmarks, among the reader's own scenarios. */
+/** A button that saves the open run, including its bookmark notes, under My scenarios. */
 export function SaveAsScenario() {
-  const [said, setSaid] = useState('');
-  const keep = () => {
-    setSaid('');
-    saveRun().then(setSaid, () => setSaid(labels.failed));
+  const [status, setStatus] = useState('');
+  const save = () => {
+    setStatus('');
+    saveRun().then(setStatus, () => setStatus(labels.failed));
   };
   return (
     <>
-      <Button onClick={keep}>{labels.save}</Button>
-      <p role="status">{said}</p>
+      <Button onClick={save}>{labels.save}</Button>
+      <p role="status">{status}</p>
     </>
   );
 }
 
-/** The answer says what came of it. */
+/** Saves the run, and returns a success or error message. */
 async function saveRun(): Promise<string> {
   const title = runTitle(useStore.getState());
   const text = await actions.fetchScenarioText(title);

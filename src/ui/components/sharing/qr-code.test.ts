@@ -2,7 +2,7 @@ import jsQR from 'jsqr';
 import { expect, test } from 'vitest';
 import { QR_MAX_READABLE_VERSION, QR_QUIET_ZONE, encodeQrCode } from './qr-code.ts';
 
-/** Draws the path as a scanner would see it, so many pixels a module, and reads it. */
+/** Rasterizes the path at `unit` pixels per QR module, and decodes the image as a scanner would. */
 function scan(path: string, size: number, unit = 4): string | undefined {
   const side = size * unit;
   const pixels = new Uint8ClampedArray(4 * side * side).fill(255);
@@ -13,7 +13,7 @@ function scan(path: string, size: number, unit = 4): string | undefined {
   return jsQR(pixels, side, side)?.data;
 }
 
-// Base64url that does not repeat, as the payload of a link.
+// Base64url characters that stand in for the payload of a link.
 const payload = (length: number) =>
   Array.from(
     { length },
@@ -21,13 +21,13 @@ const payload = (length: number) =>
   );
 const link = (length: number) => `https://example.org/#1${payload(length).join('')}`;
 
-test.each([20, 300, 900, 1500])('a link of %i characters is read back from the drawn path', (length) => {
+test.each([20, 300, 900, 1500])('encodes a link of %i characters so that a scanner can read it', (length) => {
   const text = link(length);
   const code = encodeQrCode(text)!;
   expect(scan(code.path, code.size)).toBe(text);
 });
 
-test('a quiet zone surrounds it', () => {
+test('leaves a quiet zone around the code', () => {
   const { path, size } = encodeQrCode(link(20))!;
   for (const [, x, y, width] of path.matchAll(/M(\d+),(\d+)h(\d+)/g)) {
     expect(Math.min(Number(x), Number(y))).toBeGreaterThanOrEqual(QR_QUIET_ZONE);
@@ -35,12 +35,12 @@ test('a quiet zone surrounds it', () => {
   }
 });
 
-test('twenty interventions stay coarse enough for a room, and denser ones are known to be', () => {
+test('stays readable from a distance for a link of 300 characters, but not for one of 900', () => {
   expect(encodeQrCode(link(300))!.version).toBeLessThanOrEqual(QR_MAX_READABLE_VERSION);
   expect(encodeQrCode(link(900))!.version).toBeGreaterThan(QR_MAX_READABLE_VERSION);
 });
 
-test('what no code holds has none', () => {
+test('returns null for text that is too long for any QR code', () => {
   expect(encodeQrCode('a'.repeat(2953))).not.toBeNull();
   expect(encodeQrCode('a'.repeat(2954))).toBeNull();
 });

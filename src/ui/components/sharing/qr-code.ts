@@ -1,31 +1,31 @@
-/** A QR code of a text, as numbers and a path: the picture is drawn by whoever shows it. */
+/** A QR code as plain data. The caller draws it. */
 import { encode } from 'uqr';
 
 export interface QrCode {
-  /** 1 to 40: how dense it is. */
+  /** The QR version, from 1 to 40. Higher versions are denser. */
   readonly version: number;
-  /** Modules along a side, with the quiet zone around them. */
+  /** The number of modules (squares) along each side, including the quiet zone. */
   readonly size: number;
-  /** The dark modules, one unit each. */
+  /** SVG path data for the dark modules, each one unit wide. */
   readonly path: string;
 }
 
-/** Of light modules around the code; scanners need so many (ISO/IEC 18004, 9.1). */
+/** The width of the light border that scanners need around the code, in modules (ISO/IEC 18004, §9.1). */
 export const QR_QUIET_ZONE = 4;
-/** A phone reads no denser one from the back rows of a room (design §7). */
+/** The densest version that a phone can scan from the back of a lecture hall. */
 export const QR_MAX_READABLE_VERSION = 15;
 
 /**
- * The code of a text; null when it fits none. It corrects 15 % as long as that keeps it coarse, else 7 %: on a
- * projector larger modules help more than redundant ones.
+ * Encodes text as a QR code, or returns null if the text is too long. Error correction is 15% if the code stays
+ * readable from a distance, and 7% otherwise, because larger modules help more than redundancy on a projector.
  */
 export function encodeQrCode(text: string): QrCode | null {
-  const code = fitted(text, { ecc: 'M', maxVersion: QR_MAX_READABLE_VERSION }) ?? fitted(text, { ecc: 'L' });
-  return code && { version: code.version, size: code.size, path: runs(code.data) };
+  const code = tryEncode(text, { ecc: 'M', maxVersion: QR_MAX_READABLE_VERSION }) ?? tryEncode(text, { ecc: 'L' });
+  return code && { version: code.version, size: code.size, path: toPath(code.data) };
 }
 
-/** Null where it has no room. */
-function fitted(text: string, options: { readonly ecc: 'M' | 'L'; readonly maxVersion?: number }) {
+/** Returns null if the text doesn't fit. */
+function tryEncode(text: string, options: { readonly ecc: 'M' | 'L'; readonly maxVersion?: number }) {
   try {
     return encode(text, { ...options, border: QR_QUIET_ZONE });
   } catch {
@@ -33,8 +33,8 @@ function fitted(text: string, options: { readonly ecc: 'M' | 'L'; readonly maxVe
   }
 }
 
-/** Neighbours in a row are one rectangle, so that no hairline shows between them. */
-function runs(rows: readonly (readonly boolean[])[]): string {
+/** Merges adjacent dark modules in a row into one rectangle, so that no hairlines appear between them. */
+function toPath(rows: readonly (readonly boolean[])[]): string {
   let path = '';
   rows.forEach((row, y) => {
     for (let x = 0; x < row.length;) {

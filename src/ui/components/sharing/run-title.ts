@@ -1,7 +1,7 @@
 import { formatCount } from '../../../narration/index.ts';
 import type { State } from '../../store/index.ts';
 
-/** What the run that is shown is called: as the scenario that it began as, else after its cluster. */
+/** Returns the title of the run's scenario, or a title based on the cluster size if the run has no scenario. */
 export const runTitle = ({ scenario, size }: Pick<State, 'scenario' | 'size'>): string =>
   scenario?.title || clusterTitle(size);
 

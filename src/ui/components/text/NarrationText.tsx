@@ -3,8 +3,14 @@ import { TermBullet } from '../../kit/glyphs/index.ts';
 import type { RichText } from '../../../narration/index.ts';
 import { SubscriptText } from './SubscriptText.tsx';
 
-/** A sentence of the narration, with its terms drawn as bullets. */
-export const NarrationText = memo(function Said({ parts, bullets = false }: { parts: RichText; bullets?: boolean }) {
+/** Renders a sentence of the narration. With `bullets`, term numbers are drawn as colored bullets. */
+export const NarrationText = memo(function NarrationText({
+  parts,
+  bullets = false,
+}: {
+  parts: RichText;
+  bullets?: boolean;
+}) {
   return parts.map((part, i) => (
     <Fragment key={i}>
       {typeof part === 'string' ? (

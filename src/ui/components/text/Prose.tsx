@@ -13,7 +13,7 @@ export const proseText = { openRule: (id: string): string => `Rule: ${ruleLabel(
 const RULES = new Set<string>(rulesByBox().flatMap(({ rules }) => rules.map(({ id }) => id)));
 const isRule = (id: string) => RULES.has(id);
 
-/** A text of a lesson. `plain`: inside a control, where no other control may stand. */
+/** Renders lesson text. Set `plain` inside another control, so that rule ids are not rendered as buttons. */
 export const Prose = memo(function Prose({ text, plain = false }: { readonly text: string; readonly plain?: boolean }) {
   return parseProse(text, isRule).map((part, i) => <Piece key={i} part={part} plain={plain} />);
 });
@@ -49,32 +49,32 @@ type ParsedProse =
   | { readonly kind: 'server'; readonly server: number }
   | { readonly kind: 'term'; readonly term: number }
   | { readonly kind: 'rule'; readonly rule: string }
-  /** A command, a log or a name of Figure 2 between backquotes. */
+  /** Text between backticks, such as a command, a log or a variable from Figure 2. */
   | { readonly kind: 'code'; readonly text: string };
 
-const MARKS = /`([^`]+)`|\bS(\d{1,2})\b|\b([Tt]erm )(\d{1,4})\b|\b([A-Z]{2,3}-\d{1,2}[a-z]?)\b/g;
+const TOKEN_PATTERN = /`([^`]+)`|\bS(\d{1,2})\b|\b([Tt]erm )(\d{1,4})\b|\b([A-Z]{2,3}-\d{1,2}[a-z]?)\b/g;
 
 /**
- * The text of a lesson, taken apart: servers (S3), terms (term 4) and rules (RV-3) are drawn as such.
- * @param isRule of all that looks like the id of a rule only what is one is drawn as one
+ * Splits lesson text into plain strings, code, servers (S3), terms (term 4) and rule ids (RV-3).
+ * @param isRule Tells real rule ids from text that only looks like one.
  */
 export function parseProse(text: string, isRule: (id: string) => boolean): readonly ParsedProse[] {
   const parts: ParsedProse[] = [];
-  let rest = 0;
-  for (const match of text.matchAll(MARKS)) {
+  let position = 0;
+  for (const match of text.matchAll(TOKEN_PATTERN)) {
     const [whole, code, server, word, term, rule] = match;
     if (rule !== undefined && !isRule(rule)) continue;
-    const before = text.slice(rest, match.index) + (word ?? '');
+    const before = text.slice(position, match.index) + (word ?? '');
     if (before !== '') parts.push(before);
     if (code !== undefined) parts.push({ kind: 'code', text: code });
     else if (server !== undefined) parts.push({ kind: 'server', server: Number(server) });
     else if (term !== undefined) parts.push({ kind: 'term', term: Number(term) });
     else parts.push({ kind: 'rule', rule: rule! });
-    rest = match.index + whole.length;
+    position = match.index + whole.length;
   }
-  if (rest < text.length) parts.push(text.slice(rest));
+  if (position < text.length) parts.push(text.slice(position));
   return parts;
 }
 
-/** The same for the ear: without the marks. */
+/** Removes the backticks, for text that a screen reader announces. */
 export const proseToPlainText = (text: string): string => text.replaceAll('`', '');

@@ -8,4 +8,4 @@ test.each([
   ['commitIndex must be on disk', 'commitIndex must be on disk.'],
   ['x=1 is lost', 'x=1 is lost.'],
   ['etcd has no PreVote', 'etcd has no PreVote.'],
-])('%s', (clause, sentence) => expect(asSentence(clause)).toBe(sentence));
+])('turns "%s" into a complete sentence', (clause, sentence) => expect(asSentence(clause)).toBe(sentence));

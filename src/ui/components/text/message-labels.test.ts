@@ -6,7 +6,7 @@ import { messageLabel } from './message-labels.ts';
 test.each([
   ['mismatch', 'Rejected (log mismatch)', 'Rejected (log mismatch) from S2 to S1'],
   ['oldTerm', 'Rejected (stale term)', 'Rejected (stale term) from S2 to S1'],
-] as const)('labels and announces a rejected AppendEntries (%s) with its reason', (kind, seen, heard) => {
-  expect(messageLabel(kind, 0)).toBe(seen);
-  expect(nameOfMessage(makeMessage(1, { kind, from: 2, to: 1 }), 0)).toContain(heard);
+] as const)('labels and announces a rejected AppendEntries (%s) with its reason', (kind, label, accessibleName) => {
+  expect(messageLabel(kind, 0)).toBe(label);
+  expect(nameOfMessage(makeMessage(1, { kind, from: 2, to: 1 }), 0)).toContain(accessibleName);
 });

@@ -9,10 +9,10 @@ const LABELS = STATE_TEXT.names.message;
 export const messageLabel = (kind: MessageKind, count: number): string =>
   kind === 'append' ? `${LABELS.append} +${count}` : LABELS[kind];
 
-const ASKS = { write: 'Client write', read: 'Client read', session: 'RegisterClient' } as const;
+const CLIENT_REQUEST_LABELS = { write: 'Client write', read: 'Client read', session: 'RegisterClient' } as const;
 
 /** A message in flight can also be labeled with its purpose. */
 export function inFlightMessageLabel({ kind, count, asks, forRead }: MessageInFlight): string {
-  if (kind === 'clientRequest') return ASKS[asks ?? 'write'];
+  if (kind === 'clientRequest') return CLIENT_REQUEST_LABELS[asks ?? 'write'];
   return forRead ? 'Heartbeat for a read' : messageLabel(kind, count);
 }

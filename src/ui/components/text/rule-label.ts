@@ -2,7 +2,7 @@
 import { ruleText } from '../../../narration/rules/catalog.ts';
 import type { RuleId } from '../../../raft/index.ts';
 
-/** "Election restriction (RV-3)" */
+/** Returns a label such as "Election restriction (RV-3)". */
 export const ruleLabel = (id: RuleId): string => `${ruleText(id)!.name} (${id})`;
 
 /** The tooltip or accessible name of a button that opens a rule in the Rules tab. */

@@ -8,7 +8,7 @@ const MOVING_PARTS = ['frame', 'now'] as const;
 interface OverviewSliderProps extends TimeSlider {
   readonly width: number;
   readonly frameWidth: number;
-  /** The current x of the frame and of the playhead. It must be memoized. */
+  /** Returns the current x of the frame and of the playhead. This function must be memoized. */
   readonly places: () => Readonly<Record<(typeof MOVING_PARTS)[number], number>>;
   /** `previousX` is null when the pointer is pressed. */
   readonly onDrag: (x: number, previousX: number | null) => void;

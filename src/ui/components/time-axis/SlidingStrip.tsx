@@ -1,7 +1,10 @@
 import type { ReactNode, RefCallback } from 'react';
 import styles from './time-axis.module.css';
 
-/** A strip that slides sideways; what is drawn on it, `top` pixels down, may reach beyond it. */
+/**
+ * A strip that is moved horizontally through the `moving` ref. Its SVG content is offset by `top` pixels and may
+ * overflow the strip.
+ */
 export function SlidingStrip(props: {
   readonly moving: RefCallback<HTMLElement>;
   readonly top?: number;

@@ -4,7 +4,10 @@ import { niceStep, TICK_SPACING, timeTicks } from '../../geometry/time-axis/tick
 import type { ScaledTimeRange } from '../../geometry/timeline/role-bars.ts';
 import styles from './time-axis.module.css';
 
-/** Round times below the rows; or above them, with a fine line through `rows` pixels and a finer one between two of them. */
+/**
+ * Draws labeled ticks at round times. If `rows` is set, the labels go above the rows, and each tick becomes a grid line
+ * that is `rows` pixels long, with a fainter line halfway to the next.
+ */
 export const TimeTicks = memo(function TimeTicks(props: ScaledTimeRange & { base: Micros; y?: number; rows?: number }) {
   const { base, from, to, scale, y = 0, rows = 0 } = props;
   const half = (niceStep(TICK_SPACING / scale) * scale) / 2;

@@ -86,14 +86,17 @@ describe('useAxisWheel', () => {
     onPan: vi.fn(),
     scrollsRows: (_: WheelEvent, x: number) => x < 0,
   });
-  /** Returns whether the browser may handle the event too. */
-  const turn = (fields: Partial<WheelEvent>): boolean =>
+  /** Fires a wheel event, and returns false if its default action was prevented. */
+  const fireWheel = (fields: Partial<WheelEvent>): boolean =>
     fireEvent(plot(), Object.assign(new Event('wheel', { cancelable: true }), { deltaX: 0, deltaY: 30 }, fields));
 
   test('pans by both deltas, and zooms around the pointer with Ctrl', () => {
     const actions = createActions();
     render(<Plot {...actions} />);
-    expect([turn({ clientX: 150, deltaX: 5 }), turn({ clientX: 150, ctrlKey: true })]).toEqual([false, false]);
+    expect([fireWheel({ clientX: 150, deltaX: 5 }), fireWheel({ clientX: 150, ctrlKey: true })]).toEqual([
+      false,
+      false,
+    ]);
     expect(actions.onPan.mock.calls).toEqual([[35]]);
     expect(actions.onZoom.mock.calls).toEqual([[30, 50]]);
   });
@@ -101,11 +104,11 @@ describe('useAxisWheel', () => {
   test('leaves scrolling to the browser until the view handles it', () => {
     const actions = createActions();
     const { rerender } = render(<Plot {...actions} />);
-    expect(turn({ clientX: 50 })).toBe(true);
+    expect(fireWheel({ clientX: 50 })).toBe(true);
 
     const onScrollRows = vi.fn();
     rerender(<Plot {...actions} onScrollRows={onScrollRows} />);
-    expect(turn({ clientX: 50 })).toBe(false);
+    expect(fireWheel({ clientX: 50 })).toBe(false);
     expect(onScrollRows.mock.calls).toEqual([[30]]);
     expect(actions.onPan).not.toHaveBeenCalled();
   });

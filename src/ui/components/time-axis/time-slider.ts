@@ -1,4 +1,4 @@
-/** A picture of the whole run as a slider through time: for keys and for pointers. */
+/** Keyboard and pointer handling that makes an overview of the whole run work as a time slider. */
 import { type KeyboardEvent, type PointerEvent, useRef } from 'react';
 import type { Micros } from '../../../sim/state/types.ts';
 import { actions } from '../../store/index.ts';
@@ -7,32 +7,35 @@ export interface TimeSlider {
   readonly label: string;
   readonly clock: Micros;
   readonly end: Micros;
-  /** Where it stands, in words. */
+  /** The current position as text, for screen readers. */
   readonly place: string;
 }
 
-/** A step of the vertical arrows is a hundredth of the run, and a millisecond at least. */
-const LEAST_PART: Micros = 1000;
+/** The Up and Down keys move by 1% of the run, but by at least this much. */
+const MIN_STEP: Micros = 1000;
 
-/** What a slider through time is to those who hear it: its arrows step by event or by a hundredth, its pages by tenths. */
+/**
+ * Returns the slider's ARIA attributes and key handler. Left and Right step by one event, Up and Down by 1% of the run,
+ * and Page Up and Page Down by 10%.
+ */
 export function timeSliderProps({ label, clock, end, place }: TimeSlider) {
-  const part = Math.max(LEAST_PART, end / 100);
+  const step = Math.max(MIN_STEP, end / 100);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    const act = {
+    const action = {
       ArrowRight: actions.step,
       ArrowLeft: actions.stepBack,
-      ArrowUp: () => actions.nudge(part),
-      ArrowDown: () => actions.nudge(-part),
-      PageUp: () => actions.nudge(10 * part),
-      PageDown: () => actions.nudge(-10 * part),
+      ArrowUp: () => actions.nudge(step),
+      ArrowDown: () => actions.nudge(-step),
+      PageUp: () => actions.nudge(10 * step),
+      PageDown: () => actions.nudge(-10 * step),
       Home: actions.goToStart,
       End: actions.goToEnd,
     }[event.key];
-    if (!act) return;
+    if (!action) return;
     event.preventDefault();
     event.stopPropagation();
-    act();
+    action();
   };
   return {
     role: 'slider',
@@ -46,8 +49,11 @@ export function timeSliderProps({ label, clock, end, place }: TimeSlider) {
   } as const;
 }
 
-/** A pointer that is drawn along a line: `onMove` learns where it is and where it was, null when it is put down. */
-export function useSliderDrag(onMove: (x: number, before: number | null) => void) {
+/**
+ * Returns pointer handlers for a horizontal drag. `onMove` receives the current x and the previous x, which is null for
+ * the initial press.
+ */
+export function useSliderDrag(onMove: (x: number, previousX: number | null) => void) {
   const last = useRef<number | null>(null);
   const move = ({ clientX, currentTarget }: PointerEvent) => {
     const x = clientX - currentTarget.getBoundingClientRect().left;

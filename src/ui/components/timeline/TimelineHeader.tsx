@@ -24,18 +24,18 @@ interface Props {
   readonly tiles: readonly TimelineTile[];
   readonly bookmarks: readonly Bookmark[];
   readonly scale: number;
-  /** Time at x = 0. */
+  /** The time at x = 0. */
   readonly base: number;
-  /** Pixels above the rows, and down to their end. */
+  /** The height of the header, in pixels. `rowsHeight` is the height of the rows below it. */
   readonly height: number;
   readonly rowsHeight: number;
-  /** A phone's timeline has no words. */
+  /** Whether to omit the labels, as on a phone. */
   readonly silent: boolean;
-  /** The flag of the present while time stands still: no words run into it. */
+  /** The playhead's flag while playback is paused. Labels must not overlap it. */
   readonly flag: HeaderObstacle | null;
 }
 
-/** Faults and key events above the rows, each with a fine line down through them. */
+/** Draws faults and key events above the rows, each with a guide line down through the rows. */
 export const TimelineHeader = memo(function TimelineHeader({
   tiles,
   bookmarks,
@@ -47,8 +47,8 @@ export const TimelineHeader = memo(function TimelineHeader({
   flag,
 }: Props) {
   const marks = useMemo(() => {
-    const told = [...itemsOfMarks(tiles, scale), ...itemsOfConfigurations(tiles), ...bookmarks.map(itemOfBookmark)];
-    const all = told.map(({ at, label, interest, shape, small }, key) => {
+    const items = [...itemsOfMarks(tiles, scale), ...itemsOfConfigurations(tiles), ...bookmarks.map(itemOfBookmark)];
+    const all = items.map(({ at, label, interest, shape, small }, key) => {
       const text = silent ? '' : label;
       return {
         key,
@@ -65,24 +65,25 @@ export const TimelineHeader = memo(function TimelineHeader({
     const placed = shown.map((item) => {
       const side = sides.get(item.key) ?? 'none';
       const span = headerLabelSpan(item, side);
-      return { ...item, side, span, toldFrom: base + Math.max(item.x, span.to) / scale };
+      return { ...item, side, span, labeledFrom: base + Math.max(item.x, span.to) / scale };
     });
     const spans = placed.filter(({ side }) => side !== 'none').map(({ span }) => span);
-    const isFree = (x: number) => spans.every(({ from, to }) => x < from - SMALL || x > to + SMALL);
+    const isFree = (x: number) =>
+      spans.every(({ from, to }) => x < from - SMALL_MARK_RADIUS || x > to + SMALL_MARK_RADIUS);
     return placed.filter(({ x, small }) => !small || isFree(x));
   }, [tiles, bookmarks, scale, base, silent, flag]);
 
-  const toldUntil = useStore(useMemo(() => selectLabeledUntil(marks), [marks]));
+  const labeledUntil = useStore(useMemo(() => selectLabeledUntil(marks), [marks]));
 
   const middle = height / 2 - 1;
   return (
     <g>
-      <Deciders tiles={tiles} base={base} scale={scale} y={height - 3} />
-      {marks.map(({ key, shape, small, x, text, side, toldFrom }) => (
+      <ConfigurationSpans tiles={tiles} base={base} scale={scale} y={height - 3} />
+      {marks.map(({ key, shape, small, x, text, side, labeledFrom }) => (
         <g key={key} transform={`translate(${x} ${middle})`}>
           {!small && <path className={styles.guide} d={`M0,${height - middle - 4}V${height - middle + rowsHeight}`} />}
           {shape}
-          {side !== 'none' && toldFrom <= toldUntil && (
+          {side !== 'none' && labeledFrom <= labeledUntil && (
             <text
               className={styles.label}
               textAnchor={side === 'left' ? 'end' : 'start'}
@@ -98,20 +99,25 @@ export const TimelineHeader = memo(function TimelineHeader({
   );
 });
 
-/** Half a mark of a crowd. */
-const SMALL = 3.5;
+/** Half the size of a mark that is drawn small because its neighbors are close. */
+const SMALL_MARK_RADIUS = 3.5;
 
-/** While time goes on, words come when the present has passed them whole: its flag covers none, and no edge cuts them. */
+/**
+ * Creates a selector for the time up to which labels are shown. During playback, a label appears only once the playhead
+ * has passed all of it, so that it is never covered or clipped.
+ */
 const selectLabeledUntil =
-  (marks: readonly { readonly toldFrom: number }[]) =>
+  (marks: readonly { readonly labeledFrom: number }[]) =>
   ({ playing, clock }: State): number =>
-    playing ? Math.max(-Infinity, ...marks.map(({ toldFrom }) => toldFrom).filter((at) => at <= clock)) : Infinity;
+    playing
+      ? Math.max(-Infinity, ...marks.map(({ labeledFrom }) => labeledFrom).filter((at) => at <= clock))
+      : Infinity;
 
 interface MarksProps extends Pick<Props, 'tiles' | 'scale' | 'base' | 'height'> {
   readonly until: number;
 }
 
-/** The marks alone, without words, up to the present. */
+/** Draws the marks up to the time `until`, without labels. */
 export const HeaderMarks = memo(function HeaderMarks(props: MarksProps) {
   const { tiles, scale, base, height, until } = props;
   const marks = useMemo(
@@ -125,36 +131,42 @@ export const HeaderMarks = memo(function HeaderMarks(props: MarksProps) {
   ));
 });
 
-/** What stands in the header. */
+/** A mark in the header. */
 interface HeaderItem {
   readonly at: number;
   readonly label: string;
   readonly interest: number;
   readonly shape: ReactNode;
-  /** One of a crowd: without words and line. */
+  /** Whether the mark is crowded by others. A small mark has no label and no guide line. */
   readonly small: boolean;
 }
 
-/** In a run by hand nearly everything is an act: where they crowd they are small, so that faults and elections stand out. */
+/**
+ * Builds the header items for events. With the manual clock, nearly every event is a command, so crowded commands are
+ * drawn small to let faults and elections stand out.
+ */
 function itemsOfMarks(tiles: readonly TimelineTile[], scale: number): readonly HeaderItem[] {
   const marks = marksOf(tiles);
   const gaps = transferGaps(marks, (server) => rowPieces(tiles, server));
-  const crowd = findCrowdedMarks(
+  const crowded = findCrowdedMarks(
     marks.filter(({ kind }) => kind === 'command' || kind === 'client').map(({ at }) => at * scale),
   );
   return marks.map((mark) => {
-    const small = isPlain(mark) && crowd.has(mark.at * scale);
+    const small = isPlain(mark) && crowded.has(mark.at * scale);
     return {
       at: mark.at,
       label: small ? '' : (addedBy(mark, tiles) ?? markLabel(mark, gaps.get(mark.event))),
-      interest: small ? 0 : interestOf(mark),
-      shape: <MarkShape mark={mark} term={termAt(tiles, mark.server, mark.at)} unit={small ? SMALL : 7} />,
+      interest: small ? 0 : priorityOf(mark),
+      shape: <MarkShape mark={mark} term={termAt(tiles, mark.server, mark.at)} unit={small ? SMALL_MARK_RADIUS : 7} />,
       small,
     };
   });
 }
 
-/** The lives of new servers begin with the act that added them. */
+/**
+ * Returns the label for a command that added servers. The added servers are the ones whose tracks start at the
+ * command's time.
+ */
 function addedBy({ at, kind, name }: TimelineMark, tiles: readonly TimelineTile[]): string | undefined {
   if (kind !== 'command' || name !== 'addServer') return undefined;
   const tracks = tiles.find(({ from, to }) => at >= from && at < to)?.timeline.tracks ?? [];
@@ -162,22 +174,25 @@ function addedBy({ at, kind, name }: TimelineMark, tiles: readonly TimelineTile[
   return added.length === 0 ? undefined : timelineText.added(serversText(added));
 }
 
-/** An act that breaks nothing and has no sign of its own. */
+/** Whether the mark is a command that isn't a fault and has no glyph of its own. */
 const isPlain = ({ kind, name, args }: TimelineMark): boolean =>
   kind === 'command' && name !== 'timeout' && name !== 'compact' && glyphOf(name) === 'act' && !isFault(name, args);
 
-/** Who decides from here on. */
+/** Builds a header item for each configuration change. */
 const itemsOfConfigurations = (tiles: readonly TimelineTile[]): readonly HeaderItem[] =>
   configurationSpansOf(tiles).flatMap(({ at, configuration }) => {
     if (at === 0) return [];
     const label = configuration.outgoing.length > 0 ? timelineText.joint : configurationText(configuration);
-    // As the entry in the logs that says so.
+    // The shape matches a configuration entry in the logs.
     const shape = <path className={styles.members} d="M-6,-1.5l3,-3h9v6l-3,3h-9z" />;
     return [{ at, label, interest: 7, shape, small: false }];
   });
 
-/** From when to when they decided, as a line below the words; double while old and new members must both agree (JC-1). */
-function Deciders({
+/**
+ * Draws a line under the labels for the time span of each configuration. The line is double during joint consensus
+ * (JC-1).
+ */
+function ConfigurationSpans({
   tiles,
   base,
   scale,
@@ -196,10 +211,10 @@ function Deciders({
     return width > 0 && <path key={at} className={styles.deciders} d={horizontalLinesPath(x, width, ...lines)} />;
   });
 }
-/** Between the lines of two configurations. */
+/** The gap between the lines of two consecutive configurations, in pixels. */
 const GAP = 5;
 
-/** The reader's own marks are told before anything but a broken property. */
+/** A bookmark's label has priority over all others except a safety violation. */
 const itemOfBookmark = ({ note, moment: { now } }: Bookmark): HeaderItem => ({
   at: now,
   label: note,
@@ -238,7 +253,7 @@ function MarkShape({ mark, term, unit }: { mark: TimelineMark; term: number; uni
 
 const glyphOf = (name: string): FaultGlyphKind => findCommand(name)?.glyph ?? 'act';
 
-/** `gap`: nobody led for so long before. */
+/** Returns the label of a mark. For a leadership transfer, `gap` is how long the cluster had no leader. */
 export function markLabel(mark: TimelineMark, gap?: Micros): string {
   const { kind, name, args, server } = mark;
   switch (kind) {
@@ -255,7 +270,7 @@ export function markLabel(mark: TimelineMark, gap?: Micros): string {
   }
 }
 
-function interestOf({ kind, name, args }: TimelineMark): number {
+function priorityOf({ kind, name, args }: TimelineMark): number {
   if (kind === 'violation') return 9;
   if (kind === 'command') return isFault(name, args) ? 6 : 3;
   return kind === 'leader' ? 5 : kind === 'timeout' ? 4 : 1;

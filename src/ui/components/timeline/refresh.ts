@@ -1,66 +1,73 @@
-/** Asking for history again and again while it grows: never two questions at once, and not more often than the pace allows. */
+/** Refetches data as the run grows, with one request at a time and a minimum interval between requests. */
 import { useEffect, useState } from 'react';
 import { actions, type TimelineData, useStore } from '../../store/index.ts';
 
-/** Wall milliseconds between two questions about what is drawn: often while each event can be followed, seldom when they race. */
+/**
+ * Returns the refresh interval in wall-clock milliseconds. It is shorter at slow speeds, where the user can follow each
+ * event.
+ */
 export const refreshIntervalAt = (speed: number): number => (speed > 0.5 ? 260 : 120);
-/** Between two looks at the whole run: it changes little. */
-const WHOLE_RUN_PACE = 700;
+/** The refresh interval for the overview of the whole run, which changes slowly. */
+const WHOLE_RUN_INTERVAL = 700;
 
 /**
- * Asks at once and after each change, until it is stopped by what it returns. `ask` is told whether it has been stopped
- * meanwhile, and may fail: the worker is gone or the run is another one, and the next change asks anew. `pace`: wall
- * milliseconds from one question to the next. `listen` subscribes to the changes and returns how to leave them.
+ * Calls `refresh` immediately and after each change, and returns a function that stops it.
+ * @param refresh May reject if the worker is gone or the run was replaced. The next change then tries again.
+ * @param interval Returns the minimum wall-clock time between two calls, in milliseconds.
+ * @param listen Subscribes to changes, and returns the functions that unsubscribe.
  */
 export function keepRefreshing(
-  ask: (stopped: () => boolean) => Promise<void>,
-  pace: () => number,
+  refresh: (stopped: () => boolean) => Promise<void>,
+  interval: () => number,
   listen: (onChange: () => void) => readonly (() => void)[],
 ): () => void {
-  let over = false;
+  let isStopped = false;
   let busy = false;
-  let again = false;
+  let isStale = false;
   let timer = 0;
-  let askedAt = -Infinity;
+  let lastRequestAt = -Infinity;
 
   const run = async () => {
     timer = 0;
     busy = true;
-    again = false;
-    askedAt = performance.now();
-    await ask(() => over).catch(() => undefined);
+    isStale = false;
+    lastRequestAt = performance.now();
+    await refresh(() => isStopped).catch(() => undefined);
     busy = false;
-    if (again && !over) schedule();
+    if (isStale && !isStopped) schedule();
   };
-  // What changes while a question is under way is asked for after it.
+  // A change during a request triggers another request after that one finishes.
   const schedule = () => {
-    if (busy) again = true;
+    if (busy) isStale = true;
     if (busy || timer !== 0) return;
-    timer = window.setTimeout(() => void run(), Math.max(0, askedAt + pace() - performance.now()));
+    timer = window.setTimeout(() => void run(), Math.max(0, lastRequestAt + interval() - performance.now()));
   };
   schedule();
-  const leave = listen(schedule);
+  const subscriptions = listen(schedule);
   return () => {
-    over = true;
+    isStopped = true;
     window.clearTimeout(timer);
-    leave.forEach((one) => one());
+    subscriptions.forEach((unsubscribe) => unsubscribe());
   };
 }
 
-/** The timeline of all that is known, with its messages while they are few; null until it is there. */
-export function useWholeRunTimeline(mostStrokes = 0): TimelineData | null {
+/**
+ * Returns the timeline of the whole run, or null until it has loaded. Messages are included only if there are at most
+ * `maxMessages`.
+ */
+export function useWholeRunTimeline(maxMessages = 0): TimelineData | null {
   const epoch = useStore((state) => state.epoch);
   const [timeline, setTimeline] = useState<TimelineData | null>(null);
   useEffect(() => {
-    const ask = async (stopped: () => boolean) => {
+    const refresh = async (stopped: () => boolean) => {
       const { end } = useStore.getState();
-      const answer = await actions.fetchTimeline(0, Math.max(1, end.now), mostStrokes);
-      if (!stopped() && answer.tracks.length > 0) setTimeline(answer);
+      const reply = await actions.fetchTimeline(0, Math.max(1, end.now), maxMessages);
+      if (!stopped() && reply.tracks.length > 0) setTimeline(reply);
     };
     const listen = (onChange: () => void) => [
       useStore.subscribe(({ end }, before) => end.events !== before.end.events && onChange()),
     ];
-    return keepRefreshing(ask, () => WHOLE_RUN_PACE, listen);
-  }, [epoch, mostStrokes]);
+    return keepRefreshing(refresh, () => WHOLE_RUN_INTERVAL, listen);
+  }, [epoch, maxMessages]);
   return timeline;
 }

@@ -1,4 +1,4 @@
-/** The rows that timeline and logs show: which servers, in which order, how high; how both scroll through them; their heads. */
+/** The server rows that the timeline and the logs share: their order, height, scrolling and headers. */
 import { range } from 'd3';
 import { memo, useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -9,23 +9,25 @@ import { useTimelineHeight } from '../../hooks/use-screen.ts';
 import { timelineText } from './text.ts';
 import styles from './Timeline.module.css';
 
-/** Ids of leaders and candidates, as text: it is equal as long as they are. */
+/**
+ * Selects the ids of the leaders and candidates as a string, so that the result is equal while the ids are unchanged.
+ */
 const selectPinned = (state: State) =>
   state.servers
     .filter((server) => server && server.status === 'up' && server.role !== 'follower')
     .map(({ id }) => id)
     .join(' ');
 
-/** Before the run is known its rows are five empty ones: nothing jumps when it comes. */
-const USUAL_SIZE = 5;
+/** The number of empty rows to show while the run loads. Most runs have five servers, so the layout rarely jumps. */
+const DEFAULT_SIZE = 5;
 
 export interface ServerRows {
   readonly layout: RowLayout;
   readonly ids: readonly number[];
-  /** Rows that are not seen, and how many of them are above the ones that scroll. */
+  /** The number of rows that don't fit. `above` is how many of those are scrolled off the top. */
   readonly hidden: number;
   readonly above: number;
-  /** Rows that stay on top while the others scroll. */
+  /** The number of rows that stay at the top while the others scroll. */
   readonly pinned: number;
 }
 
@@ -34,24 +36,24 @@ export function useServerRows(screen: ScreenClass): ServerRows {
   const pinned = useStore(selectPinned);
   const first = useStore((state) => state.firstServerRow);
   const clients = useStore((state) => state.verdict.clients);
-  const room = useTimelineHeight();
+  const availableHeight = useTimelineHeight();
   return useMemo(() => {
-    const layout = rowLayout(size || USUAL_SIZE, screen, room, clients);
-    const up = new Set(pinned.split(' ').filter(Boolean).map(Number));
-    const servers = range(1, size + 1).map((id) => ({ id, pinned: up.has(id) }));
+    const layout = rowLayout(size || DEFAULT_SIZE, screen, availableHeight, clients);
+    const pinnedIds = new Set(pinned.split(' ').filter(Boolean).map(Number));
+    const servers = range(1, size + 1).map((id) => ({ id, pinned: pinnedIds.has(id) }));
     const ids = chooseVisibleRows(servers, layout.visible, first);
     const hidden = size - ids.length;
-    const pinnedRows = hidden > 0 ? ids.filter((id) => up.has(id)).length : 0;
+    const pinnedRows = hidden > 0 ? ids.filter((id) => pinnedIds.has(id)).length : 0;
     return { layout, ids, hidden, above: Math.min(first, hidden), pinned: pinnedRows };
-  }, [size, screen, room, clients, pinned, first]);
+  }, [size, screen, availableHeight, clients, pinned, first]);
 }
 
-/** Scrolls the rows of timeline and logs by some rows. */
+/** Scrolls the timeline and the logs by a number of rows. */
 export function scrollRows(by: number, { hidden }: ServerRows): void {
   actions.scrollServerRows(by, hidden);
 }
 
-const headOf = (id: number) => (state: State) => {
+const selectRowHeader = (id: number) => (state: State) => {
   const { servers, selection, viewAs, network } = state;
   const server = servers[id];
   const side = network.sides.findIndex((members) => members.includes(id));
@@ -62,15 +64,18 @@ const headOf = (id: number) => (state: State) => {
     term: server?.currentTerm ?? 0,
     letter: side < 0 ? '' : String.fromCharCode(65 + (side % 26)),
     selected: selection.kind === 'server' && selection.server === id,
-    /** Through another server's eyes its role is not known. */
+    /** While the user views the cluster as another server, this server's role is unknown. */
     unknown: viewAs !== 0 && viewAs !== id,
   };
 };
 
-/** What the head of a server's row tells of it now; `letter` is that of its side of a partition. */
-export const useRowHeader = (id: number) => useStore(useShallow(headOf(id)));
+/** Returns the current state for a server's row header. `letter` identifies the server's side of a partition. */
+export const useRowHeader = (id: number) => useStore(useShallow(selectRowHeader(id)));
 
-/** Head of a row: the server's role and id, and its side when a partition cannot be hatched. */
+/**
+ * A row's header, with the server's role and id. Set `letters` to also show its side of a partition that can't be drawn
+ * as a hatched band.
+ */
 export const RowHeader = memo(function RowHeader({
   id,
   small,

@@ -1,4 +1,4 @@
-/** What every picture of history draws alike: lives, messages, folded heartbeats and the hatching of partitions. */
+/** Shapes that all history diagrams share: server lifelines, messages, collapsed heartbeats and partition bands. */
 import { memo } from 'react';
 import { FaultShape, MessageShape, TermBulletShape } from '../../kit/glyphs/index.ts';
 import { termColorSlot } from '../../kit/term-colors.ts';
@@ -10,17 +10,20 @@ import type { RoleBar, layOutRow, ScaledTimeRange } from '../../geometry/timelin
 import { dropOverlappingSigns, type RowSign, type StrokePath } from '../../geometry/timeline/strokes.ts';
 import styles from './shapes.module.css';
 
-/** How high the lives of servers are drawn. */
+/** The thickness of a server's lifeline in each state, in pixels. */
 interface LifelineHeights {
   readonly follower: number;
-  /** Of pre-candidates too. */
+  /** This also applies to pre-candidates. */
   readonly candidate: number;
   readonly leader: number;
-  /** Of who paused without leading. */
+  /** This applies to a paused server that is not the leader. */
   readonly paused: number;
 }
 
-/** A stretch of a server's life about `y`: role as thickness, term as colour, crash as a gap (design §4.5). */
+/**
+ * Draws one segment of a server's lifeline, centered on `y`. Thickness shows the role, color shows the term, and a
+ * dotted line shows a crash.
+ */
 export function Lifeline({ bar, y, heights }: { bar: RoleBar; y: number; heights: LifelineHeights }) {
   const { x, width, look, term, role } = bar;
   const slot = termColorSlot(term);
@@ -45,7 +48,10 @@ export function Lifeline({ bar, y, heights }: { bar: RoleBar; y: number; heights
   );
 }
 
-/** What stands on a server's life: bullets of new terms, larger for a candidate, and signs of faults. */
+/**
+ * Draws the marks on a server's lifeline: a bullet for each new term, and a sign for each fault. `candidate` is the
+ * radius of a candidate's bullet.
+ */
 export function RowMarks(props: {
   row: Pick<ReturnType<typeof layOutRow>, 'bullets' | 'signs'>;
   x?: number;
@@ -75,7 +81,7 @@ export function RowMarks(props: {
   );
 }
 
-/** Messages, as few paths as there are looks and terms; how thick they are says the style sheet of the picture. */
+/** Draws messages with one path per style and term. The caller's style sheet, `looks`, sets the line widths. */
 export function StrokePaths({ paths, looks }: { paths: readonly StrokePath[]; looks: CSSModuleClasses }) {
   return paths.map(({ key, look, term, lines, dots }) => (
     <g key={key} data-term={termColorSlot(term)} data-look={look} className={looks.stroke}>
@@ -85,12 +91,15 @@ export function StrokePaths({ paths, looks }: { paths: readonly StrokePath[]; lo
   ));
 }
 
-/** Where requests arrived that get no answer: hollow dots, over the lives. */
+/** Draws a hollow dot on the lifeline wherever a server ignored a request. */
 export function IgnoredRequestMarks({ at, radius }: { at: readonly Point[]; radius: number }) {
   return at.map(({ x, y }) => <circle key={`${x} ${y}`} className={styles.ignored} cx={x} cy={y} r={radius} />);
 }
 
-/** On its row, whoever asks how the others would vote: no term begins there, so its bullet has no number. */
+/**
+ * Marks the start of each PreVote round. The bullet shows a question mark instead of a number, because PreVote doesn't
+ * start a new term.
+ */
 export const PreVoteMarks = memo(function PreVoteMarks({ asks, radius }: { asks: readonly RowSign[]; radius: number }) {
   const size = radius * 1.35;
   return asks.map(({ x, y, term }) => (
@@ -103,16 +112,16 @@ export const PreVoteMarks = memo(function PreVoteMarks({ asks, radius }: { asks:
   ));
 });
 
-/** Where messages were lost. */
+/** Draws a cross wherever a message was lost. */
 export const LostMessageMarks = ({ path }: { path: string }) =>
   path !== '' && <path className={styles.cross} d={path} />;
 
-const FOOT = 4;
+const BRACKET_HEIGHT = 4;
 
-/** Signs of snapshots stand so many pixels apart: a server may take many. */
+/** The minimum distance between snapshot marks, in pixels, because a server may take many snapshots. */
 const COMPACTION_MARK_SPACING = 16;
 
-/** On its row, whenever a server has put the beginning of its log into a snapshot. */
+/** Draws a mark on a server's row wherever it compacted its log. */
 export const CompactionMarks = memo(function CompactionMarks({
   packs,
   unit,
@@ -127,7 +136,10 @@ export const CompactionMarks = memo(function CompactionMarks({
   ));
 });
 
-/** Folded heartbeat rounds: a tick each, or a bracket over so many; `rise` pixels above the middle of the row. */
+/**
+ * Draws collapsed heartbeat rounds, as one tick each or as a bracket with a count. Brackets are `rise` pixels above the
+ * middle of the row.
+ */
 export const HeartbeatRounds = memo(function HeartbeatRounds({ rounds, rise }: { rounds: FoldedRounds; rise: number }) {
   return (
     <>
@@ -138,7 +150,7 @@ export const HeartbeatRounds = memo(function HeartbeatRounds({ rounds, rise }: {
         const y = bracket.y - rise;
         return (
           <g key={`${bracket.y} ${bracket.from}`} className={styles.bracket}>
-            <path d={bracketPath(bracket, y - FOOT, FOOT)} />
+            <path d={bracketPath(bracket, y - BRACKET_HEIGHT, BRACKET_HEIGHT)} />
             <text x={(bracket.from + bracket.to) / 2} y={y - 1}>
               {bracketText(bracket.count)}
             </text>
@@ -149,7 +161,7 @@ export const HeartbeatRounds = memo(function HeartbeatRounds({ rounds, rise }: {
   );
 });
 
-/** The hatching of partitions between rows, from `from` to `to`; x = 0 is at `from`. */
+/** Draws partitions as hatched bands between the rows, for the times `from` to `to`. The time `from` is at x = 0. */
 export const PartitionBands = memo(function PartitionBands(
   props: ScaledTimeRange & { bands: readonly TimelineBand[]; row: number },
 ) {

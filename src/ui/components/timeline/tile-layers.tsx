@@ -20,30 +20,33 @@ interface TileProps {
   readonly tile: TimelineTile;
   /** Pixels per microsecond. */
   readonly scale: number;
-  /** Left edge of the tile in the strip. */
+  /** The x of the tile's left edge within the strip. */
   readonly x: number;
   readonly ids: readonly number[];
   readonly row: number;
 }
 
-/** Middle of a server's row below the first row's top; undefined when its row is not seen. */
+/**
+ * Returns the y of the middle of a server's row, measured from the top of the first row. Returns undefined if the row
+ * is hidden.
+ */
 export function timelineRowY(ids: readonly number[], row: number, server: number): number | undefined {
-  const place = ids.indexOf(server);
-  return place < 0 ? undefined : (place + 0.5) * row;
+  const position = ids.indexOf(server);
+  return position < 0 ? undefined : (position + 0.5) * row;
 }
 
 /** Half the height of a leader's bar. */
 export const leaderBarHalfHeight = (row: number): number => Math.max(5.2, row / 6);
 export const bulletRadius = (row: number): number => (row < 21 ? 9.5 : 10);
 
-/** Messages and lives of a tile, as paths. */
-function usePicture({ tile, scale, ids, row }: TileProps) {
+/** Lays out a tile's messages, lifelines and snapshot marks. */
+function useTileLayout({ tile, scale, ids, row }: TileProps) {
   return useMemo(() => {
     const stop = stopAtBands(partitionBandsOf(tile.timeline.partitions, ids, row), row);
-    const stretch = { from: tile.from, to: tile.to, scale };
+    const timeRange = { from: tile.from, to: tile.to, scale };
     return {
-      strokes: layOutTileStrokes(tile.timeline.messages, stretch, (server) => timelineRowY(ids, row, server), stop),
-      rows: ids.map((id) => layOutRow(tilePieces(tile, id), stretch)),
+      strokes: layOutTileStrokes(tile.timeline.messages, timeRange, (server) => timelineRowY(ids, row, server), stop),
+      rows: ids.map((id) => layOutRow(tilePieces(tile, id), timeRange)),
       packs: snapshotsOf(tile).flatMap(({ server, at }) => {
         const y = timelineRowY(ids, row, server);
         const term = pieceAt(tilePieces(tile, server), at)?.term ?? 0;
@@ -53,10 +56,10 @@ function usePicture({ tile, scale, ids, row }: TileProps) {
   }, [tile, scale, ids, row]);
 }
 
-/** What was sent and who was what within a tile, up to the now-line. */
+/** Draws a tile's messages and lifelines. */
 export const TileLines = memo(function TileLines(props: TileProps) {
   const { x, ids, row } = props;
-  const { strokes, rows } = usePicture(props);
+  const { strokes, rows } = useTileLayout(props);
   const leader = 2 * leaderBarHalfHeight(row);
   const heights = { follower: row < 30 ? 3 : 3.5, candidate: row / 4, leader, paused: 8 };
   return (
@@ -70,22 +73,25 @@ export const TileLines = memo(function TileLines(props: TileProps) {
   );
 });
 
-/** What stands on the rows of a tile, up to its x `until`: bullets of new terms, signs of faults, crosses of lost messages. */
+/**
+ * Draws the marks on a tile's rows, such as new terms, faults and lost messages. `until` is the x at which the marks
+ * stop.
+ */
 export const TileMarks = memo(function TileMarks(props: TileProps & { until?: number }) {
   const { x, ids, row, until = Infinity } = props;
-  const { strokes, rows, packs } = usePicture(props);
+  const { strokes, rows, packs } = useTileLayout(props);
   const radius = bulletRadius(row);
-  const isTold = (mark: { readonly x: number }) => mark.x <= until;
+  const isShown = (mark: { readonly x: number }) => mark.x <= until;
   return (
     <g transform={`translate(${x} 0)`}>
       <LostMessageMarks path={strokes.crosses} />
-      <IgnoredRequestMarks at={strokes.ignored.filter(isTold)} radius={4} />
-      <PreVoteMarks asks={strokes.asks.filter(isTold)} radius={radius} />
-      <CompactionMarks packs={packs.filter(isTold)} unit={6} />
+      <IgnoredRequestMarks at={strokes.ignored.filter(isShown)} radius={4} />
+      <PreVoteMarks asks={strokes.asks.filter(isShown)} radius={radius} />
+      <CompactionMarks packs={packs.filter(isShown)} unit={6} />
       {rows.map(({ bullets, signs }, i) => (
         <g key={ids[i]}>
           <RowMarks
-            row={{ bullets: bullets.filter(isTold), signs: signs.filter(isTold) }}
+            row={{ bullets: bullets.filter(isShown), signs: signs.filter(isShown) }}
             y={(i + 0.5) * row}
             radius={radius}
             candidate={radius + 1}
@@ -97,12 +103,12 @@ export const TileMarks = memo(function TileMarks(props: TileProps & { until?: nu
   );
 });
 
-/** Where the messages of a tile that are under way will land, as dots beyond the now-line. */
-export const TilePendingArrivals = memo(function TileFuture({ tile, scale, x, ids, row }: TileProps) {
+/** Draws dotted lines to where a tile's in-flight messages will arrive, beyond the playhead. */
+export const TilePendingArrivals = memo(function TilePendingArrivals({ tile, scale, x, ids, row }: TileProps) {
   const paths = useMemo(() => {
     const flying = tile.timeline.messages.filter(({ end }) => end === 'flying');
-    const stretch = { from: tile.from, to: tile.to, scale };
-    return layOutTileStrokes(flying, stretch, (server) => timelineRowY(ids, row, server)).paths;
+    const timeRange = { from: tile.from, to: tile.to, scale };
+    return layOutTileStrokes(flying, timeRange, (server) => timelineRowY(ids, row, server)).paths;
   }, [tile, scale, ids, row]);
   if (paths.length === 0) return null;
   return (

@@ -21,48 +21,48 @@ const flying: TimelineMessage = { id: 1, from: 1, to: 2, kind: 'heartbeat', term
 
 const tiling = (first: number, last: number) => ({ length: 100, first, last });
 
-function cache(answer: (from: number, to: number) => TimelineData = timeline) {
-  const asked: number[] = [];
+function cache(reply: (from: number, to: number) => TimelineData = timeline) {
+  const fetched: number[] = [];
   const tiles = new TileCache((from, to) => {
-    asked.push(to - 100);
-    return Promise.resolve(answer(from, to));
+    fetched.push(to - 100);
+    return Promise.resolve(reply(from, to));
   });
-  return { asked, tiles };
+  return { asked: fetched, tiles };
 }
 
-describe('the memory of the timeline', () => {
-  test('asks for every tile once, and again only for the one that grows', async () => {
-    const { asked, tiles } = cache();
+describe('TileCache', () => {
+  test('fetches each tile once, and refetches only the tile that is still growing', async () => {
+    const { asked: fetched, tiles } = cache();
     await tiles.refresh(tiling(0, 9), 250);
-    expect(asked).toEqual([200, 100, 0]);
+    expect(fetched).toEqual([200, 100, 0]);
     await tiles.refresh(tiling(0, 9), 260);
-    expect(asked).toEqual([200, 100, 0, 200]);
+    expect(fetched).toEqual([200, 100, 0, 200]);
     await tiles.refresh(tiling(0, 9), 310);
-    expect(asked).toEqual([200, 100, 0, 200, 300, 200]);
+    expect(fetched).toEqual([200, 100, 0, 200, 300, 200]);
   });
 
-  test('asks again while messages of a tile are under way', async () => {
-    const { asked, tiles } = cache((from, to) => timeline(from, to, to === 200 ? [flying] : []));
+  test('refetches a tile while it has messages in flight', async () => {
+    const { asked: fetched, tiles } = cache((from, to) => timeline(from, to, to === 200 ? [flying] : []));
     await tiles.refresh(tiling(0, 9), 210);
     await tiles.refresh(tiling(0, 9), 220);
-    expect(asked).toEqual([200, 100, 0, 200, 100]);
+    expect(fetched).toEqual([200, 100, 0, 200, 100]);
   });
 
-  test('asks for no tile beyond the window, and for none beyond the end', async () => {
-    const { asked, tiles } = cache();
+  test('fetches no tiles outside the window or after the end of the run', async () => {
+    const { asked: fetched, tiles } = cache();
     await tiles.refresh(tiling(1, 3), 1000);
-    expect(asked).toEqual([300, 200, 100]);
+    expect(fetched).toEqual([300, 200, 100]);
     await tiles.refresh(tiling(9, 12), 1050);
-    expect(asked.slice(3)).toEqual([1000, 900]);
+    expect(fetched.slice(3)).toEqual([1000, 900]);
   });
 
-  test('keeps what it has when there is no answer', async () => {
+  test('caches nothing if the reply is empty', async () => {
     const { tiles } = cache((from, to) => ({ ...timeline(from, to), tracks: [] }));
     await tiles.refresh(tiling(0, 9), 50);
     expect(tiles.tiles(tiling(0, 0))).toEqual([]);
   });
 
-  test('goes on with the last pieces until the next tile is asked for', async () => {
+  test('extends the previous tile’s roles until the next tile has been fetched', async () => {
     const { tiles } = cache();
     await tiles.refresh(tiling(0, 9), 90);
     const [first, second] = tiles.tiles(tiling(0, 1));
@@ -72,7 +72,7 @@ describe('the memory of the timeline', () => {
   });
 });
 
-test('tiles of a far wider window are not drawn in a narrow one', () => {
+test('does not draw tiles from a much wider zoom level', () => {
   const tileOf = (length: number): TimelineTile => ({ index: 0, from: 0, to: length, timeline: timeline(0, length) });
   expect(drawableTiles([tileOf(50), tileOf(400), tileOf(401)], 100).map(({ to }) => to)).toEqual([50, 400]);
 });

@@ -1,6 +1,6 @@
 /**
- * History in tiles, asked for one by one and kept: only a tile that still grows, or has messages under way, is asked for
- * again. And what several tiles have in common: their pieces as whole rows, their marks once, their cuts once.
+ * One fixed-length slice of the run's history. Tiles are fetched one by one and cached, and a tile is fetched again
+ * only while it is still growing or has messages in flight.
  */
 import type { Tiling } from '../../geometry/time-axis/tiling.ts';
 import type { LinkCutInterval } from '../../geometry/timeline/partition-bands.ts';
@@ -14,51 +14,57 @@ export interface TimelineTile {
   readonly to: Micros;
   readonly timeline: TimelineData;
 }
-interface Kept extends TimelineTile {
-  /** Nothing in it can change any more. */
+interface CachedTile extends TimelineTile {
+  /** Whether the tile can no longer change. */
   readonly settled: boolean;
 }
 
-/** Tiles of another window are stretched over this one until its own have come, by so much at most. */
-const MOST_STRETCH = 4;
-const KEEP = 48;
+/** After a zoom, the old tiles are stretched until the new ones arrive, but by no more than this factor. */
+const MAX_STRETCH = 4;
+const MAX_CACHED_TILES = 48;
 
-/** Those of `tiles` that can be drawn in a window with tiles of `length`: far wider ones would be thousands of ticks. */
+/**
+ * Returns the tiles that can be drawn in a window whose own tiles have the given length. Much longer tiles would need
+ * thousands of ticks.
+ */
 export const drawableTiles = (tiles: readonly TimelineTile[], length: Micros): readonly TimelineTile[] =>
-  tiles.filter(({ from, to }) => to - from <= MOST_STRETCH * length);
+  tiles.filter(({ from, to }) => to - from <= MAX_STRETCH * length);
 
 export class TileCache {
-  private readonly kept = new Map<string, Kept>();
+  private readonly kept = new Map<string, CachedTile>();
   private readonly continuations = new WeakMap<TimelineTile, TimelineTile>();
   private readonly fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>;
   private readonly drawsPassing: boolean;
 
-  /** `drawsPassing`: messages are drawn from each tile that they pass, not alone from the one in which they were sent. */
+  /**
+   * Set `drawsPassing` if a message is drawn by every tile that it passes through, not only by the tile in which it was
+   * sent.
+   */
   constructor(fetchTimeline: (from: Micros, to: Micros) => Promise<TimelineData>, drawsPassing = false) {
     this.fetchTimeline = fetchTimeline;
     this.drawsPassing = drawsPassing;
   }
 
-  /** Asks for what is missing or may have changed, as far as the run is known, the newest first. */
+  /** Fetches the tiles that are missing or may have changed, newest first, up to the end of the run. */
   async refresh({ length, first, last }: Tiling, end: Micros, stopped = () => false): Promise<void> {
     for (let index = Math.min(last, Math.floor(end / length)); index >= first && !stopped(); index--) {
       const key = `${length} ${index}`;
       if (this.kept.get(key)?.settled) continue;
       const from = index * length;
       const to = from + length;
-      // From one microsecond before: a change at the very start is then seen to be one.
+      // Start one microsecond early, so that a change exactly at the tile's start is recognized as a change.
       const timeline = await this.fetchTimeline(Math.max(0, from - 1), to);
-      // No answer: the worker is busy starting, or the run was replaced meanwhile.
+      // An empty reply means that the worker is still starting, or that the run has been replaced.
       if (timeline.tracks.length === 0) break;
       const flying = timeline.messages.some((it) => it.end === 'flying' && (this.drawsPassing || it.sentAt >= from));
       this.kept.set(key, { index, from, to, timeline, settled: end >= to && !flying });
     }
     for (const [key, { index, from, to }] of this.kept)
-      if (this.kept.size > KEEP && (to - from !== length || index < first - 1 || index > last + 1))
+      if (this.kept.size > MAX_CACHED_TILES && (to - from !== length || index < first - 1 || index > last + 1))
         this.kept.delete(key);
   }
 
-  /** The tiles that are known. `continues`: one that is not known yet goes on as the one before it. */
+  /** Returns the cached tiles. If `continues` is set, a missing tile is filled in by extending the previous tile. */
   tiles({ length, first, last }: Tiling, continues = true): readonly TimelineTile[] {
     const tiles: TimelineTile[] = [];
     for (let index = first; index <= last; index++) {
@@ -77,12 +83,12 @@ export class TileCache {
     const to = from + before.to - before.from;
     const tracks = before.timeline.tracks.map(({ server, pieces }) => ({ server, pieces: pieces.slice(-1) }));
     const partitions = before.timeline.partitions.filter(({ until }) => until > from);
-    const tile = { index: before.index + 1, from, to, timeline: { ...NOTHING, from, to, tracks, partitions } };
+    const tile = { index: before.index + 1, from, to, timeline: { ...EMPTY_TIMELINE, from, to, tracks, partitions } };
     this.continuations.set(before, tile);
     return tile;
   }
 }
-const NOTHING = {
+const EMPTY_TIMELINE = {
   marks: [],
   commits: [],
   messages: [],
@@ -92,54 +98,59 @@ const NOTHING = {
   eventsOmitted: false,
 };
 
-/** x = 0 of the strips moves on every so many tiles: coordinates stay small, and little is drawn anew. */
-const REBASE = 64;
+/** The strips' origin advances once per this many tiles. That keeps coordinates small and full redraws rare. */
+const TILES_PER_ORIGIN = 64;
 
-/** The time at x = 0 for what begins at `from`, in tiles of `length`. */
+/** Returns the time at x = 0 for a window that starts at `from` and has tiles of the given length. */
 export const stripOrigin = (from: Micros, length: Micros): Micros =>
-  Math.floor(from / (REBASE * length)) * REBASE * length;
+  Math.floor(from / (TILES_PER_ORIGIN * length)) * TILES_PER_ORIGIN * length;
 
-/** The same tiles as before, one by one. */
 export const areSameTiles = (tiles: readonly TimelineTile[], before: readonly TimelineTile[]): boolean =>
   tiles.length === before.length && tiles.every((tile, i) => tile === before[i]);
 
-/** Pieces of a server's row in a tile. */
+/** Returns the segments of a server's lifeline within a tile. */
 export const tilePieces = (tile: TimelineTile, server: number): readonly RolePiece[] =>
   tile.timeline.tracks.find((track) => track.server === server)?.pieces ?? [];
 
 export const rowPieces = (tiles: readonly TimelineTile[], server: number): readonly RolePiece[] =>
   joinPieces(tiles.map((tile) => tilePieces(tile, server)));
 
-const begunIn = ({ from, to, timeline }: TimelineTile): readonly TimelineMark[] =>
+const marksWithin = ({ from, to, timeline }: TimelineTile): readonly TimelineMark[] =>
   timeline.marks.filter(({ at }) => at >= from && at < to);
 
-/** What stands above the rows. Snapshots that servers take by themselves are many, and stand on their rows alone. */
+/**
+ * Returns the marks for the header. Automatic snapshots are left out, because there are many and they appear on the
+ * rows.
+ */
 export const marksOf = (tiles: readonly TimelineTile[]): readonly TimelineMark[] =>
-  tiles.flatMap((tile) => begunIn(tile).filter(({ kind }) => kind !== 'snapshot'));
+  tiles.flatMap((tile) => marksWithin(tile).filter(({ kind }) => kind !== 'snapshot'));
 
-/** All that were taken, by whomever. */
-export const snapshotsOf = (tile: TimelineTile): readonly TimelineMark[] => begunIn(tile).filter(isSnapshot);
+/** Returns all snapshots in a tile, both automatic and requested. */
+export const snapshotsOf = (tile: TimelineTile): readonly TimelineMark[] => marksWithin(tile).filter(isSnapshot);
 
-/** A server has taken a snapshot there; who only asked for one has not. */
+/** Whether the mark is a snapshot that was actually taken. A mark with `upTo` of 0 is only a request. */
 export const isSnapshot = ({ name, args }: TimelineMark): boolean => name === 'compact' && args['upTo'] !== 0;
 
 export const commitsOf = (tiles: readonly TimelineTile[]): readonly TimelineCommit[] =>
   tiles.flatMap(({ from, to, timeline }) => timeline.commits.filter(({ at }) => at >= from && at < to));
 
-/** Who decided from when to when, each as the newest tile knows it. */
+/** Returns the time span of each configuration, according to the newest tile that includes it. */
 export function configurationSpansOf(tiles: readonly TimelineTile[]): readonly TimelineConfiguration[] {
   const found = new Map<Micros, TimelineConfiguration>();
-  for (const { timeline } of tiles) for (const members of timeline.configurations) found.set(members.at, members);
+  for (const { timeline } of tiles) for (const span of timeline.configurations) found.set(span.at, span);
   return [...found.values()];
 }
 
-/** Each cut as the newest tile knows it: an older one may not have heard of its end. */
+/**
+ * Returns each interval of cut links according to the newest tile that includes it, because an older tile may not have
+ * the end time.
+ */
 export function cutsOf(tiles: readonly TimelineTile[]): readonly LinkCutInterval[] {
   const cuts = new Map<Micros, LinkCutInterval>();
   for (const { timeline } of tiles) for (const cut of timeline.partitions) cuts.set(cut.at, cut);
   return [...cuts.values()];
 }
 
-/** The term of a server's row at a time, for the bullet of an event; 0 when it is not known. */
+/** Returns a server's term at the given time, or 0 if the tiles don't cover it. */
 export const termAt = (tiles: readonly TimelineTile[], server: number, at: Micros): number =>
   pieceAt(rowPieces(tiles, server), at)?.term ?? 0;

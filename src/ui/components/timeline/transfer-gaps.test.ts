@@ -11,28 +11,28 @@ const transfer: TimelineMark = {
   name: 'transfer',
   args: { server: 1, to: 2 },
 };
-const leads = (at: number, server: number): TimelineMark => ({
+const elected = (at: number, server: number): TimelineMark => ({
   ...position(at),
   server,
   kind: 'leader',
   name: '',
   args: {},
 });
-/** S1 leads until it hears of term 2. */
+/** S1 is the leader until it learns of term 2 at 110 ms. */
 const piecesOf = () => [
   { at: 0, role: 'leader', term: 1, status: 'up' } as const,
   { at: 110 * MS, role: 'follower', term: 2, status: 'up' } as const,
 ];
 
-test('a handover costs the time from the last word of one leader to the first of the next', () => {
-  expect([...transferGaps([transfer, leads(117, 2)], piecesOf)]).toEqual([[117, 7 * MS]]);
+test('measures the time from the old leader stepping down to the target being elected', () => {
+  expect([...transferGaps([transfer, elected(117, 2)], piecesOf)]).toEqual([[117, 7 * MS]]);
 });
 
-test('it costs nothing where the successor leads before the other has heard of it', () => {
-  expect([...transferGaps([transfer, leads(108, 2)], piecesOf)]).toEqual([[108, 0]]);
+test('reports no gap if the target is elected before the old leader steps down', () => {
+  expect([...transferGaps([transfer, elected(108, 2)], piecesOf)]).toEqual([[108, 0]]);
 });
 
-test('whoever else leads next has won an election like any other', () => {
-  expect(transferGaps([transfer, leads(300, 3)], piecesOf).size).toBe(0);
-  expect(transferGaps([leads(50, 2), transfer], piecesOf).size).toBe(0);
+test('ignores an election that another server won, or that came before the transfer', () => {
+  expect(transferGaps([transfer, elected(300, 3)], piecesOf).size).toBe(0);
+  expect(transferGaps([elected(50, 2), transfer], piecesOf).size).toBe(0);
 });

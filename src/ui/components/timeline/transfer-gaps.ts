@@ -1,12 +1,15 @@
-/** Leadership that changes hands on purpose, and the short time without a leader that it costs. */
+/** Measures how long a leadership transfer leaves the cluster without a leader. */
 import { type RolePiece, pieceAfter } from '../../geometry/timeline/role-bars.ts';
 import type { EventId, Micros } from '../../../sim/state/types.ts';
 import type { TimelineMark } from '../../store/index.ts';
 
-/** What takes longer has failed, and an election has followed it. */
-const LONGEST = 1_000_000;
+/** A transfer that takes longer than this has failed, so the next leader comes from an ordinary election. */
+const MAX_TRANSFER_TIME = 1_000_000;
 
-/** By the event in which the successor began to lead: how long nobody did. `marks` are in the order of time. */
+/**
+ * Maps each event in which a transfer's target became leader to the preceding time without a leader. `marks` must be
+ * sorted by time.
+ */
 export function transferGaps(
   marks: readonly TimelineMark[],
   piecesOf: (server: number) => readonly RolePiece[],
@@ -14,11 +17,11 @@ export function transferGaps(
   const gaps = new Map<EventId, Micros>();
   for (const { at, name, args } of marks) {
     if (name !== 'transfer') continue;
-    const led = marks.find((mark) => mark.kind === 'leader' && mark.at > at);
-    if (!led || led.server !== args['to'] || led.at - at > LONGEST) continue;
-    const ended = pieceAfter(piecesOf(Number(args['server'])), at);
-    // Who has not heard of its successor yet still leads: there is no gap.
-    if (ended) gaps.set(led.event, Math.max(0, led.at - ended.at));
+    const election = marks.find((mark) => mark.kind === 'leader' && mark.at > at);
+    if (!election || election.server !== args['to'] || election.at - at > MAX_TRANSFER_TIME) continue;
+    const stepDown = pieceAfter(piecesOf(Number(args['server'])), at);
+    // If the old leader steps down only after the target is elected, the gap is 0.
+    if (stepDown) gaps.set(election.event, Math.max(0, election.at - stepDown.at));
   }
   return gaps;
 }

@@ -11,7 +11,7 @@ import {
 } from './first-visit.ts';
 import styles from './TourOffer.module.css';
 
-/** One quiet line for newcomers, where nothing has to make room for it (design §10). */
+/** An unobtrusive line that offers the tour to first-time visitors. */
 export function TourOffer() {
   const opened = useStore(hasOpenedContent);
   const [declined, setDeclined] = useState(false);

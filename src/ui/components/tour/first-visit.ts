@@ -1,13 +1,13 @@
 /**
- * Who is here for the first time is offered a tour, once: whoever has taken it up, put it aside or opened anything is
- * never asked again, nor in this session where the browser keeps nothing.
+ * Tracks whether to offer the tour. The offer ends for good once the user starts the tour, declines it or opens other
+ * content. If storage is unavailable, that lasts until the page is reloaded.
  */
 import { TOUR_ID } from '../../../content/lessons/next-lesson.ts';
 import { readPreference, savePreference, readStoredValue } from '../preferences.ts';
 import { actions, useStore, type State } from '../../store/index.ts';
 
-/** What whoever has been here before has left. */
-const TRACES = ['raftarium.progress', 'raftarium.done'];
+/** Storage keys whose presence shows that the user has visited before. */
+const RETURNING_VISITOR_KEYS = ['raftarium.progress', 'raftarium.done'];
 
 export const tourText = {
   tour: 'Two-minute tour',
@@ -19,28 +19,30 @@ let answered = false;
 let watching = false;
 
 export const isFirstVisit = (): boolean =>
-  !answered && readPreference('tourOffered') === null && TRACES.every((key) => readStoredValue(key) === null);
+  !answered &&
+  readPreference('tourOffered') === null &&
+  RETURNING_VISITOR_KEYS.every((key) => readStoredValue(key) === null);
 
-/** The offer is answered, whatever by. */
+/** Records that the tour should not be offered again. */
 export function dismissTourOffer(): void {
   if (answered) return;
   answered = true;
   savePreference('tourOffered', 'answered');
 }
 
-/** Something other than the run of a bare address has been opened, or is there to be continued. */
+/** Whether the user has opened anything besides the default run, or has an earlier run to continue. */
 export const hasOpenedContent = ({ page, scenario, lesson, previousRun, presenting }: State): boolean =>
   page !== 'run' || scenario !== null || lesson !== null || previousRun !== null || presenting;
 
-/** To open anything answers the offer too, wherever it stands by then. */
+/** Dismisses the offer as soon as the user opens other content, even if the offer is no longer on the screen. */
 export function dismissTourOfferOnOpen(): void {
   if (watching) return;
   watching = true;
-  const look = (state: State) => {
+  const check = (state: State) => {
     if (hasOpenedContent(state)) dismissTourOffer();
   };
-  look(useStore.getState());
-  useStore.subscribe(look);
+  check(useStore.getState());
+  useStore.subscribe(check);
 }
 
 export function startTour(): void {

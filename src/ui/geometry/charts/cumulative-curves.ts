@@ -1,10 +1,13 @@
-/** Cumulative curves: which share was no longer than a time, the times on a logarithmic axis. */
+/**
+ * The plot area for cumulative distribution curves, which show the share of trials that finished by each time. The time
+ * axis is logarithmic.
+ */
 import { bisectLeft, cumsum, curveStepAfter, greatest, line, pairs, scaleLinear, scaleLog } from 'd3';
 import type { Micros } from '../../../sim/state/types.ts';
 import type { Point } from '../plane.ts';
 
 export interface CurvePlane {
-  /** Pixels of a time and of a share from 0 to 1. */
+  /** Converts a time to an x coordinate. `y` does the same for a share from 0 to 1. */
   x(at: Micros): number;
   y(share: number): number;
   readonly left: number;
@@ -13,24 +16,27 @@ export interface CurvePlane {
   readonly bottom: number;
 }
 
-/** Where curves stand in a box, with room for what is written around them. */
-const ROOM = { left: 56, right: 14, top: 34, bottom: 46 };
+/** The margins around the plot, which hold the labels. */
+const MARGINS = { left: 56, right: 14, top: 34, bottom: 46 };
 
 export function curvePlane(width: number, height: number, from: Micros, to: Micros): CurvePlane {
-  const [left, right, top, bottom] = [ROOM.left, width - ROOM.right, ROOM.top, height - ROOM.bottom];
+  const [left, right, top, bottom] = [MARGINS.left, width - MARGINS.right, MARGINS.top, height - MARGINS.bottom];
   const x = scaleLog([from, to], [left, right]);
   const y = scaleLinear([0, 1], [bottom, top]);
   return { x: (at) => x(at), y: (share) => y(share), left, right, top, bottom };
 }
 
-/** A curve that rises by one trial at each of these times, which ascend; `of`: how many trials there are. */
-export function stepCurve(times: readonly Micros[], of: number, plane: CurvePlane): string {
+/**
+ * Returns the path of a curve that rises by one trial at each time. `times` must be sorted, and `trialCount` includes
+ * unfinished trials.
+ */
+export function stepCurve(times: readonly Micros[], trialCount: number, plane: CurvePlane): string {
   if (times.length === 0) return '';
-  const rising = times.map((at, i): [number, number] => [plane.x(at), plane.y((i + 1) / of)]);
+  const rising = times.map((at, i): [number, number] => [plane.x(at), plane.y((i + 1) / trialCount)]);
   return path(curveStepAfter)([[rising[0]![0], plane.bottom], ...rising]) ?? '';
 }
 
-/** A curve of which some points are known. */
+/** Returns the path that joins the points with straight lines. */
 export function straightCurve(
   points: readonly { readonly at: Micros; readonly share: number }[],
   plane: CurvePlane,
@@ -40,7 +46,7 @@ export function straightCurve(
 
 const path = (curve?: typeof curveStepAfter) => (curve ? line().curve(curve) : line()).digits(1);
 
-/** 1, 2 and 5 of each decade, as far as they lie within. */
+/** Returns the ticks within the range, at 1, 2 and 5 times each power of ten. */
 export function curveTicks(from: Micros, to: Micros): { readonly at: Micros; readonly labelled: boolean }[] {
   const ticks = [];
   for (let decade = 1; decade <= to; decade *= 10)
@@ -50,51 +56,52 @@ export function curveTicks(from: Micros, to: Micros): { readonly at: Micros; rea
 }
 
 /**
- * Labels side by side, each as near to its own place as the others let it, in their order and within [from, to]:
- * those that touch share their room (pool adjacent violators). Places ascend.
+ * Places labels in a row within [from, to], in order and as close to their preferred positions as possible without
+ * overlap. `positions` must be sorted. This is the pool adjacent violators algorithm.
  */
 export function spreadLabels(
-  places: readonly number[],
+  positions: readonly number[],
   widths: readonly number[],
   from: number,
   to: number,
 ): readonly number[] {
-  // Where each would stand if the others before it took no room.
-  const before = [0, ...cumsum(pairs(widths, (a, b) => (a + b) / 2))];
+  // Each label's offset from the first label if all labels were packed tightly together.
+  const offsets = [0, ...cumsum(pairs(widths, (a, b) => (a + b) / 2))];
   const groups: { sum: number; count: number }[] = [];
-  for (const [i, place] of places.entries()) {
-    groups.push({ sum: place - before[i]!, count: 1 });
+  for (const [i, position] of positions.entries()) {
+    groups.push({ sum: position - offsets[i]!, count: 1 });
     for (let last = groups.length - 1; last > 0; last--) {
       const [a, b] = [groups[last - 1]!, groups[last]!];
       if (a.sum / a.count <= b.sum / b.count) break;
       groups.splice(last - 1, 2, { sum: a.sum + b.sum, count: a.count + b.count });
     }
   }
-  const total = before.at(-1) ?? 0;
+  const total = offsets.at(-1) ?? 0;
   const low = from + (widths[0] ?? 0) / 2;
   const high = to - (widths.at(-1) ?? 0) / 2 - total;
   const at = groups.flatMap(({ sum, count }) => Array.from({ length: count }, () => sum / count));
-  return at.map((place, i) => Math.max(low, Math.min(high, place)) + before[i]!);
+  return at.map((position, i) => Math.max(low, Math.min(high, position)) + offsets[i]!);
 }
 
-/** The trial whose point on one of the curves is nearest to a pointer, if any is within reach. */
+/** Returns the trial whose point on a curve is closest to the pointer, or null if none is within reach. */
 export function nearestTrial(
   curves: readonly { readonly times: readonly Micros[]; readonly of: number }[],
   pointer: Point,
   plane: CurvePlane,
 ): { readonly curve: number; readonly rank: number } | null {
-  const found = curves.flatMap(({ times, of }, curve) => {
+  const found = curves.flatMap(({ times, of: trialCount }, curve) => {
     if (times.length === 0) return [];
-    // Along the curve both coordinates rise, so what is nearest lies between the two crossings.
+    // Both coordinates increase along the curve, so the nearest point lies between the points at the pointer's x and at
+    // its y.
     const byTime = bisectLeft(times.map(plane.x), pointer.x);
     const share = (plane.bottom - pointer.y) / (plane.bottom - plane.top);
-    const byShare = Math.round(share * of) - 1;
+    const byShare = Math.round(share * trialCount) - 1;
     const [first, last] = [Math.min(byTime, byShare), Math.max(byTime, byShare)].map((rank) =>
       Math.max(0, Math.min(times.length - 1, rank)),
     ) as [number, number];
     const near = [];
     for (let rank = first; rank <= last; rank++) {
-      const distance = Math.hypot(plane.x(times[rank]!) - pointer.x, plane.y((rank + 1) / of) - pointer.y);
+      const distance = Math.hypot(plane.x(times[rank]!) - pointer.x, plane.y((rank + 1) / trialCount) - pointer.y);
       near.push({ curve, rank, distance });
     }
     return near;
@@ -103,5 +110,5 @@ export function nearestTrial(
   return nearest !== undefined && nearest.distance <= REACH ? nearest : null;
 }
 
-/** Pixels. */
+/** The maximum distance from the pointer to a trial, in pixels. */
 const REACH = 24;

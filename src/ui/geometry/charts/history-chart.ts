@@ -18,7 +18,10 @@ export interface ChartOperation {
   readonly call: number;
   /** Null if the outcome is unknown. */
   readonly return: number | null;
-  /** Its place in the linearization order or in the conflict, from 1; 0 for none. */
+  /**
+   * The operation's position in the linearization order, starting at 1, or 0 for none. `conflictNumber` is the same for
+   * a conflict.
+   */
   readonly orderNumber: number;
   readonly conflictNumber: number;
 }
@@ -68,7 +71,10 @@ export function layOutHistory(operations: readonly ChartOperation[], minWidth: n
   return { width, height, rows, bars };
 }
 
-/** Every bar is wide enough for its label, so a label that would avoid the point by leaving the bar crosses it instead. */
+/**
+ * Keeps a label inside its bar, even if it then crosses the linearization point. Every bar here is wide enough for its
+ * label.
+ */
 function labelInside({ label, texts, left, right }: PlacedClientBar): PlacedClientBar['label'] {
   if (label !== null && label.x > left && label.x < right) return label;
   return { text: texts[0]!, x: left + LABEL_INSET, anchor: 'start', across: true };
@@ -125,7 +131,10 @@ function placeOnAxis(
   return { spans: new Map(spans.map((span) => [span.id, span])), width };
 }
 
-/** A client may have several operations open. `items` are sorted by their start. */
+/**
+ * Splits a client's operations into lanes, because a client may have several pending at the same time. `items` must be
+ * sorted by start time.
+ */
 function splitIntoLanes<Item extends { readonly bar: ClientBarSpan }>(items: readonly Item[]): Item[][] {
   const lanes: Item[][] = [];
   const reachOf = ({ bar }: Item): number => bar.to + (bar.outcome === 'unknown' ? BAR_ARROW_WIDTH : 0);

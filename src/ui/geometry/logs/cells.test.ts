@@ -11,7 +11,7 @@ import {
 } from './cells.ts';
 import { visibleIndexRange } from './table.ts';
 
-/** Logs as strings of terms, one a server; an entry is committed up to `committed`. */
+/** Builds a log window from one string of terms per server. Entries up to index `committed` are committed. */
 function logs(rows: readonly string[], committed = 0, first = 1): LogWindowData {
   const entries: LogWindowData['entries'][number][] = [];
   const last = first - 1 + Math.max(...rows.map((row) => row.split(' ').filter(Boolean).length));
@@ -37,32 +37,32 @@ function logs(rows: readonly string[], committed = 0, first = 1): LogWindowData 
   return { first, last, longest: last, entries, rows: [[], ...positions] };
 }
 
-describe('columns', () => {
-  test('seven cells of the main screen fill the width beside the side panel', () => {
+describe('log columns', () => {
+  test('fits seven cells in the default width', () => {
     const layout = columnLayout(372, logs(['1 1 2 3 3 3 3']).entries, false);
     expect(layout).toEqual({ columns: 7, pitch: 53, cell: 49 });
   });
 
-  test('long commands widen the cells up to 88 px, and fewer fit', () => {
+  test('widens cells up to 88 px for long commands, so that fewer fit', () => {
     const entry = { index: 1, term: 12, command: 'account=1000', committed: false, majority: false, doomed: false };
     const layout = columnLayout(372, [entry], false);
     expect(layout.columns).toBe(4);
     expect(layout.cell).toBeLessThanOrEqual(88);
   });
 
-  test('terms alone leave room for more', () => {
+  test('fits more cells when only terms are shown', () => {
     expect(columnLayout(300, logs(['1 1']).entries, true).columns).toBe(7);
   });
 
-  test('at least one column is left on the narrowest page', () => expect(columnLayout(10, [], false).columns).toBe(1));
+  test('keeps at least one column at any width', () => expect(columnLayout(10, [], false).columns).toBe(1));
 
-  test('the end stays in view, and short logs begin at 1', () => {
+  test('shows the end of a long log, and starts a short log at its first index', () => {
     expect(visibleIndexRange(logs(['1 1 1 1 1 1 1 1 1 1 1 1']), 7)).toEqual({ first: 6, last: 12 });
     expect(visibleIndexRange(logs(['1 1 1']), 7)).toEqual({ first: 1, last: 3 });
     expect(visibleIndexRange(logs(['2 2 2'], 0, 998), 7)).toEqual({ first: 998, last: 1000 });
   });
 
-  test('wait while all logs are empty', () =>
+  test('shows empty columns from index 1 while all logs are empty', () =>
     expect(visibleIndexRange(logs(['', '']), 7)).toEqual({ first: 1, last: 7 }));
 });
 
@@ -74,13 +74,13 @@ test.each([
   ['del x', '−x'],
   ['x+1', 'x+'],
   ['', '–'],
-])('%s is %s in a cell', (command, text) => expect(shortCommand(command)).toBe(text));
+])('shortens the command "%s" to "%s"', (command, text) => expect(shortCommand(command)).toBe(text));
 
 test.each([
   ['S1–3', 'S1–3'],
   ['S1, S3, S5', 'S1,3,5'],
   ['S1–3, learner S4', 'S1–3+'],
-])('the members %s are %s in a cell, whatever room there is', (command, text) => {
+])('always shortens the configuration "%s" to "%s"', (command, text) => {
   const entry = { command, kind: 'configuration' } as const;
   expect(shortEntryText(entry)).toBe(text);
   expect(fullEntryText(entry)).toBe(text);
@@ -95,7 +95,7 @@ test.each([
   expect(fullEntryText(entry)).toBe(text);
 });
 
-test('the state of an entry says how safe it is, and what is not yet told is left out', () => {
+test('derives an entry’s state, and doesn’t reveal a future overwrite while verdicts are hidden', () => {
   const entry = { index: 1, term: 1, command: '', committed: false, majority: false, doomed: false };
   expect(entryState(entry)).toBe('open');
   expect(entryState({ ...entry, majority: true })).toBe('majority');
@@ -104,7 +104,7 @@ test('the state of an entry says how safe it is, and what is not yet told is lef
   expect(entryState({ ...entry, doomed: true }, false)).toBe('open');
 });
 
-test('an entry is found by server and index, and only within the window', () => {
+test('finds an entry by server and index, but only within the window', () => {
   const window = logs(['1 1 2', '1 1'], 0, 4);
   expect(entryAt(window, 1, 6)?.term).toBe(2);
   expect(entryAt(window, 2, 6)).toBeUndefined();
@@ -112,7 +112,7 @@ test('an entry is found by server and index, and only within the window', () => 
   expect(entryAt(window, 9, 4)).toBeUndefined();
 });
 
-test('a server that takes an entry for committed which is not, knows too much', () => {
+test('detects a commitIndex that covers an uncommitted entry', () => {
   const window = logs(['1 1 2', '1 1 3'], 2);
   expect(hasUnsafeCommitIndex(window, 1, 2)).toBe(false);
   expect(hasUnsafeCommitIndex(window, 1, 3)).toBe(true);

@@ -1,13 +1,13 @@
-/** The logs as columns of cells: how many fit, which are seen, and what each cell says (design §4.3). */
+/** Sizes the cells of the log table, and determines the text and state of each cell. */
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
 
 export interface LogEntryData {
   readonly index: Index;
   readonly term: Term;
   readonly command: string;
-  /** The earlier entry of which it is a copy that is not executed. */
+  /** If this entry is a duplicate that won't be executed, the index of the original. */
   readonly repeats?: Index | undefined;
-  /** Left out, a command. */
+  /** Defaults to 'command'. */
   readonly kind?: 'noop' | 'command' | 'configuration';
   /** Set on the two entries of a change by joint consensus. */
   readonly jointPhase?: 'joint' | 'new';
@@ -16,7 +16,10 @@ export interface LogEntryData {
   readonly majority: boolean;
   readonly doomed: boolean;
 }
-/** Cells of all servers for the indices `first` to `last`; `rows` holds positions in `entries`, -1 for none. */
+/**
+ * All servers' entries for the indexes `first` to `last`. `rows` is indexed by server id, and holds positions in
+ * `entries`, or -1 for no entry.
+ */
 export interface LogWindowData {
   readonly first: Index;
   readonly last: Index;
@@ -26,32 +29,41 @@ export interface LogWindowData {
 }
 export interface LogColumnLayout {
   readonly columns: number;
-  /** Pixels from one cell to the next, and of the cell itself. */
+  /** The distance from one cell to the next, in pixels. `cell` is the width of the cell itself. */
   readonly pitch: number;
   readonly cell: number;
 }
 
-const NARROWEST = 44;
+const MIN_CELL_WIDTH = 44;
 export const MAX_CELL_WIDTH = 88;
-const TERM_ONLY = 34;
+const TERM_ONLY_WIDTH = 34;
 export const CELL_GAP = 4;
-/** Widths of one digit of the term and one letter of the command, and what stands around them. */
+/**
+ * The widths that make up a cell, in pixels: a digit of the term, a letter of the command, the gap between them, and
+ * the padding.
+ */
 const DIGIT = 8;
 const LETTER = 7.9;
-const BETWEEN = 6;
+const TEXT_GAP = 6;
 const PADDING = 14;
 
-/** Width that the text of a cell asks for; 0 letters = term only. */
+/**
+ * Returns the width that a cell needs for its term and a command of `letters` characters. Pass 0 for a cell without a
+ * command.
+ */
 export function cellWidth(term: Term, letters: number): number {
-  return String(term).length * DIGIT + (letters > 0 ? BETWEEN + letters * LETTER : 0) + PADDING;
+  return String(term).length * DIGIT + (letters > 0 ? TEXT_GAP + letters * LETTER : 0) + PADDING;
 }
 
-/** All columns are equally wide: 44 to 88 px by the widest content, then stretched a little to fill the room. */
+/**
+ * Gives all columns the same width, from 44 to 88 px depending on the widest content, and then stretches them to fill
+ * `room`.
+ */
 export function columnLayout(room: number, entries: readonly LogEntryData[], termsOnly: boolean): LogColumnLayout {
-  let wanted = termsOnly ? TERM_ONLY : NARROWEST;
+  let wanted = termsOnly ? TERM_ONLY_WIDTH : MIN_CELL_WIDTH;
   for (const entry of entries)
     wanted = Math.max(wanted, cellWidth(entry.term, termsOnly ? 0 : widthInLetters(shortEntryText(entry))));
-  // Steps of four pixels: a digit more in one cell does not shift every column.
+  // Round up to a multiple of 4 px, so that small changes in content rarely shift the columns.
   const cell = Math.min(MAX_CELL_WIDTH, Math.ceil(wanted / 4) * 4);
   const columns = Math.max(1, Math.floor((room + CELL_GAP) / (cell + CELL_GAP)));
   const pitch = Math.floor((room + CELL_GAP) / columns);
@@ -62,7 +74,9 @@ export function columnLayout(room: number, entries: readonly LogEntryData[], ter
   };
 }
 
-/** A command in a cell: `x=4` is x4, `del x` is −x, `x+1` is x+, `get x` is x?, a no-op is a dash. */
+/**
+ * Shortens a command to fit in a cell: `x=4` becomes x4, `del x` −x, `x+1` x+, `get x` x?, and a no-op becomes a dash.
+ */
 export function shortCommand(command: string): string {
   if (command === '') return '–';
   const set = /^(\w{1,2})=(-?\w{1,2})$/.exec(command);
@@ -84,12 +98,18 @@ export const JOINT_ENTRY_NAMES = { joint: 'C_old,new', new: 'C_new' } as const;
 const configurationEntryText = ({ command, jointPhase }: EntryContent): string =>
   jointPhase ? JOINT_ENTRY_NAMES[jointPhase] : shortConfiguration(command);
 
-/** How many letters of the monospace font a text is wide. The subscript of C_old,new is set more tightly. */
+/**
+ * Returns a text's width in monospace characters. C_old,new counts for less than its length, because its subscript is
+ * narrower.
+ */
 export const widthInLetters = (text: string): number => (text === JOINT_ENTRY_NAMES.joint ? 5.5 : text.length);
-/** A copy has a star. One long word would make every cell short, so `register` never stands whole. */
+/**
+ * Marks a duplicate with an asterisk. Also abbreviates `register`, which would otherwise be too long for any command to
+ * be shown in full.
+ */
 const withDuplicateMark = (text: string, { repeats }: EntryContent): string =>
   text === 'register' ? 'reg' : repeats === undefined ? text : `${text}*`;
-/** What an entry says, where there is room for commands as they are written; members are written in short everywhere. */
+/** Returns an entry's text for a cell that has room for the full command. Configurations are always shortened. */
 export const fullEntryText = (entry: EntryContent): string =>
   entry.kind === 'configuration' ? configurationEntryText(entry) : withDuplicateMark(entry.command, entry);
 export const shortEntryText = (entry: EntryContent): string =>
@@ -103,7 +123,10 @@ export function entryState({ committed, majority, doomed }: LogEntryData, showsV
   return majority ? 'majority' : 'open';
 }
 
-/** The state to put in words. An entry from the starting logs is not called uncommitted, unless it will be removed. */
+/**
+ * Returns the state to describe in text. An entry from the starting logs is not called uncommitted, unless it will be
+ * removed.
+ */
 export const spokenEntryState = ({ historyUnknown }: LogEntryData, state: EntryState): EntryState | 'starting' =>
   historyUnknown && state !== 'removed' ? 'starting' : state;
 
@@ -112,7 +135,10 @@ export function entryAt(window: LogWindowData, server: ServerId, index: Index): 
   return window.entries[window.rows[server]?.[index - window.first] ?? -1];
 }
 
-/** True when the server takes an entry of the window for committed that is not (the bar is then a danger bar). */
+/**
+ * Whether the server's commitIndex covers an entry in the window that isn't committed. The commitIndex marker is then
+ * drawn in the danger color.
+ */
 export function hasUnsafeCommitIndex(window: LogWindowData, id: ServerId, commitIndex: Index): boolean {
   for (let index = window.first; index <= Math.min(commitIndex, window.last); index++) {
     const entry = entryAt(window, id, index);

@@ -3,7 +3,7 @@ import { firstDifference, logColumns } from './columns.ts';
 import type { LogWindowData } from './cells.ts';
 import { visibleIndexRange } from './table.ts';
 
-/** Logs as strings of terms, one a server. */
+/** Builds a log window from one string of terms per server. */
 function logs(...rows: readonly string[]): LogWindowData {
   const entries: LogWindowData['entries'][number][] = [];
   const positions = rows.map((row) =>
@@ -24,7 +24,7 @@ function logs(...rows: readonly string[]): LogWindowData {
 }
 const figure7 = logs('1 1 1 4 4 5 5 6 6 6', '1 1 1 4', '1 1 1 4 4 5 5 6 6 6 7 7', '1 1 1 2 2 2 3 3 3 3 3');
 
-test('few entries have wide cells, and their commands stand there as they are written', () => {
+test('uses wide cells with full commands for short logs', () => {
   expect(logColumns(372, logs('1 2', '1'), false)).toEqual({
     columns: 4,
     pitch: 92,
@@ -35,27 +35,27 @@ test('few entries have wide cells, and their commands stand there as they are wr
   expect(logColumns(372, logs('1 1 1 1 1 1 1'), false)).toMatchObject({ columns: 7, cell: 49, whole: false });
 });
 
-test('what stands behind the entries keeps its room while cells need no more', () => {
-  const of = (row: string) => logColumns(372, logs(row), false, { beside: 165 });
-  expect(of('1 1 1').pitch * 3).toBeLessThanOrEqual(372 - 160);
-  expect(of('1 1 1 1 1 1 1')).toMatchObject({ columns: 7, cell: 49 });
+test('reserves space after the last entry until the cells need it', () => {
+  const columnsFor = (row: string) => logColumns(372, logs(row), false, { beside: 165 });
+  expect(columnsFor('1 1 1').pitch * 3).toBeLessThanOrEqual(372 - 160);
+  expect(columnsFor('1 1 1 1 1 1 1')).toMatchObject({ columns: 7, cell: 49 });
 });
 
-test('logs differ where two entries have different terms, not where one is missing', () => {
+test('finds the first index at which terms differ, ignoring missing entries', () => {
   expect(firstDifference(figure7)).toBe(4);
   expect(firstDifference(logs('1 1 1', '1'))).toBe(Infinity);
 });
 
-test('cells shrink to their terms where that brings an old conflict into sight', () => {
+test('shows only terms if that brings an old conflict into view', () => {
   const beside = logColumns(372, figure7, false);
   expect(beside.termsOnly).toBe(true);
   expect(beside.cell).toBeGreaterThanOrEqual(32);
   expect(visibleIndexRange(figure7, beside.columns).first).toBeLessThanOrEqual(4);
-  // On a wider page all of it fits.
+  // On a wider page, the whole log fits.
   expect(visibleIndexRange(figure7, logColumns(432, figure7, false).columns)).toEqual({ first: 1, last: 12 });
 });
 
-test('and where that shows all that a snapshot covers', () => {
+test('shows only terms if that brings all of a snapshot into view', () => {
   const ten = logs('1 1 1 1 1 1 1 1 1 1', '1 1');
   expect(logColumns(372, ten, false)).toMatchObject({ columns: 6, termsOnly: false });
   expect(logColumns(372, ten, false, { hasSnapshot: true })).toMatchObject({ columns: 10, termsOnly: true });
@@ -63,7 +63,7 @@ test('and where that shows all that a snapshot covers', () => {
   expect(logColumns(372, long, false, { hasSnapshot: true }).termsOnly).toBe(false);
 });
 
-test('cells keep their commands where logs agree, and where no cell could be narrow enough', () => {
+test('keeps the commands if the logs agree, or if narrow cells wouldn’t reveal the conflict either', () => {
   const long = Array.from({ length: 30 }, () => '3').join(' ');
   expect(logColumns(372, logs(long, long), false).termsOnly).toBe(false);
   expect(logColumns(372, logs(long, '3 2'), false).termsOnly).toBe(false);

@@ -1,6 +1,6 @@
 /**
- * How the columns of the logs stand: wide while there is room, narrow where that brings into sight an old conflict, or what
- * a snapshot covers.
+ * The column layout of the log table. Columns are wide if there is room, and narrow if that brings an old conflict or a
+ * snapshot into view.
  */
 import type { Index } from '../../../raft/core/types.ts';
 import {
@@ -15,18 +15,18 @@ import {
 } from './cells.ts';
 
 export interface LogColumns extends LogColumnLayout {
-  /** Cells say the term and no command. */
+  /** Whether cells show only the term, without the command. */
   readonly termsOnly: boolean;
-  /** There is room for commands as they are written. */
+  /** Whether there is room for unabbreviated commands. */
   readonly whole: boolean;
 }
 
-/** A term alone is legible in so many pixels. */
+/** The narrowest cell in which a term is legible, in pixels. */
 const NARROW = 32;
 
 /**
- * `beside`: pixels that stay free behind the last entry while cells need no more than they must have; `hasSnapshot`: a log
- * begins behind a snapshot.
+ * Chooses the columns for `room` pixels. `beside` is the space to keep free after the last entry, as long as the cells
+ * don't need it. `hasSnapshot` is whether any log starts with a snapshot.
  */
 export function logColumns(
   room: number,
@@ -35,28 +35,33 @@ export function logColumns(
   { beside = 0, hasSnapshot = false } = {},
 ): LogColumns {
   const { entries, longest } = window;
-  const usual = columnLayout(room, entries, termsOnly);
-  if (termsOnly) return { ...usual, termsOnly, whole: false };
-  const narrow = fitting(room, Math.max(NARROW, ...entries.map(({ term }) => cellWidth(term, 0))));
-  const telling = hasSnapshot ? 1 : firstDifference(window);
-  if (telling < longest - usual.columns + 1 && telling >= longest - narrow + 1)
+  const standard = columnLayout(room, entries, termsOnly);
+  if (termsOnly) return { ...standard, termsOnly, whole: false };
+  const narrow = countFitting(room, Math.max(NARROW, ...entries.map(({ term }) => cellWidth(term, 0))));
+  const importantIndex = hasSnapshot ? 1 : firstDifference(window);
+  if (importantIndex < longest - standard.columns + 1 && importantIndex >= longest - narrow + 1)
     return { ...stretched(room, Math.min(narrow, longest)), termsOnly: true, whole: false };
-  // Never fewer columns than cells of the widest kind would make: the first entries do not shift one another.
-  const free = Math.max(room - beside, Math.min(room, longest * usual.pitch));
-  const columns = Math.min(usual.columns, Math.max(longest, fitting(free, MAX_CELL_WIDTH)));
+  // Lay out at least as many columns as fit at the maximum cell width, so that the first few entries don't resize the
+  // cells.
+  const free = Math.max(room - beside, Math.min(room, longest * standard.pitch));
+  const columns = Math.min(standard.columns, Math.max(longest, countFitting(free, MAX_CELL_WIDTH)));
   const wide = stretched(free, columns);
   const whole = entries.every((entry) => cellWidth(entry.term, widthInLetters(fullEntryText(entry))) <= wide.cell);
   return { ...wide, termsOnly: false, whole };
 }
 
-const fitting = (room: number, cell: number): number => Math.max(1, Math.floor((room + CELL_GAP) / (cell + CELL_GAP)));
+const countFitting = (room: number, cell: number): number =>
+  Math.max(1, Math.floor((room + CELL_GAP) / (cell + CELL_GAP)));
 
 function stretched(room: number, columns: number): LogColumnLayout {
   const pitch = Math.min(MAX_CELL_WIDTH + CELL_GAP, Math.floor((room + CELL_GAP) / columns));
   return { columns, pitch, cell: pitch - CELL_GAP };
 }
 
-/** The lowest index of the window at which two logs hold entries of different terms; Infinity when there is none. */
+/**
+ * Returns the lowest index in the window at which two logs have entries with different terms, or Infinity if there is
+ * none.
+ */
 export function firstDifference({ first, last, entries, rows }: LogWindowData): Index {
   for (let index = first; index <= last; index++) {
     const terms = new Set(

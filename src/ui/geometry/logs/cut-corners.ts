@@ -1,4 +1,4 @@
-/** The outline of an entry that changes the members: a box without its upper left and its lower right corner. */
+/** The outline of a configuration entry: a box with its upper left and lower right corners removed. */
 
 interface Box {
   readonly x: number;
@@ -7,11 +7,11 @@ interface Box {
   readonly height: number;
 }
 
-/** In pixels, and of low boxes a share. */
-const CUT = 7;
-const SHARE = 0.27;
+/** A corner is cut by `MAX_CUT` pixels, or by `CUT_RATIO` of the box's height if that is less. */
+const MAX_CUT = 7;
+const CUT_RATIO = 0.27;
 
-const cutOf = ({ height }: Box): number => Math.min(CUT, SHARE * height);
+const cutOf = ({ height }: Box): number => Math.min(MAX_CUT, CUT_RATIO * height);
 
 export function cutCornersPath(box: Box): string {
   const { x, y, width, height } = box;
@@ -19,10 +19,10 @@ export function cutCornersPath(box: Box): string {
   return `M${x + cut},${y}H${x + width}V${y + height - cut}l${-cut},${cut}H${x}V${y + cut}Z`;
 }
 
-/** The lowest part of it, `share` of its height. */
-export function cutCornersFootPath(box: Box, share: number): string {
+/** Returns the path of the strip at the bottom of the outline. `fraction` is the strip's share of the height. */
+export function cutCornersFootPath(box: Box, fraction: number): string {
   const { x, y, width, height } = box;
-  const [cut, foot] = [cutOf(box), share * height];
+  const [cut, foot] = [cutOf(box), fraction * height];
   const bottom = y + height;
   const side = Math.max(0, foot - cut);
   return `M${x},${bottom - foot}H${x + width - cut + Math.min(cut, foot)}v${side}L${x + width - cut},${bottom}H${x}Z`;

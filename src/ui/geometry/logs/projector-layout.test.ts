@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import type { LogWindowData } from './cells.ts';
 import { projectorColumns, projectorRows, fitCommandFont } from './projector-layout.ts';
 
-/** What stands beside the stage of a 16:9 screen, 540 px high before it is enlarged: a presentation of 1080 is twice that. */
+/**
+ * The space next to the cluster view in a 16:9 presentation. The layout is 540 px high, so sizes double on a 1080p
+ * projector.
+ */
 const ROOM = 405;
 const HEIGHT = 242;
 
@@ -14,7 +17,7 @@ function log(length: number, command = 'x=1', term = 1): LogWindowData {
   return { first: 1, last: length, longest: length, entries, rows: [[], [...entries.keys()]] };
 }
 
-test('terms are about 50 px on a projector, commands about 38, and nothing is below 26', () => {
+test('draws terms at about 50 px and commands at about 38 px on a 1080p projector, and no text below 26 px', () => {
   const { term, command } = projectorRows(HEIGHT, 5);
   expect(2 * term).toBeGreaterThanOrEqual(46);
   expect(2 * command).toBeGreaterThanOrEqual(35);
@@ -26,7 +29,7 @@ test('terms are about 50 px on a projector, commands about 38, and nothing is be
   }
 });
 
-test('four entries tell their commands, five only their terms', () => {
+test('shows commands for up to four entries, and only terms for five or more', () => {
   const rows = projectorRows(HEIGHT, 5);
   const four = projectorColumns(ROOM, log(4), rows);
   expect(four).toMatchObject({ columns: 4, termsOnly: false, whole: true });
@@ -36,14 +39,14 @@ test('four entries tell their commands, five only their terms', () => {
   expect(projectorColumns(ROOM, log(400), rows).columns).toBeLessThan(20);
 });
 
-test('a command that does not fit is shortened, and left out rather than cut off', () => {
+test('abbreviates a command that doesn’t fit, and omits it instead of truncating it', () => {
   const rows = projectorRows(HEIGHT, 5);
   expect(projectorColumns(270, log(4, 'x=10'), rows)).toMatchObject({ termsOnly: true, whole: false });
   expect(projectorColumns(300, log(4, 'x=10'), rows)).toMatchObject({ termsOnly: false, whole: false });
   expect(projectorColumns(ROOM, log(4, 'account=1000'), rows).termsOnly).toBe(true);
 });
 
-test('commands are written smaller where that has them told, and no smaller than can be read', () => {
+test('shrinks the command font to make commands fit, but not below the legible minimum', () => {
   const rows = projectorRows(HEIGHT, 5);
   const window = log(4, 'S1–5');
   const smaller = fitCommandFont(300, window, rows);

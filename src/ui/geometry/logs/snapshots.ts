@@ -1,35 +1,43 @@
 /**
- * Logs that begin behind a snapshot: the block that stands for its entries is as wide as what it covers, and keeps its
- * place at the left when these have scrolled out of sight.
+ * The visible columns of logs that start with a snapshot. The snapshot's block spans the entries that it covers, and
+ * stays at the left edge once those have scrolled out of view.
  */
 import type { Index } from '../../../raft/core/types.ts';
 import { CELL_GAP, type LogColumnLayout, type LogWindowData } from './cells.ts';
 import { type LogColumnRange, visibleIndexRange } from './table.ts';
 
 export interface VisibleColumns extends LogColumnRange {
-  /** So many columns before `first` are one place, which stands for all entries before it; mostly none. */
+  /**
+   * The number of columns before `first` that are merged into one block for all earlier entries. This is usually 0.
+   */
   readonly folded: number;
-  /** Pixels from one cell to the next. */
+  /** The distance from one cell to the next, in pixels. */
   readonly pitch: number;
 }
 
-/** `snapshots`: up to where that of each log reaches, 0 for none; `readable`: pixels in which its range can be read. */
+/**
+ * Reserves enough columns for the snapshots' labels. `snapshots` has each server's lastIncludedIndex, or 0 for no
+ * snapshot, and `labelWidth` is in pixels.
+ */
 export function foldedColumns(
   window: LogWindowData,
   { columns, pitch }: LogColumnLayout,
   snapshots: readonly Index[],
-  readable: number,
+  labelWidth: number,
 ): VisibleColumns {
-  const seen = visibleIndexRange(window, columns);
-  const widthOf = (upTo: Index) => (Math.min(upTo, seen.last) - seen.first + 1) * pitch - CELL_GAP;
-  if (seen.first === 1 || snapshots.every((upTo) => upTo === 0 || widthOf(upTo) >= readable))
-    return { ...seen, folded: 0, pitch };
-  // Whole columns: the entries that are still seen stay where they were.
-  const folded = Math.min(Math.ceil((readable + CELL_GAP) / pitch), columns - 1);
-  return { ...seen, first: seen.first + folded, folded, pitch };
+  const visible = visibleIndexRange(window, columns);
+  const widthOf = (upTo: Index) => (Math.min(upTo, visible.last) - visible.first + 1) * pitch - CELL_GAP;
+  if (visible.first === 1 || snapshots.every((upTo) => upTo === 0 || widthOf(upTo) >= labelWidth))
+    return { ...visible, folded: 0, pitch };
+  // Reserve whole columns, so that the remaining entries don't move.
+  const folded = Math.min(Math.ceil((labelWidth + CELL_GAP) / pitch), columns - 1);
+  return { ...visible, first: visible.first + folded, folded, pitch };
 }
 
-/** Where the entries up to `upTo` stand, in pixels from the cell of index `base` on; null when they are out of sight. */
+/**
+ * Returns the position of the entries up to index `upTo`, in pixels from the cell of index `base`. Returns null if they
+ * are out of view.
+ */
 export function placeLogPrefix(
   { first, last, folded, pitch }: VisibleColumns,
   upTo: Index,

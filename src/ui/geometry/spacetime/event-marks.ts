@@ -1,11 +1,11 @@
-/** What the diagram reads from the marks of an event. */
+/** An event with its `EventMark` bit flags. */
 import { KEY_EVENT_MARKS, EventMark } from '../../../sim/state/types.ts';
 
 interface Marked {
   readonly marks: number;
 }
 
-/** commitIndex grew in it. */
+/** Whether a server advanced its commitIndex in this event. */
 export const isCommitEvent = ({ marks }: Marked): boolean => (marks & EventMark.commit) !== 0;
-/** Worth a stop: see `KEY_EVENT_MARKS`. */
+/** Whether Next key event stops at this event. */
 export const isKeyEvent = ({ marks }: Marked): boolean => (marks & KEY_EVENT_MARKS) !== 0;

@@ -11,75 +11,79 @@ const placed = (ax: number, ay: number, bx: number, by: number): PlacedStroke =>
   look: 'heavy',
 });
 const frame: Box = { left: 0, right: 1000, top: 0, bottom: 500 };
-const wordy = (changes: Partial<LabelRequest> = {}): LabelRequest => ({
+const labelRequest = (changes: Partial<LabelRequest> = {}): LabelRequest => ({
   at: { x: 300, y: 200 },
-  text: 'Vote for me?',
+  text: 'RequestVote',
   reach: 16,
   slope: 0,
   ...changes,
 });
-const words = (things: readonly LabelRequest[], taken: Box[] = [], walls: Box[] = []) =>
-  placeDiagramLabels(things, { size: 15, taken, walls, frame });
+const placeLabels = (requests: readonly LabelRequest[], taken: Box[] = [], walls: Box[] = []) =>
+  placeDiagramLabels(requests, { size: 15, taken, walls, frame });
 
-describe('glyphs', () => {
-  test('stand in the middle of what has come so far', () => {
+describe('message glyphs', () => {
+  test('are placed at the midpoint of the message’s line', () => {
     const [glyph] = placeGlyphs([placed(100, 50, 300, 150)], 900, 12, []);
     expect(glyph).toMatchObject({ at: { x: 200, y: 100 }, isNow: false });
   });
 
-  test('stand at the present before that', () => {
+  test('are placed at the current time until the message reaches the midpoint', () => {
     const [glyph] = placeGlyphs([placed(100, 50, 300, 150)], 160, 12, []);
     expect(glyph).toMatchObject({ at: { x: 160, y: 80 }, isNow: true });
   });
 
-  test('are left out of what is not sent yet, and of what is too short', () => {
+  test('are omitted for unsent messages and for very short lines', () => {
     expect(placeGlyphs([placed(100, 50, 300, 150)], 90, 12, [])).toEqual([]);
     expect(placeGlyphs([placed(100, 50, 110, 60)], 900, 12, [])).toEqual([]);
   });
 
-  test('the first of two that would cover each other stays', () => {
+  test('are omitted if they would overlap an earlier glyph', () => {
     const glyphs = placeGlyphs([placed(100, 50, 300, 150), placed(104, 50, 304, 150)], 900, 12, []);
     expect(glyphs.map((glyph) => glyph.placed.a.x)).toEqual([100]);
   });
 });
 
-describe('words', () => {
-  test('never lie on each other, on what is there, or on a life', () => {
+describe('labels', () => {
+  test('never overlap each other, occupied boxes or lifelines', () => {
     const taken = [boxAround({ x: 250, y: 180 }, 30)];
-    const there = [...taken];
+    const occupied = [...taken];
     const walls = [{ left: 0, right: 1000, top: 196, bottom: 204 }];
-    const things = Array.from({ length: 30 }, (_, i) => wordy({ at: { x: 200 + 12 * i, y: 200 } }));
-    const found = words(things, taken, walls).filter((spot) => spot !== null);
+    const requests = Array.from({ length: 30 }, (_, i) => labelRequest({ at: { x: 200 + 12 * i, y: 200 } }));
+    const found = placeLabels(requests, taken, walls).filter((spot) => spot !== null);
     expect(found.length).toBeGreaterThan(1);
     expect(found.length).toBeLessThan(30);
-    const boxes = taken.slice(there.length);
+    const boxes = taken.slice(occupied.length);
     expect(boxes).toHaveLength(found.length);
     boxes.forEach((box, i) => {
-      for (const other of [...there, ...walls, ...boxes.slice(0, i)]) expect(boxesOverlap(box, other)).toBe(false);
+      for (const other of [...occupied, ...walls, ...boxes.slice(0, i)]) expect(boxesOverlap(box, other)).toBe(false);
     });
   });
 
-  test('stay inside of the frame', () => {
-    const [spot] = words([wordy({ at: { x: 20, y: 200 } })]);
+  test('stay inside the frame', () => {
+    const [spot] = placeLabels([labelRequest({ at: { x: 20, y: 200 } })]);
     expect(spot!.anchor).toBe('start');
-    expect(words([wordy({ at: { x: -300, y: 200 } })])).toEqual([null]);
+    expect(placeLabels([labelRequest({ at: { x: -300, y: 200 } })])).toEqual([null]);
   });
 
-  test('keep off the line that they belong to', () => {
-    const [falling, rising] = words([wordy({ slope: 1 }), wordy({ at: { x: 700, y: 200 }, slope: -1 })]);
+  test('avoid the line that they describe', () => {
+    const [falling, rising] = placeLabels([
+      labelRequest({ slope: 1 }),
+      labelRequest({ at: { x: 700, y: 200 }, slope: -1 }),
+    ]);
     expect(falling!.anchor).toBe('end');
     expect(falling!.y).toBeGreaterThan(200);
     expect(rising!.anchor).toBe('end');
     expect(rising!.y).toBeLessThan(200);
   });
 
-  test('of a message under way stand rather where it has not been', () =>
-    expect(words([wordy({ slope: 1, ahead: true })])[0]!.anchor).toBe('start'));
+  test('go ahead of a message that is in flight', () =>
+    expect(placeLabels([labelRequest({ slope: 1, ahead: true })])[0]!.anchor).toBe('start'));
 
-  test('beside a thick life stand clear of it', () => expect(words([wordy({ rise: 30 })])[0]!.y).toBeLessThan(170));
+  test('keep their distance from a thick lifeline', () =>
+    expect(placeLabels([labelRequest({ rise: 30 })])[0]!.y).toBeLessThan(170));
 });
 
-test('a flag keeps silent where other words or the next flag of its row stand', () => {
+test('omits a flag’s label if it would overlap another label or the next flag in its row', () => {
   const flag = (x: number, y = 50) => ({ x, y, text: 'commit 198' });
   expect(chooseUnobstructedFlags([flag(0), flag(20), flag(30, 150), flag(200)], 13, [])).toEqual([
     false,

@@ -1,10 +1,10 @@
-/** Glyphs and words of the space-time diagram, none over another: the most telling come first and take the room. */
+/** Places the glyphs and labels of the space-time diagram without overlaps. Earlier items have priority. */
 import { boxesOverlap, pointBetween, boxContains, distance, type Box, type Point } from '../plane.ts';
 import type { PlacedStroke } from './strokes.ts';
 import { textWidth } from '../text-width.ts';
 
 export interface LabelPosition {
-  /** The anchor of the text, on its baseline. */
+  /** The text's anchor point, on its baseline. */
   readonly x: number;
   readonly y: number;
   readonly anchor: 'start' | 'end' | 'middle';
@@ -12,32 +12,35 @@ export interface LabelPosition {
 export interface PlacedGlyph {
   readonly placed: PlacedStroke;
   readonly at: Point;
-  /** Radians, 0 = to the right. */
+  /** The direction in radians, where 0 points to the right. */
   readonly angle: number;
-  /** It stands where the message is now, before the middle of its way. */
+  /** Whether the glyph is at the message's current position, because the message hasn't reached the midpoint yet. */
   readonly isNow: boolean;
 }
-/** Something that wants words beside it. */
+/** A point in the diagram that needs a label. */
 export interface LabelRequest {
   readonly at: Point;
   readonly text: string;
-  /** What is drawn there reaches so far. */
+  /** The radius of the shape that is drawn at the point. */
   readonly reach: number;
-  /** The line that it stands on goes down to the right (1), up (-1), or level (0): words keep off it. */
+  /**
+   * The direction of the line through the point, which the label avoids: 1 is down to the right, -1 is up, and 0 is
+   * horizontal.
+   */
   readonly slope: -1 | 0 | 1;
-  /** Level words keep so far above and below it: beside a thick life. */
+  /** The vertical clearance from a horizontal line, for example from a thick lifeline. Defaults to `reach`. */
   readonly rise?: number;
-  /** Words stand rather on the right. */
+  /** Whether to prefer the right side, ahead of a message in flight. */
   readonly ahead?: boolean;
 }
 
-/** A stroke shorter than this many units has no room for a glyph. */
-const SHORTEST = 3.4;
+/** A line that is shorter than this many units has no room for a glyph. */
+const MIN_LENGTH = 3.4;
 const GAP = 4;
 
 /**
- * A glyph in the middle of each stroke, or where the message is now when it has not come so far. `now` is the x of the
- * present; what is not even sent has none.
+ * Places a glyph at the midpoint of each message's line, or at its current position if it hasn't come that far. `now`
+ * is the x of the playhead. The glyphs' boxes are added to `taken`.
  */
 export function placeGlyphs(
   strokes: readonly PlacedStroke[],
@@ -49,50 +52,53 @@ export function placeGlyphs(
   for (const placed of strokes) {
     const { a, b } = placed;
     const length = distance(a, b);
-    if (length < SHORTEST * unit || a.x > now) continue;
-    const share = b.x > a.x ? Math.min(0.5, (now - a.x) / (b.x - a.x)) : 0.5;
-    if (share * length < 1.6 * unit) continue;
-    const at = pointBetween(a, b, share);
+    if (length < MIN_LENGTH * unit || a.x > now) continue;
+    const fraction = b.x > a.x ? Math.min(0.5, (now - a.x) / (b.x - a.x)) : 0.5;
+    if (fraction * length < 1.6 * unit) continue;
+    const at = pointBetween(a, b, fraction);
     const box = boxAround(at, 1.4 * unit);
     if (taken.some((other) => boxesOverlap(box, other))) continue;
     taken.push(box);
-    glyphs.push({ placed, at, angle: Math.atan2(b.y - a.y, b.x - a.x), isNow: share < 0.5 });
+    glyphs.push({ placed, at, angle: Math.atan2(b.y - a.y, b.x - a.x), isNow: fraction < 0.5 });
   }
   return glyphs;
 }
 
 export interface LabelArea {
-  /** Of the letters, in pixels. */
+  /** The font size, in pixels. */
   readonly size: number;
-  /** What stands there already; learns of the words that found a place. */
+  /** The boxes that are already occupied. Each label that is placed adds its own box. */
   readonly taken: Box[];
-  /** Words may not lie here, though glyphs may: the lives. */
+  /** Areas that labels must avoid but glyphs may cover, namely the lifelines. */
   readonly walls: readonly Box[];
   readonly frame: Box;
 }
 
-/** A place for each text beside its thing, null where there is none. */
+/** Returns a position for each label, or null for a label that doesn't fit. */
 export function placeDiagramLabels(
-  things: readonly LabelRequest[],
+  requests: readonly LabelRequest[],
   { size, taken, walls, frame }: LabelArea,
 ): readonly (LabelPosition | null)[] {
-  return things.map((thing) => {
-    const width = textWidth(thing.text, size, true);
-    for (const spot of spots(thing, size)) {
-      const box = boxOf(spot, width, size);
+  return requests.map((request) => {
+    const width = textWidth(request.text, size, true);
+    for (const position of candidatePositions(request, size)) {
+      const box = boxOf(position, width, size);
       if (!boxContains(frame, box)) continue;
       if ([...taken, ...walls].some((other) => boxesOverlap(box, other))) continue;
       taken.push(box);
-      return spot;
+      return position;
     }
     return null;
   });
 }
 
-/** From a flag to its words. */
+/** The distance from a flag to its label, in pixels. */
 export const FLAG_GAP = 5;
 
-/** Which flags, in the order of time, have room for their words on the baseline y: nothing else stands there, nor a later flag. */
+/**
+ * Returns whether each flag has room for its label, which must not overlap an occupied box or a later flag. `flags`
+ * must be sorted by time.
+ */
 export function chooseUnobstructedFlags(
   flags: readonly (Point & { readonly text: string })[],
   size: number,
@@ -106,8 +112,11 @@ export function chooseUnobstructedFlags(
   });
 }
 
-/** Free corners first: beside a falling line that is above on the right and below on the left. */
-function spots(
+/**
+ * Returns the candidate positions, best first. The best are the corners that the line doesn't cross, such as upper
+ * right and lower left for a falling line.
+ */
+function candidatePositions(
   { at: { x, y }, reach, slope, rise = reach, ahead = false }: LabelRequest,
   size: number,
 ): readonly LabelPosition[] {

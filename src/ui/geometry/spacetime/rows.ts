@@ -1,39 +1,45 @@
-/** How the rows of the space-time diagram share its height, and how thick lives are drawn in them (design §4.5). */
+/** The row heights and shape sizes of the space-time diagram, in pixels. */
 export interface DiagramLayout {
-  /** Pixels above the first row: the times and the flag of now. */
+  /** The height above the first row, which holds the time labels and the playhead's flag. */
   readonly header: number;
   readonly row: number;
-  /** Pixels left of the plot for the servers themselves. */
+  /** The width of the column of servers to the left of the plot. */
   readonly gutter: number;
-  /** Of the client's row, which is the last and has its room before it is there. */
+  /** The height of a client's row. One such row is always reserved at the bottom, even before a client appears. */
   readonly clientRow: number;
-  /** The clients whose history is drawn, each in such a row; none where a lone writer has it. */
+  /**
+   * The clients whose operations are drawn as bars, one row each. This is empty if there is only one client and it only
+   * writes.
+   */
   readonly clients: readonly number[];
-  /** header + rows. */
+  /** The total height of the header and all rows. */
   readonly height: number;
-  /** Half the height of a message's box. */
+  /** Half the height of a message's glyph. */
   readonly unit: number;
-  /** Of a term's bullet. */
+  /** The radius of a term's bullet. */
   readonly bullet: number;
-  /** Of a server in the gutter. */
+  /** The radius of a server's symbol in the gutter. */
   readonly token: number;
   readonly leader: number;
   readonly candidate: number;
   readonly follower: number;
 }
 
-/** Stands for the client where a server's id stands. */
+/** A placeholder server id for the client's row. */
 export const CLIENT_ROW_ID = 0;
 
-const MOST_ROW = 108;
-/** On a tall screen rows need not stay at the top. */
+const MAX_ROW = 108;
+/** Above this height, rows may grow taller, so that they fill the screen. */
 const TALL = 780;
 const TALL_ROW = 132;
-const LEAST_ROW = 24;
+const MIN_ROW = 24;
 const CLIENT_ROW = 36;
 const SMALL_CLIENT_ROW = 32;
 
-/** `height` is what there is for header and rows; more rows than fit are scrolled to. */
+/**
+ * Fits the header and the rows into `height`. If the rows don't fit at their minimum height, the result is taller and
+ * the diagram scrolls.
+ */
 export function diagramLayout(
   servers: number,
   height: number,
@@ -44,8 +50,8 @@ export function diagramLayout(
   const clientRow = compact ? SMALL_CLIENT_ROW : CLIENT_ROW;
   const below = clientRow * Math.max(1, clients.length);
   const row = Math.max(
-    LEAST_ROW,
-    Math.min(height > TALL ? TALL_ROW : MOST_ROW, Math.floor((height - header - below) / Math.max(1, servers))),
+    MIN_ROW,
+    Math.min(height > TALL ? TALL_ROW : MAX_ROW, Math.floor((height - header - below) / Math.max(1, servers))),
   );
   const gutter = compact ? 52 : 112;
   return {
@@ -57,7 +63,7 @@ export function diagramLayout(
     height: header + row * Math.max(1, servers) + below,
     unit: Math.max(9, Math.min(13, row * 0.17)),
     bullet: Math.max(9.5, Math.min(15, row * 0.2)),
-    // A candidate's outline is 1.45 times as wide.
+    // A candidate's outline is 1.45 times as wide as a follower's, and must still fit in the gutter.
     token: Math.max(9, Math.min(22, row * 0.33, (gutter / 2 - 2) / 1.45)),
     leader: Math.round(row * 0.34),
     candidate: Math.round(row * 0.26),
@@ -65,20 +71,23 @@ export function diagramLayout(
   };
 }
 
-/** y of the client's line, below the rows of so many servers; below it is room for words. */
+/** Returns the y of the client's line, which is below the server rows and leaves room for labels underneath. */
 export const clientLineY = ({ row, clientRow }: Pick<DiagramLayout, 'row' | 'clientRow'>, servers: number): number =>
   servers * row + clientRow / 3;
 
-/** How many clients get a row: they take up to a third of the height. */
+/** Returns how many clients get a row. Client rows take up to a third of the height. */
 export const clientRowCount = (height: number, clients: number): number =>
   Math.min(clients, Math.max(2, Math.floor(height / 3 / CLIENT_ROW)));
 
-/** y at which the messages of a client begin and end: the top of its bars. Undefined while it is folded. */
+/**
+ * Returns the y at which a client's messages start and end, which is the top of its bars. Returns undefined if the
+ * client has no row.
+ */
 export function clientMessageY(layout: DiagramLayout, servers: number, client: number): number | undefined {
   const { clients, clientRow, row } = layout;
   if (clients.length === 0) return clientLineY(layout, servers);
   return clients.includes(client) ? servers * row + (clients.indexOf(client) + 1 / 6) * clientRow : undefined;
 }
 
-/** y of the middle of a row that is the i-th from the top, below the header. */
-export const diagramRowY = (place: number, row: number): number => (place + 0.5) * row;
+/** Returns the y of the middle of the row at a zero-based position, measured from the bottom of the header. */
+export const diagramRowY = (position: number, row: number): number => (position + 0.5) * row;

@@ -1,4 +1,4 @@
-/** Messages of the space-time diagram: where each runs, which routine is folded, what the pointer means. */
+/** Lays out the messages of the space-time diagram, collapses heartbeats, and finds the message under the pointer. */
 import { least } from 'd3';
 import type { TimelineMessage } from '../../../history/index.ts';
 import type { Micros } from '../../../sim/index.ts';
@@ -23,27 +23,27 @@ export interface PlacedStroke {
 }
 export interface PlacedStrokes {
   readonly strokes: readonly PlacedStroke[];
-  /** Heartbeat rounds that are folded. */
+  /** The heartbeat rounds that are collapsed into ticks. */
   readonly rounds: FoldedRounds;
 }
 export interface StrokePlacementInput {
   readonly strokes: readonly TimelineMessage[];
-  /** Time at x = 0. */
+  /** The time at x = 0. */
   readonly base: Micros;
   readonly scale: number;
   readonly rowY: (server: number, client?: number) => number | undefined;
   readonly stopY: StopY;
-  /** The reader wants heartbeat rounds and their answers folded. */
+  /** Whether the user has chosen to collapse heartbeats and their replies. */
   readonly fold: boolean;
-  /** Half of the height of a tick. */
+  /** Half the height of a heartbeat tick. */
   readonly tick: number;
-  /** When what waits for the reader could arrive at the earliest; null: nothing does. */
+  /** The earliest time at which the user could deliver a held message, or null if no message is held. */
   readonly next: Micros | null;
 }
 
 const CROSS = 4;
-/** A held message has no end yet: it leaves its row and waits so many pixels on. */
-const HELD = 24;
+/** A held message has no arrival time, so its line ends at least this many pixels after its start. */
+const HELD_LENGTH = 24;
 
 export function placeStrokes({
   strokes,
@@ -57,42 +57,42 @@ export function placeStrokes({
 }: StrokePlacementInput): PlacedStrokes {
   const close = roundsAreClose(strokes, scale);
   const placed: PlacedStroke[] = [];
-  const beats: TimelineMessage[] = [];
+  const heartbeats: TimelineMessage[] = [];
   for (const stroke of strokes) {
     const y0 = rowY(stroke.from, stroke.client);
     const y1 = rowY(stroke.to, stroke.client);
     if (y0 === undefined || y1 === undefined) continue;
     const x0 = (stroke.sentAt - base) * scale;
     if ((fold || close) && isHeartbeatTraffic(stroke.kind)) {
-      if (stroke.kind === 'heartbeat') beats.push(stroke);
+      if (stroke.kind === 'heartbeat') heartbeats.push(stroke);
       continue;
     }
     const lost = stroke.end !== 'arrived' && stroke.end !== 'flying' ? stroke.end : null;
     const x1 = Number.isFinite(stroke.endAt)
       ? (stroke.endAt - base) * scale
-      : Math.max(x0 + HELD, next === null ? 0 : (next - base) * scale);
+      : Math.max(x0 + HELD_LENGTH, next === null ? 0 : (next - base) * scale);
     const y = lost ? lostMessageEndY(lost, y0, y1, stopY(y0, y1, stroke.sentAt)) : y1;
     placed.push({ stroke, a: { x: x0, y: y0 }, b: { x: x1, y }, look: lost ? 'lost' : strokeStyleOf(stroke.kind) });
   }
   const x = (at: Micros) => (at - base) * scale;
-  return { strokes: placed, rounds: foldRounds(beats, x, rowY, tick) };
+  return { strokes: placed, rounds: foldRounds(heartbeats, x, rowY, tick) };
 }
 
-/** As few paths as there are looks. */
+/** Merges the messages into one path per style and term. */
 export function strokePaths(strokes: readonly PlacedStroke[]): readonly StrokePath[] {
   const groups = new StrokeGroups();
   for (const { stroke, a, b, look } of strokes) groups.add(stroke, look, a, b, stroke.end === 'arrived');
   return groups.paths();
 }
 
-/** A cross where each was lost. */
+/** Returns a path with a cross at the end of each lost message. */
 export const strokeCrosses = (strokes: readonly PlacedStroke[]): string =>
   crossesPath(
     strokes.filter(({ look }) => look === 'lost').map(({ b }) => b),
     CROSS,
   );
 
-/** The message that a pointer at `p` means, within so many pixels; of equals the one that ends last. */
+/** Returns the message nearest to `p`, or null if none is within `reach` pixels. */
 export function placedStrokeAt(strokes: readonly PlacedStroke[], p: Point, reach: number): PlacedStroke | null {
   const near = strokes.filter(({ a, b }) => distanceToSegment(p, a, b) <= reach);
   return least(near, ({ a, b }) => distanceToSegment(p, a, b)) ?? null;

@@ -18,18 +18,18 @@ describe('zooming', () => {
     expect((at - windowRange(next).from) / next.span).toBeCloseTo((at - windowRange(window).from) / window.span);
   });
 
-  test('ends where a window would hold nothing, or more than any run', () => {
+  test('stops at the minimum and maximum span', () => {
     expect(zoomWindow(window, 0, 1e-9).span).toBe(4000);
     expect(zoomWindow(window, 0, 1e9).span).toBe(700_000_000);
   });
 });
 
-test('panning ends where the run begins', () => {
+test('panning stops at the start of the run', () => {
   expect(panWindow(window, 20 * MS)).toEqual({ origin: 1080 * MS, span: window.span });
   expect(panWindow(window, -5000 * MS).origin).toBe(0);
 });
 
-test('what is fitted lies inside, with room at both sides', () => {
+test('centers a fitted range, with padding on both sides', () => {
   const { from, to } = windowRange(fitWindow(1100 * MS, 1300 * MS));
   expect(from).toBeLessThan(1100 * MS);
   expect(to).toBeGreaterThan(1300 * MS);
@@ -37,7 +37,7 @@ test('what is fitted lies inside, with room at both sides', () => {
 });
 
 describe('tiles', () => {
-  test('cover the window, and are few', () => {
+  test('cover the window with at most five tiles', () => {
     for (const span of [4, 17, 64, 65, 300, 5000].map((ms) => ms * MS)) {
       const { length, first, last } = diagramTiling({ origin: 1234 * MS + 0.6 * span, span });
       expect(first * length).toBeLessThanOrEqual(1234 * MS);
@@ -46,13 +46,13 @@ describe('tiles', () => {
     }
   });
 
-  test('keep their length while the zoom changes little', () => {
+  test('keep their length during a small zoom', () => {
     expect(diagramTiling({ origin: 0, span: 90 * MS }).length).toBe(
       diagramTiling({ origin: 0, span: 120 * MS }).length,
     );
   });
 
-  test('none lies before the start of the run', () => {
+  test('never start before the run', () => {
     expect(diagramTiling({ origin: 0, span: 100 * MS }).first).toBe(0);
   });
 });

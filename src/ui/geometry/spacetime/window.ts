@@ -25,7 +25,7 @@ const NOW_FRACTION = 0.6;
 const LIMITS: OriginLimits = { min: 0, max: Infinity };
 /** The fraction of the width that stays free on each side of a fitted range. */
 const PADDING = 0.12;
-/** A window is between this many tiles wide and half as many. */
+/** A window is at most this many tiles wide, and normally at least half as many. */
 const MAX_TILES = 4;
 const MIN_TILE = 1000;
 

@@ -5,22 +5,22 @@ const home = { left: 100, top: 100, right: 250, bottom: 140 };
 const buttons = [80, 60, 100].map((width) => ({ width, height: 30 }));
 const problem = { home, anchor: 'start', buttons, gap: 6, isFree: () => true, burden: () => 0 } as const;
 
-test('buttons stand below their home, lined up with it, in one row', () => {
+test('places the buttons in one row below their owner, aligned with it', () => {
   expect(placeButtons(problem)).toEqual({ left: 100, top: 146, right: 352, bottom: 176 });
   expect(placeButtons({ ...problem, anchor: 'end' })).toMatchObject({ left: -2, right: 250 });
 });
 
-test('they wrap where a row is too long, into the narrowest box', () => {
+test('wraps the buttons into the narrowest box if one row is too long', () => {
   const narrow = placeButtons({ ...problem, isFree: ({ left, right }) => right - left < 200 });
   expect(narrow).toEqual({ left: 100, top: 146, right: 246, bottom: 212 });
 });
 
-test('they go above where all below is taken, and nowhere where nothing is free', () => {
+test('places the buttons above if there is no room below, and returns null if there is no room at all', () => {
   expect(placeButtons({ ...problem, isFree: ({ bottom }) => bottom < 100 })).toMatchObject({ bottom: 94 });
   expect(placeButtons({ ...problem, isFree: () => false })).toBeNull();
 });
 
-test('a place that covers less is worth a way', () => {
+test('moves the buttons farther away to cover less of the view', () => {
   const burden = ({ left }: { left: number }) => (left === 100 ? 50 : 0);
   expect(placeButtons({ ...problem, burden })?.left).not.toBe(100);
 });

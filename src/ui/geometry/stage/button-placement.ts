@@ -1,4 +1,4 @@
-/** A place for a few buttons beside what they belong to. */
+/** Finds a position for a few buttons next to `home`, the box of the item that they belong to. */
 import { cumsum, max, range, sort } from 'd3';
 import { boxesOverlap, distanceBetweenBoxes, distanceToBox, type Box } from '../plane.ts';
 import type { LabelSlot } from './server-labels.ts';
@@ -8,73 +8,76 @@ interface Size {
   readonly height: number;
 }
 
-interface BesideProblem {
+interface ButtonPlacementProblem {
   readonly home: Box;
-  /** Along which edge of it the buttons are lined up. */
+  /** The edge of `home` that the buttons align with. */
   readonly anchor: LabelSlot['anchor'];
   readonly buttons: readonly Size[];
-  /** Between buttons, and between them and their home. */
+  /** The gap between buttons, and between the buttons and `home`. */
   readonly gap: number;
   readonly isFree: (box: Box) => boolean;
-  /** What speaks against a free place, in pixels. */
+  /** Returns a penalty for a free position, expressed as extra distance in pixels. */
   readonly burden: (box: Box) => number;
 }
 
-/** Farther away they would not be read as belonging there. */
-const FARTHEST = 84;
-/** The same for their middle: a long row would lead away from its home. */
-const MIDDLE = 160;
+/** The maximum distance from `home`. Any farther, and the buttons wouldn't seem to belong to it. */
+const MAX_DISTANCE = 84;
+/** The maximum distance from `home` to the center of the buttons, so that a long row can't trail off to one side. */
+const MAX_CENTER_DISTANCE = 160;
 const STEP = 12;
-/** What a row more, and a place above instead of below, are worth in pixels of the way. */
-const ROW = 30;
-const ABOVE = 24;
+/** The penalties for an extra row and for a position above `home`, expressed as extra distance in pixels. */
+const EXTRA_ROW_COST = 30;
+const ABOVE_COST = 24;
 
-/** The box for all of them, which wrap in it; null where nothing is free. */
-export function placeButtons(problem: BesideProblem): Box | null {
+/** Returns the best box for the buttons, which wrap inside it. Returns null if no position is free. */
+export function placeButtons(problem: ButtonPlacementProblem): Box | null {
   const { isFree, burden } = problem;
-  let best: Place | null = null;
-  // Cheapest first: most places need no look at what stands there.
-  for (const place of sort(places(problem), ({ cost }) => cost)) {
-    if (best && best.cost <= place.cost) break;
-    if (!isFree(place.box)) continue;
-    const cost = place.cost + burden(place.box);
-    if (!best || cost < best.cost) best = { ...place, cost };
+  let best: Candidate | null = null;
+  // Try the cheapest positions first, so that most positions never need a collision check.
+  for (const candidate of sort(candidatesFor(problem), ({ cost }) => cost)) {
+    if (best && best.cost <= candidate.cost) break;
+    if (!isFree(candidate.box)) continue;
+    const cost = candidate.cost + burden(candidate.box);
+    if (!best || cost < best.cost) best = { ...candidate, cost };
   }
   return best?.box ?? null;
 }
 
-interface Place {
+interface Candidate {
   readonly box: Box;
   readonly cost: number;
 }
 
-function places({ home, anchor, buttons, gap }: BesideProblem): Place[] {
-  return wrapped(buttons, gap).flatMap(({ width, height }, row) => {
+function candidatesFor({ home, anchor, buttons, gap }: ButtonPlacementProblem): Candidate[] {
+  return wrappedSizes(buttons, gap).flatMap(({ width, height }, row) => {
     const lefts = { start: home.left, middle: (home.left + home.right - width) / 2, end: home.right - width };
     const tops = [
-      ...range(home.bottom + gap, home.bottom + FARTHEST, STEP),
-      ...range(home.top - gap - height, home.top - FARTHEST - height, -STEP),
+      ...range(home.bottom + gap, home.bottom + MAX_DISTANCE, STEP),
+      ...range(home.top - gap - height, home.top - MAX_DISTANCE - height, -STEP),
       ...range(home.top, home.bottom - height, STEP),
     ];
-    const most = Math.ceil((width + home.right - home.left + FARTHEST) / STEP);
+    const maxSteps = Math.ceil((width + home.right - home.left + MAX_DISTANCE) / STEP);
     return tops.flatMap((top) =>
-      range(-most, most + 1).flatMap((step) => {
+      range(-maxSteps, maxSteps + 1).flatMap((step) => {
         const left = lefts[anchor] + step * STEP;
         const box = { left, top, right: left + width, bottom: top + height };
         const away = distanceBetweenBoxes(home, box);
         const middle = { x: left + width / 2, y: top + height / 2 };
-        if (away > FARTHEST || distanceToBox(middle, home) > MIDDLE || boxesOverlap(box, home)) return [];
-        return [{ box, cost: away + Math.abs(step * STEP) / 2 + (top < home.top ? ABOVE : 0) + row * ROW }];
+        if (away > MAX_DISTANCE || distanceToBox(middle, home) > MAX_CENTER_DISTANCE || boxesOverlap(box, home))
+          return [];
+        return [
+          { box, cost: away + Math.abs(step * STEP) / 2 + (top < home.top ? ABOVE_COST : 0) + row * EXTRA_ROW_COST },
+        ];
       }),
     );
   });
 }
 
-/** More rows would look like a list. */
-const MOST_ROWS = 2;
+/** More rows would look like a menu. */
+const MAX_ROWS = 2;
 
-/** The narrowest box for each number of rows, one row first. */
-function wrapped(buttons: readonly Size[], gap: number): Size[] {
+/** Returns the narrowest box for each number of rows, starting with one row. */
+function wrappedSizes(buttons: readonly Size[], gap: number): Size[] {
   const ends = cumsum(buttons, ({ width }) => width + gap);
   const widths = [
     ...new Set(buttons.flatMap((_, i) => [...ends].slice(i).map((end) => end - (ends[i - 1] ?? 0) - gap))),
@@ -84,7 +87,7 @@ function wrapped(buttons: readonly Size[], gap: number): Size[] {
   for (const width of widths.sort((a, b) => b - a)) {
     if (buttons.every((button) => button.width <= width)) narrowest.set(rowsIn(width, buttons, gap), width);
   }
-  const few = [...narrowest].filter(([rows]) => rows <= MOST_ROWS);
+  const few = [...narrowest].filter(([rows]) => rows <= MAX_ROWS);
   return few.map(([rows, width]) => ({ width, height: rows * (height + gap) - gap }));
 }
 
