@@ -3,7 +3,8 @@ import { defineConfig } from 'playwright/test';
 import { CHROMIUM_ARGUMENTS, CHROMIUM_VARIABLE, ensureChromium } from '../src/dev/browser/chromium.mjs';
 import { freePort } from './support/free-port.ts';
 
-// Playwright loads this file again in each worker. The main process chooses, and workers inherit its environment.
+// Playwright loads this file again in each worker. The main process picks the browser and the port, and workers inherit
+// them through the environment.
 if (process.env['TEST_WORKER_INDEX'] === undefined) {
   process.env[CHROMIUM_VARIABLE] = await ensureChromium();
   process.env['RAFTARIUM_PORT'] ??= String(await freePort());

@@ -1,6 +1,6 @@
 import { findOnPath, installDebianPackages } from '../../src/dev/browser/system-programs.mjs';
 
-/** The little that the smoke test needs from a browser. Elements are found by XPath, which both drivers support. */
+/** The few browser operations that the smoke test needs. Elements are found by XPath, which both drivers support. */
 export interface BrowserDriver {
   open(url: string): Promise<void>;
   click(xpath: string): Promise<void>;
@@ -15,7 +15,10 @@ export const WINDOW_SIZE = { width: 1440, height: 900 };
 export const textExpression = (xpath: string): string =>
   `document.evaluate(${JSON.stringify(xpath)}, document, null, XPathResult.STRING_TYPE).stringValue`;
 
-/** The path of the first of these programs. If there is none, it tries to install the Debian package that has it. */
+/**
+ * Returns the path of the first of these programs that is installed. If none is, it first tries to install the Debian
+ * package.
+ */
 export function findOrInstall(names: readonly string[], debianPackage: string): string | undefined {
   if (findOnPath(names).length === 0) installDebianPackages([debianPackage], { recommended: false });
   return findOnPath(names)[0];

@@ -8,7 +8,8 @@ const SCENARIO = '//section[@aria-label="Scenario"]';
 const STEP_COUNT = `${SCENARIO}//span[@aria-hidden][contains(., " of ")]`;
 const STATE_HASH = /State hash:? ([0-9a-f]{8})/;
 
-// One at a time, because the first run may install the browsers and apt-get holds a lock. That also needs the longer timeout.
+// The tests run one at a time and have a long timeout, because the first run may install the browsers and apt-get holds
+// a lock.
 test.describe.configure({ mode: 'default', timeout: 600_000 });
 
 for (const { name, launch, needs } of [

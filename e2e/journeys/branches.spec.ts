@@ -2,7 +2,7 @@ import { Cluster } from '../support/cluster.ts';
 import { expectAccessible } from '../support/axe.ts';
 import { expect, test } from '../support/test.ts';
 
-test('acting in the past opens a branch; the old future stays, is compared, renamed, deleted and had back', async ({
+test('an action in the past creates a branch, which can be compared, renamed, deleted and restored', async ({
   page,
 }) => {
   const cluster = new Cluster(page);
@@ -32,14 +32,14 @@ test('acting in the past opens a branch; the old future stays, is compared, rena
     .first()
     .click();
   await expect(cluster.server(leader)).toHaveAccessibleName(/candidate|leader/);
-  // In the grid of branches End is the last cell; on the stage it is the end of what is known.
+  // Focus a server first. In the branch grid, End would move to the last cell instead of the end of the run.
   await cluster.server(leader).focus();
   await page.keyboard.press('End');
   await expect(cluster.clock).toHaveText(elected);
   await expect(cluster.headline).toHaveText(new RegExp(`^S${leader} is the leader of term 1`));
 
-  // A name of one's own; none at all brings back the words of the act; one that is too long is cut.
-  const own = branches.getByRole('button', { name: /^Branch 2, / });
+  // A blank name restores the default name, which describes the action, and a long name is truncated.
+  const newBranch = branches.getByRole('button', { name: /^Branch 2, / });
   const rename = async (name: string) => {
     await branches.getByRole('button', { name: 'More actions for branch 2' }).click();
     await page.getByRole('menuitem', { name: 'Rename…' }).click();
@@ -49,20 +49,20 @@ test('acting in the past opens a branch; the old future stays, is compared, rena
     await page.keyboard.press('Enter');
     await expect(page.getByRole('dialog')).toHaveCount(0);
   };
-  const original = /^Branch 2, ([^,]*),/.exec((await own.getAttribute('aria-label'))!)![1]!;
+  const original = /^Branch 2, ([^,]*),/.exec((await newBranch.getAttribute('aria-label'))!)![1]!;
   await rename('What if');
-  await expect(own).toHaveAccessibleName(/^Branch 2, What if, /);
+  await expect(newBranch).toHaveAccessibleName(/^Branch 2, What if, /);
   await rename('   ');
-  await expect(own).toHaveAccessibleName(new RegExp(`^Branch 2, ${original}, `));
+  await expect(newBranch).toHaveAccessibleName(new RegExp(`^Branch 2, ${original}, `));
   await rename('long '.repeat(40));
-  await expect(own).toHaveAccessibleName(/^Branch 2, (long ?){1,12}, /);
+  await expect(newBranch).toHaveAccessibleName(/^Branch 2, (long ?){1,12}, /);
   await expectAccessible(page);
 
   await branches.getByRole('button', { name: 'More actions for branch 2' }).click();
   await page.getByRole('menuitem', { name: 'Delete' }).click();
   await expect(branches).toBeHidden();
   await page.keyboard.press('Control+z');
-  await expect(own).toHaveAccessibleName(/^Branch 2, (long ?){1,12}, /);
-  await own.click();
-  await expect(own).toHaveAccessibleName(/, current branch/);
+  await expect(newBranch).toHaveAccessibleName(/^Branch 2, (long ?){1,12}, /);
+  await newBranch.click();
+  await expect(newBranch).toHaveAccessibleName(/, current branch/);
 });

@@ -7,10 +7,14 @@ import { expect, test } from '../support/test.ts';
 
 const view: FrameViewport = { logEnd: 0, logColumns: 40, selected: 0, inspected: 1, maxMessages: 100 };
 
-/** A troubled life: loss, duplicates, a slow disk, a partition, crashes, writes on both sides. */
-function troubled(): Run {
-  const fresh = defaultRun(20260123, 5);
-  const { dials } = fresh.options;
+/**
+ * Returns a run with message loss, duplicates, a slow disk, a partition, a crash, and writes on both sides of the
+ * partition.
+ */
+function runWithFaults(): Run {
+  const base = defaultRun(20260123, 5);
+  // `dials` holds the simulator's settings.
+  const { dials } = base.options;
   const at = (ms: number, name: CommandName, args: Run['commands'][number]['args']) => ({
     at: 1000 * ms,
     after: 0,
@@ -19,8 +23,8 @@ function troubled(): Run {
   });
   const write = (ms: number, value: string, target: number) => at(ms, 'write', { op: 'set', key: 'x', value, target });
   return {
-    ...fresh,
-    options: { ...fresh.options, dials: { ...dials, loss: 50, duplication: 50, diskLatency: 3000, timerJitter: 500 } },
+    ...base,
+    options: { ...base.options, dials: { ...dials, loss: 50, duplication: 50, diskLatency: 3000, timerJitter: 500 } },
     commands: [
       write(600, 'a', 0),
       at(900, 'partition', { sides: [[1, 2]] }),
@@ -38,7 +42,7 @@ function requests(): readonly SimulationRequest[] {
     return { type: 'advance', to: (i + 1) * 333_333, budgetMs: 1e9, stopOnKey: false, view };
   });
   return [
-    { type: 'openRun', run: troubled(), at: 0 },
+    { type: 'openRun', run: runWithFaults(), at: 0 },
     ...frames,
     { type: 'advance', to: 60 * SECOND, budgetMs: 1e9, stopOnKey: false, view },
     { type: 'getEvents', query: { filter: 'all', server: 0, before: Infinity, limit: 24 } },
@@ -47,34 +51,34 @@ function requests(): readonly SimulationRequest[] {
   ];
 }
 
-test('the same run has the same history in the browser and in Node, to the bit', async ({ page }) => {
-  // Nothing plays beside it.
+test('a run has exactly the same history in the browser and in Node', async ({ page }) => {
+  // This link opens paused, so the page's own run doesn't compete for the CPU.
   await page.goto('./#cluster');
   await page.getByRole('button', { name: /^S5, / }).waitFor();
-  const there = await page.evaluate(async (asked) => {
+  const inBrowser = await page.evaluate(async (workerRequests) => {
     const files = performance.getEntriesByType('resource').map(({ name }) => name);
     const worker = new Worker(
       files.find((name) => /\/entry-[^/]*\.js$/.test(name))!,
       { type: 'module' },
     );
-    const answers: string[] = [];
-    for (const request of asked) {
-      const answer = await new Promise((resolve) => {
+    const replies: string[] = [];
+    for (const request of workerRequests) {
+      const reply = await new Promise((resolve) => {
         worker.addEventListener('message', ({ data }) => resolve(data.reply), { once: true });
         worker.postMessage({ id: 0, request });
       });
-      answers.push(JSON.stringify(answer, (_, value) => (ArrayBuffer.isView(value) ? Object.values(value) : value)));
+      replies.push(JSON.stringify(reply, (_, value) => (ArrayBuffer.isView(value) ? Object.values(value) : value)));
     }
     worker.terminate();
-    return answers;
+    return replies;
   }, requests());
 
   const handle = createSimulationService(() => 0);
-  const here: string[] = [];
+  const inNode: string[] = [];
   for (const request of requests())
-    here.push(
+    inNode.push(
       JSON.stringify(await handle(request), (_, value) => (ArrayBuffer.isView(value) ? Object.values(value) : value)),
     );
-  expect(here.join('').length).toBeGreaterThan(20_000);
-  expect(there).toEqual(here);
+  expect(inNode.join('').length).toBeGreaterThan(20_000);
+  expect(inBrowser).toEqual(inNode);
 });

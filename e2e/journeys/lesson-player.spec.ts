@@ -21,8 +21,8 @@ class Lesson {
   }
 
   /** Waits for a phase, such as Read, Predict or Watch, which the panel's heading names. */
-  async expectTo(what: string): Promise<void> {
-    await expect(this.panel.getByRole('heading', { level: 2, name: what })).toBeVisible();
+  async expectTo(phase: string): Promise<void> {
+    await expect(this.panel.getByRole('heading', { level: 2, name: phase })).toBeVisible();
   }
 
   button(name: string): Locator {
@@ -128,7 +128,7 @@ test('by keyboard only: the lesson from its first step to its last', async ({ pa
   await lesson.expectTo('Predict');
 });
 
-test('the reader causes a stale read by hand, and the lesson notices', async ({ page }) => {
+test('the lesson detects when the student causes a stale read', async ({ page }) => {
   const [lesson, cluster] = [new Lesson(page), new Cluster(page)];
   await page.goto('./#lesson/stale-read/your-turn');
   await lesson.expectTo('Your turn');
@@ -136,7 +136,7 @@ test('the reader causes a stale read by hand, and the lesson notices', async ({ 
   await page.getByRole('radio', { name: /^Local read \(any server\)/ }).check();
   await cluster.button('Send').click();
   await expect(lesson.panel).toContainText('The server had not applied x=2 yet');
-  // The scenario's own stale read comes at 0.623 s.
+  // The time shows that this is the student's read, because the scenario's own stale read comes at 0.623 s.
   await expect(cluster.clock).toHaveText(/^0\.59\d s$/);
 });
 
@@ -146,11 +146,11 @@ test('an open question blocks playback, and the submit button is visible at ever
   await lesson.expectTo('Predict');
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toHaveAttribute('aria-disabled', 'true');
   const moment = page.getByRole('heading', { name: /^Logs at/ });
-  const here = await moment.innerText();
+  const initialText = await moment.innerText();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('End');
   await page.keyboard.press('Space');
-  await expect(moment).toHaveText(here);
+  await expect(moment).toHaveText(initialText);
   await lesson.expectTo('Predict');
 
   for (const [width, height] of [
@@ -162,8 +162,8 @@ test('an open question blocks playback, and the submit button is visible at ever
       await page.setViewportSize({ width, height });
       await expect(lesson.submit).toBeInViewport({ ratio: 1 });
       await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
-      const high = async () => (await lesson.submit.boundingBox())?.height;
-      await expect.poll(high).toBeGreaterThanOrEqual(width < 600 ? 44 : 34);
+      const buttonHeight = async () => (await lesson.submit.boundingBox())?.height;
+      await expect.poll(buttonHeight).toBeGreaterThanOrEqual(width < 600 ? 44 : 34);
     });
 });
 
@@ -185,9 +185,9 @@ test('a link to a question reveals nothing about the run while the lesson panel 
   let deliver = () => {};
   const delivered = new Promise<void>((resolve) => (deliver = resolve));
   await page.route(/LessonLayout-.*\.js/, (route) => delivered.then(() => route.continue()));
-  const asked = page.waitForRequest(/LessonLayout-.*\.js/);
+  const requested = page.waitForRequest(/LessonLayout-.*\.js/);
   await page.goto('./#lesson/leases/slow');
-  await asked;
+  await requested;
   await expect(page.getByRole('heading', { level: 1 })).toHaveCount(0);
   await expect(page.getByRole('region', { name: 'Cluster' })).toHaveCount(0);
   deliver();

@@ -3,12 +3,12 @@ import { Cluster } from '../support/cluster.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
 import { expect, test } from '../support/test.ts';
 
-// The URL in the address bar, and what the recipient of a link sees.
+// Tests the URL in the address bar, and what the recipient of a link sees.
 
 const notices = (page: Page) => page.getByRole('list', { name: 'Notifications' });
 
-/** The link that Share gives, and the hash of the state that is shown. */
-async function shared(page: Page): Promise<{ readonly link: string; readonly hash: string }> {
+/** Returns the link and the state hash from the Share dialog. */
+async function readShareDialog(page: Page): Promise<{ readonly link: string; readonly hash: string }> {
   await page.keyboard.press('s');
   const dialog = page.getByRole('dialog', { name: 'Share this run' });
   const field = dialog.getByRole('textbox', { name: 'Link', exact: true });
@@ -20,8 +20,8 @@ async function shared(page: Page): Promise<{ readonly link: string; readonly has
   return { link, hash };
 }
 
-/** What is said of the moment, of every server and of every future. */
-async function told({ page, clock, headline }: Cluster): Promise<Record<string, unknown>> {
+/** Returns the clock, headline, branches, URL and selection that the page shows. */
+async function visibleState({ page, clock, headline }: Cluster): Promise<Record<string, unknown>> {
   const branches = page.getByRole('region', { name: /^Branches/ }).getByRole('button', { name: /^Branch \d/ });
   const names = await branches.evaluateAll((buttons) =>
     buttons.map((button) => button.getAttribute('aria-label') ?? ''),
@@ -29,14 +29,14 @@ async function told({ page, clock, headline }: Cluster): Promise<Record<string, 
   return {
     clock: await clock.innerText(),
     headline: await headline.innerText(),
-    // How far a future is known is told where it is shown; its name says it as of its last change.
+    // Ignore each branch's end time, because its label shows the value from when the branch last changed.
     branches: names.map((name) => name.replace(/, ends at [\d.]+ s/, '')),
     address: new URL(page.url()).hash,
     selected: await page.locator('[aria-pressed=true], [aria-selected=true]').allInnerTexts(),
   };
 }
 
-async function elsewhere(browser: Browser): Promise<Page> {
+async function openInNewContext(browser: Browser): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
   return context.newPage();
 }
@@ -44,17 +44,17 @@ async function elsewhere(browser: Browser): Promise<Page> {
 test('a link restores the state, time, branches and view in another browser', async ({ page, browser }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 3 });
-  // A message order of one's own: the second vote request arrives first.
+  // Reorder the messages, so that the second RequestVote arrives first.
   await cluster.goUntil(/requesting votes|Election/);
   await page.keyboard.press('m');
   await page.keyboard.press('m');
   await page.keyboard.press('n');
   await cluster.goUntil(/^S\d is the leader of term/);
   const leader = await cluster.leader();
-  // A partition that cuts the leader off with one other, and a crash on the other side.
-  const [friend, other] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
+  // Partition the leader and one follower from the rest, and crash a server on the majority side.
+  const [follower, other] = [1, 2, 3, 4, 5].filter((id) => id !== leader) as [number, number];
   await page.keyboard.press('l');
-  for (const id of [leader, friend]) await page.keyboard.press(String(id));
+  for (const id of [leader, follower]) await page.keyboard.press(String(id));
   await page.keyboard.press('Enter');
   await expect(cluster.button(/^Undo (cut|partition)/)).toBeVisible();
   await cluster.step(3);
@@ -62,7 +62,7 @@ test('a link restores the state, time, branches and view in another browser', as
   await page.keyboard.press('c');
   await expect(cluster.server(other)).toHaveAccessibleName(/down/);
   await cluster.step(2);
-  // Another future: nobody crashes, all is healed.
+  // Create a second branch, in which the partition heals and no server crashes.
   for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowLeft');
   await expect(cluster.server(other)).toHaveAccessibleName(/follower/);
   await page.keyboard.press('h');
@@ -70,18 +70,18 @@ test('a link restores the state, time, branches and view in another browser', as
   await cluster.step(2);
   await page.keyboard.press(String(leader));
   await page.keyboard.press('i');
-  const { link, hash } = await shared(page);
+  const { link, hash } = await readShareDialog(page);
   await expect.poll(() => page.url()).toBe(link);
 
-  const there = await elsewhere(browser);
-  const copy = new Cluster(there);
-  await there.goto(link);
-  await expect(notices(there)).toContainText(/^Shared run with \d actions?, paused at [\d.]+ s\./);
-  expect(await copy.states()).toBe(await cluster.states());
-  expect(await copy.events()).toBe(await cluster.events());
-  expect(await told(copy)).toEqual(await told(cluster));
-  expect(await shared(there)).toEqual({ link, hash });
-  await there.context().close();
+  const recipientPage = await openInNewContext(browser);
+  const recipient = new Cluster(recipientPage);
+  await recipientPage.goto(link);
+  await expect(notices(recipientPage)).toContainText(/^Shared run with \d actions?, paused at [\d.]+ s\./);
+  expect(await recipient.states()).toBe(await cluster.states());
+  expect(await recipient.events()).toBe(await cluster.events());
+  expect(await visibleState(recipient)).toEqual(await visibleState(cluster));
+  expect(await readShareDialog(recipientPage)).toEqual({ link, hash });
+  await recipientPage.context().close();
 });
 
 test('the URL is updated while the run is paused, and a reload restores the run', async ({ page }) => {
@@ -90,7 +90,7 @@ test('the URL is updated while the run is paused, and a reload restores the run'
   await cluster.goUntil(/^S\d is the leader of term 1/);
   await expect.poll(() => page.url()).toMatch(/#1/);
   await cluster.step();
-  const { link } = await shared(page);
+  const { link } = await readShareDialog(page);
   await expect.poll(() => page.url()).toBe(link);
   const [clock, states] = [await cluster.clock.innerText(), await cluster.states()];
   await page.reload();
@@ -123,7 +123,7 @@ test('Back restores the previous view, and skips an invalid link', async ({ page
   const rules = page.getByRole('tab', { name: 'Rules' });
   await expect(rules).toHaveAttribute('aria-selected', 'true');
   await expect.poll(() => page.url()).toMatch(/at=0\.050\.\d+&tab=rules&select=S3$/);
-  const [left, clock] = [page.url(), await cluster.clock.innerText()];
+  const [originalUrl, clock] = [page.url(), await cluster.clock.innerText()];
   await page.goto('./#figure-8?at=99999&select=S4');
   await expect(notices(page)).toContainText(/paused at its end .* \(99999 s\) is past the end/);
   await expect(rules).toHaveAttribute('aria-selected', 'false');
@@ -135,7 +135,7 @@ test('Back restores the previous view, and skips an invalid link', async ({ page
   await expect(rules).toHaveAttribute('aria-selected', 'true');
   await expect(cluster.server(3)).toHaveAttribute('aria-pressed', 'true');
   await expect(cluster.clock).toHaveText(clock);
-  await expect.poll(() => page.url()).toBe(left);
+  await expect.poll(() => page.url()).toBe(originalUrl);
 });
 
 test('a truncated link shows an error, can be copied, and falls back to the default run', async ({ page, context }) => {
@@ -144,7 +144,7 @@ test('a truncated link shows an error, can be copied, and falls back to the defa
   const cluster = new Cluster(page);
   await cluster.open({ seed: 4 });
   await cluster.goUntil(/^S\d is the leader of term 1/);
-  const { link } = await shared(page);
+  const { link } = await readShareDialog(page);
   const damaged = link.slice(0, -9);
   await page.goto('about:blank');
   await page.goto(damaged);

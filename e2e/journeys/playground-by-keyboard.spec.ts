@@ -2,7 +2,7 @@ import { Cluster } from '../support/cluster.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
 import { expect, test } from '../support/test.ts';
 
-test('with a keyboard alone: elections, a crash, a partition with two truths, healing, a split vote', async ({
+test('elections, a crash, a partition with two leaders, healing and a split vote work by keyboard only', async ({
   page,
 }) => {
   await speedUpClock(page);
@@ -11,10 +11,10 @@ test('with a keyboard alone: elections, a crash, a partition with two truths, he
   const press = async (...keys: string[]) => {
     for (const key of keys) await page.keyboard.press(key);
   };
-  /** Plays until the sign says so, and stops there. */
-  const playUntil = async (sign: RegExp) => {
+  /** Plays until the headline matches, and then pauses. */
+  const playUntil = async (pattern: RegExp) => {
     await press('Space');
-    await expect(headline).toHaveText(sign);
+    await expect(headline).toHaveText(pattern);
     await press('Space');
     await expect(cluster.button('Play')).toBeVisible();
   };
@@ -29,7 +29,7 @@ test('with a keyboard alone: elections, a crash, a partition with two truths, he
     await expect(dialog).toBeHidden();
   };
 
-  await test.step('an election', async () => {
+  await test.step('a leader is elected', async () => {
     // A link opens paused.
     await page.goto('./#cluster?seed=1&servers=5');
     await expect(cluster.button('Play')).toBeVisible();
@@ -58,7 +58,7 @@ test('with a keyboard alone: elections, a crash, a partition with two truths, he
     await press('Space');
   });
 
-  await test.step('the new leader is cut off with one follower; both sides take a write', async () => {
+  await test.step('the new leader and one follower are partitioned from the rest, and the majority elects another leader', async () => {
     await press('l', String(second), String(first));
     await expect(page.getByText(/^Partition: S\d, S\d on one side/)).toBeVisible();
     await press('Enter');
@@ -67,7 +67,7 @@ test('with a keyboard alone: elections, a crash, a partition with two truths, he
   });
 
   const third = await cluster.leader();
-  await test.step('healed, the entry of the minority is replaced and the list names the rule', async () => {
+  await test.step('after healing, the minority’s entry is replaced, and the event list names the rule', async () => {
     await write(third, 'x', 'new');
     await press('Space');
     await expect(page.getByRole('gridcell', { name: /set x to new|x=new/ }).first()).toBeVisible();
@@ -80,10 +80,10 @@ test('with a keyboard alone: elections, a crash, a partition with two truths, he
     await expect(removal.getByRole('button', { name: /AE-3/ }).first()).toBeVisible();
   });
 
-  await test.step('everyone runs for office at once, so the vote is split', async () => {
-    const down = ['1', '2', '3', '4', '5'].filter((id) => id !== String(third));
+  await test.step('all followers time out together, so the vote is split', async () => {
+    const followers = ['1', '2', '3', '4', '5'].filter((id) => id !== String(third));
     await press(String(third), 'c');
-    for (const id of down) await press(id, 't');
+    for (const id of followers) await press(id, 't');
     await cluster.goUntil(/^Split vote in term \d+/);
   });
 

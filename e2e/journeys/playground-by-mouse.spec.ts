@@ -3,10 +3,12 @@ import { Cluster } from '../support/cluster.ts';
 import { speedUpClock } from '../support/fast-clock.ts';
 import { expect, test } from '../support/test.ts';
 
-// A projector's page; the other tests have the size of a laptop.
+// This test uses a projector's resolution. Most other tests use a laptop's.
 test.use({ viewport: { width: 1920, height: 1080 } });
 
-test('with a mouse alone: elections, a crash, a partition with two truths, healing, a split vote', async ({ page }) => {
+test('elections, a crash, a partition with two leaders, healing and a split vote work by mouse only', async ({
+  page,
+}) => {
   await speedUpClock(page);
   const cluster = new Cluster(page);
   const { headline } = cluster;
@@ -29,18 +31,18 @@ test('with a mouse alone: elections, a crash, a partition with two truths, heali
     await cluster.pause();
   });
 
-  const mate = (second % 5) + 1;
-  await test.step('the new leader is cut off with its neighbour; both sides take a write', async () => {
+  const neighbor = (second % 5) + 1;
+  await test.step('the new leader and its neighbor are partitioned from the rest, and the majority elects another leader', async () => {
     await cluster.button('Partition').click();
-    await lasso(page, cluster, second, mate);
+    await lasso(page, cluster, second, neighbor);
     await cluster.button('Select').click();
     await expect(page.getByText('Minority side: 2 of 5').first()).toBeVisible();
     await write(page, cluster, second, 'Set');
-    await cluster.playUntil(new RegExp(`^S[^${second}${mate}] is the leader of term`));
+    await cluster.playUntil(new RegExp(`^S[^${second}${neighbor}] is the leader of term`));
   });
 
   const third = await cluster.leader();
-  await test.step('healed, the entry of the minority is replaced and the list names the rule', async () => {
+  await test.step('after healing, the minority’s entry is replaced, and the event list names the rule', async () => {
     await write(page, cluster, third, 'Increment');
     await cluster.tab('Network').click();
     await cluster.button('Play').click();
@@ -48,7 +50,7 @@ test('with a mouse alone: elections, a crash, a partition with two truths, heali
     await expect.poll(() => cluster.agree(second, third)).toBe(true);
     await cluster.pause();
     await cluster.tab('Events').click();
-    const minority = new RegExp(`S[${second}${mate}] (steps down and )?deletes entr`);
+    const minority = new RegExp(`S[${second}${neighbor}] (steps down and )?deletes entr`);
     const removal = cluster.eventList.getByRole('row').filter({ hasText: minority });
     await removal.first().getByRole('button', { name: /AE-3/ }).click();
     const rules = page.getByRole('tabpanel', { name: 'Rules' });
@@ -56,7 +58,7 @@ test('with a mouse alone: elections, a crash, a partition with two truths, heali
     await expect(rules.getByText('§5.3').first()).toBeVisible();
   });
 
-  await test.step('everyone runs for office at once, so the vote is split', async () => {
+  await test.step('all followers time out together, so the vote is split', async () => {
     await cluster.server(third).dblclick();
     for (const id of [1, 2, 3, 4, 5].filter((server) => server !== third)) await cluster.choose(id, 'Time out');
     await cluster.goUntil(/^Split vote in term \d+/);
@@ -67,7 +69,7 @@ test('with a mouse alone: elections, a crash, a partition with two truths, heali
   await expect(headline).not.toHaveText(/violated/);
 });
 
-/** Draws a loop around two neighbours on the ring. */
+/** Draws a loop around two servers that are next to each other. */
 async function lasso(page: Page, cluster: Cluster, a: number, b: number): Promise<void> {
   const [from, to] = [await cluster.middle(a), await cluster.middle(b)];
   const length = Math.hypot(to.x - from.x, to.y - from.y);
@@ -86,7 +88,7 @@ async function lasso(page: Page, cluster: Cluster, a: number, b: number): Promis
   await page.mouse.up();
 }
 
-/** A write by the dialog of the stage, to one server. */
+/** Sends a write to one server through the Client write dialog. */
 async function write(page: Page, cluster: Cluster, server: number, operation: 'Set' | 'Increment'): Promise<void> {
   await cluster.button('Client write').click();
   const dialog = page.getByRole('dialog', { name: 'Client write' });

@@ -1,7 +1,7 @@
 import { expectAccessible } from '../support/axe.ts';
 import { expect, test } from '../support/test.ts';
 
-test('the page has its name and one heading, works under any path, is accessible, and refuses scripts from elsewhere', async ({
+test('the page has a title, one main heading, relative URLs and a Content Security Policy, and is accessible', async ({
   page,
 }) => {
   await page.goto('./');
@@ -11,9 +11,9 @@ test('the page has its name and one heading, works under any path, is accessible
 
   const policy = page.locator('meta[http-equiv="Content-Security-Policy"]');
   await expect(policy).toHaveAttribute('content', /default-src 'none'/);
-  // As it is served: what the running page adds to its head, it has resolved already.
+  // Check the HTML as it is served, because the running page adds links with absolute URLs to its head.
   const html = await (await page.request.get('./')).text();
-  const addresses = [...html.matchAll(/<(?:script|link)[^>]* (?:src|href)="([^"]*)"/g)].map(([, address]) => address);
-  expect(addresses.length).toBeGreaterThan(2);
-  expect(addresses.filter((address) => !address?.startsWith('./'))).toEqual([]);
+  const urls = [...html.matchAll(/<(?:script|link)[^>]* (?:src|href)="([^"]*)"/g)].map(([, url]) => url);
+  expect(urls.length).toBeGreaterThan(2);
+  expect(urls.filter((url) => !url?.startsWith('./'))).toEqual([]);
 });

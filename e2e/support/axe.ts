@@ -1,25 +1,25 @@
 import axe from 'axe-core';
 import { expect, type Page } from 'playwright/test';
 
-/** What another theme can change; all else is the same in both. */
-const COLOURS = ['color-contrast', 'link-in-text-block'];
+/** The axe rules that depend on the theme. The other rules need to run in only one theme. */
+const COLOR_RULES = ['color-contrast', 'link-in-text-block'];
 
-/** Runs axe over the page as it stands, in the light theme and in the dark one, and expects it to find nothing. */
+/** Runs axe on the current page in the light and dark themes, and expects no violations. */
 export async function expectAccessible(page: Page): Promise<void> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axe.source);
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     const findings = await page.evaluate(
       async (only) => {
-        // No colour is caught half-way from one theme to the other.
-        for (const motion of document.getAnimations()) if (motion instanceof CSSTransition) motion.finish();
+        // Finish the transitions, so that axe doesn't measure a color halfway between the two themes.
+        for (const animation of document.getAnimations()) if (animation instanceof CSSTransition) animation.finish();
         const loaded = window as unknown as { readonly axe: typeof axe };
         const { violations } = await loaded.axe.run({ resultTypes: ['violations'], ...(only && { runOnly: only }) });
         return violations.flatMap(({ id, help, nodes }) =>
           nodes.map(({ target, failureSummary }) => `${id} (${help}) at ${target.join(' ')}: ${failureSummary}`),
         );
       },
-      colorScheme === 'light' ? null : COLOURS,
+      colorScheme === 'light' ? null : COLOR_RULES,
     );
     expect(findings, `axe, ${colorScheme} theme`).toEqual([]);
   }

@@ -1,13 +1,13 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 
-/** The panels beside the picture. */
+/** The tabs of the side panel. */
 export const PANELS = ['Why?', 'Events', 'Rules', 'Inspect', 'Safety', 'Network', 'Teach'] as const;
 type PanelName = (typeof PANELS)[number];
 
-/** The page as a person sees it: found by roles and names alone. */
+/** Drives the main page. It finds elements only by their roles, names and text, as a user would. */
 export class Cluster {
   readonly page: Page;
-  /** The one sentence of the sign. */
+  /** The main heading, which summarizes the state of the cluster. */
   readonly headline: Locator;
   readonly clock: Locator;
   readonly speed: Locator;
@@ -21,7 +21,7 @@ export class Cluster {
     this.speed = this.transport.getByRole('combobox', { name: 'Speed' });
   }
 
-  /** Opens a run that is the same every time, paused before its first event, as every link does. */
+  /** Opens a run with a fixed seed. Like every link, it opens paused before the first event. */
   async open({ seed = 1, servers = 5 } = {}): Promise<void> {
     await this.page.goto(`./#cluster?seed=${seed}&servers=${servers}`);
     await expect(this.button('Play')).toBeVisible();
@@ -39,38 +39,38 @@ export class Cluster {
   async pause(): Promise<void> {
     const pause = this.button('Pause');
     await expect(pause.or(this.button('Play'))).toBeVisible();
-    // It may pause by itself meanwhile.
+    // Retry, because the run may pause by itself before the click.
     await expect(async () => {
       if (await pause.isVisible()) await pause.click({ timeout: 1000 });
       await expect(this.button('Play')).toBeVisible({ timeout: 1000 });
     }).toPass();
   }
 
-  /** What is said of every server, in one string. */
+  /** Returns the accessible names of all servers, one per line. */
   async states(): Promise<string> {
     const names = await this.page
       .getByRole('group', { name: 'Servers and messages' })
       .getByRole('button', { name: /^S\d+, / })
       .evaluateAll((buttons) => buttons.map((button) => button.getAttribute('aria-label')));
-    expect(names, 'servers are in sight').not.toEqual([]);
+    expect(names, 'servers are visible').not.toEqual([]);
     return names.join('\n');
   }
 
-  /** Events taken so far, as the safety strip says. */
+  /** Returns the number of events so far, as shown next to the safety status. */
   async events(): Promise<number> {
     const text = await this.page.getByText(/^[\d,]+ events? checked$/).innerText();
     return Number(text.replace(/\D/g, ''));
   }
 
-  /** Presses a key that leads through time until `wanted` holds, and waits each time until it has led there. */
-  async travel(key: string, wanted: () => Promise<boolean>): Promise<void> {
+  /** Presses a navigation key until `isDone` returns true. After each press, it waits for the run to move. */
+  async travel(key: string, isDone: () => Promise<boolean>): Promise<void> {
     const moment = async () => `${await this.events()} at ${await this.clock.innerText()}`;
-    for (let pressed = 0; pressed < 120 && !(await wanted()); pressed++) {
+    for (let pressed = 0; pressed < 120 && !(await isDone()); pressed++) {
       const before = await moment();
       await this.page.keyboard.press(key);
       await expect.poll(moment, { intervals: [5, 10, 20, 50] }).not.toBe(before);
     }
-    expect(await wanted(), `after ${key}`).toBe(true);
+    expect(await isDone(), `after ${key}`).toBe(true);
   }
 
   async step(times = 1): Promise<void> {
@@ -81,42 +81,44 @@ export class Cluster {
     }
   }
 
-  /** Goes from key event to key event until the sign says so. */
-  async goUntil(sign: RegExp): Promise<void> {
-    await this.travel('Shift+ArrowRight', async () => sign.test(await this.headline.innerText()));
-    // The event that was gone to is selected.
+  /** Skips from one key event to the next until the headline matches. */
+  async goUntil(pattern: RegExp): Promise<void> {
+    await this.travel('Shift+ArrowRight', async () => pattern.test(await this.headline.innerText()));
+    // Deselect the event that the run stopped at.
     await this.page.keyboard.press('Escape');
   }
 
-  /** Plays until the sign says so, and stops there. */
-  async playUntil(sign: RegExp): Promise<void> {
+  /** Plays until the headline matches, and then pauses. */
+  async playUntil(pattern: RegExp): Promise<void> {
     await this.button('Play').click();
-    await expect(this.headline).toHaveText(sign);
+    await expect(this.headline).toHaveText(pattern);
     await this.pause();
   }
 
-  /** Who leads, as the sign says. */
+  /** Returns the id of the leader that the headline names. */
   async leader(): Promise<number> {
     const [, id] = /^S(\d+) is the leader/.exec(await this.headline.innerText()) ?? [];
-    expect(id, 'the sign names a leader').toBeDefined();
+    expect(id, 'the headline names a leader').toBeDefined();
     return Number(id);
   }
 
-  /** "last log index 3, commitIndex 2", as the name of the server says. */
+  /**
+   * Returns the part of a server's accessible name that describes its log, such as "last log index 3, commitIndex 2".
+   */
   async log(id: number): Promise<string> {
     const name = (await this.server(id).getAttribute('aria-label')) ?? '';
     return /(last log index|empty log).*$/.exec(name)?.[0] ?? '';
   }
 
-  /** Both have the same log and know the same of it to be committed. */
+  /** Whether two servers have the same last log index and commitIndex. */
   async agree(a: number, b: number): Promise<boolean> {
-    const [one, other] = [await this.log(a), await this.log(b)];
-    return one !== '' && one === other;
+    const [logA, logB] = [await this.log(a), await this.log(b)];
+    return logA !== '' && logA === logB;
   }
 
   async middle(id: number): Promise<{ x: number; y: number }> {
     const box = await this.server(id).boundingBox();
-    if (!box) throw new Error(`S${id} is not on the stage`);
+    if (!box) throw new Error(`S${id} is not visible in the cluster view`);
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   }
 
@@ -125,7 +127,7 @@ export class Cluster {
     await this.page.touchscreen.tap(x, y);
   }
 
-  /** A finger that stays until the menu is there. */
+  /** Touches a server and holds until its menu opens. */
   async longPress(id: number): Promise<void> {
     const { x, y } = await this.middle(id);
     const client = await this.page.context().newCDPSession(this.page);
@@ -134,20 +136,20 @@ export class Cluster {
     await client.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   }
 
-  /** Something of a server's context menu. */
+  /** Chooses an item from a server's context menu. */
   async choose(id: number, item: string): Promise<void> {
     await this.server(id).click({ button: 'right' });
-    // A server that is down offers several restarts.
+    // Match the whole name plus an optional shortcut key, because a crashed server has several items that start with
+    // "Restart".
     await this.page.getByRole('menuitem', { name: new RegExp(`^${item}( [A-Z])?$`) }).click();
   }
 
-  /** Something of the menu that the transport keeps for what is rarely wanted. */
+  /** Chooses an item from the More menu of the playback controls. */
   async more(item: string | RegExp): Promise<void> {
     await this.transport.getByRole('button', { name: 'More', exact: true }).click();
     await this.page.getByRole('menuitem', { name: item }).click();
   }
 
-  /** One of the other ways through time. */
   async way(item: string): Promise<void> {
     await this.button('More ways to navigate').click();
     await this.page.getByRole('menuitem', { name: item }).click();
@@ -157,7 +159,7 @@ export class Cluster {
     return this.page.getByRole('tab', { name });
   }
 
-  /** Opens a panel and waits for what it shows: in an empty one nothing is wrong. */
+  /** Opens a tab of the side panel and waits for its content, because checks on an empty panel would always pass. */
   async openPanel(name: PanelName): Promise<void> {
     await this.tab(name).click();
     const content = this.page.getByRole('tabpanel', { name }).locator('li, dt, tr, input, [role=row], section button');

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright/test';
 
 /**
- * The clock of the pages that are opened from now on runs so many times as fast as the presentation's. They show the same, in
- * the same order, and a test that watches a run need not wait for a reader's pace.
+ * Makes the clock and timers run `times` times faster on pages that load after this call. The pages show the same
+ * things in the same order, so a test that watches a run finishes sooner.
  */
 export async function speedUpClock(page: Page, times = 4): Promise<void> {
   await page.addInitScript((times) => {
@@ -12,9 +12,9 @@ export async function speedUpClock(page: Page, times = 4): Promise<void> {
     window.requestAnimationFrame = (callback) => requestAnimationFrame.call(window, (at) => callback(times * at));
     for (const name of ['setTimeout', 'setInterval'] as const) {
       const start = window[name];
-      const sooner = (callback: TimerHandler, after = 0, ...rest: unknown[]): unknown =>
+      const scaled = (callback: TimerHandler, after = 0, ...rest: unknown[]): unknown =>
         Reflect.apply(start, window, [callback, after / times, ...rest]);
-      Object.assign(window, { [name]: sooner });
+      Object.assign(window, { [name]: scaled });
     }
   }, times);
 }

@@ -2,15 +2,15 @@ import { readFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import { extname, join, normalize } from 'node:path';
 
-/** A static host like any other: files of a folder below an address of their own, and nothing clever. */
+/** A minimal static web server that serves folders under URL paths. */
 export interface Host {
-  /** With a slash at its end. */
+  /** The URL of the first folder, with a trailing slash. */
   readonly address: string;
-  /** How many files were asked for. */
+  /** Returns the number of requests received so far. */
   asked(): number;
-  /** From here on nobody answers. */
+  /** Stops the server and closes its connections. */
   close(): Promise<void>;
-  /** At the same port again. */
+  /** Restarts the server on the same port. */
   open(): Promise<void>;
 }
 
@@ -25,26 +25,26 @@ const TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
-/** @param places folders by the path that they lie under, such as `/course/raft/` */
-export async function serve(places: Readonly<Record<string, string>>, hostname = '127.0.0.1'): Promise<Host> {
+/** Starts a server. `mounts` maps each URL path, such as `/course/raft/`, to a folder. */
+export async function serve(mounts: Readonly<Record<string, string>>, hostname = '127.0.0.1'): Promise<Host> {
   let count = 0;
   let server: Server;
   let port = 0;
-  const [first] = Object.keys(places);
+  const [first] = Object.keys(mounts);
 
-  async function answer(path: string): Promise<{ type: string; body: Buffer } | null> {
-    const place = Object.keys(places)
-      .filter((one) => path.startsWith(one))
+  async function readResponse(path: string): Promise<{ type: string; body: Buffer } | null> {
+    const mount = Object.keys(mounts)
+      .filter((prefix) => path.startsWith(prefix))
       .sort((a, b) => b.length - a.length)[0];
-    if (place === undefined) return null;
-    const rest = normalize(path.slice(place.length)) === '.' ? 'index.html' : normalize(path.slice(place.length));
-    const body = await readFile(join(places[place]!, rest)).catch(() => null);
+    if (mount === undefined) return null;
+    const rest = normalize(path.slice(mount.length)) === '.' ? 'index.html' : normalize(path.slice(mount.length));
+    const body = await readFile(join(mounts[mount]!, rest)).catch(() => null);
     return body && { type: TYPES[extname(rest)] ?? 'application/octet-stream', body };
   }
   async function open(): Promise<void> {
     server = createServer((request, response) => {
       count++;
-      void answer(new URL(request.url ?? '/', 'http://host').pathname).then((found) => {
+      void readResponse(new URL(request.url ?? '/', 'http://host').pathname).then((found) => {
         if (found === null) response.writeHead(404).end();
         else response.writeHead(200, { 'Content-Type': found.type }).end(found.body);
       });

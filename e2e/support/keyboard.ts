@@ -1,9 +1,9 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 
-/** More stops than any way through the page has. */
-const MOST = 120;
+/** This is more than the number of tab stops on any page. */
+const MAX_PRESSES = 120;
 
-/** Someone without a pointer: presses keys, and knows only what has the focus. */
+/** Drives the page like a keyboard user, who can only press keys and see what has the focus. */
 export class Keyboard {
   readonly page: Page;
 
@@ -15,23 +15,26 @@ export class Keyboard {
     for (const key of keys) await this.page.keyboard.press(key);
   }
 
-  /** Opens a run that waits for its first event, which it does where motion is reduced. */
+  /** Opens a paused run with reduced motion, and waits until the Play button has the focus. */
   async open({ seed = 1, servers = 5 } = {}): Promise<void> {
     await this.page.emulateMedia({ reducedMotion: 'reduce' });
     await this.page.goto(`./#cluster?seed=${seed}&servers=${servers}`);
     await expect(this.page.getByRole('button', { name: 'Play', exact: true })).toBeFocused();
   }
 
-  /** Presses `key` until one of `wanted` has the focus: Tab between the parts of the page, arrows within one. */
-  async goTo(wanted: Locator, key = 'Tab'): Promise<void> {
-    for (let pressed = 0; pressed < MOST; pressed++) {
-      if (await this.isAt(wanted)) return;
+  /**
+   * Presses `key` until an element that matches `target` has the focus. Use Tab between widgets, and arrow keys within
+   * one.
+   */
+  async goTo(target: Locator, key = 'Tab'): Promise<void> {
+    for (let pressed = 0; pressed < MAX_PRESSES; pressed++) {
+      if (await this.isAt(target)) return;
       await this.press(key);
     }
-    await expect(wanted, `reached with ${key}`).toBeFocused();
+    await expect(target, `reached with ${key}`).toBeFocused();
   }
 
-  async isAt(wanted: Locator): Promise<boolean> {
-    return (await this.page.locator(':focus').and(wanted).count()) > 0;
+  async isAt(target: Locator): Promise<boolean> {
+    return (await this.page.locator(':focus').and(target).count()) > 0;
   }
 }

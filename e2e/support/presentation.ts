@@ -1,23 +1,23 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 
-/** Where a lesson stands and waits for the clicker; elsewhere it goes on by itself. */
-type Waits = 'reading' | 'asking' | 'observing' | 'explaining' | 'ended';
-const WAITS = /^(reading|asking|observing|explaining|ended)$/;
+/** The lesson phases that wait for the presenter. The other phases advance by themselves. */
+type WaitingPhase = 'reading' | 'asking' | 'observing' | 'explaining' | 'ended';
+const WAITING_PHASES = /^(reading|asking|observing|explaining|ended)$/;
 
-interface Small {
+interface SmallText {
   readonly text: string;
   readonly px: number;
 }
 
-/** The page in front of a class. */
+/** Drives the presentation view. */
 export class Presentation {
   readonly page: Page;
   readonly whole: Locator;
   readonly reveal: Locator;
   readonly back: Locator;
-  /** It says what it does. */
+  /** The forward button, whose label changes with the state. */
   readonly next: Locator;
-  /** What came of a question. */
+  /** The chart of a poll's results. */
   readonly chart: Locator;
 
   constructor(page: Page) {
@@ -34,52 +34,59 @@ export class Presentation {
   }
 
   async present(): Promise<void> {
-    // A dialog that closes still takes the keys.
+    // Wait for dialogs to close, because a closing dialog still captures keys.
     await expect(this.page.getByRole('dialog')).toHaveCount(0);
     await this.page.keyboard.press('F');
     await expect(this.button(/^Show QR/)).toBeVisible();
   }
 
-  /** A step of a lesson, in the presentation. */
+  /** Opens a lesson step, given as "lesson/step", and starts presenting. */
   async presentLesson(step: string): Promise<void> {
     await this.page.goto(`./#lesson/${step}`);
     await expect(this.page.getByRole('button', { name: 'Exit lesson' })).toBeVisible();
     await this.present();
   }
 
-  /** Goes on in a lesson until it waits for that. Each press is given where it waits, and has led on before the next. */
-  async goOnTo(wanted: Waits, press = () => this.page.keyboard.press('PageDown')): Promise<void> {
+  /**
+   * Advances a lesson until it reaches a phase. Presses only while the lesson is waiting, and lets each press take
+   * effect.
+   */
+  async goOnTo(targetPhase: WaitingPhase, press = () => this.page.keyboard.press('PageDown')): Promise<void> {
     const phase = () => this.whole.getAttribute('data-lesson');
     const moment = async () => `${await phase()} at ${this.page.url()}`;
     for (let pressed = 0; pressed < 20; pressed++) {
-      await expect(this.whole).toHaveAttribute('data-lesson', WAITS);
-      if ((await phase()) === wanted) return;
-      // A question that has only just come waits until it can have been read.
+      await expect(this.whole).toHaveAttribute('data-lesson', WAITING_PHASES);
+      if ((await phase()) === targetPhase) return;
+      // The button is briefly disabled when a question appears, so that the class has time to read it.
       await expect(this.next).toBeEnabled();
       const before = await moment();
       await press();
       await expect.poll(moment, { intervals: [20, 50] }).not.toBe(before);
     }
-    await expect(this.whole).toHaveAttribute('data-lesson', wanted);
+    await expect(this.whole).toHaveAttribute('data-lesson', targetPhase);
   }
 
-  /** Texts that the last row cannot read: under 26 px on the screen; numbers in bullets, messages and tokens under 24. */
-  async tooSmall(): Promise<Small[]> {
+  /**
+   * Lists the text that is too small for the back row: under 26 px on screen, or under 24 px for numbers in SVG glyphs.
+   */
+  async tooSmall(): Promise<SmallText[]> {
     return this.page.evaluate(() => {
-      const found: Small[] = [];
+      const found: SmallText[] = [];
       const walker = document.createTreeWalker(document.querySelector('[data-presentation]')!, NodeFilter.SHOW_TEXT);
       for (let node = walker.nextNode(); node; node = walker.nextNode()) {
         const element = node.parentElement!;
         const range = document.createRange();
         range.selectNodeContents(node);
-        const seen = element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
-        if (!node.textContent?.trim() || !seen || range.getBoundingClientRect().width === 0) continue;
+        const isVisible = element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+        if (!node.textContent?.trim() || !isVisible || range.getBoundingClientRect().width === 0) continue;
         if (element.closest('.visually-hidden')) continue;
         const size = parseFloat(getComputedStyle(element).fontSize);
-        const drawn = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
+        const svgTransform = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
         const box = element.closest<HTMLElement>('div, header, main, aside, section, p, li')!;
-        const scale = drawn ? Math.hypot(drawn.a, drawn.b) : box.getBoundingClientRect().width / box.offsetWidth;
-        const isGlyph = drawn !== null && /^\+?\d+$/.test(node.textContent.trim());
+        const scale = svgTransform
+          ? Math.hypot(svgTransform.a, svgTransform.b)
+          : box.getBoundingClientRect().width / box.offsetWidth;
+        const isGlyph = svgTransform !== null && /^\+?\d+$/.test(node.textContent.trim());
         if (size * scale < (isGlyph ? 24 : 25.99)) found.push({ text: node.textContent.trim(), px: size * scale });
       }
       return found;

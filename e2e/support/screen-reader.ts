@@ -1,6 +1,6 @@
 import { expect, type Page } from 'playwright/test';
 
-/** Someone who cannot see the page: reads its accessibility tree, hears its live regions, and has a keyboard. */
+/** Drives the page like a screen reader user, through the accessibility tree, the live regions and the keyboard. */
 export class ScreenReader {
   readonly page: Page;
 
@@ -8,35 +8,35 @@ export class ScreenReader {
     this.page = page;
   }
 
-  /** Before the page is opened: nothing that is said may be missed. */
+  /** Starts recording announcements. Call this before opening the page, so that none are missed. */
   async listen(): Promise<void> {
     await this.page.addInitScript(() => {
-      const said: string[] = [];
+      const announcements: string[] = [];
       const last = new WeakMap<Element, string>();
-      const look = () => {
+      const record = () => {
         for (const region of document.querySelectorAll<HTMLElement>('[role=status], [role=alert]')) {
           const text = region.innerText.trim();
-          if (text !== '' && text !== last.get(region)) said.push(text);
+          if (text !== '' && text !== last.get(region)) announcements.push(text);
           last.set(region, text);
         }
       };
-      new MutationObserver(look).observe(document, { subtree: true, childList: true, characterData: true });
-      Object.assign(window, { heard: said });
+      new MutationObserver(record).observe(document, { subtree: true, childList: true, characterData: true });
+      Object.assign(window, { announcements });
     });
   }
 
-  /** All that was said so far, in its order. */
+  /** Returns all announcements so far, one per line. */
   async heard(): Promise<string> {
-    return this.page.evaluate(() => (window as unknown as { heard: string[] }).heard.join('\n'));
+    return this.page.evaluate(() => (window as unknown as { announcements: string[] }).announcements.join('\n'));
   }
 
-  /** Waits until it has been said, after the first `from` letters of all that was. */
-  async hears(words: RegExp, from = 0): Promise<string> {
-    await expect.poll(async () => (await this.heard()).slice(from), { timeout: 30_000 }).toMatch(words);
+  /** Waits until the announcements after character offset `from` match `pattern`, and returns them. */
+  async hears(pattern: RegExp, from = 0): Promise<string> {
+    await expect.poll(async () => (await this.heard()).slice(from), { timeout: 30_000 }).toMatch(pattern);
     return (await this.heard()).slice(from);
   }
 
-  /** The accessibility tree, as text. */
+  /** Returns the accessibility tree as text. */
   async tree(): Promise<string> {
     return this.page.locator('body').ariaSnapshot();
   }

@@ -1,4 +1,4 @@
-/** Vite gives the text of a file that is imported with `?raw`. */
+/** Vite imports a file as a string if its path ends in `?raw`. */
 declare module '*.json?raw' {
   const text: string;
   export { text as default };

@@ -2,31 +2,36 @@ import type { Page } from 'playwright/test';
 import { Cluster, PANELS } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
-/** What a finger presses. Cells of the timeline and the logs are not: there one grid is pressed, and the nearest is meant. */
+/**
+ * The touch targets. Timeline and log cells are excluded, because a tap anywhere on their grid selects the nearest
+ * cell.
+ */
 const TARGETS =
   'button, a[href], input, select, textarea, summary, [role=button], [role=tab], [role=menuitem], [role=slider], [role=switch]';
 
 /**
- * Every target in sight that is less than 44 px wide or high, with what lies around it to be pressed (a label, a
- * pseudo-element), and every two whose widened areas meet.
+ * Lists the visible targets that are less than 44 px wide or high, counting labels and pseudo-elements that enlarge
+ * them. Also lists each pair of enlarged targets that overlap.
  */
-const tooSmall = (page: Page, within = 'body') =>
+const findTargetProblems = (page: Page, within = 'body') =>
   page.evaluate(
     async ([targets, within]) => {
-      // A window of another size is laid out in the next frame, and what is measured there in the one after it.
+      // After a resize, layout takes one frame, and components that measure themselves need another.
       await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
       const top = [...document.querySelectorAll(within!)].at(-1);
-      if (top === undefined) return [`${within} is not there`];
+      if (top === undefined) return [`no element matches ${within}`];
       const areas = [...top.querySelectorAll<HTMLElement>(targets!)]
         .filter(
           (element) =>
             element.checkVisibility({ visibilityProperty: true }) &&
-            // Heard, not seen; and a link within a sentence is as high as its line (WCAG 2.5.8, inline).
+            // Skip elements that only screen readers get, and links inside a sentence (the "inline" exception of WCAG
+            // 2.5.8).
             element.closest('.visually-hidden') === null &&
             element.closest('p')?.querySelector(':scope > a') !== element &&
-            // Back and Continue lead from step to step as well (WCAG 2.5.8, equivalent).
+            // The Back and Continue buttons do the same job as the step list (the "equivalent" exception of WCAG
+            // 2.5.8).
             element.closest('[aria-label="Lesson steps"]') === null &&
-            // For the keyboard: in sight only while it has the focus.
+            // The skip link is visible only while it has the keyboard focus.
             !(element.matches('[href="#transport"]') && document.activeElement !== element),
         )
         .map((element) => {
@@ -60,7 +65,7 @@ const tooSmall = (page: Page, within = 'body') =>
         ({ left, top, right, bottom }) => Math.round(right - left) < 44 || Math.round(bottom - top) < 44,
       );
       const widened = areas.filter(({ isWidened }) => isWidened);
-      const meeting = widened.flatMap((a, i) =>
+      const overlapping = widened.flatMap((a, i) =>
         widened
           .slice(i + 1)
           .filter(
@@ -68,19 +73,20 @@ const tooSmall = (page: Page, within = 'body') =>
               Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 &&
               Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1,
           )
-          .map((b) => `${a.name} meets ${b.name}`),
+          .map((b) => `${a.name} overlaps ${b.name}`),
       );
-      return [...small.map((area) => `${area.name}: ${size(area)}`), ...meeting];
+      return [...small.map((area) => `${area.name}: ${size(area)}`), ...overlapping];
     },
     [TARGETS, within],
   );
 
-const sideways = (page: Page) => page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
+const horizontalOverflow = (page: Page) =>
+  page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
 
-/** What is in sight is large enough, within the topmost of these, and nothing scrolls sideways. */
-async function fits(page: Page, what: string, within = 'body'): Promise<void> {
-  await expect.poll(() => tooSmall(page, within), { message: what, timeout: 5_000 }).toEqual([]);
-  expect(await sideways(page), what).toBeLessThanOrEqual(0);
+/** Expects large enough touch targets in the last element that matches `within`, and no horizontal scrolling. */
+async function expectTouchFriendly(page: Page, label: string, within = 'body'): Promise<void> {
+  await expect.poll(() => findTargetProblems(page, within), { message: label, timeout: 5_000 }).toEqual([]);
+  expect(await horizontalOverflow(page), label).toBeLessThanOrEqual(0);
 }
 
 const PHONES = [
@@ -89,47 +95,48 @@ const PHONES = [
 ] as const;
 const TABLETS = [{ width: 820, height: 1180 }] as const;
 
-test.describe('by touch', () => {
-  // A phone has no room to say how many events there were, by which travel goes. Nothing is waited for that slides in.
+test.describe('on a touch screen', () => {
+  // Start at tablet size, because `pressUntil` reads the event count, which phones hide. Reduced motion avoids waiting
+  // for transitions.
   test.use({ viewport: TABLETS[0], hasTouch: true, isMobile: true, contextOptions: { reducedMotion: 'reduce' } });
 
-  // A tablet shows all at once what a phone has views for.
+  // A phone shows one view at a time, and a tablet shows them all together.
   for (const [device, sizes] of Object.entries({ phones: PHONES, tablets: TABLETS }))
     test(`on ${device} touch targets are at least 44 px, and nothing scrolls sideways`, async ({ page }) => {
       const cluster = new Cluster(page);
       await cluster.open({ seed: 6 });
-      const fitsAll = async (what: string, within?: string) => {
+      const checkAllSizes = async (label: string, within?: string) => {
         for (const size of sizes) {
           await page.setViewportSize(size);
-          await fits(page, `${what}, ${size.width} x ${size.height}`, within);
+          await expectTouchFriendly(page, `${label}, ${size.width} x ${size.height}`, within);
         }
       };
-      const view = async (name: string) => {
+      const openView = async (name: string) => {
         if (device === 'phones')
           await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name }).tap();
       };
-      // The event that was gone to stays selected.
+      // The event that the run stops at stays selected.
       await cluster.travel('Shift+ArrowRight', async () => /is the leader/.test(await cluster.headline.innerText()));
-      await fitsAll('the run');
-      await view('Logs');
-      await fitsAll('logs');
-      await view('More');
+      await checkAllSizes('the run');
+      await openView('Logs');
+      await checkAllSizes('logs');
+      await openView('More');
       for (const name of PANELS) {
         await cluster.openPanel(name);
-        await fitsAll(name);
+        await checkAllSizes(name);
       }
-      await view('Cluster');
+      await openView('Cluster');
       await cluster.tap(1);
-      await fitsAll('a selection');
+      await checkAllSizes('a selection');
       await cluster.longPress(1);
-      await fitsAll('its menu', '[role=menu]');
+      await checkAllSizes('the server menu', '[role=menu]');
       await page.keyboard.press('Escape');
       await cluster.transport.getByRole('button', { name: 'More', exact: true }).tap();
-      await fitsAll('more', '[role=menu]');
+      await checkAllSizes('the More menu', '[role=menu]');
       await page.keyboard.press('Escape');
       await cluster.button('Menu').tap();
       await expect(page.getByRole('switch').first()).toBeVisible();
-      await fitsAll('the menu of the page', '#settings-panel');
+      await checkAllSizes('the main menu', '#settings-panel');
       await page.keyboard.press('Escape');
       for (const [key, name] of [
         ['?', 'Keyboard shortcuts'],
@@ -144,32 +151,32 @@ test.describe('by touch', () => {
         await page.keyboard.press(key);
         await expect(page.getByRole('dialog')).toBeVisible();
         await expect(page.getByRole('heading', { name }).first()).toBeVisible();
-        await fitsAll(name, 'dialog[open], [role=dialog]');
+        await checkAllSizes(name, 'dialog[open], [role=dialog]');
         await page.keyboard.press('Escape');
         await expect(page.getByRole('dialog')).toBeHidden();
       }
     });
 
   test('touch targets are at least 44 px in lessons and questions', async ({ page }) => {
-    const fitsAll = async (what: string, within?: string) => {
+    const checkAllSizes = async (label: string, within?: string) => {
       for (const size of [...PHONES, ...TABLETS]) {
         await page.setViewportSize(size);
-        await fits(page, `${what}, ${size.width} x ${size.height}`, within);
+        await expectTouchFriendly(page, `${label}, ${size.width} x ${size.height}`, within);
       }
     };
     await page.goto('#lessons');
     await expect(page.getByRole('heading', { level: 1, name: 'Lessons' })).toBeVisible();
-    await fitsAll('the list of lessons', 'dialog[open]');
+    await checkAllSizes('the list of lessons', 'dialog[open]');
     for (const step of ['the-cut', 'a-write-to-s1', 'whole-again']) {
       await page.goto(`#lesson/losing-a-leader/${step}`);
       await expect(page.getByRole('button', { name: 'Submit answer' })).toBeVisible();
-      await fitsAll(step);
+      await checkAllSizes(step);
     }
   });
 });
 
-test.describe('at 200 % zoom', () => {
-  const [wide, low] = [
+test.describe('at 200% zoom', () => {
+  const [wide, short] = [
     { width: 720, height: 450 },
     { width: 640, height: 360 },
   ] as const;
@@ -179,7 +186,7 @@ test.describe('at 200 % zoom', () => {
     const cluster = new Cluster(page);
     await cluster.open({ seed: 6 });
     await cluster.button('Next key event').click();
-    for (const size of [wide, low])
+    for (const size of [wide, short])
       await test.step(`${size.width} x ${size.height}`, async () => {
         await page.setViewportSize(size);
         await page.getByRole('radio', { name: 'Details' }).check();
@@ -192,14 +199,14 @@ test.describe('at 200 % zoom', () => {
           const covered = await control.evaluate((element) => {
             const { left, top, right, bottom } = element.getBoundingClientRect();
             const inside = left >= 0 && top >= 0 && right <= innerWidth + 1 && bottom <= innerHeight + 1;
-            const at = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
-            return inside && element.contains(at) ? '' : element.outerHTML.slice(0, 80);
+            const topElement = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
+            return inside && element.contains(topElement) ? '' : element.outerHTML.slice(0, 80);
           });
-          expect(covered, 'in sight, and on top').toBe('');
+          expect(covered, 'the control is in the viewport and not covered').toBe('');
         }
         await page.getByRole('radio', { name: 'Logs' }).check();
         await expect(page.getByRole('heading', { name: /^Logs at/ })).toBeInViewport();
-        expect(await sideways(page)).toBeLessThanOrEqual(0);
+        expect(await horizontalOverflow(page)).toBeLessThanOrEqual(0);
       });
   });
 });
@@ -208,43 +215,46 @@ test('in forced-colors mode, no text is drawn on a backplate of its own color', 
   await page.emulateMedia({ forcedColors: 'active' });
   const cluster = new Cluster(page);
   await page.goto('#figure-8');
-  /** Where an own ground is kept, the system draws a plate in its own colour under the words, unless it is told not to. */
-  const plated = () =>
+  /**
+   * Lists the controls with a custom background whose text gets a system-colored backplate, which `forced-color-adjust:
+   * none` prevents.
+   */
+  const findBackplatedText = () =>
     page.evaluate(() => {
       const canvas = getComputedStyle(document.body).backgroundColor;
       return [...document.querySelectorAll<HTMLElement>('button, [role=tab], label span, kbd')]
         .filter((element) => element.checkVisibility() && element.innerText.trim() !== '')
         .filter((element) => {
           const { backgroundColor, forcedColorAdjust } = getComputedStyle(element);
-          const isOwn = backgroundColor !== canvas && !/, 0\)$/.test(backgroundColor);
-          return isOwn && forcedColorAdjust !== 'none';
+          const hasCustomBackground = backgroundColor !== canvas && !/, 0\)$/.test(backgroundColor);
+          return hasCustomBackground && forcedColorAdjust !== 'none';
         })
         .map((element) => element.innerText);
     });
   await expect(cluster.button('New run')).toBeVisible();
-  expect(await plated()).toEqual([]);
+  expect(await findBackplatedText()).toEqual([]);
   await page.keyboard.press('Shift+S');
   await expect(page.getByRole('dialog')).toBeVisible();
-  expect(await plated()).toEqual([]);
+  expect(await findBackplatedText()).toEqual([]);
 });
 
 test('with reduced motion nothing moves by itself, even in a lesson', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  const moving = () =>
-    page.evaluate(() => document.getAnimations().filter((one) => one.playState === 'running').length);
+  const countAnimations = () =>
+    page.evaluate(() => document.getAnimations().filter((animation) => animation.playState === 'running').length);
   const cluster = new Cluster(page);
   await page.goto('#cluster?seed=6');
   await expect(cluster.button('Play')).toBeFocused();
   for (let keys = 0; keys < 4; keys++) {
     await cluster.button('Next key event').click();
-    expect(await moving()).toBe(0);
+    expect(await countAnimations()).toBe(0);
   }
   await page.goto('about:blank');
   await page.goto('#lesson/losing-a-leader/the-cut');
   await page.getByRole('button', { name: 'Submit answer' }).waitFor();
-  expect(await moving()).toBe(0);
+  expect(await countAnimations()).toBe(0);
   const before = await page.screenshot();
-  // Two frames later nothing has been drawn anew.
+  // Nothing has changed two frames later.
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
   expect((await page.screenshot()).equals(before)).toBe(true);
 });

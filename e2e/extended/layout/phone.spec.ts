@@ -4,7 +4,7 @@ import { expect, test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-test('by touch: a tap selects, the sheet acts, a long press opens the menu', async ({ page }) => {
+test('a tap selects a server, the bottom sheet runs its actions, and a long press opens its menu', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 6 });
   await cluster.speed.selectOption('2');
@@ -54,7 +54,7 @@ async function boxOf(locator: Locator) {
   return (await locator.boundingBox())!;
 }
 
-test('one view at a time', async ({ page }) => {
+test('a phone shows one view at a time, without horizontal scrolling', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 6 });
   await cluster.button('Next key event').tap();
@@ -77,50 +77,51 @@ test('one view at a time', async ({ page }) => {
   await expect(cluster.server(1)).toBeVisible();
 });
 
-test('navigating by touch: forward, Why?, back and the space-time diagram', async ({ page }) => {
+test('stepping, Why? and the space-time diagram work by touch', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open({ seed: 6 });
   const sheet = page.getByRole('region', { name: 'Selection' });
-  const transport = async (name: string) => cluster.transport.getByRole('button', { name, exact: true }).tap();
-  /** To the next key event, and waits until it is shown. */
-  const goOn = async () => {
-    // The event is selected, and the sheet says which.
+  const tapControl = async (name: string) => cluster.transport.getByRole('button', { name, exact: true }).tap();
+  /** Goes to the next key event, and waits until it is shown. */
+  const nextKeyEvent = async () => {
+    // The event becomes the selection, so the bottom sheet describes it.
     const before = await sheet.innerText();
-    await transport('Next key event');
+    await tapControl('Next key event');
     await expect(sheet).not.toHaveText(before, { useInnerText: true });
   };
-  /** Something of the menu that has all there is no room for. */
-  const more = async (item: string) => {
-    await transport('More');
+  /** Chooses an item from the More menu, which holds the controls that don't fit. */
+  const chooseFromMoreMenu = async (item: string) => {
+    await tapControl('More');
     await page.getByRole('menuitem', { name: item, exact: true }).tap();
   };
-  for (let key = 0; key < 20 && !/^S\d is the leader/.test(await cluster.headline.innerText()); key++) await goOn();
+  for (let key = 0; key < 20 && !/^S\d is the leader/.test(await cluster.headline.innerText()); key++)
+    await nextKeyEvent();
   const leader = await cluster.leader();
-  const there = await cluster.clock.innerText();
+  const electionTime = await cluster.clock.innerText();
   const states = await cluster.states();
 
   await expect(sheet.getByRole('heading').first()).toContainText(`S${leader} becomes the leader of term 1`);
   await sheet.getByRole('button', { name: 'Why?' }).tap();
   const why = page.getByRole('tabpanel', { name: 'Why?' });
-  const began = why.getByRole('list', { name: 'Causes' }).getByRole('button').first();
-  const [time] = /^[\d.]+ s/.exec((await began.getAttribute('aria-label'))!)!;
-  await began.tap();
+  const firstCause = why.getByRole('list', { name: 'Causes' }).getByRole('button').first();
+  const [time] = /^[\d.]+ s/.exec((await firstCause.getAttribute('aria-label'))!)!;
+  await firstCause.tap();
   await expect(cluster.clock).toHaveText(time);
-  expect(time).not.toBe(there);
+  expect(time).not.toBe(electionTime);
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 
   await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Cluster' }).tap();
   await expect(cluster.server(leader)).toHaveAccessibleName(/candidate/);
-  await transport('Step forward one event');
+  await tapControl('Step forward one event');
   await expect(cluster.clock).not.toHaveText(time);
-  await transport('Step back one event');
+  await tapControl('Step back one event');
   await expect(cluster.clock).toHaveText(time);
-  for (let key = 0; key < 20 && (await cluster.clock.innerText()) !== there; key++) await goOn();
+  for (let key = 0; key < 20 && (await cluster.clock.innerText()) !== electionTime; key++) await nextKeyEvent();
   await expect.poll(() => cluster.states()).toBe(states);
 
-  await more('Space-time');
+  await chooseFromMoreMenu('Space-time');
   await expect(page.getByRole('region', { name: 'Space-time diagram' })).toBeVisible();
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-  await more('Back to cluster');
+  await chooseFromMoreMenu('Back to cluster');
   await expect(cluster.server(leader)).toHaveAccessibleName(/leader/);
 });

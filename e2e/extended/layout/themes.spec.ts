@@ -13,16 +13,16 @@ const sizes = [
   { width: 320, height: 640 },
 ] as const;
 
-/** By how much the page is larger than its window, and how many controls lie outside. */
-const over = (page: Page) =>
+/** Returns how far the page overflows the window, and how many controls are outside the window. */
+const measureOverflow = (page: Page) =>
   page.evaluate(async () => {
-    // A window of another size is laid out in the next frame, and what is measured there in the one after it.
+    // After a resize, layout takes one frame, and components that measure themselves need another.
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
     const { scrollWidth, scrollHeight } = document.documentElement;
     const outside = [...document.querySelectorAll('button, select, input')].filter((element) => {
-      const { left, right, width: wide } = element.getBoundingClientRect();
+      const { left, right, width: elementWidth } = element.getBoundingClientRect();
       const scrolls = element.closest('[role=tabpanel], [role=grid], [popover], [role=group]');
-      return wide > 0 && !scrolls && (left < -1 || right > innerWidth + 1);
+      return elementWidth > 0 && !scrolls && (left < -1 || right > innerWidth + 1);
     });
     return { width: scrollWidth - innerWidth, height: scrollHeight - innerHeight, outside: outside.length };
   });
@@ -34,9 +34,9 @@ test('the page fits any window without scrolling, and the chosen theme persists'
     await test.step(`${width} by ${height}`, async () => {
       await page.setViewportSize({ width, height });
       await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-      await expect.poll(() => over(page)).toEqual({ width: 0, height: 0, outside: 0 });
+      await expect.poll(() => measureOverflow(page)).toEqual({ width: 0, height: 0, outside: 0 });
       if (width === 820 || width === 390) await expectAccessible(page);
-      if (width === 390) await expectHighControls(page);
+      if (width === 390) await expectLargeControls(page);
     });
 
   await page.setViewportSize(sizes[0]);
@@ -47,8 +47,8 @@ test('the page fits any window without scrolling, and the chosen theme persists'
   await expect(page.locator(':root')).toHaveAttribute('data-theme', 'dark');
 });
 
-/** On a phone every control is at least 44 pixels high. */
-async function expectHighControls(page: Page): Promise<void> {
+/** Expects the playback and view buttons on a phone to be at least 44 px high and wide. */
+async function expectLargeControls(page: Page): Promise<void> {
   const views = page.getByRole('navigation', { name: 'Views' });
   await expect(views).toBeVisible();
   for (const control of [
@@ -64,7 +64,7 @@ async function expectHighControls(page: Page): Promise<void> {
 test('accessible in both themes: every panel, and a rule with its firings', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await test.step('the main screen has the designed dimensions', async () => {
+  await test.step('the header and the playback controls have the expected positions and sizes', async () => {
     const box = async (role: 'banner' | 'region', name?: string) => {
       const found = await page.getByRole(role, name ? { name } : {}).boundingBox();
       return found && [found.x, found.y, found.width, found.height].map(Math.round);
@@ -103,7 +103,7 @@ test('accessible in both themes: every dialog', async ({ page }) => {
     'Key events': () => cluster.way('Choose key events…'),
     'Run until': async () => {
       await cluster.way('Run until…');
-      // With the form of a condition open.
+      // Open the form for a condition too.
       await dialog
         .getByRole('button', { name: /applies/ })
         .first()
@@ -124,9 +124,7 @@ test('accessible in both themes: every dialog', async ({ page }) => {
     });
 });
 
-test('accessible in both themes: branches, their dialog, two of them compared; what can happen next', async ({
-  page,
-}) => {
+test('accessible in both themes: branches, their dialog, their comparison, and the manual clock', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
   await cluster.step(4);
@@ -137,7 +135,7 @@ test('accessible in both themes: branches, their dialog, two of them compared; w
     await expect(page.getByRole('region', { name: /^Branches/ })).toBeVisible();
     await expectAccessible(page);
   });
-  await test.step('the dialog Branches', async () => {
+  await test.step('the Branches dialog', async () => {
     await cluster.more('Branches…');
     const dialog = page.getByRole('dialog', { name: 'Branches' });
     await dialog
@@ -149,12 +147,12 @@ test('accessible in both themes: branches, their dialog, two of them compared; w
     await dialog.getByRole('button', { name: 'Close' }).click();
     await expect(dialog).toHaveCount(0);
   });
-  await test.step('two of them compared', async () => {
+  await test.step('a comparison of two branches', async () => {
     await page.getByRole('button', { name: 'Compare with branch 1' }).click();
     await expect(page.getByRole('heading', { name: /^Comparison at/ })).toBeVisible();
     await expectAccessible(page);
   });
-  await test.step('what can happen next', async () => {
+  await test.step('the list of possible next events', async () => {
     await cluster.more(/^Manual clock/);
     await expect(cluster.headline).toHaveText(/^Your move/);
     const next = page.getByRole('region', { name: 'What can happen next' });
@@ -163,7 +161,9 @@ test('accessible in both themes: branches, their dialog, two of them compared; w
   });
 });
 
-test('accessible in both themes: the space-time diagram, with a selection, seen by one server', async ({ page }) => {
+test('accessible in both themes: the space-time diagram, with a selection and from one server’s point of view', async ({
+  page,
+}) => {
   const cluster = new Cluster(page);
   await cluster.open();
   await cluster.goUntil(/^S\d is the leader of term 1/);

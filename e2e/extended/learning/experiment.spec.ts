@@ -3,7 +3,7 @@ import { Cluster } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-/** The experiment as a reader of the lesson finds it. */
+/** Drives the experiment dialog, starting from the lesson that links to it. */
 class Experiment {
   readonly page: Page;
   readonly over: Locator;
@@ -19,7 +19,7 @@ class Experiment {
     await expect(this.over).toBeVisible();
   }
 
-  /** By keyboard: the shortest median, the longest tail, a hundred trials. */
+  /** Submits both predictions by keyboard, and starts 100 trials for each range. */
   async predict(fastest: string, longestTail: string): Promise<void> {
     for (const [question, range] of [
       ['Which timeout range gives the shortest median downtime?', fastest],
@@ -44,78 +44,76 @@ class Experiment {
   }
 }
 
-test('hides the results until a prediction is made; by keyboard: predicts, runs, opens a trial at its crash, and comes back', async ({
+test('hides the results until a prediction is made, and can be used by keyboard to run trials and open one', async ({
   page,
 }) => {
   const experiment = new Experiment(page);
-  const { over } = experiment;
+  const { over: dialog } = experiment;
   await experiment.open();
 
   await test.step('shows no results before the prediction', async () => {
-    await expect(over.getByRole('table')).toBeHidden();
-    await expect(over.getByText('Answer both questions first.')).toBeVisible();
-    await over.getByRole('button', { name: 'Submit and start' }).focus();
+    await expect(dialog.getByRole('table')).toBeHidden();
+    await expect(dialog.getByText('Answer both questions first.')).toBeVisible();
+    await dialog.getByRole('button', { name: 'Submit and start' }).focus();
     await page.keyboard.press('Enter');
-    await expect(over.getByText('Answer both questions first.')).toBeVisible();
-    await expect(over.getByRole('table')).toBeHidden();
+    await expect(dialog.getByText('Answer both questions first.')).toBeVisible();
+    await expect(dialog.getByRole('table')).toBeHidden();
     await expectAccessible(page);
   });
 
   await test.step('predicts, runs, and shows the results', async () => {
     await experiment.predict('150–300 milliseconds', '150–150 milliseconds');
     await experiment.done();
-    await expect(over.getByRole('status').filter({ hasText: 'median' })).toHaveText(/Finished 600 trials/);
-    await expect(over.getByRole('row', { name: /^150–200 ms 100 / })).toBeVisible();
+    await expect(dialog.getByRole('status').filter({ hasText: 'median' })).toHaveText(/Finished 600 trials/);
+    await expect(dialog.getByRole('row', { name: /^150–200 ms 100 / })).toBeVisible();
     await expect(
-      over.getByText(/You predicted 150–300 ms \(\d+ ms\)\. Measured: 150–(175|200) ms \(\d+ ms\)\./),
+      dialog.getByText(/You predicted 150–300 ms \(\d+ ms\)\. Measured: 150–(175|200) ms \(\d+ ms\)\./),
     ).toBeVisible();
     await expectAccessible(page);
   });
 
   await test.step('opens a trial at its crash, and comes back', async () => {
-    await over.getByRole('button', { name: /^Open the p99 trial for 150–155 ms/ }).focus();
+    await dialog.getByRole('button', { name: /^Open the p99 trial for 150–155 ms/ }).focus();
     await page.keyboard.press('Enter');
-    await expect(over).toBeHidden();
+    await expect(dialog).toBeHidden();
     await expect(page.getByText(/^Election timeouts of 150–155 ms, trial \d+$/)).toBeVisible();
     await expect(page.getByRole('heading', { level: 1, name: 'S1 is the leader of term 2' })).toBeVisible();
     await new Cluster(page).step(1);
     await expect(page.getByRole('heading', { level: 1, name: 'S1 is the leader of term 2' })).toBeHidden();
 
     await page.getByRole('button', { name: 'Back to the experiment' }).click();
-    await expect(over.getByRole('row', { name: /^150–200 ms 100 / })).toBeVisible();
-    await over.getByRole('button', { name: 'Start over' }).click();
-    await expect(over.getByRole('heading', { name: 'First, make a prediction' })).toBeFocused();
+    await expect(dialog.getByRole('row', { name: /^150–200 ms 100 / })).toBeVisible();
+    await dialog.getByRole('button', { name: 'Start over' }).click();
+    await expect(dialog.getByRole('heading', { name: 'First, make a prediction' })).toBeFocused();
     await page.keyboard.press('Escape');
-    await expect(over).toBeHidden();
+    await expect(dialog).toBeHidden();
   });
 });
 
-test('on a phone all of it can be reached, and nothing is wider than the screen; a point of a curve opens its trial', async ({
-  page,
-}) => {
-  const desk = page.viewportSize()!;
+test('the dialog fits a phone screen, and clicking a point on a curve opens its trial', async ({ page }) => {
+  const desktopSize = page.viewportSize()!;
   await page.setViewportSize({ width: 390, height: 844 });
   const experiment = new Experiment(page);
-  const { over } = experiment;
+  const { over: dialog } = experiment;
   await experiment.open();
   await experiment.predict('150–175 milliseconds', '150–151 milliseconds');
   await experiment.done();
   await expectAccessible(page);
-  const wide = await over.evaluate((dialog) => dialog.scrollWidth > dialog.clientWidth);
-  expect(wide).toBe(false);
-  await over.getByText('Limitations').scrollIntoViewIfNeeded();
-  await expect(over.getByText('Limitations')).toBeInViewport();
+  const overflows = await dialog.evaluate((element) => element.scrollWidth > element.clientWidth);
+  expect(overflows).toBe(false);
+  await dialog.getByText('Limitations').scrollIntoViewIfNeeded();
+  await expect(dialog.getByText('Limitations')).toBeInViewport();
 
   await test.step('a point of a curve opens its trial', async () => {
-    await page.setViewportSize(desk);
-    const plot = over.getByRole('img', { name: /^Percentage of trials/ });
+    await page.setViewportSize(desktopSize);
+    const plot = dialog.getByRole('img', { name: /^Percentage of trials/ });
     await plot.scrollIntoViewIfNeeded();
-    // As wide as the window lets it be.
+    // Wait until the chart has grown to the wider window.
     await expect.poll(async () => (await plot.boundingBox())!.width).toBeGreaterThan(390);
     const box = (await plot.boundingBox())!;
-    // The line of 150–151 ms is alone there, a second after the crash.
+    // At this position, about one second after the crash, the curve for 150–151 ms is far from the other curves.
     const x = box.x + box.width * 0.37;
-    const point = over.getByText(/^150–151 ms: this trial took .* and ranks \d+ of 100/);
+    const point = dialog.getByText(/^150–151 ms: this trial took .* and ranks \d+ of 100/);
     for (let y = box.y + box.height * 0.2; y < box.y + box.height * 0.9; y += 8) {
       await page.mouse.move(x, y);
       if (await point.isVisible()) break;

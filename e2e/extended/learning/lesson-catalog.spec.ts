@@ -5,7 +5,7 @@ import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 /** Drives the lesson catalog and the quiz. */
-class Course {
+class LessonCatalog {
   readonly page: Page;
   readonly lessons: Locator;
   readonly opened: Locator;
@@ -33,18 +33,18 @@ class Course {
   }
 }
 
-const offer = (page: Page) => page.getByRole('group', { name: 'New here?' });
+const tourOffer = (page: Page) => page.getByRole('group', { name: 'New here?' });
 
 test('a quiz question is answered, explained, exported and deleted; accessible in both themes', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  await expect(offer(page)).toBeVisible();
+  await expect(tourOffer(page)).toBeVisible();
   await expectAccessible(page);
-  const course = new Course(page);
-  await course.open();
+  const catalog = new LessonCatalog(page);
+  await catalog.open();
   await expectAccessible(page);
-  await course.toQuiz();
-  const { quiz } = course;
+  await catalog.toQuiz();
+  const { quiz } = catalog;
   // Every question is available before any lesson is completed.
   await expect(quiz.getByRole('region', { name: 'Leader election' }).getByRole('button').first()).toBeVisible();
   await expectAccessible(page);
@@ -68,8 +68,8 @@ test('a quiz question is answered, explained, exported and deleted; accessible i
   await expect(quiz).toBeHidden();
   await expect(cluster.clock).not.toHaveText('0.000 s');
 
-  await course.open();
-  await course.toQuiz();
+  await catalog.open();
+  await catalog.toQuiz();
   await quiz.getByRole('button', { name: 'Delete progress…' }).click();
   await expect(quiz.getByText('This will delete 1 answer')).toBeVisible();
   await expect(quiz.getByRole('button', { name: 'Cancel' })).toBeFocused();
@@ -87,28 +87,28 @@ test('the tour is not offered again after it is ignored, even without storage', 
   });
   const cluster = new Cluster(page);
   await cluster.open();
-  await expect(offer(page)).toBeVisible();
+  await expect(tourOffer(page)).toBeVisible();
   await page.keyboard.press('Shift+S');
   await expect(page.getByRole('dialog', { name: 'Scenarios' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog', { name: 'Scenarios' })).toBeHidden();
-  await expect(offer(page)).toHaveCount(0);
+  await expect(tourOffer(page)).toHaveCount(0);
 });
 
-test('on a phone: a lesson is a page of its own, and everything is large enough to touch', async ({ browser }) => {
+test('on a phone a lesson’s details fill the screen, and every button is large enough to tap', async ({ browser }) => {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
   const page = await context.newPage();
   await page.goto('#lessons');
-  const course = new Course(page);
-  await course.cards.nth(1).click();
-  await expect(course.cards).toHaveCount(0);
-  await expect(course.opened.getByRole('button', { name: 'Start' })).toBeVisible();
-  for (const button of await course.lessons.getByRole('button').all()) {
+  const catalog = new LessonCatalog(page);
+  await catalog.cards.nth(1).click();
+  await expect(catalog.cards).toHaveCount(0);
+  await expect(catalog.opened.getByRole('button', { name: 'Start' })).toBeVisible();
+  for (const button of await catalog.lessons.getByRole('button').all()) {
     const box = (await button.boundingBox())!;
     expect(Math.min(box.width, box.height), await button.innerText()).toBeGreaterThanOrEqual(44);
   }
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   await page.keyboard.press('Escape');
-  await expect(course.cards.nth(1)).toBeFocused();
+  await expect(catalog.cards.nth(1)).toBeFocused();
   await context.close();
 });

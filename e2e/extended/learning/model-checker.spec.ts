@@ -2,43 +2,45 @@ import { Cluster } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('from a server to the run in which it wins, played as a branch and undone', async ({ page }) => {
+test('finds a run in which the selected server wins an election, plays it as a branch, and undoes it', async ({
+  page,
+}) => {
   const cluster = new Cluster(page);
   await cluster.open();
   await cluster.goUntil(/^S\d is the leader of term 1/);
   const follower = ((await cluster.leader()) % 5) + 1;
   await page.keyboard.press(String(follower));
   await cluster.button(`Can S${follower} win an election?`).click();
-  const over = page.getByRole('dialog', { name: 'Model checker' });
-  await expect(over.getByRole('heading', { level: 2 })).toHaveText('Yes. The shortest run takes 3 steps.');
+  const dialog = page.getByRole('dialog', { name: 'Model checker' });
+  await expect(dialog.getByRole('heading', { level: 2 })).toHaveText('Yes. The shortest run takes 3 steps.');
   await expectAccessible(page);
 
   await test.step('an invalid bound is reported at its field, and two steps are too few', async () => {
-    const steps = over.getByRole('textbox', { name: 'Steps' });
+    const steps = dialog.getByRole('textbox', { name: 'Steps' });
     await steps.fill('many');
-    await over.getByRole('button', { name: 'Search again' }).click();
+    await dialog.getByRole('button', { name: 'Search again' }).click();
     await expect(steps).toBeFocused();
     await expect(steps).toHaveAccessibleDescription(/whole number from 1/);
     await steps.fill(' 2 ');
-    await expect(over).toContainText('The form has changed since this search');
+    await expect(dialog).toContainText('The form has changed since this search');
     await steps.press('Enter');
-    await expect(over.getByRole('status')).toContainText([
+    await expect(dialog.getByRole('status')).toContainText([
       'No, not within these bounds. The model checker explored every run of up to 2 steps',
     ]);
     await expectAccessible(page);
   });
 
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await over.getByRole('list', { name: 'Previous searches' }).getByRole('button', { name: 'Show' }).click();
-  await over.getByRole('button', { name: 'Play this run' }).click();
-  await expect(over).toBeHidden();
+  await dialog.getByRole('list', { name: 'Previous searches' }).getByRole('button', { name: 'Show' }).click();
+  await dialog.getByRole('button', { name: 'Play this run' }).click();
+  await expect(dialog).toBeHidden();
   await page.keyboard.press('End');
   await expect(page.getByRole('banner')).toContainText(new RegExp(`S${follower}.* term 2`));
   await page.keyboard.press('Control+z');
   await expect(cluster.headline).toHaveText(/^S\d is the leader of term 1/);
 });
 
-test('a question about an entry follows the chosen term where the logs differ', async ({ page }) => {
+test('a question about an entry uses the chosen term if the logs differ at that index', async ({ page }) => {
   await page.goto('./#figure-8-with-rule');
   await expect(page.getByText('Figure 8 with the commit rule').first()).toBeVisible();
   await page.keyboard.press('End');
@@ -61,26 +63,26 @@ test('a question about an entry follows the chosen term where the logs differ', 
   await expectAccessible(page);
 });
 
-test('Escape stops a search, which can be continued, and then closes the page', async ({ page }) => {
+test('Escape stops a search, which can be continued, and a second Escape closes the dialog', async ({ page }) => {
   await new Cluster(page).open();
   await page.keyboard.press('Shift+Q');
-  const over = page.getByRole('dialog', { name: 'Model checker' });
-  const answer = over.getByRole('heading', { level: 2 });
-  await over.getByRole('textbox', { name: 'Highest term' }).fill('9');
-  await over.getByRole('textbox', { name: 'Steps' }).fill('');
+  const dialog = page.getByRole('dialog', { name: 'Model checker' });
+  const answer = dialog.getByRole('heading', { level: 2 });
+  await dialog.getByRole('textbox', { name: 'Highest term' }).fill('9');
+  await dialog.getByRole('textbox', { name: 'Steps' }).fill('');
   await page.keyboard.press('Enter');
-  await expect(over).toContainText(/states in [\d.]+ s, [\d,]+ per second/);
+  await expect(dialog).toContainText(/states in [\d.]+ s, [\d,]+ per second/);
   await page.keyboard.press('Escape');
   await expect(answer).toHaveText('Inconclusive.');
-  await over.getByRole('button', { name: 'Continue' }).click();
+  await dialog.getByRole('button', { name: 'Continue' }).click();
   await expect(answer).toHaveText(/^Searching: step/);
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
-  await expect(over).toBeHidden();
+  await expect(dialog).toBeHidden();
   await expect.poll(() => page.workers().length).toBe(1);
 });
 
-test('a level is solved by hand and with a hint, resists with all rules on, and its link shows the solution', async ({
+test('a Break it level is solved with a hint, has no solution with all rules on, and can be shared as a link', async ({
   page,
   context,
 }) => {

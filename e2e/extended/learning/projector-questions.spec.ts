@@ -3,7 +3,7 @@ import { speedUpClock } from '../../support/fast-clock.ts';
 import { expect, test } from '../../support/test.ts';
 import { Presentation } from '../../support/presentation.ts';
 
-// A lesson in front of a class, on a projector.
+// Tests for presenting a lesson on a projector.
 test.use({ viewport: { width: 1920, height: 1080 } });
 
 test.beforeEach(({ page }) => speedUpClock(page));
@@ -12,21 +12,22 @@ test('votes are tallied privately in the presentation and the notes, then reveal
   page,
   context,
 }) => {
-  // A window that opens ends the full screen, and the page waits some seconds for that: too few by a clock in a hurry.
+  // Turn off full screen. Opening a window would end it, and the page's grace period for that is too short with the
+  // sped-up clock.
   await page.addInitScript(() => Object.defineProperty(Document.prototype, 'fullscreenEnabled', { get: () => false }));
   const presentation = new Presentation(page);
   await presentation.presentLesson('several-copies/stored');
   const pressForNotes = async () =>
     (await Promise.all([context.waitForEvent('page', { timeout: 3000 }), page.keyboard.press('Shift+N')]))[0];
-  // A browser may still give the window that is just being closed to whoever asks for it by its name.
+  // Retry once, because the browser may reuse a window of the same name that is still closing.
   const openNotes = () => pressForNotes().catch(pressForNotes);
   const notes = await openNotes();
 
   await test.step('the notes open in a separate window', async () => {
     await expect(notes.getByRole('heading', { name: 'Why replicate a service?' })).toBeVisible();
     await expect(notes.getByText(/^Step 2 of/)).toBeVisible();
-    const own = notes.getByRole('region', { name: 'Notes for the whole lesson' });
-    const note = await own.getByRole('paragraph').first().innerText();
+    const lessonNotes = notes.getByRole('region', { name: 'Notes for the whole lesson' });
+    const note = await lessonNotes.getByRole('paragraph').first().innerText();
     expect(note.length).toBeGreaterThan(10);
     await expect(presentation.whole.getByText(note)).toHaveCount(0);
     await expectAccessible(notes);
@@ -38,7 +39,7 @@ test('votes are tallied privately in the presentation and the notes, then reveal
     await presentation.button(/^A: /).click();
     for (const key of ['2', '2', '2', 'u']) await page.keyboard.press(key);
     await expect(presentation.whole.getByText('3 votes')).toBeVisible();
-    // A press too many, back and forth, costs no count.
+    // Going back a step by accident and then forward again keeps the votes.
     await page.keyboard.press('PageUp');
     await expect(presentation.reveal).toBeHidden();
     await presentation.goOnTo('asking');
@@ -61,19 +62,19 @@ test('votes are tallied privately in the presentation and the notes, then reveal
   });
 
   await test.step('the notes reconnect to the presentation', async () => {
-    // Closed and opened again they know where the talk is.
+    // A reopened notes window gets the current state of the presentation.
     await notes.close();
-    const again = await openNotes();
-    await expect(again.getByRole('button', { name: 'Stop' })).toBeVisible();
-    await expect(again.getByText(/^15 votes/)).toBeVisible();
+    const reopened = await openNotes();
+    await expect(reopened.getByRole('button', { name: 'Stop' })).toBeVisible();
+    await expect(reopened.getByText(/^15 votes/)).toBeVisible();
     await page.mouse.move(900, 500);
     await presentation.button('Exit').click();
-    await expect(again.getByRole('status').first()).toHaveText(/^The presentation has closed/);
-    await expect(again.getByRole('button', { name: 'Next step' })).toHaveAttribute('aria-disabled', 'true');
+    await expect(reopened.getByRole('status').first()).toHaveText(/^The presentation has closed/);
+    await expect(reopened.getByRole('button', { name: 'Next step' })).toHaveAttribute('aria-disabled', 'true');
     await page.keyboard.press('F');
-    await expect(again.getByText(/^The presentation has closed/)).toBeHidden();
-    // The clock of the talk has gone on.
-    await expect(again.getByRole('button', { name: 'Stop' })).toBeVisible();
+    await expect(reopened.getByText(/^The presentation has closed/)).toBeHidden();
+    // The presentation timer is still running.
+    await expect(reopened.getByRole('button', { name: 'Stop' })).toBeVisible();
   });
 
   await test.step('the correct answer is revealed, with the votes for each answer', async () => {
@@ -94,29 +95,29 @@ test('a question in the presentation gives nothing away; votes can be typed, and
   await presentation.goOnTo('asking');
   await expect(presentation.reveal).toBeVisible();
 
-  // S1 leads and wants a majority: that is what is asked.
+  // The usual headline and replica counts would reveal the answer, so they are hidden.
   const headline = presentation.whole.getByRole('heading', { level: 1 });
   await expect(headline).toHaveText('Replicating and committing an entry');
-  for (const judged of await presentation.whole.locator('[data-judges]').all()) await expect(judged).toBeHidden();
-  const after = await presentation.whole
+  for (const spoiler of await presentation.whole.locator('[data-judges]').all()) await expect(spoiler).toBeHidden();
+  const placeholder = await presentation.whole
     .locator('[data-beyond]')
-    .evaluate((it) => getComputedStyle(it, '::after').content);
-  expect(after).toContain('Predict first');
+    .evaluate((element) => getComputedStyle(element, '::after').content);
+  expect(placeholder).toContain('Predict first');
 
-  // A large class is counted by rows: the sum is typed, for one answer after the other, and hidden.
+  // For a large class, the presenter types the total for each answer in turn. The total is hidden during typing.
   await page.keyboard.press('v');
-  for (const hands of ['12', '60']) {
-    await page.keyboard.type(hands);
+  for (const votes of ['12', '60']) {
+    await page.keyboard.type(votes);
     await page.keyboard.press('Enter');
   }
   await expect(presentation.whole.getByText('72 votes')).toBeHidden();
   await page.keyboard.press('Escape');
   await expect(presentation.whole.getByText('72 votes')).toBeVisible();
-  for (let hand = 0; hand < 72; hand++) await page.keyboard.press('u');
+  for (let vote = 0; vote < 72; vote++) await page.keyboard.press('u');
 
   await page.keyboard.press('3');
   await expect(presentation.whole.getByText('1 vote')).toBeVisible();
-  // Whoever clicks a server has the focus there, and cannot act on it.
+  // Clicking a server focuses it, but actions on the server are blocked while the question is open.
   await presentation.whole.locator('[data-thing]').first().click();
   await page.keyboard.press('c');
   await expect(presentation.whole.getByText(/^Press Enter to reveal the answer first/)).toBeVisible();
@@ -137,7 +138,7 @@ test('after the last step the presentation names the next lesson, and one more p
   await expect(ending.getByRole('heading', { name: /^Next: / })).toBeVisible();
   expect(await presentation.tooSmall()).toEqual([]);
   await expectAccessible(page);
-  // Back shows the last step again.
+  // Going back shows the last step again.
   await page.keyboard.press('PageUp');
   await expect(ending).toBeHidden();
   await presentation.goOnTo('ended');

@@ -6,10 +6,10 @@ import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 import { Presentation } from '../../support/presentation.ts';
 
-// A run in front of a class, on a projector; `projector-questions.spec.ts` has the lessons.
+// Tests for presenting a run on a projector. Lessons are covered by `projector-questions.spec.ts`.
 test.use({ viewport: { width: 1920, height: 1080 } });
 
-/** A run with a leader. */
+/** Opens a run and advances it until a leader is elected. */
 async function openRun(page: Page): Promise<Cluster> {
   const cluster = new Cluster(page);
   await cluster.open();
@@ -40,11 +40,11 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
     await expect(list).toBeHidden();
   });
 
-  await test.step('a clicker steps, and blanks; any key shows the presentation again and does nothing else', async () => {
+  await test.step('a clicker steps and blanks the screen, and any key ends the blanking without another effect', async () => {
     const before = await cluster.headline.innerText();
-    const address = page.url();
+    const url = page.url();
     await page.keyboard.press('PageDown');
-    await expect.poll(() => page.url()).not.toBe(address);
+    await expect.poll(() => page.url()).not.toBe(url);
     const after = page.url();
     await page.keyboard.press('.');
     const blank = page.locator('[data-blank]');
@@ -63,7 +63,7 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
     await expect(cluster.headline).not.toHaveText(before);
     await page.keyboard.press('PageDown');
     await expect(cluster.headline).toHaveText(before);
-    // Also where a server has just been clicked, whose menu the dot opens on the page.
+    // The period key also blanks the screen while a server is focused, although it normally opens the server's menu.
     await cluster.server(2).click();
     await page.keyboard.press('.');
     await expect(blank).toBeVisible();
@@ -73,45 +73,47 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
     await expect(cluster.server(2)).toHaveAttribute('aria-pressed', 'false');
   });
 
-  await test.step('the ring follows the pointer, is pinned by a click, and blocks nothing', async () => {
+  await test.step('the highlight ring follows the pointer, is pinned by a click, and does not block the next click', async () => {
     const ring = page.locator('[data-ring] > i');
     await page.mouse.move(600, 400);
     await page.keyboard.press('q');
-    const middle = async () => {
+    const ringGeometry = async () => {
       const { x, y, width, height } = (await ring.boundingBox())!;
       return [x + width / 2, y + height / 2, width];
     };
-    expect(await middle()).toEqual([600, 400, 86]);
+    expect(await ringGeometry()).toEqual([600, 400, 86]);
     const { x, y } = await cluster.middle(2);
     await page.mouse.move(x, y);
-    await expect.poll(async () => Math.hypot((await middle())[0]! - x, (await middle())[1]! - y)).toBeLessThan(1);
+    await expect
+      .poll(async () => Math.hypot((await ringGeometry())[0]! - x, (await ringGeometry())[1]! - y))
+      .toBeLessThan(1);
     await page.mouse.click(x, y);
     await expect(cluster.server(2)).toHaveAttribute('aria-pressed', 'false');
     await page.mouse.move(300, 300);
-    expect(Math.hypot((await middle())[0]! - x, (await middle())[1]! - y)).toBeLessThan(1);
+    expect(Math.hypot((await ringGeometry())[0]! - x, (await ringGeometry())[1]! - y)).toBeLessThan(1);
     await page.mouse.click(x, y);
     await expect(cluster.server(2)).toHaveAttribute('aria-pressed', 'true');
     await page.keyboard.press('q');
     await expect(ring).toBeHidden();
   });
 
-  await test.step('the spotlight leaves only what is selected bright', async () => {
+  await test.step('the spotlight dims everything except the selection', async () => {
     const S2 = (await cluster.server(2).boundingBox())!;
-    // Within the circle and below its id; and a corner of the stage where nothing is.
+    // Sample one pixel inside the server's circle, below its id, and one in an empty part of the cluster view.
     const [inside, outside] = [
       [Math.round(S2.x + S2.width / 2), Math.round(S2.y + S2.height * 0.66)],
       [60, 300],
     ] as const;
-    const light = async ([x, y]: readonly [number, number]) => {
+    const brightnessAt = async ([x, y]: readonly [number, number]) => {
       const { data } = PNG.sync.read(await page.screenshot({ clip: { x, y, width: 1, height: 1 } }));
       return data[0]! + data[1]! + data[2]!;
     };
-    const before = [await light(inside), await light(outside)] as const;
+    const before = [await brightnessAt(inside), await brightnessAt(outside)] as const;
     await page.keyboard.press('z');
-    await expect.poll(() => light(outside)).toBeLessThan(before[1] - 100);
-    expect(await light(inside)).toBe(before[0]);
+    await expect.poll(() => brightnessAt(outside)).toBeLessThan(before[1] - 100);
+    expect(await brightnessAt(inside)).toBe(before[0]);
     await page.keyboard.press('z');
-    await expect.poll(() => light(outside)).toBe(before[1]);
+    await expect.poll(() => brightnessAt(outside)).toBe(before[1]);
   });
 
   await test.step('actions on servers are readable from the back row and can be undone with one key', async () => {
@@ -119,7 +121,7 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
     await expect(cluster.server(3)).toHaveAccessibleName(/down/);
     await page.keyboard.press('u');
     await expect(cluster.server(3)).not.toHaveAccessibleName(/down/);
-    // The leader's first entry is there, and with it the logs. Without them the stage has room for what each side can do.
+    // The logs appear with the leader's first entry. Hiding them makes room for the labels of the partition's sides.
     const logs = presentation.whole.getByRole('region', { name: 'Logs' });
     await expect(logs).toBeVisible();
     await page.keyboard.press('g');
@@ -137,17 +139,17 @@ test('a lecturer can use a clicker, the keyboard and the pointer, and the text i
 });
 
 test('two labeled buttons move forward and back without a clicker, and do not cover the cluster', async ({ page }) => {
-  // A full screen has one size.
+  // Turn off full screen, so that the test can resize the window.
   await page.addInitScript(() => Object.defineProperty(Document.prototype, 'fullscreenEnabled', { get: () => false }));
   const presentation = new Presentation(page);
-  const { whole, next, back } = presentation;
-  const headline = whole.getByRole('heading', { level: 1 });
+  const { whole: root, next, back } = presentation;
+  const headline = root.getByRole('heading', { level: 1 });
   await page.goto('./#figure-8');
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
   await presentation.present();
   await expect(next).toHaveText('Next step');
 
-  await test.step('while a step plays a press skips to its end, and no further', async () => {
+  await test.step('pressing the button while a step plays skips to the end of that step', async () => {
     await next.click();
     await expect(next).toHaveText('PlayingSkip ahead');
     await next.click();
@@ -169,52 +171,53 @@ test('two labeled buttons move forward and back without a clicker, and do not co
       [390, 844],
     ] as const) {
       await page.setViewportSize({ width, height });
-      const stage = (await whole.locator('[data-picture="stage"]').boundingBox())!;
+      const clusterBox = (await root.locator('[data-picture="stage"]').boundingBox())!;
       for (const button of [back, next]) {
         await expect(button).toBeInViewport({ ratio: 0.999 });
         const box = (await button.boundingBox())!;
         expect(Math.min(box.width, box.height), `${width}`).toBeGreaterThanOrEqual(40);
-        expect(box.y + box.height, `${width}`).toBeLessThanOrEqual(stage.y);
+        expect(box.y + box.height, `${width}`).toBeLessThanOrEqual(clusterBox.y);
       }
     }
     await expectAccessible(page);
   });
 });
 
-test('the presentation has the designed height, fits any screen, and cannot be exited by accident', async ({
+test('the presentation has the expected layout, fits any screen, and cannot be exited by accident', async ({
   page,
 }) => {
-  // Where the browser allows no full screen the window is the presentation.
+  // If the browser doesn't allow full screen, the presentation fills the window.
   await page.addInitScript(() => Object.defineProperty(Document.prototype, 'fullscreenEnabled', { get: () => false }));
-  // Back would lead there.
+  // Visit another link first, so that the browser's Back button has somewhere to go.
   await page.goto('./#figure-8');
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
   const cluster = await openRun(page);
   const presentation = new Presentation(page);
   await presentation.present();
 
-  await test.step('the headline, cluster and timeline have the designed heights, and nothing overflows', async () => {
-    const high = async (selector: string) => (await presentation.whole.locator(selector).boundingBox())?.height ?? 0;
-    expect(await high('header')).toBeCloseTo(140, 0);
-    expect(await high('[data-picture="stage"]')).toBeGreaterThan(600);
-    expect(await high('section[aria-label="Timeline"], [data-picture="timeline"]')).toBeCloseTo(312, 0);
+  await test.step('the headline, cluster and timeline have the expected heights, and nothing overflows', async () => {
+    const heightOf = async (selector: string) =>
+      (await presentation.whole.locator(selector).boundingBox())?.height ?? 0;
+    expect(await heightOf('header')).toBeCloseTo(140, 0);
+    expect(await heightOf('[data-picture="stage"]')).toBeGreaterThan(600);
+    expect(await heightOf('section[aria-label="Timeline"], [data-picture="timeline"]')).toBeCloseTo(312, 0);
     for (const size of [
       { width: 1440, height: 900 },
       { width: 1280, height: 720 },
       { width: 1024, height: 768 },
     ]) {
       await page.setViewportSize(size);
-      const over = await page.evaluate(() => [
+      const pageSize = await page.evaluate(() => [
         document.documentElement.scrollWidth,
         document.documentElement.scrollHeight,
       ]);
-      expect(over).toEqual([size.width, size.height]);
+      expect(pageSize).toEqual([size.width, size.height]);
       await expect(presentation.button(/^Show QR/)).toBeInViewport({ ratio: 0.999 });
     }
   });
 
   await test.step('every key of a clicker closes the QR code, and F5 changes nothing', async () => {
-    const sign = await cluster.headline.innerText();
+    const headlineText = await cluster.headline.innerText();
     for (const key of ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft', 'Space', '.', 'F5', 'Escape']) {
       await page.keyboard.press('a');
       await expect(page.getByRole('dialog')).toBeVisible();
@@ -223,20 +226,20 @@ test('the presentation has the designed height, fits any screen, and cannot be e
     }
     await page.keyboard.press('F5');
     await expect(page.locator('[data-blank]')).toBeHidden();
-    expect(await cluster.headline.innerText()).toBe(sign);
+    expect(await cluster.headline.innerText()).toBe(headlineText);
   });
 
   await test.step('a reload returns to the same point in the presentation', async () => {
-    const sign = await cluster.headline.innerText();
+    const headlineText = await cluster.headline.innerText();
     page.once('dialog', (dialog) => void dialog.accept());
     await page.reload();
     await expect(presentation.whole).toBeVisible();
-    await expect(cluster.headline).toHaveText(sign);
+    await expect(cluster.headline).toHaveText(headlineText);
   });
 
   await test.step('Back stays on the page, and closing asks for confirmation', async () => {
-    const sign = await cluster.headline.innerText();
-    // There, and at once forward again.
+    const headlineText = await cluster.headline.innerText();
+    // The page undoes the navigation immediately, so wait for two popstate events.
     await page.evaluate(
       () =>
         new Promise<void>((resolve) => {
@@ -246,14 +249,14 @@ test('the presentation has the designed height, fits any screen, and cannot be e
         }),
     );
     await expect(presentation.whole).toBeVisible();
-    expect(await cluster.headline.innerText()).toBe(sign);
-    let asked = '';
+    expect(await cluster.headline.innerText()).toBe(headlineText);
+    let dialogType = '';
     page.on('dialog', (dialog) => {
-      asked = dialog.type();
+      dialogType = dialog.type();
       void dialog.accept();
     });
     await page.close({ runBeforeUnload: true });
-    await expect.poll(() => asked).toBe('beforeunload');
+    await expect.poll(() => dialogType).toBe('beforeunload');
   });
 });
 
@@ -264,17 +267,17 @@ test('the QR code links to the current state, exiting restores the page, and a s
   const cluster = await openRun(page);
   const presentation = new Presentation(page);
   await page.getByRole('tab', { name: 'Events' }).click();
-  // Servers stay where they were put.
+  // Drag a server, to check later that it keeps its position.
   const from = await cluster.middle(3);
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(from.x - 90, from.y - 90, { steps: 4 });
   await page.mouse.up();
-  const put = await cluster.server(3).boundingBox();
+  const draggedBox = await cluster.server(3).boundingBox();
   await page.keyboard.press('s');
   const link = page.getByRole('dialog').getByRole('textbox', { name: 'Link', exact: true });
   await expect(link).toHaveValue(/#1/);
-  const address = await link.inputValue();
+  const url = await link.inputValue();
   await page.keyboard.press('Escape');
   await presentation.present();
   await expectAccessible(page);
@@ -298,9 +301,9 @@ test('the QR code links to the current state, exiting restores the page, and a s
   await test.step('a second presentation neither takes over the notes nor responds to them', async () => {
     const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Shift+N')]);
     await expect(notes.getByRole('button', { name: 'Blank screen' })).toBeVisible();
-    // A copy of the tab knows the name of the presentation, too.
+    // Imitate a duplicated tab, which inherits the presentation's name through sessionStorage.
     const name = new URL(notes.url()).search.slice('?speaker='.length);
-    await other.evaluate((kept) => sessionStorage.setItem('raftarium.wall', kept), name);
+    await other.evaluate((value) => sessionStorage.setItem('raftarium.wall', value), name);
     await other.reload();
     await other.getByRole('button', { name: 'Present' }).click();
     await expect(new Presentation(other).whole).toBeVisible();
@@ -316,8 +319,8 @@ test('the QR code links to the current state, exiting restores the page, and a s
     await page.keyboard.press('Escape');
     await expect(presentation.whole).toBeHidden();
     await expect(page.getByRole('tab', { name: 'Events' })).toHaveAttribute('aria-selected', 'true');
-    expect(await cluster.server(3).boundingBox()).toEqual(put);
-    await expect.poll(() => page.url()).toBe(address);
+    expect(await cluster.server(3).boundingBox()).toEqual(draggedBox);
+    await expect.poll(() => page.url()).toBe(url);
   });
 });
 

@@ -17,16 +17,16 @@ test('nothing moves when an answer is chosen, even on a phone', async ({ page })
     { width: 390, height: 844 },
   ]) {
     await page.setViewportSize(size);
-    // With options that fill their lines.
+    // This question has options that fill their lines, so any change in width would rewrap them.
     await quiz.getByRole('button', { name: /S1 is the leader of term 3 in a five-server cluster/ }).click();
     const submit = quiz.getByRole('button', { name: 'Submit answer' });
     const list = quiz.getByRole('heading', { name: 'Questions in this section' });
-    const places = async () => [await submit.boundingBox(), await list.boundingBox()];
-    const before = await places();
+    const positions = async () => [await submit.boundingBox(), await list.boundingBox()];
+    const before = await positions();
     for (const option of await quiz.getByRole('radio').all()) {
       await option.press('Space');
       await expect(option).toBeChecked();
-      expect(await places()).toEqual(before);
+      expect(await positions()).toEqual(before);
     }
   }
 });

@@ -43,15 +43,15 @@ class Library {
 
 const scenario = (page: Page) => page.getByRole('region', { name: 'Scenario', exact: true });
 
-const answerOf = (page: Page) => scenario(page).getByRole('button', { name: 'Show answer' });
+const showAnswerButton = (page: Page) => scenario(page).getByRole('button', { name: 'Show answer' });
 
 /** Advances the scenario by one step. Returns false at the end. */
 async function nextStep(page: Page): Promise<boolean> {
   const count = scenario(page).getByText(/^\d+ of \d+$/);
-  const [at, of] = (await count.innerText()).split(' of ');
-  if (at === of) return false;
+  const [current, total] = (await count.innerText()).split(' of ');
+  if (current === total) return false;
   await scenario(page).getByRole('button', { name: 'Next step' }).click();
-  await expect(count).toHaveText(`${Number(at) + 1} of ${of}`);
+  await expect(count).toHaveText(`${Number(current) + 1} of ${total}`);
   return true;
 }
 
@@ -68,35 +68,35 @@ test('by mouse: finishing a scenario marks it as completed, and a scenario from 
   await expectAccessible(page);
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
   await library.button('Start paused').click();
-  const strip = scenario(page);
-  await test.step('each question has its answer', async () => {
-    await expect(strip).toContainText('A normal election');
+  const panel = scenario(page);
+  await test.step('each question can show its answer', async () => {
+    await expect(panel).toContainText('A normal election');
     let questions = 0;
     do {
-      if (await answerOf(page).isHidden()) continue;
-      await expect(strip.getByRole('list', { name: 'Options' })).toBeVisible();
-      await expect(strip.getByRole('list', { name: 'Answers' })).toBeHidden();
-      await answerOf(page).click();
-      await expect(strip.getByRole('img', { name: 'Correct', exact: true })).toHaveCount(1);
+      if (await showAnswerButton(page).isHidden()) continue;
+      await expect(panel.getByRole('list', { name: 'Options' })).toBeVisible();
+      await expect(panel.getByRole('list', { name: 'Answers' })).toBeHidden();
+      await showAnswerButton(page).click();
+      await expect(panel.getByRole('img', { name: 'Correct', exact: true })).toHaveCount(1);
       if (questions++ === 0) await expectAccessible(page);
       await page.keyboard.press('Escape');
-      await expect(strip.getByRole('list', { name: 'Answers' })).toBeHidden();
+      await expect(panel.getByRole('list', { name: 'Answers' })).toBeHidden();
     } while (await nextStep(page));
     expect(questions).toBeGreaterThan(0);
-    const [, of] = (await strip.getByText(/^\d+ of \d+$/).innerText()).split(' of ');
-    await strip.getByRole('button', { name: 'Previous step' }).click();
-    await expect(strip.getByText(`${Number(of) - 1} of ${of}`, { exact: true })).toBeVisible();
+    const [, total] = (await panel.getByText(/^\d+ of \d+$/).innerText()).split(' of ');
+    await panel.getByRole('button', { name: 'Previous step' }).click();
+    await expect(panel.getByText(`${Number(total) - 1} of ${total}`, { exact: true })).toBeVisible();
   });
 
   await test.step('reaching the end marks the scenario as completed', async () => {
-    const tick = library.card('A normal election').getByRole('img', { name: 'completed' });
+    const checkmark = library.card('A normal election').getByRole('img', { name: 'completed' });
     await page.keyboard.press('End');
     await library.open();
-    await expect(tick).toBeVisible();
+    await expect(checkmark).toBeVisible();
     await page.reload();
     await expect(cluster.button('Play')).toBeVisible();
     await library.open();
-    await expect(tick).toBeVisible();
+    await expect(checkmark).toBeVisible();
   });
 
   await test.step('choose a topic and a card, read the details, and start', async () => {
@@ -125,18 +125,18 @@ test('a file chosen in the library opens in the editor, and "New scenario" can b
   const text = '{ "raftarium": 1, "title": "Brought", "steps": [] }';
   await (await chooser).setFiles({ name: 'brought.json', mimeType: 'application/json', buffer: Buffer.from(text) });
   const editor = page.getByRole('dialog', { name: 'Editor' });
-  const written = editor.getByRole('textbox', { name: 'Scenario JSON' });
-  await expect(written).toHaveValue(text);
+  const jsonField = editor.getByRole('textbox', { name: 'Scenario JSON' });
+  await expect(jsonField).toHaveValue(text);
   await page.keyboard.press('Escape');
   await expect(editor).toBeHidden();
   await library.open();
   await library.button('New scenario').click();
-  await expect(written).toHaveValue(/"My scenario"/);
+  await expect(jsonField).toHaveValue(/"My scenario"/);
   await editor.getByRole('button', { name: 'Restore the previous draft' }).click();
-  await expect(written).toHaveValue(text);
+  await expect(jsonField).toHaveValue(text);
 });
 
-test('on a phone the opened scenario is a page of its own; all is accessible, and nothing scrolls sideways', async ({
+test('on a phone a scenario’s details fill the screen, are accessible, and do not scroll sideways', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
@@ -158,8 +158,8 @@ test('on a phone the opened scenario is a page of its own; all is accessible, an
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
   await library.button('Start paused').click();
   await expect(scenario(page)).toBeVisible();
-  while (await answerOf(page).isHidden()) expect(await nextStep(page), 'there is a question').toBe(true);
-  await answerOf(page).click();
+  while (await showAnswerButton(page).isHidden()) expect(await nextStep(page), 'there is a question').toBe(true);
+  await showAnswerButton(page).click();
   await expectAccessible(page);
 });
 
@@ -168,12 +168,12 @@ const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.json'))
   .map((name) => ({ name, text: readFileSync(join(folder, name), 'utf8') }));
 
-/** Plays every scenario, then the run that it is, up to its end: what failed, and the hash of the state. */
+/** Plays every scenario and then replays its recorded run. Returns the failures and the final state hash of each. */
 async function playAll(request: SimulationCall) {
   const ends: { name: string; failures: unknown; digest: unknown }[] = [];
   for (const { name, text } of files) {
     const played = await request({ type: 'playScenario', text });
-    if (!played.ok || 'problems' in played.value) throw new Error(`${name} is not played: ${JSON.stringify(played)}`);
+    if (!played.ok || 'problems' in played.value) throw new Error(`${name} failed to play: ${JSON.stringify(played)}`);
     const { run, end, failures } = played.value.result;
     await request({ type: 'openRun', run, at: end.now, events: end.events });
     const hashed = await request({ type: 'getStateHash' });
@@ -182,8 +182,10 @@ async function playAll(request: SimulationCall) {
   return ends;
 }
 
-test('every scenario passes its expectations here, and ends in the same state as in Node', async ({ page }) => {
-  // A run that played would take the processor from the scenarios.
+test('every scenario passes its expectations in the browser, and ends in the same state as in Node', async ({
+  page,
+}) => {
+  // Open a paused run, because a playing one would compete with the scenarios for the CPU.
   await new Cluster(page).open();
   const worker = await page.evaluateHandle(() => {
     const loaded = performance.getEntriesByType('resource').map(({ name }) => name);
@@ -192,7 +194,7 @@ test('every scenario passes its expectations here, and ends in the same state as
       { type: 'module' },
     );
   });
-  const there = await playAll((request) =>
+  const inBrowser = await playAll((request) =>
     worker.evaluate(
       (worker, request) =>
         new Promise<never>((resolve) => {
@@ -203,8 +205,8 @@ test('every scenario passes its expectations here, and ends in the same state as
     ),
   );
   const handle = createSimulationService(() => 0);
-  const here = await playAll(handle);
-  expect(here.flatMap(({ failures }) => failures)).toEqual([]);
-  expect(new Set(here.map(({ digest }) => digest)).size).toBeGreaterThan(files.length / 2);
-  expect(there).toEqual(here);
+  const inNode = await playAll(handle);
+  expect(inNode.flatMap(({ failures }) => failures)).toEqual([]);
+  expect(new Set(inNode.map(({ digest }) => digest)).size).toBeGreaterThan(files.length / 2);
+  expect(inBrowser).toEqual(inNode);
 });

@@ -5,9 +5,9 @@ import { expect, test } from '../../support/test.ts';
 test('keeps the most recently chosen number of servers, and typing replaces an example', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  const over = page.getByRole('dialog', { name: 'Log editor' });
-  const log = (id: number) => over.getByRole('textbox', { name: `Log of S${id} (entry terms)` });
-  const logs = over.getByRole('textbox', { name: /^Log of/ });
+  const editor = page.getByRole('dialog', { name: 'Log editor' });
+  const log = (id: number) => editor.getByRole('textbox', { name: `Log of S${id} (entry terms)` });
+  const logs = editor.getByRole('textbox', { name: /^Log of/ });
   const openFor = async (servers: string) => {
     await cluster.button('New run').click();
     const dialog = page.getByRole('dialog', { name: 'New run' });
@@ -15,11 +15,11 @@ test('keeps the most recently chosen number of servers, and typing replaces an e
     await dialog.getByRole('button', { name: 'Edit starting logs…' }).click();
   };
 
-  await test.step('chosen for a new run, on the page, and again for a new run', async () => {
+  await test.step('the size can be chosen in the New run dialog or in the editor, and the latest choice wins', async () => {
     await openFor('3');
     await expect(logs).toHaveCount(3);
-    await over.getByRole('radio', { name: '4', exact: true }).check({ force: true });
-    await over.getByRole('button', { name: 'Empty logs' }).click();
+    await editor.getByRole('radio', { name: '4', exact: true }).check({ force: true });
+    await editor.getByRole('button', { name: 'Empty logs' }).click();
     await expect(logs).toHaveCount(4);
     await log(1).fill('1 1');
     await page.keyboard.press('Escape');
@@ -32,7 +32,7 @@ test('keeps the most recently chosen number of servers, and typing replaces an e
   });
 
   await test.step('one click replaces an example log, and a second click edits part of it', async () => {
-    await over.getByRole('button', { name: 'Figure 8(c)' }).click();
+    await editor.getByRole('button', { name: 'Figure 8(c)' }).click();
     await log(1).click();
     await page.keyboard.type('1 1 2');
     await expect(log(1)).toHaveValue('1 1 2');
@@ -46,11 +46,11 @@ test('keeps the most recently chosen number of servers, and typing replaces an e
   });
 
   await test.step('with fewer logs than servers, a notice says that the other servers vote too', async () => {
-    await over.getByRole('button', { name: 'Empty logs' }).click();
+    await editor.getByRole('button', { name: 'Empty logs' }).click();
     for (const [i, terms] of ['1 1 2', '1 1 1', '1 1 2 3'].entries()) await log(i + 1).fill(terms);
-    await expect(over.getByRole('heading', { name: 'S1, S2 and S3 can win' })).toBeVisible();
-    await over.getByRole('button', { name: 'Use only 3 servers' }).click();
-    await expect(over.getByRole('heading', { name: 'S1 and S3 can win' })).toBeVisible();
+    await expect(editor.getByRole('heading', { name: 'S1, S2 and S3 can win' })).toBeVisible();
+    await editor.getByRole('button', { name: 'Use only 3 servers' }).click();
+    await expect(editor.getByRole('heading', { name: 'S1 and S3 can win' })).toBeVisible();
   });
 });
 
@@ -59,32 +59,32 @@ test('on a phone a summary stays visible during typing and links to the full ana
   await page.goto('./#cluster?seed=1&servers=5');
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
   await page.keyboard.press('Shift+E');
-  const over = page.getByRole('dialog', { name: 'Log editor' });
-  await over.getByRole('radio', { name: '3', exact: true }).check({ force: true });
+  const editor = page.getByRole('dialog', { name: 'Log editor' });
+  await editor.getByRole('radio', { name: '3', exact: true }).check({ force: true });
   for (const [i, log] of ['1 1 2', '1 1 1', '1 1 2 3'].entries())
-    await over.getByRole('textbox', { name: `Log of S${i + 1} (entry terms)` }).fill(log);
-  const short = over.getByRole('button', { name: 'S1 or S3 can win' });
-  await expect(short).toBeInViewport({ ratio: 1 });
-  const answer = over.getByRole('heading', { name: 'S1 and S3 can win an election now' });
+    await editor.getByRole('textbox', { name: `Log of S${i + 1} (entry terms)` }).fill(log);
+  const summary = editor.getByRole('button', { name: 'S1 or S3 can win' });
+  await expect(summary).toBeInViewport({ ratio: 1 });
+  const answer = editor.getByRole('heading', { name: 'S1 and S3 can win an election now' });
   await expect(answer).not.toBeInViewport();
   await expectAccessible(page);
-  await short.click();
+  await summary.click();
   await expect(answer).toBeInViewport({ ratio: 1 });
-  await expect(short).toBeInViewport({ ratio: 1 });
-  await expect(over.getByRole('button', { name: 'Back to the run' })).toBeInViewport({ ratio: 1 });
+  await expect(summary).toBeInViewport({ ratio: 1 });
+  await expect(editor.getByRole('button', { name: 'Back to the run' })).toBeInViewport({ ratio: 1 });
 });
 
 test('typed logs are analyzed, validated and used to start a run', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
   await page.keyboard.press('Shift+E');
-  const over = page.getByRole('dialog', { name: 'Log editor' });
-  const log = (id: number) => over.getByRole('textbox', { name: `Log of S${id} (entry terms)` });
-  const start = over.getByRole('button', { name: 'Start from here' });
+  const editor = page.getByRole('dialog', { name: 'Log editor' });
+  const log = (id: number) => editor.getByRole('textbox', { name: `Log of S${id} (entry terms)` });
+  const start = editor.getByRole('button', { name: 'Start from here' });
 
   await test.step('by keyboard, each keystroke is analyzed immediately and announced after a delay', async () => {
     await expect(log(1)).toBeFocused();
-    await over.getByRole('radio', { name: '3', exact: true }).check({ force: true });
+    await editor.getByRole('radio', { name: '3', exact: true }).check({ force: true });
     await log(1).fill('1 2');
     await log(1).press('ArrowDown');
     await expect(log(2)).toBeFocused();
@@ -93,26 +93,26 @@ test('typed logs are analyzed, validated and used to start a run', async ({ page
     await log(2).fill('112');
     await log(2).press('Enter');
     await log(3).fill('1');
-    await expect(over.getByRole('heading', { name: 'No analysis yet' })).toBeVisible();
+    await expect(editor.getByRole('heading', { name: 'No analysis yet' })).toBeVisible();
     await log(1).fill('1 1');
-    await expect(over.getByRole('heading', { name: 'S1 and S2 can win an election now' })).toBeVisible();
-    await expect(over.getByRole('status')).toContainText('Safe: entries 1 and 2.');
+    await expect(editor.getByRole('heading', { name: 'S1 and S2 can win an election now' })).toBeVisible();
+    await expect(editor.getByRole('status')).toContainText('Safe: entries 1 and 2.');
     await expect(
-      over.getByText('S2 won’t vote for S1, because its own log ends in term 2 and S1’s log ends in term 1.'),
+      editor.getByText('S2 won’t vote for S1, because its own log ends in term 2 and S1’s log ends in term 1.'),
     ).toBeVisible();
     await expectAccessible(page);
   });
 
   await test.step('a denied vote links to its rule, and the logs are kept', async () => {
-    await over.getByRole('button', { name: 'Show the election restriction (RV-3)' }).click();
-    await expect(over).toBeHidden();
+    await editor.getByRole('button', { name: 'Show the election restriction (RV-3)' }).click();
+    await expect(editor).toBeHidden();
     await expect(page.getByRole('tab', { name: 'Rules' })).toHaveAttribute('aria-selected', 'true');
     await page.keyboard.press('Shift+E');
     await expect(log(2)).toHaveValue('112');
   });
 
   await test.step('an impossible log is reported in its row without resizing it, and blocks the start', async () => {
-    const row = over.getByRole('listitem', { name: 'S3' });
+    const row = editor.getByRole('listitem', { name: 'S3' });
     const before = await row.boundingBox();
     await log(3).fill('2');
     await expect(log(3)).toHaveAccessibleDescription(
@@ -125,12 +125,12 @@ test('typed logs are analyzed, validated and used to start a run', async ({ page
   });
 
   await test.step('the run starts paused with the typed logs, and can be undone', async () => {
-    await over
+    await editor
       .getByRole('radiogroup', { name: 'State of S1' })
       .getByRole('radio', { name: 'Down' })
       .check({ force: true });
     await start.click();
-    await expect(over).toBeHidden();
+    await expect(editor).toBeHidden();
     await expect(page.getByRole('heading', { level: 1, name: 'The cluster has no leader' })).toBeVisible();
     await expect(cluster.server(1)).toHaveAccessibleName(/down/);
     await cluster.goUntil(/^S2 is the leader of term/);
@@ -142,8 +142,8 @@ test('typed logs are analyzed, validated and used to start a run', async ({ page
 test('a pasted exam table is read with its index row, and all impossible logs are marked', async ({ page }) => {
   await new Cluster(page).open();
   await page.keyboard.press('Shift+E');
-  const over = page.getByRole('dialog', { name: 'Log editor' });
-  const first = over.getByRole('textbox', { name: 'Log of S1 (entry terms)' });
+  const editor = page.getByRole('dialog', { name: 'Log editor' });
+  const first = editor.getByRole('textbox', { name: 'Log of S1 (entry terms)' });
   const paste = (text: string) =>
     first.evaluate((field, data) => {
       const clipboardData = new DataTransfer();
@@ -152,15 +152,15 @@ test('a pasted exam table is read with its index row, and all impossible logs ar
       field.dispatchEvent(Object.assign(event, { clipboardData }));
     }, text);
 
-  await over.getByRole('radio', { name: '3', exact: true }).check({ force: true });
+  await editor.getByRole('radio', { name: '3', exact: true }).check({ force: true });
   await paste('  7 8 9\n  2\n  2 2 3\n  2 2 4\n');
   await expectAccessible(page);
-  await over.getByRole('button', { name: 'Use as header' }).click();
+  await editor.getByRole('button', { name: 'Use as header' }).click();
   await expect(first).toBeFocused();
-  await expect(over.getByRole('heading', { name: 'S2 and S3 can win an election now' })).toBeVisible();
-  await expect(over.getByRole('textbox', { name: 'First index' })).toHaveValue('7');
+  await expect(editor.getByRole('heading', { name: 'S2 and S3 can win an election now' })).toBeVisible();
+  await expect(editor.getByRole('textbox', { name: 'First index' })).toHaveValue('7');
 
   await paste('1 1 4 4 4 6\n1 1 2 2 4\n1 1 2 2 5 6\n1 1 7 7 7\n1 1 4 4 2\n1 1 1 1\n');
-  await expect(over.locator('[aria-invalid=true]')).toHaveCount(3);
-  await expect(over.getByText('Fix the problems shown for S2, S3 and S5 first.')).toBeVisible();
+  await expect(editor.locator('[aria-invalid=true]')).toHaveCount(3);
+  await expect(editor.getByText('Fix the problems shown for S2, S3 and S5 first.')).toBeVisible();
 });

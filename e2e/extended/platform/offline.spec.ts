@@ -8,35 +8,36 @@ import { Cluster } from '../../support/cluster.ts';
 import { serve, type Host } from '../../support/host.ts';
 import { Presentation } from '../../support/presentation.ts';
 
-// The page without its server: not a switch of the browser's, the server is closed. It lies under a path of its own.
+// These tests go offline by shutting down the web server instead of using the browser's offline mode. The site is
+// served under a subpath.
 
 test.use({ serviceWorkers: 'allow' });
 
 const build = new URL('../../../dist', import.meta.url).pathname;
 let folder: string;
 let host: Host;
-let complaints: string[];
+let errors: string[];
 
 test.beforeEach(async ({ context }) => {
   folder = await mkdtemp(join(tmpdir(), 'raftarium-'));
   await cp(build, folder, { recursive: true });
   host = await serve({ '/course/raft/': folder });
-  complaints = [];
-  context.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
-  context.on('weberror', (error) => complaints.push(String(error.error())));
+  errors = [];
+  context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+  context.on('weberror', (error) => errors.push(String(error.error())));
 });
 test.afterEach(async () => {
   await host.close();
   await rm(folder, { recursive: true });
-  expect(complaints).toEqual([]);
+  expect(errors).toEqual([]);
 });
 
-/** A run that waits: one that plays would take the processor from what is loaded beside it. */
+/** A paused run. A playing one would compete with the service worker's downloads for the CPU. */
 const RUN = '#cluster?seed=3';
 
-/** Until the browser has every file. */
-async function visit(page: Page, address = host.address): Promise<void> {
-  await page.goto(address + RUN);
+/** Opens the page, and waits until the service worker has cached every file. */
+async function visit(page: Page, baseUrl = host.address): Promise<void> {
+  await page.goto(baseUrl + RUN);
   await page.waitForFunction(async () => {
     await navigator.serviceWorker.ready;
     return navigator.serviceWorker.controller?.state === 'activated';
@@ -73,7 +74,7 @@ test('everything works when the server is closed after the first visit', async (
   await page.keyboard.press('ArrowRight');
   await expect(cluster.clock).not.toHaveText(clock);
 
-  await test.step('lazily loaded code, including the worker’s', async () => {
+  await test.step('lazily loaded code is available, including the worker’s', async () => {
     await page.keyboard.press('s');
     await expect(page.getByRole('dialog')).toBeVisible();
     await page.keyboard.press('Escape');
@@ -87,7 +88,7 @@ test('everything works when the server is closed after the first visit', async (
     await page.keyboard.press('e');
     await expect(page.getByRole('region', { name: /space-time/i }).first()).toBeVisible();
     const missing = await page.evaluate(async () => {
-      const answers = await Promise.all(
+      const results = await Promise.all(
         ['manifest.webmanifest', 'scenario.schema.json', 'icon-192.png', 'index.html', './?embed'].map((path) =>
           fetch(path).then(
             ({ ok }) => (ok ? '' : path),
@@ -95,12 +96,12 @@ test('everything works when the server is closed after the first visit', async (
           ),
         ),
       );
-      return answers.filter(Boolean);
+      return results.filter(Boolean);
     });
     expect(missing).toEqual([]);
   });
 
-  await test.step('a class is taught: the presentation, and the notes in their window', async () => {
+  await test.step('the presentation and the notes window open', async () => {
     await new Presentation(page).present();
     const [notes] = await Promise.all([context.waitForEvent('page'), page.keyboard.press('Shift+N')]);
     await expect(notes.getByRole('button', { name: 'Blank screen' })).toBeVisible();
@@ -115,7 +116,7 @@ test('an update installs atomically, is offered, and applies only to the tab tha
   await visit(page);
   const completeUpdate = await beginUpdate();
 
-  await test.step('a host in the middle of an update gives no mixture of two versions', async () => {
+  await test.step('a partly deployed update is not installed', async () => {
     await page.reload();
     await page.waitForFunction(async () => {
       const { installing, waiting } = (await (
@@ -130,9 +131,9 @@ test('an update installs atomically, is offered, and applies only to the tab tha
   });
 
   const other = await context.newPage();
-  await test.step('a newer version is offered, waits, and takes over at the same moment', async () => {
+  await test.step('a complete update is offered, and accepting it keeps the position in the run', async () => {
     await completeUpdate();
-    // The browser looks for it when a page is loaded, and shows the version that it has.
+    // The browser checks for an update when a page loads, and shows the cached version in the meantime.
     await other.goto(host.address + RUN);
     const cluster = new Cluster(other);
     await expect(other.getByText('A new version is available.')).toBeVisible();
@@ -149,7 +150,7 @@ test('an update installs atomically, is offered, and applies only to the tab tha
     await expect(other.getByText('A new version is available.')).toBeHidden();
   });
 
-  await test.step('another tab keeps its version, and finds the parts of it', async () => {
+  await test.step('another tab keeps its version, and can still load code on demand', async () => {
     await host.close();
     expect(await page.title()).toBe('Raftarium');
     await page.keyboard.press('s');
@@ -165,7 +166,7 @@ test('two copies on one host do not share their files', async ({ page, context }
   await visit(page);
   const other = await context.newPage();
   await visit(other, `${host.address}two/`);
-  // The first copy's worker answers for what lies below it until the second has one of its own.
+  // The first copy's service worker also handles the subpath until the second copy has its own.
   const names = () => other.evaluate(async () => (await caches.keys()).map((name) => / \S*\/(\w+)\/ /.exec(name)?.[1]));
   await expect.poll(async () => (await names()).sort()).toEqual(['one', 'two']);
   await other.evaluate(async () => {
@@ -179,7 +180,8 @@ test('two copies on one host do not share their files', async ({ page, context }
 });
 
 /**
- * Publishes the service worker of a newer version: another page belongs to it. What is given back publishes that page.
+ * Deploys half of an update: a new service worker that expects a new index.html. The returned function deploys that
+ * file.
  */
 async function beginUpdate(): Promise<() => Promise<void>> {
   const page = join(folder, 'index.html');

@@ -1,15 +1,15 @@
 import { expect, test, type Page } from 'playwright/test';
 
-// A browser that is too old says so, and shows nothing that would not work.
+// An unsupported browser gets a notice instead of controls that wouldn't work.
 
-const sentence = (page: Page) => page.getByText(/too old for Raftarium.*Safari 17\.5/);
+const notice = (page: Page) => page.getByText(/too old for Raftarium.*Safari 17\.5/);
 
 test('a browser without a required API shows the notice', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(URL, 'canParse'));
   const thrown = page.waitForEvent('pageerror');
   await page.goto('./');
   expect((await thrown).message).toContain('too old');
-  await expect(sentence(page)).toBeVisible();
+  await expect(notice(page)).toBeVisible();
   await expect(page.getByRole('button')).toHaveCount(0);
 });
 
@@ -20,12 +20,12 @@ test('a browser that cannot parse the script and has no popover support shows th
   });
   await page.route('**/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'a syntax error' }));
   await page.goto('./');
-  await expect(sentence(page)).toBeVisible();
+  await expect(notice(page)).toBeVisible();
 });
 
 test('a supported browser never shows the notice', async ({ page }) => {
   await page.route('**/*.js', (route) => route.abort());
   await page.goto('./');
   await expect(page.locator('#too-old')).toBeAttached();
-  await expect(sentence(page)).toBeHidden();
+  await expect(notice(page)).toBeHidden();
 });

@@ -6,7 +6,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'playwright/test';
 import { Cluster } from '../../support/cluster.ts';
 
-// One file, opened by a double click: no server, no network, nothing beside it.
+// The single-file build is opened from the file system, with no server, network or other files.
 
 test.describe.configure({ mode: 'serial' });
 
@@ -26,17 +26,17 @@ test('the single-file build runs, writes, shows the library and exports a scenar
   page,
   context,
 }) => {
-  const complaints: string[] = [];
-  context.on('console', (message) => message.type() === 'error' && complaints.push(message.text()));
-  context.on('weberror', (error) => complaints.push(String(error.error())));
-  context.on('request', (request) => /^https?:/.test(request.url()) && complaints.push(request.url()));
+  const errors: string[] = [];
+  context.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
+  context.on('weberror', (error) => errors.push(String(error.error())));
+  context.on('request', (request) => /^https?:/.test(request.url()) && errors.push(request.url()));
   await context.setOffline(true);
 
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`${pathToFileURL(join(folder, 'raftarium.html')).href}#cluster?seed=1&servers=5`);
   const cluster = new Cluster(page);
   await expect(cluster.button('Play')).toBeFocused();
-  // Its fonts are its own.
+  // The fonts are embedded in the file.
   await page.evaluate(() => document.fonts.ready);
   expect(await page.evaluate(() => [...document.fonts].some(({ status }) => status === 'loaded'))).toBe(true);
 
@@ -54,25 +54,25 @@ test('the single-file build runs, writes, shows the library and exports a scenar
   await expect(page.getByRole('heading', { name: 'A normal election' })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // The search has a worker of its own, which is in the file too.
+  // The model checker has its own worker, which is embedded too.
   await page.getByRole('button', { name: 'What could happen next?' }).click();
   await expect(page.getByRole('heading', { name: /possible within two steps/ })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // A link to a file leads nobody anywhere: the scenario is the way out.
+  // A link to a local file is useless to other people, so the run is shared as a scenario file.
   await page.keyboard.press('s');
   const share = page.getByRole('dialog');
   await expect(share).toContainText('This page was opened from a local file');
   const saved = page.waitForEvent('download');
   await share.getByRole('button', { name: 'Scenario file' }).click();
-  // Nobody scans it, and nobody embeds it.
+  // A local file can't be embedded either.
   await expect(share.getByRole('textbox', { name: 'Embed code' })).toBeHidden();
   expect((await saved).suggestedFilename()).toMatch(/\.json$/);
   await page.keyboard.press('Escape');
 
-  // It comes back where it was, once the address says so: that follows what was done after half a second.
+  // A reload restores the run once the URL is updated, which happens half a second after the last action.
   await expect(page).not.toHaveURL(/#cluster/);
   await page.reload();
   await expect(cluster.headline).toHaveText(/^S\d is the leader of term 1/);
-  expect(complaints).toEqual([]);
+  expect(errors).toEqual([]);
 });

@@ -18,7 +18,7 @@ test('a run survives a reload', async ({ page }) => {
   await expect(cluster.button('Play')).toBeVisible();
 });
 
-test('the panel width and the run of the first release are restored', async ({ page }) => {
+test('the panel width and the run that the first release stored are restored', async ({ page }) => {
   const copy = readFileSync(new URL('../../../src/ui/app/testing/releases/c5dc288.json', import.meta.url), 'utf8');
   await page.addInitScript((text) => {
     Object.assign(localStorage, (JSON.parse(text) as { localStorage: object }).localStorage);
@@ -64,7 +64,7 @@ test('a link typed while the page is open is followed, and an invalid one shows 
   await expect(cluster.server(5)).toBeVisible();
 });
 
-test('a worker that dies is replaced; when it dies again the reader decides', async ({ page }) => {
+test('a crashed worker restarts automatically, and after a second crash the user is asked', async ({ page }) => {
   await page.addInitScript(() => {
     const workers: Worker[] = [];
     Object.assign(window, { workers });

@@ -3,19 +3,20 @@ import { expect, test } from '../../support/test.ts';
 
 test('the simulation runs in a Worker and streams at most one frame at a time', async ({ page }) => {
   await page.addInitScript(() => {
-    const counts = { asked: 0, answered: 0, most: 0 };
+    const counts = { requests: 0, responses: 0, maxPending: 0 };
     Object.assign(window, { counts });
     window.Worker = class extends Worker {
       constructor(...args: ConstructorParameters<typeof Worker>) {
         super(...args);
         this.addEventListener(
           'message',
-          ({ data }) => (counts.answered += Number(data.reply.value?.keyframe !== undefined)),
+          ({ data }) => (counts.responses += Number(data.reply.value?.keyframe !== undefined)),
         );
       }
       override postMessage(message: { request: { type: string } }): void {
-        if (['advance', 'openRun', 'step', 'runCommand', 'undo', 'redo'].includes(message.request.type)) counts.asked++;
-        counts.most = Math.max(counts.most, counts.asked - counts.answered);
+        if (['advance', 'openRun', 'step', 'runCommand', 'undo', 'redo'].includes(message.request.type))
+          counts.requests++;
+        counts.maxPending = Math.max(counts.maxPending, counts.requests - counts.responses);
         super.postMessage(message);
       }
     };
@@ -23,8 +24,8 @@ test('the simulation runs in a Worker and streams at most one frame at a time', 
   const cluster = new Cluster(page);
   const counts = () => page.evaluate(() => (window as unknown as { counts: Record<string, number> }).counts);
   await page.goto('./');
-  await expect.poll(async () => (await counts())['answered']).toBeGreaterThan(20);
+  await expect.poll(async () => (await counts())['responses']).toBeGreaterThan(20);
   expect(page.workers()).toHaveLength(1);
   await cluster.pause();
-  expect((await counts())['most']).toBe(1);
+  expect((await counts())['maxPending']).toBe(1);
 });

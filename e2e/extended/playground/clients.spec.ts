@@ -33,7 +33,7 @@ test('clients can be added, configured and disconnected; faults prompt for an am
   page,
 }) => {
   const cluster = new Cluster(page);
-  const stage = page.getByRole('region', { name: 'Cluster' });
+  const clusterView = page.getByRole('region', { name: 'Cluster' });
   await cluster.open();
   await press(page, 'Shift+W');
   await cluster.button('Add a client').click();
@@ -43,7 +43,7 @@ test('clients can be added, configured and disconnected; faults prompt for an am
   await page.getByRole('group', { name: 'Cut C2’s links to' }).getByRole('button', { name: 'S1' }).click();
   await expectAccessible(page);
   await runTo(cluster, 0.5);
-  await expect(stage.getByText(/^lease:? .*\d+ ms( left)?$/)).toBeVisible();
+  await expect(clusterView.getByText(/^lease:? .*\d+ ms( left)?$/)).toBeVisible();
 
   await cluster.choose(5, 'Set clock speed…');
   await page.getByRole('textbox', { name: 'Clock speed' }).fill('5');
@@ -51,7 +51,7 @@ test('clients can be added, configured and disconnected; faults prompt for an am
   await expect(page.getByRole('textbox', { name: 'Clock speed' })).toHaveAccessibleDescription(/10.*400/);
   await page.getByRole('textbox', { name: 'Clock speed' }).fill('50');
   await press(page, 'Enter');
-  await expect(stage.getByText(/^clock .*50%$/)).toBeVisible();
+  await expect(clusterView.getByText(/^clock .*50%$/)).toBeVisible();
 
   await cluster.openPanel('Network');
   await page.getByRole('combobox', { name: 'Second server' }).selectOption('S4');
@@ -60,7 +60,7 @@ test('clients can be added, configured and disconnected; faults prompt for an am
   await press(page, '3', '0', 'Enter');
   await cluster.button('Heal C2’s links').click();
   await expect(cluster.button('Heal C2’s links')).toBeHidden();
-  await expect(stage.getByText('30% loss')).toBeVisible();
+  await expect(clusterView.getByText('30% loss')).toBeVisible();
   await cluster.button('Heal the link from S1 to S4').click();
-  await expect(stage.getByText('30% loss')).toBeHidden();
+  await expect(clusterView.getByText('30% loss')).toBeHidden();
 });

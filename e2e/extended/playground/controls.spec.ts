@@ -24,18 +24,18 @@ test('menus take the focus while they are open and restore it when they close', 
     await expect(menu).toHaveCount(0);
     await expect(cluster.server(3)).toBeFocused();
 
-    for (const leave of ['Escape', 'Tab', 'Shift+Tab']) {
+    for (const closeKey of ['Escape', 'Tab', 'Shift+Tab']) {
       await page.keyboard.press('Shift+F10');
       await expect(item('Crash')).toBeFocused();
-      await page.keyboard.press(leave);
+      await page.keyboard.press(closeKey);
       await expect(menu).toHaveCount(0);
       await expect(cluster.server(3)).toBeFocused();
     }
 
     await page.keyboard.press('.');
     await expectAccessible(page);
-    const nothing = await cluster.middle(3);
-    await page.mouse.click(nothing.x, nothing.y - 150);
+    const center = await cluster.middle(3);
+    await page.mouse.click(center.x, center.y - 150);
     await expect(menu).toHaveCount(0);
     await expect(cluster.server(3)).toBeFocused();
 

@@ -11,7 +11,7 @@ for (const [scenario, condition, heading, reason] of [
   ],
   ['read-index', 'a read has to wait…', 'Why is there no response yet?', 'unreachable from S1'],
 ] as const) {
-  test(`run until ${condition}, and ask why`, async ({ page }) => {
+  test(`runs until ${condition}, and explains the read in the Why? panel`, async ({ page }) => {
     const cluster = new Cluster(page);
     await page.goto(`/#${scenario}`);
     await expect(cluster.button(/^S5, /)).toBeVisible();

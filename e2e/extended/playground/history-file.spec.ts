@@ -29,7 +29,7 @@ test('a dropped history is checked and drawn, and a dropped scenario still opens
   const verdict = dialog.getByRole('heading', { level: 3 });
   const rows = dialog.locator('tbody').getByRole('row');
 
-  await test.step('the linearization order', async () => {
+  await test.step('a linearizable history shows its linearization order', async () => {
     await dropFile(page, 'history.jsonl', CONCURRENT_PUTS);
     await expect(verdict).toHaveText('Linearizable');
     await expect(rows.locator('td:nth-child(2)')).toHaveText(['2', '3', '1', '4']);
@@ -40,7 +40,7 @@ test('a dropped history is checked and drawn, and a dropped scenario still opens
     await expectAccessible(page);
   });
 
-  await test.step('a conflict, and the initial value that explains it', async () => {
+  await test.step('a conflict is shown, with an initial value that would resolve it', async () => {
     await dropFile(page, 'history.edn', READS_ZERO);
     await expect(verdict).toHaveText('Not linearizable');
     await expect(rows).toHaveText([/^!20get: 0/]);
@@ -51,7 +51,7 @@ test('a dropped history is checked and drawn, and a dropped scenario still opens
     await expect(verdict).toHaveText('Linearizable');
   });
 
-  await test.step('a misnamed field', async () => {
+  await test.step('a misnamed field is reported with its line', async () => {
     await dropFile(page, 'history.json', CONCURRENT_PUTS.replace('result', 'value'));
     await expect(dialog).toContainText('Line 3: This operation has “value” but no “result”.');
   });

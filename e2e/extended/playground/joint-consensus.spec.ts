@@ -2,7 +2,7 @@ import { Cluster } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-// How the side panel shows quorums during a membership change, and when two majorities are disjoint.
+// Tests how the side panel shows quorums during a membership change, including disjoint majorities.
 
 test('the dialog grows a cluster from three to five servers through joint consensus, by keyboard', async ({ page }) => {
   const cluster = new Cluster(page);
@@ -13,17 +13,17 @@ test('the dialog grows a cluster from three to five servers through joint consen
   await cluster.button('Change membership…').click();
 
   const dialog = page.getByRole('dialog', { name: 'Change membership' });
-  const place = (server: string, name: string) =>
+  const roleOption = (server: string, name: string) =>
     dialog.getByRole('radiogroup', { name: server, exact: true }).getByRole('radio', { name });
-  await expect(place('S1', 'Voter')).toBeFocused();
+  await expect(roleOption('S1', 'Voter')).toBeFocused();
   await expect(dialog.getByRole('status')).toHaveText('This is already the current configuration.');
-  await place('S5 (new)', 'Voter').check();
+  await roleOption('S5 (new)', 'Voter').check();
   await expect(dialog.getByRole('status')).toHaveText(/add S4 before or together with S5/);
   await expect(dialog.getByRole('button', { name: 'Apply', exact: true })).toBeDisabled();
-  await place('S4 (new)', 'Not a member').focus();
+  await roleOption('S4 (new)', 'Not a member').focus();
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('ArrowLeft');
-  await expect(place('S4 (new)', 'Voter')).toBeChecked();
+  await expect(roleOption('S4 (new)', 'Voter')).toBeChecked();
   await expect(dialog.getByRole('status')).toHaveText(
     /^This change uses joint consensus\..* needs majorities of both \{S1–3\} and \{S1–5\}/,
   );

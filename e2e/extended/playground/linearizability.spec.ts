@@ -7,7 +7,7 @@ import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
 const STALE = 'Stale read: C1 got x=1, but x was already 2';
-const barsOf = (page: Page): Locator => page.getByRole('grid', { name: 'Client requests and responses' });
+const requestGrid = (page: Page): Locator => page.getByRole('grid', { name: 'Client requests and responses' });
 
 async function openStaleRead(page: Page): Promise<Cluster> {
   const cluster = new Cluster(page);
@@ -19,7 +19,9 @@ async function openStaleRead(page: Page): Promise<Cluster> {
   return cluster;
 }
 
-test('a stale read: the two conflicting operations, a replay with ReadIndex, and undo', async ({ page }) => {
+test('a stale read shows its two conflicting operations, and a replay with ReadIndex can be undone', async ({
+  page,
+}) => {
   const cluster = await openStaleRead(page);
   const conflict = page.getByRole('list', { name: 'Operations that cannot be linearized' }).getByRole('listitem');
   await expect(conflict).toHaveText([/C2 sets x to 2 and gets a confirmation/, /C1 reads x and gets 1/]);
@@ -27,10 +29,10 @@ test('a stale read: the two conflicting operations, a replay with ReadIndex, and
     page.getByRole('region', { name: 'Safety properties' }).getByRole('img', { name: /holds$/ }),
   ).toHaveCount(5);
 
-  const wrong = barsOf(page).getByRole('gridcell', { name: /gets 1, from .* Conflicts with: C2 sets x to 2/ });
-  await expect(wrong).toBeAttached();
-  await barsOf(page).getByRole('rowheader', { name: 'C1' }).press('End');
-  await expect(wrong).toBeFocused();
+  const staleRead = requestGrid(page).getByRole('gridcell', { name: /gets 1, from .* Conflicts with: C2 sets x to 2/ });
+  await expect(staleRead).toBeAttached();
+  await requestGrid(page).getByRole('rowheader', { name: 'C1' }).press('End');
+  await expect(staleRead).toBeFocused();
   await expectAccessible(page);
 
   await cluster.button('Replay with ReadIndex').press('Enter');
@@ -45,7 +47,7 @@ test('a stale read: the two conflicting operations, a replay with ReadIndex, and
   await expect(cluster.headline).toHaveText(STALE);
   await cluster.button(/^Space-time/).click();
   await expect(cluster.button('Zoom to causes')).toBeVisible();
-  await expect(wrong).toBeAttached();
+  await expect(staleRead).toBeAttached();
 });
 
 test('the six read modes are compared side by side, and each can be replayed', async ({ page }) => {

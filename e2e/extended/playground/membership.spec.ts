@@ -7,23 +7,23 @@ test('a server added with the mouse catches up and becomes a voter', async ({ pa
   const cluster = new Cluster(page);
   await cluster.open({ seed: 3, servers: 3 });
   await cluster.goUntil(/^S3 is the leader/);
-  const stage = page.getByRole('region', { name: 'Cluster' });
+  const clusterView = page.getByRole('region', { name: 'Cluster' });
   await cluster.button('Membership').click();
   await cluster.button('Add a server').click();
   await expect(cluster.server(4)).toBeVisible();
-  await expect(stage.getByText('S4 is catching up with the leader’s log')).toBeVisible();
-  await expect(stage.locator('text=New server')).toHaveCount(1);
+  await expect(clusterView.getByText('S4 is catching up with the leader’s log')).toBeVisible();
+  await expect(clusterView.locator('text=New server')).toHaveCount(1);
 
-  await cluster.travel('ArrowRight', async () => (await stage.locator('text=New server').count()) === 0);
+  await cluster.travel('ArrowRight', async () => (await clusterView.locator('text=New server').count()) === 0);
   await expect(page.getByRole('region', { name: /^Timeline/ }).getByText('S4', { exact: true })).toHaveCount(1);
 
   // Clicking a server marks it for removal and previews the new configuration.
   const { x, y, width, height } = (await cluster.server(1).boundingBox())!;
   await page.mouse.click(x + width / 2, y + height / 2);
-  await expect(stage.getByText('{S1–4} → {S2–4}')).toBeVisible();
-  await expect(stage.locator('text=will leave')).toHaveCount(1);
+  await expect(clusterView.getByText('{S1–4} → {S2–4}')).toBeVisible();
+  await expect(clusterView.locator('text=will leave')).toHaveCount(1);
   await cluster.button('Cancel').click();
-  await expect(stage.locator('text=will leave')).toHaveCount(0);
+  await expect(clusterView.locator('text=will leave')).toHaveCount(0);
 
   // Adding a server can be undone.
   await page.keyboard.press('Escape');
@@ -35,21 +35,21 @@ test('adding two servers by keyboard needs majorities of both configurations', a
   const cluster = new Cluster(page);
   await cluster.open({ seed: 3, servers: 3 });
   await cluster.goUntil(/^S3 is the leader/);
-  const stage = page.getByRole('region', { name: 'Cluster' });
+  const clusterView = page.getByRole('region', { name: 'Cluster' });
   await page.keyboard.press('Shift+I');
   await expect(cluster.button('Add a server')).toBeFocused();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   await expect(cluster.button('Add two servers')).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(stage.getByText('{S1–3} → {S1–5}')).toBeVisible();
+  await expect(clusterView.getByText('{S1–3} → {S1–5}')).toBeVisible();
   await expect(cluster.button('Apply change')).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(cluster.server(5)).toBeVisible();
 
-  const both = stage.getByText(/^C\s?old\s?: /);
-  await cluster.travel('ArrowRight', async () => (await both.count()) > 0);
-  await expect(both).toHaveText(/^C\s?old\s?: only 1 of 3$/);
-  await expect(stage.getByText(/^C\s?new\s?: /)).toHaveText(/^C\s?new\s?: only 1 of 5$/);
-  await cluster.travel('ArrowRight', async () => (await both.count()) === 0);
+  const oldQuorumLabel = clusterView.getByText(/^C\s?old\s?: /);
+  await cluster.travel('ArrowRight', async () => (await oldQuorumLabel.count()) > 0);
+  await expect(oldQuorumLabel).toHaveText(/^C\s?old\s?: only 1 of 3$/);
+  await expect(clusterView.getByText(/^C\s?new\s?: /)).toHaveText(/^C\s?new\s?: only 1 of 5$/);
+  await cluster.travel('ArrowRight', async () => (await oldQuorumLabel.count()) === 0);
 });

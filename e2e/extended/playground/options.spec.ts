@@ -2,7 +2,7 @@ import { Cluster } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('options: choosing a preset, toggling an option, the resulting warning, and undo', async ({ page }) => {
+test('choosing a preset and toggling an option shows a warning, and both can be undone', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
   await cluster.tab('Rules').click();

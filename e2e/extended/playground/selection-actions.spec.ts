@@ -4,19 +4,19 @@ import { expect, test } from '../../support/test.ts';
 test('a selected server shows its actions, and a partition can be healed in the cluster view', async ({ page }) => {
   const cluster = new Cluster(page);
   await cluster.open();
-  const acts = page.getByRole('toolbar', { name: 'S3' });
+  const toolbar = page.getByRole('toolbar', { name: 'S3' });
 
   await test.step('Tab moves from a server to its buttons, and Escape moves back', async () => {
     await cluster.server(3).click();
-    await expect(acts).toBeVisible();
+    await expect(toolbar).toBeVisible();
     await page.keyboard.press('Tab');
-    await expect(acts.getByRole('button', { name: 'Crash, S3' })).toBeFocused();
+    await expect(toolbar.getByRole('button', { name: 'Crash, S3' })).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(cluster.server(3)).toHaveAccessibleName(/down/);
-    await expect(acts.getByRole('button', { name: 'Restart, S3' })).toBeFocused();
+    await expect(toolbar.getByRole('button', { name: 'Restart, S3' })).toBeFocused();
     await page.keyboard.press('Escape');
     await expect(cluster.server(3)).toBeFocused();
-    await expect(acts).toBeVisible();
+    await expect(toolbar).toBeVisible();
   });
 
   await test.step('the Heal button disappears with the partition', async () => {
@@ -125,9 +125,9 @@ test('the write dialog links to the write rate setting, and clicking elsewhere r
     .getByRole('dialog', { name: 'Client write' })
     .getByRole('button', { name: /^Send writes automatically/ })
     .click();
-  const dial = page.getByRole('textbox', { name: 'Client write rate, exact value' });
-  await expect(dial).toBeInViewport({ ratio: 1 });
-  await expect(dial).toBeFocused();
+  const writeRate = page.getByRole('textbox', { name: 'Client write rate, exact value' });
+  await expect(writeRate).toBeInViewport({ ratio: 1 });
+  await expect(writeRate).toBeFocused();
   await page.keyboard.type('10');
   await page.keyboard.press('Enter');
   // This field stays visible regardless of the selection.
@@ -145,5 +145,5 @@ test('the write dialog links to the write rate setting, and clicking elsewhere r
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(latency).not.toBeFocused();
   await page.keyboard.press('Shift+W');
-  await expect(dial).toHaveValue('10');
+  await expect(writeRate).toHaveValue('10');
 });

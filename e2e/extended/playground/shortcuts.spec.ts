@@ -62,7 +62,7 @@ test('keyboard shortcuts reach the playback controls, announce the state, prompt
   });
 
   await test.step('a key pressed immediately after Escape is not lost, even while the page is busy', async () => {
-    for (const time of [1, 2, 3]) {
+    for (const attempt of [1, 2, 3]) {
       await page.keyboard.press('s');
       await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
       await Promise.all([
@@ -73,7 +73,7 @@ test('keyboard shortcuts reach the playback controls, announce the state, prompt
         page.keyboard.press('Escape'),
         page.keyboard.press('?'),
       ]);
-      await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' }), `attempt ${time}`).toBeVisible();
+      await expect(page.getByRole('dialog', { name: 'Keyboard shortcuts' }), `attempt ${attempt}`).toBeVisible();
       await page.keyboard.press('Escape');
       await expect(page.getByRole('dialog')).toHaveCount(0);
     }

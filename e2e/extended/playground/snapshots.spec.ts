@@ -1,7 +1,7 @@
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-/** S1 has ten entries, the first eight of them in a snapshot, and S3 has none. */
+/** A link to the moment when S1 has ten entries, the first eight of them in a snapshot, and S3 has none. */
 const COMPACTED = './#install-snapshot?at=0.060.1&view=logs';
 
 test('a compacted log can be read entry by entry with a keyboard and a screen reader', async ({ page }) => {

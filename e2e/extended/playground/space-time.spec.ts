@@ -20,9 +20,9 @@ test('selecting an event in the space-time diagram by keyboard selects it in eve
   await keyboard.press('End');
   // Move two events back from the leader's latest event. That event is still in view and has a description.
   await keyboard.press('ArrowLeft', 'ArrowLeft');
-  const here = grid.locator(':focus');
-  await expect(here).toHaveText(new RegExp(`^(?!Event).*S${leader}.* At [\\d.]+ s\\.$`));
-  const [, time] = / At ([\d.]+) s\.$/.exec(await here.innerText())!;
+  const focusedCell = grid.locator(':focus');
+  await expect(focusedCell).toHaveText(new RegExp(`^(?!Event).*S${leader}.* At [\\d.]+ s\\.$`));
+  const [, time] = / At ([\d.]+) s\.$/.exec(await focusedCell.innerText())!;
   await expect(diagram.locator('[data-story]')).toHaveCount(0);
   await keyboard.press('Enter');
 

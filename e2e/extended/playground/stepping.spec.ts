@@ -2,7 +2,7 @@ import { Cluster } from '../../support/cluster.ts';
 import { Keyboard } from '../../support/keyboard.ts';
 import { expect, test } from '../../support/test.ts';
 
-test('a split vote by choosing events by hand, without a clock', async ({ page }) => {
+test('with the manual clock, choosing events by keyboard can produce a split vote', async ({ page }) => {
   const cluster = new Cluster(page);
   const keyboard = new Keyboard(page);
   await keyboard.open({ servers: 4 });
@@ -16,9 +16,9 @@ test('a split vote by choosing events by hand, without a clock', async ({ page }
 
   await keyboard.press('Shift+Y');
   const next = page.getByRole('region', { name: 'What can happen next' });
-  const things = next.getByRole('listitem').getByRole('button');
-  await expect(things.first()).toBeVisible();
-  await keyboard.goTo(things);
+  const choices = next.getByRole('listitem').getByRole('button');
+  await expect(choices.first()).toBeVisible();
+  await keyboard.goTo(choices);
   /** Finds the event in the list and runs it. */
   const choose = async (name: RegExp) => {
     const choice = next.getByRole('button', { name }).first();
@@ -52,7 +52,7 @@ test('a split vote by choosing events by hand, without a clock', async ({ page }
   await keyboard.press('Enter');
   await expect(page.getByRole('tabpanel', { name: 'Why?' })).toContainText(/S1 and S2 each have 2 of the 3 votes/);
   await keyboard.press('Shift+Y');
-  await keyboard.goTo(things);
+  await keyboard.goTo(choices);
   await choose(/S1’s election timer\. Then S1 starts a new election in term 2/);
   await expect(cluster.server(1)).toHaveAccessibleName(/candidate, term 2/);
 });

@@ -2,11 +2,12 @@ import type { Page } from 'playwright/test';
 import { Cluster } from '../../support/cluster.ts';
 import { expect, test } from '../../support/test.ts';
 
-// On a plain http address, as in a class's network, browsers give pages no clipboard.
+// Opens the Share dialog without the Clipboard API, which browsers withhold from plain HTTP pages such as a classroom
+// server's.
 
 async function openShare(page: Page) {
   await page.addInitScript(() => {
-    Object.assign(window, { kept: navigator.clipboard });
+    Object.assign(window, { realClipboard: navigator.clipboard });
     Reflect.deleteProperty(Navigator.prototype, 'clipboard');
   });
   await new Cluster(page).open({ seed: 3 });
@@ -18,7 +19,8 @@ async function openShare(page: Page) {
 
 test('links can be copied without the Clipboard API', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  const clipboard = () => page.evaluate(() => (window as unknown as { kept: Clipboard }).kept.readText());
+  const clipboard = () =>
+    page.evaluate(() => (window as unknown as { realClipboard: Clipboard }).realClipboard.readText());
   const dialog = await openShare(page);
   await dialog.getByRole('button', { name: 'Copy link' }).click();
   await expect(dialog.getByRole('button', { name: 'Copied' })).toBeFocused();

@@ -1,12 +1,12 @@
 import type { Page } from 'playwright/test';
 import { expect, test } from '../../support/test.ts';
 
-/** What is printed, without the browser's dialog. */
-async function open(page: Page, address: string) {
+/** Opens a link with the browser's print dialog disabled, and returns the handout. */
+async function open(page: Page, url: string) {
   await page.addInitScript(() => {
     window.print = () => undefined;
   });
-  await page.goto(address);
+  await page.goto(url);
   return page.getByRole('article', { includeHidden: true });
 }
 
@@ -23,7 +23,9 @@ test('a question is printed with the logs that it is about, and the page stays w
   await expect(page.getByText('Logs at 0.000 s')).toBeVisible();
 });
 
-test("the browser's own command does not print logs from a different moment than the question's", async ({ page }) => {
+test('printing from the browser’s menu omits the logs if they are from a different moment than the question', async ({
+  page,
+}) => {
   const handout = await open(page, './#figure-8?at=0.112');
   await expect(async () => {
     await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));

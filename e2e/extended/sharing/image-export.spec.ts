@@ -19,12 +19,12 @@ test('an exported SVG does not depend on installed fonts or on browser-only feat
   const texts = await viewer.locator('text').evaluateAll(async (all) => {
     await document.fonts.ready;
     return (all as SVGTextElement[]).map((text) => {
-      const meant = Number(text.getAttribute('textLength'));
+      const expectedWidth = Number(text.getAttribute('textLength'));
       text.removeAttribute('textLength');
-      return { text: text.textContent, meant, inItsFont: text.getComputedTextLength() };
+      return { text: text.textContent, expectedWidth, actualWidth: text.getComputedTextLength() };
     });
   });
   expect(texts.length).toBeGreaterThan(30);
-  expect(texts.filter(({ meant, inItsFont }) => Math.abs(meant - inItsFont) > 1)).toEqual([]);
+  expect(texts.filter(({ expectedWidth, actualWidth }) => Math.abs(expectedWidth - actualWidth) > 1)).toEqual([]);
   for (const part of ['stage', 'timeline', 'logs']) await expect(viewer.locator(`#${part}`)).toBeVisible();
 });

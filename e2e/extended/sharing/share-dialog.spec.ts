@@ -6,7 +6,7 @@ import { Cluster } from '../../support/cluster.ts';
 import { expectAccessible } from '../../support/axe.ts';
 import { expect, test } from '../../support/test.ts';
 
-/** A run with a leader and an act in it, and the dialog that gives it to others. */
+/** Opens the Share dialog for a run that has a leader and one crashed server. */
 async function openShare(page: Page): Promise<Share> {
   const cluster = new Cluster(page);
   await cluster.open();
@@ -39,9 +39,9 @@ class Share {
     return this.dialog.getByRole('button', { name, exact: true });
   }
 
-  async change(to: string): Promise<void> {
+  async change(baseUrl: string): Promise<void> {
     await this.button('Change').click();
-    await this.address.fill(to);
+    await this.address.fill(baseUrl);
     await this.address.press('Enter');
   }
 
@@ -54,15 +54,15 @@ class Share {
 
 const read = async (download: Download): Promise<Buffer> => readFile(await download.path());
 
-/** What a phone's camera makes of a code on the screen. */
+/** Decodes a QR code from a screenshot, as a phone's camera would. */
 async function scan(code: Locator): Promise<string | undefined> {
   const { data, width, height } = PNG.sync.read(await code.screenshot({ scale: 'device' }));
   return jsQR(new Uint8ClampedArray(data), width, height)?.data;
 }
 
-const codeIn = (dialog: Locator) => dialog.getByRole('img', { name: 'QR code for the link' });
+const qrCodeIn = (dialog: Locator) => dialog.getByRole('img', { name: 'QR code for the link' });
 
-test('the link is copied, depends on where it opens, and shows the same state to the recipient', async ({
+test('the link can be copied, encodes the chosen starting point, and shows the same state to the recipient', async ({
   page,
   context,
 }) => {
@@ -78,7 +78,7 @@ test('the link is copied, depends on where it opens, and shows the same state to
     await expect(share.dialog.getByText(`5 servers, 1 action, ${link.length} characters`)).toBeVisible();
   });
 
-  await test.step('where it opens changes the link', async () => {
+  await test.step('choosing another starting point changes the link', async () => {
     const { dialog } = share;
     await dialog.getByRole('radio', { name: 'The start' }).check();
     await expect(share.link).not.toHaveValue(link);
@@ -101,7 +101,7 @@ test('the link is copied, depends on where it opens, and shows the same state to
   });
 
   await test.step('keys do not reach the page behind the dialog', async () => {
-    // Even a focus that is nowhere gives no key to the page: `c` would crash the selected server.
+    // Keys must not reach the page even if no element has the focus. Otherwise, `c` would crash the selected server.
     const before = await new Cluster(page).states();
     await page.evaluate(() => (document.activeElement as HTMLElement).blur());
     for (const key of ['2', 'c', 'ArrowRight', 'Space']) await page.keyboard.press(key);
@@ -127,44 +127,44 @@ test('if the clipboard is blocked, the link is selected in its field', async ({ 
   expect(selected).toBe(await share.link.inputValue());
 });
 
-test('the code on the screen is the link, in both themes, and each of its modules a whole number of pixels', async ({
+test('the QR code encodes the link in both themes, and its squares are a whole number of pixels wide', async ({
   page,
 }) => {
   const share = await openShare(page);
   const link = await share.link.inputValue();
-  const modulesOf = (code: Locator) =>
+  const squareSizeOf = (code: Locator) =>
     code.locator('svg').evaluate((svg: SVGSVGElement) => svg.getBoundingClientRect().width / svg.viewBox.baseVal.width);
-  const small = await modulesOf(codeIn(share.dialog));
+  const small = await squareSizeOf(qrCodeIn(share.dialog));
   expect(small).toBeGreaterThanOrEqual(2);
   expect(small).toBe(Math.round(small));
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });
-    expect(await scan(codeIn(share.dialog)), colorScheme).toBe(link);
+    expect(await scan(qrCodeIn(share.dialog)), colorScheme).toBe(link);
   }
 
-  const room = page.getByRole('dialog', { name: 'Scan to open' });
-  await test.step('a whole room can scan it', async () => {
+  const fullScreen = page.getByRole('dialog', { name: 'Scan to open' });
+  await test.step('the full-screen code is large enough for a classroom', async () => {
     await share.button('Show full screen').click();
-    await expect(codeIn(room)).toBeVisible();
-    const box = await codeIn(room).boundingBox();
+    await expect(qrCodeIn(fullScreen)).toBeVisible();
+    const box = await qrCodeIn(fullScreen).boundingBox();
     expect(Math.round(box?.height ?? 0)).toBe(0.7 * 900);
-    const large = await modulesOf(codeIn(room));
+    const large = await squareSizeOf(qrCodeIn(fullScreen));
     expect(large).toBeGreaterThan(small);
     expect(large).toBe(Math.round(large));
     for (const colorScheme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme });
-      expect(await scan(codeIn(room)), colorScheme).toBe(link);
+      expect(await scan(qrCodeIn(fullScreen)), colorScheme).toBe(link);
     }
-    await expect(room.getByText(link)).toBeVisible();
+    await expect(fullScreen.getByText(link)).toBeVisible();
     await expectAccessible(page);
     await page.keyboard.press('Escape');
-    await expect(room).toBeHidden();
+    await expect(fullScreen).toBeHidden();
   });
 
-  await test.step('and a key leads to it', async () => {
+  await test.step('the A key opens the full-screen code', async () => {
     await share.open();
     await page.keyboard.press('a');
-    await expect(codeIn(room)).toBeVisible();
+    await expect(qrCodeIn(fullScreen)).toBeVisible();
   });
 });
 
@@ -194,14 +194,14 @@ test('the base URL is validated, used everywhere and remembered', async ({ page 
   await expect(share.dialog.getByRole('textbox', { name: 'Embed code' })).toHaveValue(
     /src="https:\/\/example\.org\/raft\/\?embed#[^]*title="Raft: 5 servers"/,
   );
-  expect(await scan(codeIn(share.dialog))).toMatch(/^https:\/\/example\.org\/raft\/#/);
+  expect(await scan(qrCodeIn(share.dialog))).toMatch(/^https:\/\/example\.org\/raft\/#/);
 
   await page.reload();
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect((await new Share(page).open()).address).toHaveValue('https://example.org/raft/');
 });
 
-test('a picture stands alone: as SVG with its fonts in it, as PNG twice as fine; one view is a smaller one', async ({
+test('the SVG export is self-contained, the PNG has twice its size, and exporting one view gives a smaller image', async ({
   page,
   context,
 }) => {
@@ -213,9 +213,9 @@ test('a picture stands alone: as SVG with its fonts in it, as PNG twice as fine;
   const text = svg.bytes.toString();
   expect(text).not.toContain('foreignObject');
   expect(text).not.toMatch(/var\(--/);
-  // Nothing in it is fetched: its only address is where the run can be opened.
-  const addresses = [...text.matchAll(/(?:href="|src="|url\(['"]?)([^"')]{1,40})/g)].map(([, address]) => address!);
-  expect(addresses.filter((address) => !/^(#|data:font\/woff2|https:\/\/example\.org\/#)/.test(address))).toEqual([]);
+  // The SVG fetches nothing. Its only external URL is the link to the run.
+  const urls = [...text.matchAll(/(?:href="|src="|url\(['"]?)([^"')]{1,40})/g)].map(([, url]) => url!);
+  expect(urls.filter((url) => !/^(#|data:font\/woff2|https:\/\/example\.org\/#)/.test(url))).toEqual([]);
 
   const viewer = await context.newPage();
   await viewer.setContent('<img>');
@@ -236,7 +236,7 @@ test('a picture stands alone: as SVG with its fonts in it, as PNG twice as fine;
   expect(text).toContain('>Leader</text>');
 });
 
-test('the run as files: scenario, table, trace', async ({ page }) => {
+test('the run can be downloaded as a scenario, a CSV table and a trace', async ({ page }) => {
   const share = await openShare(page);
   const scenario = await share.save('Scenario file');
   expect(scenario.name).toMatch(/\.json$/);
@@ -248,13 +248,13 @@ test('the run as files: scenario, table, trace', async ({ page }) => {
   expect(lines.slice(1).map(({ n }) => n)).toEqual(lines.slice(1).map((_, n) => n));
 });
 
-test("a handout is what is printed, and nothing else, by the browser's own command too", async ({ page }) => {
+test('only the handout is printed, from the dialog or from the browser’s menu', async ({ page }) => {
   await page.addInitScript(() => {
     window.print = () => undefined;
   });
   const share = await openShare(page);
   const handout = page.getByRole('article', { includeHidden: true });
-  // What prints is loaded when nothing else is to do.
+  // Retry, because the printing code loads only when the page is idle.
   await expect(async () => {
     await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
     await expect(handout).toHaveCount(1, { timeout: 500 });
@@ -268,14 +268,14 @@ test("a handout is what is printed, and nothing else, by the browser's own comma
   await page.emulateMedia({ media: 'print' });
   await expect(handout.getByRole('heading', { level: 1 })).toHaveText('Raft, 5 servers');
   await expect(handout.getByText('Logs at', { exact: false })).toBeVisible();
-  // What was done by hand are its steps.
+  // The user's actions become the steps of the handout.
   await expect(handout.getByText('S3 crashes.')).toBeVisible();
   await expect(page.getByRole('main', { includeHidden: true })).toBeHidden();
   await page.evaluate(() => window.dispatchEvent(new Event('afterprint')));
   await expect(handout).not.toBeAttached();
 });
 
-test('on a phone it is a sheet over the whole screen', async ({ page }) => {
+test('on a phone the dialog fills the screen', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('./');
   await page.getByRole('button', { name: 'Pause' }).click();

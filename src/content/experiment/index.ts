@@ -1,4 +1,4 @@
-/** The experiments that there are, as data: what is tried stands in `trial-runners.ts`, which only the worker needs. */
+/** The experiments, as data. Their simulation code is in `trial-runners.ts`, which only the worker loads. */
 import { TIMEOUT_RANGES } from './random-timeouts/settings.ts';
 import type { Experiment } from './types.ts';
 

@@ -1,4 +1,4 @@
-/** What each experiment does, on the simulator. */
+/** The code that runs each experiment's trials in the simulator. */
 import { TIMEOUT_RANGES } from './random-timeouts/settings.ts';
 import { measureTrial, buildTrialScenario } from './random-timeouts/trial.ts';
 import type { ExperimentId, TrialRunner } from './types.ts';

@@ -1,19 +1,22 @@
-/** What an experiment is: many runs that differ in their seeds, made in a worker of their own, and what comes of each. */
+/** An experiment runs many trials that differ only in their seeds, in a separate worker, and measures each one. */
 import type { Moment } from '../../history/index.ts';
 import type { Micros } from '../../sim/state/types.ts';
 
-/** One line of the picture: a setting, how often it is tried, and after which time a trial is given up. */
+/** One curve of the chart: a setting, its number of trials, and the time limit of each trial. */
 export interface ExperimentSetting {
   readonly id: string;
-  /** "150–155 ms". */
+  /** The name in the chart, such as "150–155 ms". */
   readonly label: string;
-  /** At most; who wants to wait less tries less often. */
+  /** The maximum number of trials. The user can choose fewer to get results sooner. */
   readonly trials: number;
+  /** The simulated time after which a trial is abandoned. */
   readonly cap: Micros;
-  /** The curve of the literature: cumulative share (0 to 1) by time; empty where there is none. */
+  /**
+   * The published curve: the fraction of trials (0 to 1) that finished by each time. It is empty if none was published.
+   */
   readonly published: readonly PublishedPoint[];
   readonly publishedMean: Micros;
-  /** The mean is higher: the published curve leaves its picture. */
+  /** Whether the true mean is higher than `publishedMean`, because the published curve runs off its graph. */
   readonly meanIsBound: boolean;
 }
 
@@ -25,25 +28,25 @@ export interface PublishedPoint {
 export interface Trial {
   readonly setting: string;
   readonly seed: number;
-  /** Null: given up at the cap. */
+  /** The measured time, or null if the trial hit the time limit. */
   readonly took: Micros | null;
 }
 
-/** A trial as the text of a scenario. */
+/** A trial as the text of a scenario file. */
 export interface TrialScenario {
   readonly text: string;
-  /** Just before what is measured begins. */
+  /** The moment just before the measurement starts. */
   readonly from: Moment;
 }
 
-/** What the page knows of an experiment without the simulator. */
+/** The description of an experiment, which the page can use without loading the simulator. */
 export interface Experiment {
   readonly id: ExperimentId;
   readonly settings: readonly ExperimentSetting[];
 }
 export type ExperimentId = 'random-timeouts';
 
-/** What the worker knows of it. Settings are named by their ids, which exist. */
+/** Runs the trials of an experiment in the worker. `setting` must be the id of one of its settings. */
 export interface TrialRunner {
   measure(setting: string, seed: number): Micros | null;
   open(setting: string, seed: number): TrialScenario;

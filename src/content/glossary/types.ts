@@ -15,7 +15,10 @@ export interface GlossaryEntry {
   readonly links: readonly GlossaryLink[];
 }
 
-/** A lesson or one of its steps, a scenario or a question by its id; a rule; a command, a setting or an option. */
+/**
+ * Refers to a lesson or one of its steps, a scenario, a quiz item or a rule by its id. An `act/` link refers to a
+ * command, a setting or an option.
+ */
 export type GlossaryLink =
   | `lesson/${string}`
   | `scenario/${string}`

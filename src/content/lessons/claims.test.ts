@@ -1,16 +1,25 @@
-/** What is said of all runs of Raft names its claims, which `model-checker/claims` holds; of this run alone, it says so by naming none. */
+/**
+ * Text that makes a general statement ("always", "never") must list its claims from `model-checker/claims`. An empty
+ * list means that the statement is only about the run shown.
+ */
 import { expect, test } from 'vitest';
 import { generalSentences } from '../testing/general-statements.ts';
 import { LESSONS, tour } from './index.ts';
 import { QUIZ } from '../quiz/index.ts';
 
-test.each([...LESSONS, tour].map((lesson) => [lesson.id, lesson] as const))('%s', (_, { steps, ...about }) => {
-  const unsaid = steps.filter(({ claims }) => claims === undefined).flatMap((step) => generalSentences(step));
-  expect(unsaid).toEqual([]);
-  // What stands on a lesson's card is what its steps teach.
-  if (generalSentences(about).length > 0) expect(steps.flatMap(({ claims = [] }) => claims)).not.toEqual([]);
-});
+test.each([...LESSONS, tour].map((lesson) => [lesson.id, lesson] as const))(
+  'lesson %s lists the claims behind its general statements',
+  (_, { steps, ...description }) => {
+    const unsupported = steps.filter(({ claims }) => claims === undefined).flatMap((step) => generalSentences(step));
+    expect(unsupported).toEqual([]);
+    // A general statement in the lesson's description must be backed by a claim of one of its steps.
+    if (generalSentences(description).length > 0) expect(steps.flatMap(({ claims = [] }) => claims)).not.toEqual([]);
+  },
+);
 
-test.each(QUIZ.map((item) => [item.id, item] as const))('%s', (_, item) => {
-  if (item.claims === undefined) expect(generalSentences(item)).toEqual([]);
-});
+test.each(QUIZ.map((item) => [item.id, item] as const))(
+  'quiz item %s lists the claims behind its general statements',
+  (_, item) => {
+    if (item.claims === undefined) expect(generalSentences(item)).toEqual([]);
+  },
+);

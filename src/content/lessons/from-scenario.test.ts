@@ -6,9 +6,9 @@ import type { Moment } from '../../history/index.ts';
 import { isBefore } from '../../history/record/moment.ts';
 import { stepMarker, lessonFromScenario } from './from-scenario.ts';
 
-// Scenarios of the library as a class goes through them: their questions are blocked until they are decided.
+// Converts a library scenario to the lesson that is used to present it, and resolves the lesson's markers to moments.
 
-function told(name: string) {
+function loadAsLesson(name: string) {
   const { text } = findLibraryScenario(name)!;
   const read = readScenario(text);
   if (!read.ok) throw new Error(name);
@@ -16,12 +16,12 @@ function told(name: string) {
   const { story, markers, end } = result;
   const moments = new Map<string, Moment>([...Object.entries(markers), ['end', end]]);
   story.forEach(({ moment }, i) => moments.set(stepMarker(i), moment));
-  const about = readMetadata(JSON.parse(text) as FileMetadata);
-  return { lesson: lessonFromScenario(about, text, result)!, momentAt: (place: string) => moments.get(place)! };
+  const metadata = readMetadata(JSON.parse(text) as FileMetadata);
+  return { lesson: lessonFromScenario(metadata, text, result)!, momentAt: (marker: string) => moments.get(marker)! };
 }
 
-test.each(SCENARIO_LIBRARY.map(({ name }) => name))('%s never leads back in time', (name) => {
-  const { lesson, momentAt } = told(name);
+test.each(SCENARIO_LIBRARY.map(({ name }) => name))('the steps of %s never go back in time', (name) => {
+  const { lesson, momentAt } = loadAsLesson(name);
   const markers = lesson.steps.flatMap(({ at, question }) => [at!, ...(question ? [question.until] : [])]);
   const moments = markers.map(momentAt);
   expect(moments).not.toContain(undefined);
@@ -29,15 +29,15 @@ test.each(SCENARIO_LIBRARY.map(({ name }) => name))('%s never leads back in time
 });
 
 test('a question about the deciding vote plays until the leader is elected', () => {
-  const { lesson } = told('normal-election');
-  const asked = lesson.steps.findIndex(({ question }) => question?.text.startsWith('Which reply'));
-  expect(lesson.steps[asked]!.question!.until).toBe('leads');
-  expect(lesson.steps[asked + 1]!.text).toContain('becomes the leader of term 1');
+  const { lesson } = loadAsLesson('normal-election');
+  const questionStep = lesson.steps.findIndex(({ question }) => question?.text.startsWith('Which reply'));
+  expect(lesson.steps[questionStep]!.question!.until).toBe('leads');
+  expect(lesson.steps[questionStep + 1]!.text).toContain('becomes the leader of term 1');
   expect(lesson.steps.map(({ text }) => text).join(' ')).not.toContain('still a candidate');
 });
 
-test('of Figure 8 it is asked before the count commits', () => {
-  const { lesson, momentAt } = told('figure-8');
+test('the question in Figure 8 comes before S1 advances commitIndex by counting replicas', () => {
+  const { lesson, momentAt } = loadAsLesson('figure-8');
   const { at } = lesson.steps.find(({ question }) => question !== undefined)!;
   expect(isBefore(momentAt(at!), momentAt('counted'))).toBe(true);
 });

@@ -1,4 +1,4 @@
-/** Lessons made of what a scenario says and asks by itself: for a class, or for whoever opens the link of a question. */
+/** Builds a lesson from the notes and questions of a scenario, for a presentation or for a link to a question. */
 import type { ScenarioMetadata } from '../../formats/scenario/metadata.ts';
 import type { StoryStep, ScenarioResult } from '../../formats/scenario/index.ts';
 import { defaultViewFor } from '../../formats/scenario/file/recorder.ts';
@@ -7,12 +7,12 @@ import type { Run } from '../../sim/index.ts';
 import type { Lesson, LessonStep, RunMarker, LessonQuestion } from './types.ts';
 import { correctExplanation, type MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
 
-/** What a step's moment is called in such a lesson; `step` counts from 0. No label of a scenario has a space. */
+/** Returns the marker of a step, counting from 0. It can't clash with a scenario's labels, which contain no spaces. */
 export const stepMarker = (step: number): RunMarker => `step ${step + 1}`;
 
 type PlayedStory = Pick<ScenarioResult, 'story' | 'markers'>;
 
-/** What is asked by a link: nothing of the run lies beyond the question, which comes last. */
+/** A question that is shared as a link. The question is the last step of `story`, and the run ends there. */
 export interface LinkedQuestion {
   readonly title: string;
   readonly run: Run;
@@ -39,11 +39,11 @@ export function lessonFromQuestion({ title, run, story }: LinkedQuestion): Lesso
 const withoutGrading = (step: LessonStep): LessonStep =>
   step.question === undefined ? step : { ...step, question: { ...step.question, ungraded: true } };
 
-/** Null where it neither says nor asks anything. */
-export function lessonFromScenario(about: ScenarioMetadata, text: string, played: PlayedStory): Lesson | null {
+/** Returns null if the scenario has no notes and no questions. */
+export function lessonFromScenario(metadata: ScenarioMetadata, text: string, played: PlayedStory): Lesson | null {
   const { story } = played;
   if (story.length === 0) return null;
-  const { title, goal, misconception, minutes, sections, teacher, shows } = about;
+  const { title, goal, misconception, minutes, sections, teacher, shows } = metadata;
   return {
     id: 'scenario',
     part: 'first-steps',
@@ -61,18 +61,20 @@ export function lessonFromScenario(about: ScenarioMetadata, text: string, played
   };
 }
 
-/** Where the question of a step is decided. */
+/** Returns the marker of the event that decides the question of step `i`. */
 function decidingMarker(i: number, { story, markers }: PlayedStory): RunMarker {
   const until = story[i]?.question?.until ?? '';
   if (until === 'end' || until in markers) return until;
   return i === story.length - 1 ? 'end' : stepMarker(i + 1);
 }
 
-/** The class watches past it, from a question to what decides it. */
+/**
+ * Whether step `i` is a note between a question and its deciding event. Playback passes such a note without stopping.
+ */
 function isSkipped(i: number, { story, markers }: PlayedStory): boolean {
   const { moment, question } = story[i]!;
-  const asks = story.slice(0, i).findLast((step) => step.question !== null);
-  const until = markers[asks?.question?.until ?? ''];
+  const lastQuestionStep = story.slice(0, i).findLast((step) => step.question !== null);
+  const until = markers[lastQuestionStep?.question?.until ?? ''];
   return question === null && until !== undefined && isBefore(moment, until);
 }
 
@@ -86,7 +88,7 @@ function toLessonStep(
   return question === null ? step : { ...step, question: toLessonQuestion(question, until) };
 }
 
-/** A scenario question has no follow-up about what the reader saw. */
+/** A scenario's question has no follow-up question about what the student saw. */
 function toLessonQuestion(question: MultipleChoiceQuestion, until: RunMarker): LessonQuestion {
   const { text, answers } = question;
   return { text, prompt: { kind: 'choice', answers }, until, observation: null, because: correctExplanation(question) };

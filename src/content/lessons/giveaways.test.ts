@@ -57,11 +57,11 @@ test('the correct option is not a single short word among longer phrases', () =>
 test('a step does not highlight exactly the servers or entries that answer its question', () => {
   const revealing = LESSON_QUESTIONS.filter(({ step: { highlight = [] }, prompt }) => {
     if (prompt.kind === 'server') {
-      const servers = new Set(highlight.flatMap((one) => ('server' in one ? one.server : [])));
+      const servers = new Set(highlight.flatMap((target) => ('server' in target ? target.server : [])));
       return servers.size === prompt.right.length && prompt.right.every((server) => servers.has(server));
     }
     if (prompt.kind !== 'entry') return false;
-    const entries = highlight.filter((one) => one.kind === 'entry');
+    const entries = highlight.filter((target) => target.kind === 'entry');
     const isAnswer = ({ server, index }: (typeof entries)[number]): boolean =>
       prompt.right.some((right) => right.server === server && right.index === index);
     return entries.length > 0 && entries.every(isAnswer);

@@ -2,14 +2,14 @@
 import type { LessonAnswer, LessonStep, AnswerPrompt } from './types.ts';
 import { type AnswerGrade, gradeOption, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 
-/** Null while nothing is locked in, for a count of hands, and where nobody here knows what is right. */
+/** Returns null if no answer was submitted, if the answer is a class poll, or if the question is ungraded. */
 export function gradeAnswer({ question }: LessonStep, answer: LessonAnswer | null): AnswerGrade | null {
   if (question === undefined || question.ungraded || answer === null || answer.kind === 'hands') return null;
   const wrong = feedbackFor(question.prompt, answer);
   return wrong === undefined ? null : { right: wrong === null, wrong };
 }
 
-/** Whether it is an answer that can be locked in: of the right kind, and not empty. */
+/** Whether the answer can be submitted: it is of the kind that the prompt expects, and it isn't empty. */
 export function isCompleteAnswer(prompt: AnswerPrompt, answer: LessonAnswer | null): answer is LessonAnswer {
   if (answer === null) return false;
   switch (answer.kind) {
@@ -28,7 +28,7 @@ export function isCompleteAnswer(prompt: AnswerPrompt, answer: LessonAnswer | nu
   }
 }
 
-/** Null where it is right, undefined where it answers something else. */
+/** Returns null for a correct answer, and undefined for an answer that doesn't fit the prompt. */
 function feedbackFor(prompt: AnswerPrompt, answer: LessonAnswer): WrongAnswerFeedback | null | undefined {
   switch (prompt.kind) {
     case 'choice': {
@@ -38,11 +38,15 @@ function feedbackFor(prompt: AnswerPrompt, answer: LessonAnswer): WrongAnswerFee
     case 'server':
       if (answer.kind !== 'server') return undefined;
       if (isSameSet(answer.servers, prompt.right)) return null;
-      return prompt.wrong?.find((one) => isSameSet(answer.servers, [one.answer].flat())) ?? prompt.otherwise;
+      return (
+        prompt.wrong?.find((anticipated) => isSameSet(answer.servers, [anticipated.answer].flat())) ?? prompt.otherwise
+      );
     case 'message': {
       if (answer.kind !== 'message') return undefined;
       const { type, from, to } = answer.message;
-      const isRight = prompt.right.some((one) => one.type === type && one.from === from && one.to === to);
+      const isRight = prompt.right.some(
+        (message) => message.type === type && message.from === from && message.to === to,
+      );
       return isRight ? null : prompt.otherwise;
     }
     case 'entry': {
@@ -54,17 +58,17 @@ function feedbackFor(prompt: AnswerPrompt, answer: LessonAnswer): WrongAnswerFee
       if (answer.kind !== 'log') return undefined;
       const given = normalizeLogAnswer(answer.log);
       if (given === normalizeLogAnswer(prompt.right)) return null;
-      return prompt.wrong?.find((one) => normalizeLogAnswer(one.answer) === given) ?? prompt.otherwise;
+      return prompt.wrong?.find((anticipated) => normalizeLogAnswer(anticipated.answer) === given) ?? prompt.otherwise;
     }
     case 'number':
       if (answer.kind !== 'number') return undefined;
       if (answer.number === prompt.right) return null;
-      return prompt.wrong?.find((one) => one.answer === answer.number) ?? prompt.otherwise;
+      return prompt.wrong?.find((anticipated) => anticipated.answer === answer.number) ?? prompt.otherwise;
   }
 }
 
-/** "1 1 4", however many spaces were typed. */
+/** Separates the terms of a typed log with single spaces, as in "1 1 4". */
 export const normalizeLogAnswer = (log: string): string => log.trim().split(/\s+/).join(' ');
 
 const isSameSet = (a: readonly number[], b: readonly number[]): boolean =>
-  new Set(a).size === new Set(b).size && a.every((one) => b.includes(one));
+  new Set(a).size === new Set(b).size && a.every((item) => b.includes(item));

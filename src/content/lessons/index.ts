@@ -1,4 +1,4 @@
-/** The syllabus, and the state machine that leads a reader through a lesson. */
+/** The syllabus, and the state machine that takes a student through a lesson. */
 import { SYLLABUS_PARTS } from './parts.ts';
 import { createPlaylists } from './playlists.ts';
 import { availability } from './syllabus/availability/index.ts';
@@ -29,7 +29,7 @@ export { stepMarker, lessonFromScenario } from './from-scenario.ts';
 export { type NextLesson, findNextLesson } from './next-lesson.ts';
 export { SYLLABUS_PARTS, tour };
 
-/** In teaching order. */
+/** All lessons, in teaching order. */
 export const LESSONS: readonly Lesson[] = [
   ...firstSteps,
   ...elections,
@@ -45,5 +45,5 @@ export const LESSONS: readonly Lesson[] = [
 
 export const PLAYLISTS = createPlaylists(LESSONS);
 
-/** The tour as well, which is in no list. */
+/** Also finds the tour, which is not in `LESSONS`. */
 export const findLesson = (id: string): Lesson | undefined => [...LESSONS, tour].find((lesson) => lesson.id === id);

@@ -1,4 +1,4 @@
-/** What holds for every lesson: a newcomer's file is tested before its author writes a test. */
+/** Checks that apply to every lesson, so a new lesson is tested as soon as it is added to the syllabus. */
 import { describe, expect, test } from 'vitest';
 import { parseCondition } from '../../sim/conditions/parse.ts';
 import { markerOfStep, runNameOfStep, playbackTargetFor } from './player.ts';
@@ -17,45 +17,49 @@ import {
   playLessonRuns,
 } from './testing/lesson-runs.ts';
 
-const ALL = [...LESSONS, tour];
+const ALL_LESSONS = [...LESSONS, tour];
 const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 
-function wrongsOf({ prompt }: LessonQuestion): readonly WrongAnswerFeedback[] {
+function wrongFeedbackOf({ prompt }: LessonQuestion): readonly WrongAnswerFeedback[] {
   if (prompt.kind === 'choice') return prompt.answers.flatMap((option) => gradeOption(option).wrong ?? []);
   return [...('wrong' in prompt ? (prompt.wrong ?? []) : []), prompt.otherwise];
 }
 
-test('there are lessons, with ids of their own, in the order of their parts', () => {
+test('lessons have unique ids and are ordered by topic', () => {
   expect(LESSONS.length).toBeGreaterThanOrEqual(6);
-  expect(new Set(ALL.map(({ id }) => id)).size).toBe(ALL.length);
+  expect(new Set(ALL_LESSONS.map(({ id }) => id)).size).toBe(ALL_LESSONS.length);
   const parts = SYLLABUS_PARTS.map(({ id }) => id);
   const order = LESSONS.map(({ part }) => parts.indexOf(part));
   expect(order).toEqual([...order].sort((a, b) => a - b));
 });
 
-test('playlists name lessons that there are, and have time for them', () => {
+test('playlists list existing lessons and allow enough time for them', () => {
   const ids = LESSONS.map(({ id }) => id);
   for (const { lessons, minutes } of PLAYLISTS) {
     expect(lessons.length).toBeGreaterThan(0);
     for (const id of lessons) expect(ids).toContain(id);
-    const taken = LESSONS.filter(({ id }) => lessons.includes(id)).reduce((sum, lesson) => sum + lesson.minutes, 0);
-    expect(minutes).toBeGreaterThanOrEqual(taken);
+    const lessonMinutes = LESSONS.filter(({ id }) => lessons.includes(id)).reduce(
+      (sum, lesson) => sum + lesson.minutes,
+      0,
+    );
+    expect(minutes).toBeGreaterThanOrEqual(lessonMinutes);
   }
 });
 
-describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, lesson) => {
-  const stages = playLessonRuns(lesson);
-  const stageAt = (step: number): LessonRun => stages.get(runNameOfStep(lesson, step))!;
+describe.each(ALL_LESSONS.map((lesson) => [lesson.id, lesson] as const))('%s', (id, lesson) => {
+  const runs = playLessonRuns(lesson);
+  const runOfStep = (step: number): LessonRun => runs.get(runNameOfStep(lesson, step))!;
   const steps = lesson.steps.map((step, i) => ({ step, i, name: `${id}/${step.id}` }));
 
-  test('says what it is', () => {
+  test('has a valid id and complete metadata', () => {
     expect(id).toMatch(ID);
     if (id !== 'tour') {
       expect(lesson.minutes).toBeGreaterThanOrEqual(2);
       expect(lesson.minutes).toBeLessThanOrEqual(8);
       expect(lesson.misconception).not.toBe('');
       expect(lesson.sections.length).toBeGreaterThan(0);
-      // In a list, what follows a section of the dissertation reads as one of the dissertation too.
+      // The paper's sections go first, because a section listed after a "diss." one would look like part of the
+      // dissertation.
       expect(lesson.sections.join()).not.toMatch(/diss.*,§/);
       expect(lesson.steps.some(({ question, task }) => question !== undefined || task !== undefined)).toBe(true);
     }
@@ -69,19 +73,19 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
     }
   });
 
-  test('its runs are played without failure and are used', () => {
-    for (const [run, { problems }] of stages) expect(problems, `${id}, ${run}`).toEqual([]);
-    expect(new Set(lesson.steps.map((_, i) => runNameOfStep(lesson, i)))).toEqual(new Set(stages.keys()));
+  test('its runs play without failures, and each is used by a step', () => {
+    for (const [run, { problems }] of runs) expect(problems, `${id}, ${run}`).toEqual([]);
+    expect(new Set(lesson.steps.map((_, i) => runNameOfStep(lesson, i)))).toEqual(new Set(runs.keys()));
   });
 
-  test('its places are there, and each question stands before its decisive event', () => {
+  test('its markers exist, and each question comes before its deciding event', () => {
     for (const { step, i, name } of steps) {
-      const stage = stageAt(i);
-      const here = stage.worldAt(markerOfStep(lesson, i)).events;
+      const lessonRun = runOfStep(i);
+      const startEvent = lessonRun.worldAt(markerOfStep(lesson, i)).events;
       const { question } = step;
       if (question === undefined) continue;
-      expect(step.task, `${name} asks and has something done`).toBeUndefined();
-      expect(stage.worldAt(question.until).events, `${name}: ${question.until}`).toBeGreaterThan(here);
+      expect(step.task, `${name} has both a question and a task`).toBeUndefined();
+      expect(lessonRun.worldAt(question.until).events, `${name}: ${question.until}`).toBeGreaterThan(startEvent);
       const { limit } = playbackTargetFor(lesson, {
         step: i,
         phase: 'explaining',
@@ -89,44 +93,47 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
         answer: null,
         observed: [],
       });
-      const seen = limit === null ? Infinity : stage.worldAt(limit).events;
-      for (const proof of [question.proof, ...wrongsOf(question).map((wrong) => wrong.proof)]) {
+      const lastVisibleEvent = limit === null ? Infinity : lessonRun.worldAt(limit).events;
+      for (const proof of [question.proof, ...wrongFeedbackOf(question).map((wrong) => wrong.proof)]) {
         if (proof === undefined) continue;
-        expect(stage.worldAt(proof).events, `${name}: its proof “${proof}” is not to be seen yet`).toBeLessThanOrEqual(
-          seen,
-        );
+        expect(
+          lessonRun.worldAt(proof).events,
+          `${name}: its proof “${proof}” is past the playback limit`,
+        ).toBeLessThanOrEqual(lastVisibleEvent);
       }
     }
   });
 
-  test('what is looked at is there', () => {
+  test('its highlights refer to things that exist, and its comparisons change something', () => {
     for (const { step, i, name } of steps) {
-      const stage = stageAt(i);
-      const world = stage.worldAt(markerOfStep(lesson, i));
-      for (const one of step.highlight ?? []) {
-        const what = `${name}: ${JSON.stringify(one)}`;
-        if (one.kind === 'message') expect(isInFlight(world, one.message), what).toBe(true);
-        else expect(one.server, what).toBeLessThanOrEqual(stage.servers);
-        if (one.kind === 'entry') expect(one.index, what).toBeLessThanOrEqual(entriesAt(world, one.server));
+      const lessonRun = runOfStep(i);
+      const world = lessonRun.worldAt(markerOfStep(lesson, i));
+      for (const target of step.highlight ?? []) {
+        const message = `${name}: ${JSON.stringify(target)}`;
+        if (target.kind === 'message') expect(isInFlight(world, target.message), message).toBe(true);
+        else expect(target.server, message).toBeLessThanOrEqual(lessonRun.servers);
+        if (target.kind === 'entry') expect(target.index, message).toBeLessThanOrEqual(entriesAt(world, target.server));
       }
-      if (step.compare === 'rule') expect(world.unsafe, `${name} compares`).not.toEqual([]);
-      else if (step.compare) expect(world.options[step.compare], `${name} compares`).not.toBe(true);
+      if (step.compare === 'rule')
+        expect(world.unsafe, `${name}: the comparison must change something`).not.toEqual([]);
+      else if (step.compare)
+        expect(world.options[step.compare], `${name}: the comparison must change something`).not.toBe(true);
     }
   });
 
-  test('what is asked can be answered, and what is claimed is so', () => {
+  test('its questions are well formed, and their answers match the run', () => {
     for (const { step, i, name } of steps) {
       if (step.question === undefined) continue;
-      const stage = stageAt(i);
+      const lessonRun = runOfStep(i);
       const { prompt, observation, until } = step.question;
-      const [before, after] = [stage.worldAt(markerOfStep(lesson, i)), stage.worldAt(until)];
+      const [before, after] = [lessonRun.worldAt(markerOfStep(lesson, i)), lessonRun.worldAt(until)];
       expect(
         observation?.answers.filter(({ right }) => right),
-        `${name} is observed`,
+        `${name}: the observation question needs one correct answer`,
       ).toHaveLength(1);
       expect(observation!.answers.length, name).toBeGreaterThanOrEqual(2);
       expect(observation!.answers.length, name).toBeLessThanOrEqual(4);
-      for (const { misconception, because } of wrongsOf(step.question)) {
+      for (const { misconception, because } of wrongFeedbackOf(step.question)) {
         expect(misconception, name).not.toBe('');
         expect(because, name).not.toBe('');
       }
@@ -137,7 +144,7 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
           break;
         case 'server':
           for (const server of [...prompt.right, ...(prompt.wrong ?? []).flatMap(({ answer }) => [answer].flat())]) {
-            expect(server, name).toBeLessThanOrEqual(stage.servers);
+            expect(server, name).toBeLessThanOrEqual(lessonRun.servers);
           }
           break;
         case 'message':
@@ -155,13 +162,13 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
     }
   });
 
-  test('what is done in the tour is explained, and Why? tells of it once', () => {
+  test('the tour explains every task and shows the Why? panel exactly once', () => {
     if (id !== 'tour') return;
     for (const { task } of lesson.steps) if (task) expect(task.because).not.toBe(undefined);
     expect(lesson.steps.filter(({ why }) => why)).toHaveLength(1);
   });
 
-  test('tasks wait for conditions that there are', () => {
+  test('its tasks wait for valid conditions', () => {
     for (const { step, name } of steps) {
       if (step.task === undefined) continue;
       const { condition, args } = step.task.until;
@@ -169,12 +176,12 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
     }
   });
 
-  test('the quiz items that it names are there', () => {
+  test('its quiz items exist', () => {
     const known = QUIZ.map((item) => item.id);
     for (const item of lesson.quiz) expect(known, id).toContain(item);
   });
 
-  test('can be gone through with right answers', () => {
+  test('can be completed with correct answers', () => {
     const path = playThrough(lesson, { answer: ({ prompt }) => rightAnswer(prompt), look: rightObservation });
     expect(path.some(({ phase }) => phase === 'replaying')).toBe(false);
     for (const { step, phase, answer } of path) {
@@ -184,18 +191,18 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
     expect(path.at(-1)!.step).toBe(lesson.steps.length - 1);
   });
 
-  test('can be gone through with any wrong answers and wrong looks', () => {
-    const most = Math.max(
+  test('can be completed with every wrong answer and with wrong observations', () => {
+    const maxWrongAnswers = Math.max(
       1,
       ...steps.map(({ step, i }) =>
-        step.question === undefined ? 0 : wrongAnswers(step.question.prompt, stageAt(i).servers).length,
+        step.question === undefined ? 0 : wrongAnswers(step.question.prompt, runOfStep(i).servers).length,
       ),
     );
-    for (let nth = 0; nth < most; nth++) {
+    for (let nth = 0; nth < maxWrongAnswers; nth++) {
       const path = playThrough(lesson, {
         answer({ prompt }, servers) {
-          const wrongs = wrongAnswers(prompt, servers);
-          return wrongs[nth % wrongs.length] ?? rightAnswer(prompt);
+          const answers = wrongAnswers(prompt, servers);
+          return answers[nth % answers.length] ?? rightAnswer(prompt);
         },
         look: wrongObservation,
       });
@@ -204,7 +211,7 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
       for (const { step, phase, answer } of path) {
         if (phase !== 'explaining') continue;
         const { prompt } = lesson.steps[step]!.question!;
-        if (wrongAnswers(prompt, stageAt(step).servers).length === 0) continue;
+        if (wrongAnswers(prompt, runOfStep(step).servers).length === 0) continue;
         const verdict = gradeAnswer(lesson.steps[step]!, answer)!;
         expect(verdict.right, `${id}/${lesson.steps[step]!.id}: ${JSON.stringify(answer)}`).toBe(false);
         expect(verdict.wrong!.because).not.toBe('');
@@ -213,12 +220,12 @@ describe.each(ALL.map((lesson) => [lesson.id, lesson] as const))('%s', (id, less
   });
 });
 
-/** Texts count copies as the leader does: more servers may hold an entry already. */
+/** The lessons count the replicas that the leader knows about. More servers may already have the entry. */
 test.each([
   { lesson: 'a-majority', run: 'main', at: 'first-answer-2', leader: 1, index: 2, copies: 2 },
   { lesson: 'slow-follower', run: 'main', at: 'first-commit', leader: 1, index: 1, copies: 3 },
   { lesson: 'leader-crashes', run: 'survives', at: 'on-majority', leader: 2, index: 1, copies: 3 },
-])('$lesson: S$leader knows of $copies copies', ({ lesson, run, at, leader, index, copies }) => {
+])('$lesson: S$leader knows of $copies replicas', ({ lesson, run, at, leader, index, copies }) => {
   const world = playLessonRuns(LESSONS.find(({ id }) => id === lesson)!)
     .get(run)!
     .worldAt(at);

@@ -5,13 +5,13 @@ import { LESSONS, PLAYLISTS } from './index.ts';
 const course = { lessons: LESSONS, playlists: PLAYLISTS };
 const [plan] = PLAYLISTS;
 
-test('after each lesson of a plan that is followed comes the next of it, and after its last nothing', () => {
+test('follows the order of the active plan, and returns no lesson after its last one', () => {
   const path = plan!.lessons.map((id) => findNextLesson(course, id, plan!.id));
   expect(path.map(({ next }) => next?.id ?? '')).toEqual([...plan!.lessons.slice(1), '']);
   expect(path[1]!.plan).toEqual({ title: plan!.title, at: 2, of: plan!.lessons.length });
 });
 
-test('without a plan, and of a lesson that is not in it, the syllabus goes on', () => {
+test('follows the syllabus if no plan is active or the lesson is not in the plan', () => {
   const [first] = plan!.lessons;
   const after = LESSONS[LESSONS.findIndex(({ id }) => id === first) + 1];
   expect(findNextLesson(course, first!, '')).toEqual({ next: after, plan: null });

@@ -1,14 +1,16 @@
-/** What comes after a lesson: the next of the plan that is followed, else the next of the syllabus. */
+/** The next lesson of the active lesson plan, or otherwise of the syllabus. */
 import type { Lesson, Playlist } from './types.ts';
 
 export interface NextLesson {
-  /** Null after the last. */
+  /** Null after the last lesson. */
   readonly next: Lesson | null;
-  /** Null where the lesson belongs to no plan that is followed; `at` counts from 1. */
+  /**
+   * The current lesson's position in the active plan, counting from 1. It is null if the lesson is in no active plan.
+   */
   readonly plan: { readonly title: string; readonly at: number; readonly of: number } | null;
 }
 
-/** The lesson that stands before all others. */
+/** The id of the tour, which comes before the first lesson. */
 export const TOUR_ID = 'tour';
 
 interface LessonsAndPlaylists {
@@ -16,14 +18,14 @@ interface LessonsAndPlaylists {
   readonly playlists: readonly Playlist[];
 }
 
-/** `plan`: the id of the plan that was started; '' for none. */
+/** `plan` is the id of the active lesson plan, or '' if there is none. */
 export function findNextLesson({ lessons, playlists }: LessonsAndPlaylists, id: string, plan: string): NextLesson {
-  const followed = playlists.find((one) => one.id === plan && one.lessons.includes(id));
-  const order = followed?.lessons ?? lessons.map((lesson) => lesson.id);
-  const here = order.indexOf(id);
-  const next = here < 0 && id !== TOUR_ID ? undefined : lessons.find((lesson) => lesson.id === order[here + 1]);
+  const activePlan = playlists.find((playlist) => playlist.id === plan && playlist.lessons.includes(id));
+  const order = activePlan?.lessons ?? lessons.map((lesson) => lesson.id);
+  const index = order.indexOf(id);
+  const next = index < 0 && id !== TOUR_ID ? undefined : lessons.find((lesson) => lesson.id === order[index + 1]);
   return {
     next: next ?? null,
-    plan: followed ? { title: followed.title, at: here + 1, of: order.length } : null,
+    plan: activePlan ? { title: activePlan.title, at: index + 1, of: order.length } : null,
   };
 }

@@ -1,61 +1,64 @@
 /**
- * The reader's position in a lesson, as a pure function of what happened. The page, the tests and the notes window all use
- * it. The moment that the run must show follows from the position (`playbackTargetFor`).
+ * A reducer for the student's position in a lesson. The page, the tests and the notes window all use it.
+ * `playbackTargetFor` derives from the position which moment of the run must be shown.
  */
 import type { LessonAnswer, Lesson, LessonStep, RunMarker } from './types.ts';
 import { gradeAnswer } from './grading.ts';
 
 export type LessonPhase =
-  /** The run is on its way to the place of the step. */
+  /** The run is moving to the step's marker. */
   | 'going'
   | 'reading'
   | 'doing'
   | 'asking'
-  /** The answer is locked in and the run goes on to the decisive event. */
+  /** The answer was submitted, and the run is playing to the deciding event. */
   | 'watching'
-  /** The answer was wrong, or that of a class: what was to be seen? */
+  /** After a wrong answer or a class poll, the lesson asks what the student saw. */
   | 'observing'
-  /** What was seen was not what happened: the same again, slowly. */
+  /** The observation was wrong, so the same events are replayed slowly. */
   | 'replaying'
   | 'explaining'
   | 'ended';
 
 export interface LessonPosition {
-  /** Position in `steps`, from 0. */
+  /** The index in `steps`. */
   readonly step: number;
   readonly phase: LessonPhase;
-  /** Came here by a link, by Back or by the contents, not by what lies before: the run is put there at once. */
+  /**
+   * Whether the student got here by a link, by Back or by the list of steps. If so, the run jumps instead of playing.
+   */
   readonly jumped: boolean;
-  /** What was locked in at this step. */
+  /** The answer that was submitted in this step. */
   readonly answer: LessonAnswer | null;
-  /** Positions in the observation's options, in the order in which they were chosen. */
+  /** The indexes of the observation options that the student chose, oldest first. */
   readonly observed: readonly number[];
 }
 
 export type LessonEvent =
-  /** The run stands where `playbackTargetFor` wants it. */
+  /** The run has reached the target from `playbackTargetFor`. */
   | { readonly kind: 'arrived' }
   | { readonly kind: 'continue' }
+  /** The student submits an answer, which can't be changed afterward. */
   | { readonly kind: 'lock'; readonly answer: LessonAnswer }
   | { readonly kind: 'observe'; readonly option: number }
-  /** The task's condition has come true, or the reader passes over it. */
+  /** The task's condition is met, or the student skipped the task. */
   | { readonly kind: 'done' }
   | { readonly kind: 'goTo'; readonly step: number };
 
-/** Where the run has to stand, how it comes there, and beyond which place nobody may look. */
+/** Where the run must go, how it gets there, and how far ahead the student may look. */
 export interface PlaybackTarget {
   readonly run: string;
-  /** Null: wherever it is. */
+  /** The destination, or null to stay at the current moment. */
   readonly to: RunMarker | null;
-  /** `closely`: what comes there is what was asked, and is looked at whatever it is. */
+  /** `closely` plays to the deciding event of a question, and shows that event even if it is a routine one. */
   readonly mode: 'play' | 'closely' | 'slow' | 'jump';
-  /** From where, when it is not from the present. */
+  /** The starting point, or null to start at the current moment. */
   readonly from: RunMarker | null;
-  /** Null: everything may be looked at. */
+  /** The last point that the student may see, or null if there is no limit. */
   readonly limit: RunMarker | null;
 }
 
-/** Somewhere that is no step is the nearest that is one. */
+/** Starts the lesson at `step`, which is clamped to the range of its steps. */
 export function startLesson(lesson: Lesson, step = 0): LessonPosition {
   return enterStep(Math.max(0, Math.min(Math.floor(step), lesson.steps.length - 1)), true);
 }
@@ -68,23 +71,23 @@ const enterStep = (step: number, jumped: boolean): LessonPosition => ({
   observed: [],
 });
 
-/** What has no meaning where the reader stands changes nothing. */
-export function reduceLesson(lesson: Lesson, standing: LessonPosition, happening: LessonEvent): LessonPosition {
-  const step = lesson.steps[standing.step]!;
-  switch (happening.kind) {
+/** Ignores an event that doesn't apply in the current phase. */
+export function reduceLesson(lesson: Lesson, position: LessonPosition, event: LessonEvent): LessonPosition {
+  const step = lesson.steps[position.step]!;
+  switch (event.kind) {
     case 'arrived':
-      return { ...standing, phase: afterArriving(step, standing) };
+      return { ...position, phase: afterArriving(step, position) };
     case 'continue':
-      return continueLesson(lesson, standing);
+      return continueLesson(lesson, position);
     case 'lock':
-      if (standing.phase !== 'asking') return standing;
-      return { ...standing, phase: step.question?.ungraded ? 'ended' : 'watching', answer: happening.answer };
+      if (position.phase !== 'asking') return position;
+      return { ...position, phase: step.question?.ungraded ? 'ended' : 'watching', answer: event.answer };
     case 'observe':
-      return observe(step, standing, happening.option);
+      return observe(step, position, event.option);
     case 'done':
-      return standing.phase === 'doing' ? { ...standing, phase: 'reading' } : standing;
+      return position.phase === 'doing' ? { ...position, phase: 'reading' } : position;
     case 'goTo':
-      return startLesson(lesson, happening.step);
+      return startLesson(lesson, event.step);
   }
 }
 
@@ -94,7 +97,8 @@ function afterArriving(step: LessonStep, { phase, answer }: LessonPosition): Les
     case 'going':
       return question !== undefined ? 'asking' : task !== undefined ? 'doing' : 'reading';
     case 'watching':
-      // Whoever was right has seen what he expected. In a class somebody else was not.
+      // A student who was right has seen the expected outcome. A class poll has no grade, because some students were
+      // wrong.
       return question!.observation === null || gradeAnswer(step, answer)?.right ? 'explaining' : 'observing';
     case 'replaying':
       return 'observing';
@@ -103,26 +107,26 @@ function afterArriving(step: LessonStep, { phase, answer }: LessonPosition): Les
   }
 }
 
-function continueLesson({ steps }: Lesson, standing: LessonPosition): LessonPosition {
-  if (standing.phase !== 'reading' && standing.phase !== 'explaining') return standing;
-  if (standing.step === steps.length - 1) return { ...standing, phase: 'ended' };
-  return enterStep(standing.step + 1, false);
+function continueLesson({ steps }: Lesson, position: LessonPosition): LessonPosition {
+  if (position.phase !== 'reading' && position.phase !== 'explaining') return position;
+  if (position.step === steps.length - 1) return { ...position, phase: 'ended' };
+  return enterStep(position.step + 1, false);
 }
 
-/** A wrong look brings a replay, and a second one the explanation: nobody is kept from it for ever. */
-function observe({ question }: LessonStep, standing: LessonPosition, option: number): LessonPosition {
+/** The first wrong observation starts a replay. The second leads to the explanation, so that no student gets stuck. */
+function observe({ question }: LessonStep, position: LessonPosition, option: number): LessonPosition {
   const chosen = question?.observation?.answers[option];
-  if (standing.phase !== 'observing' || chosen === undefined) return standing;
-  const observed = [...standing.observed, option];
-  return { ...standing, phase: chosen.right || observed.length === 2 ? 'explaining' : 'replaying', observed };
+  if (position.phase !== 'observing' || chosen === undefined) return position;
+  const observed = [...position.observed, option];
+  return { ...position, phase: chosen.right || observed.length === 2 ? 'explaining' : 'replaying', observed };
 }
 
-/** The name of the run in which a step takes place. */
+/** Returns the name of the run that a step uses. */
 export function runNameOfStep({ steps, runs }: Lesson, step: number): string {
   return steps.slice(0, step + 1).findLast(({ run }) => run !== undefined)?.run ?? Object.keys(runs)[0]!;
 }
 
-/** Where the run stands when a step begins: its own place, or where the step before it ended. */
+/** Returns the marker where a step starts: its own marker, or the one where the previous step ended. */
 export function markerOfStep(lesson: Lesson, step: number): RunMarker {
   const { at } = lesson.steps[step]!;
   if (at !== undefined) return at;
@@ -130,17 +134,17 @@ export function markerOfStep(lesson: Lesson, step: number): RunMarker {
   return lesson.steps[step - 1]!.question?.until ?? markerOfStep(lesson, step - 1);
 }
 
-export function playbackTargetFor(lesson: Lesson, standing: LessonPosition): PlaybackTarget {
-  const { step, phase, jumped } = standing;
+export function playbackTargetFor(lesson: Lesson, position: LessonPosition): PlaybackTarget {
+  const { step, phase, jumped } = position;
   const { at, jump = false, question } = lesson.steps[step]!;
   const run = runNameOfStep(lesson, step);
-  const here = markerOfStep(lesson, step);
+  const stepStart = markerOfStep(lesson, step);
   switch (phase) {
     case 'going': {
-      const enters = step === 0 || runNameOfStep(lesson, step - 1) !== run;
-      const stays = at === undefined && !jumped && !enters;
-      const how = jumped || jump || at === undefined ? 'jump' : 'play';
-      return { run, to: stays ? null : here, mode: how, from: null, limit: playbackLimit(lesson, step) };
+      const entersNewRun = step === 0 || runNameOfStep(lesson, step - 1) !== run;
+      const stays = at === undefined && !jumped && !entersNewRun;
+      const mode = jumped || jump || at === undefined ? 'jump' : 'play';
+      return { run, to: stays ? null : stepStart, mode, from: null, limit: playbackLimit(lesson, step) };
     }
     case 'watching':
     case 'replaying':
@@ -148,7 +152,7 @@ export function playbackTargetFor(lesson: Lesson, standing: LessonPosition): Pla
         run,
         to: question!.until,
         mode: phase === 'watching' ? 'closely' : 'slow',
-        from: here,
+        from: stepStart,
         limit: question!.until,
       };
     case 'observing':
@@ -163,10 +167,10 @@ export function playbackTargetFor(lesson: Lesson, standing: LessonPosition): Pla
   }
 }
 
-/** Where the next question of this run is asked, from a step on: what lies beyond would give its answer away. */
+/** Returns the marker of the run's next question, searching from step `from`. Later events would reveal its answer. */
 function playbackLimit(lesson: Lesson, from: number, run = runNameOfStep(lesson, from)): RunMarker | null {
-  const asking = lesson.steps.findIndex(
+  const questionStep = lesson.steps.findIndex(
     ({ question }, i) => i >= from && question !== undefined && runNameOfStep(lesson, i) === run,
   );
-  return asking < 0 ? null : markerOfStep(lesson, asking);
+  return questionStep < 0 ? null : markerOfStep(lesson, questionStep);
 }

@@ -1,4 +1,4 @@
-/** What a class can raise its hands for: the answers by letters, the servers, or the values that are told apart. */
+/** Turns a lesson question into a list of choices that a class can vote on. */
 import type { AnswerPrompt } from './types.ts';
 import { type AnswerOption, optionText, type WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 
@@ -8,7 +8,7 @@ export function chosenText(prompt: AnswerPrompt, option: number): string {
   return chosen === undefined ? '' : optionText(chosen);
 }
 
-/** Empty where a list of the answers would give the right one away, as for entries. */
+/** Returns no choices if listing them would reveal the correct answer, as it would for log entries. */
 export function pollChoicesFor(prompt: AnswerPrompt, size: number): readonly AnswerOption[] {
   switch (prompt.kind) {
     case 'choice':
@@ -50,15 +50,18 @@ const feedbackFor = <Answer>(
   given: Answer,
 ): WrongAnswerFeedback => wrong.find(({ answer }) => answer === given) ?? otherwise;
 
-/** As many as there are servers, so that being listed says nothing of a number; and those that are told apart. */
+/**
+ * Includes every number from 1 to the cluster size, so that the list doesn't hint at the answer, and all anticipated
+ * answers.
+ */
 function numbersOf({ right, wrong = [] }: Extract<AnswerPrompt, { kind: 'number' }>, size: number): readonly number[] {
   const all = new Set([...servers(size), right, ...wrong.map(({ answer }) => answer)]);
   return [...all].sort((a, b) => a - b);
 }
 
-/** Whose message, where all that come into question go to the same server; of a client's there is one. */
+/** Returns the possible senders if all correct messages go from a server to the same recipient, and otherwise none. */
 function sendersOf(right: Extract<AnswerPrompt, { kind: 'message' }>['right'], size: number): readonly number[] {
   const to = right[0]?.to;
-  const isTold = right.every((message) => message.to === to && message.from > 0);
-  return isTold ? servers(size).filter((id) => id !== to) : [];
+  const isIdentifiedBySender = right.every((message) => message.to === to && message.from > 0);
+  return isIdentifiedBySender ? servers(size).filter((id) => id !== to) : [];
 }

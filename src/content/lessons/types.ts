@@ -1,7 +1,7 @@
 /**
- * What a lesson is: data. It leads through the runs of one or more scenarios and stops before what matters: the reader
- * predicts, watches, says what was seen, and only then is told (docs: README). Times and moments are never written here:
- * a marker is the label of a step of the scenario.
+ * A lesson is data. It steps through the runs of one or more scenarios and stops before each important event. The
+ * student predicts the outcome, watches it, and only then gets the explanation. A lesson refers to points in a run by
+ * the labels of scenario steps, never by times.
  */
 import type { MultipleChoiceQuestion, WrongAnswerFeedback } from '../../formats/multiple-choice.ts';
 import type { ClaimId } from '../../model-checker/claims/index.ts';
@@ -11,7 +11,7 @@ import type { CommandArgs, OptionId, Run, SettingId } from '../../sim/index.ts';
 import type { ConditionName } from '../../sim/conditions/index.ts';
 import type { MessageRef } from '../../formats/scenario/index.ts';
 
-/** Parts of the syllabus, in teaching order. */
+/** The topics of the syllabus, in teaching order. */
 export type SyllabusPartId =
   | 'first-steps'
   | 'elections'
@@ -27,72 +27,74 @@ export type SyllabusPartId =
 export interface SyllabusPart {
   readonly id: SyllabusPartId;
   readonly title: string;
-  /** What it is about, in one sentence. */
+  /** The learning goal of the topic, in one sentence. */
   readonly goal: string;
 }
 
 export interface Lesson {
-  /** Stands in links for ever: lower case, digits and hyphens. */
+  /** Lowercase letters, digits and hyphens. The id appears in links, so it must never change. */
   readonly id: string;
   readonly part: SyllabusPartId;
   readonly title: string;
-  /** What the reader will be able to tell. */
+  /** The learning goal of the lesson. */
   readonly goal: string;
   /** A common false belief, as a clause or a sentence. It is shown under "Common misconception". */
   readonly misconception: string;
-  /** 2 to 8. */
+  /** The estimated duration, from 2 to 8 minutes. */
   readonly minutes: number;
   readonly sections: readonly string[];
-  /** For whoever teaches it. */
+  /** Notes for the teacher. */
   readonly teacher: string;
-  /** By names of this lesson's own; the first is where it begins. */
+  /** The lesson's runs, by names that are local to the lesson. The lesson starts in the first run. */
   readonly runs: Readonly<Record<string, LessonRunSource | InlineLessonRun>>;
   readonly steps: readonly LessonStep[];
-  /** Ids of the quiz items that it answers; they are asked at its end, and again two lessons later. */
+  /** The ids of the quiz items that the lesson covers. They are asked at its end, and again two lessons later. */
   readonly quiz: readonly string[];
 }
 
 /** A scenario of the library, or the text of a scenario file that only this lesson needs. */
 export type LessonRunSource = { readonly scenario: string } | { readonly text: string };
 
-/** A run as it is, and the moments that steps may name. */
+/** A run that is given directly instead of as a scenario, with the markers that steps can refer to. */
 export interface InlineLessonRun {
   readonly title: string;
   readonly run: Run;
   readonly markers: Readonly<Record<RunMarker, Moment>>;
 }
 
-/** The label of a step of the scenario, just after it was done; or `start` or `end`. */
+/** A point in a run: `start`, `end`, or the label of a scenario step, which means just after that step. */
 export type RunMarker = string;
 
 export interface LessonStep {
-  /** Within the lesson; stands in links for ever. */
+  /** Unique within the lesson. The id appears in links, so it must never change. */
   readonly id: string;
-  /** Servers (S3), terms (term 4) and rules (RV-3) are drawn as such. */
+  /** Mentions of servers (S3), terms (term 4) and rules (RV-3) get special formatting. */
   readonly text: string;
-  /** Which of the lesson's runs; without it that of the step before. */
+  /** A key of the lesson's `runs`. The default is the run of the previous step. */
   readonly run?: string;
-  /** The run plays to there and waits. Without it, it stays where it is. */
+  /** The run plays to this marker and pauses. By default, the run stays where it is. */
   readonly at?: RunMarker;
-  /** Cut: it stands there at once, where the way is long and says nothing new. */
+  /** Jumps to `at` instead of playing there, to skip a long and uninteresting part of the run. */
   readonly jump?: boolean;
-  /** What to look at. */
   readonly highlight?: readonly LessonHighlight[];
-  /** How it is best seen; without it as the step before, at first `timeline`. */
+  /** The view to show. The default is the previous step's view, or `timeline` in the first step. */
   readonly shows?: LessonView;
-  /** What is asked before the run goes on. */
+  /** A prediction that the student must make before the run continues. */
   readonly question?: LessonQuestion;
-  /** What the reader does with his own hands, in a run that is his. */
+  /** A task that the student carries out by controlling the run. */
   readonly task?: LessonTask;
-  /** Shows two futures side by side: the run, and the same with its broken rule on, or with this option on. */
+  /** Shows the run side by side with a replay that has the disabled rule, or this option, turned on. */
   readonly compare?: 'rule' | OptionId;
-  /** Once its task is done: the whole story of what happened last, as Why? tells it. */
+  /** Whether to show the Why? explanation of the latest event once the task is done. */
   readonly why?: boolean;
-  /** A page of its own that goes further: a button of the step opens it. */
+  /** A related page, which the step links to with a button. */
   readonly page?: 'experiment';
-  /** For the lecturer's own window. */
+  /** Notes that appear only in the presenter's notes window. */
   readonly speakerNotes?: string;
-  /** What its words say of all runs of Raft; none where "always" and "never" are meant of this run. */
+  /**
+   * The model checker claims that back the step's general statements. The list is empty if words such as "always" refer
+   * only to this run.
+   */
   readonly claims?: readonly ClaimId[];
 }
 
@@ -100,7 +102,7 @@ export type LessonView = 'timeline' | 'spaceTime' | 'logs';
 
 export type LessonHighlight =
   | { readonly kind: 'server'; readonly server: ServerId }
-  /** Of the messages in flight. */
+  /** The message must be in flight. */
   | { readonly kind: 'message'; readonly message: MessageRef }
   | { readonly kind: 'entry'; readonly server: ServerId; readonly index: Index }
   | { readonly kind: 'log'; readonly server: ServerId };
@@ -109,59 +111,62 @@ export interface LessonQuestion {
   readonly text: string;
   readonly prompt: AnswerPrompt;
   readonly hint?: string;
-  /** Once the answer is locked in, the run goes on up to and with this: the decisive event. */
+  /** The marker of the deciding event. After the answer is submitted, the run plays up to and including this event. */
   readonly until: RunMarker;
   /**
-   * What did you see? Asked after a wrong answer, and of a class, before anything is explained; a wrong look brings a
-   * slow replay. Null only where the question is a scenario's own.
+   * The "What did you see?" question. It comes before the explanation, after a wrong answer or a class poll, and a
+   * wrong observation starts a slow replay. It is null only for a question that comes from a scenario.
    */
   readonly observation: MultipleChoiceQuestion | null;
   /** The author withheld the solution, so the question ends as soon as it is answered. */
   readonly ungraded?: true;
-  /** Why the right answer is right. */
+  /** The explanation of the correct answer. */
   readonly because: string;
-  /** The event that proves it: the last one at this marker; without it that of `until`. */
+  /** The marker of the event that proves the answer. The default is `until`. */
   readonly proof?: RunMarker;
 }
 
-/** How it is answered: on the picture where that is possible. */
+/** How the student answers a question. Where possible, the student clicks in the visualization. */
 export type AnswerPrompt =
-  /** Two to four options. Each wrong one names its misconception; the question explains the right one. */
+  /**
+   * Two to four options. Each wrong option names its misconception, and the question's `because` explains the correct
+   * one.
+   */
   | ({ readonly kind: 'choice' } & Pick<MultipleChoiceQuestion, 'answers'>)
-  /** Click the servers: all of `right`, and no other. */
+  /** The student selects exactly the servers in `right`. */
   | ({ readonly kind: 'server'; readonly right: readonly ServerId[] } & WrongAnswers<ServerId | readonly ServerId[]>)
-  /** Click a message in flight; any of `right` will do. */
+  /** The student clicks a message in flight. Any message in `right` is correct. */
   | { readonly kind: 'message'; readonly right: readonly MessageRef[]; readonly otherwise: WrongAnswerFeedback }
-  /** Click an entry of a log; any of `right` will do. */
+  /** The student clicks a log entry. Any entry in `right` is correct. */
   | {
       readonly kind: 'entry';
       readonly right: readonly { readonly server: ServerId; readonly index: Index }[];
       readonly otherwise: WrongAnswerFeedback;
     }
-  /** Write the terms that a server's log will have, such as 1 1 4. */
+  /** The student types the terms that a server's log will have, such as 1 1 4. */
   | ({ readonly kind: 'log'; readonly server: ServerId; readonly right: string } & WrongAnswers<string>)
   | ({ readonly kind: 'number'; readonly right: number; readonly unit: string } & WrongAnswers<number>);
 
-/** What wrong answers say of whoever gives them; `otherwise` for those that are not foreseen. */
+/** The feedback for specific wrong answers. Any other wrong answer gets `otherwise`. */
 interface WrongAnswers<Answer> {
   readonly wrong?: readonly ({ readonly answer: Answer } & WrongAnswerFeedback)[];
   readonly otherwise: WrongAnswerFeedback;
 }
 
 export interface LessonTask {
-  /** "Double-click S1." */
+  /** Such as "Double-click S1." */
   readonly instruction: string;
-  /** It is done when this holds, of `sim/conditions`, looked at since the step began. */
+  /** The condition from `sim/conditions` that completes the task. It is checked from the start of the step. */
   readonly until: { readonly condition: ConditionName; readonly args: CommandArgs };
-  /** After some time without it. */
+  /** The hint appears if the task is still not done after a while. */
   readonly hint: string;
-  /** Told once it is done: why that happened. */
+  /** The explanation that appears once the task is done. */
   readonly because?: string;
   /** The network settings that the task needs, shown below it. */
   readonly settings?: readonly SettingId[];
 }
 
-/** What was answered; by the whole class: no single answer. */
+/** A student's answer, or the result of a class poll. */
 export type LessonAnswer =
   | { readonly kind: 'choice'; readonly option: number }
   | { readonly kind: 'server'; readonly servers: readonly ServerId[] }
@@ -169,10 +174,10 @@ export type LessonAnswer =
   | { readonly kind: 'entry'; readonly server: ServerId; readonly index: Index }
   | { readonly kind: 'log'; readonly log: string }
   | { readonly kind: 'number'; readonly number: number }
-  /** Hands counted for each option, in their order; the class is told what is right like anybody else. */
+  /** The number of votes for each option in a class poll, in the order of the options. A poll is not graded. */
   | { readonly kind: 'hands'; readonly hands: readonly number[] };
 
-/** Lessons in an order for an occasion: "A class of 50 minutes". */
+/** A lesson plan: an ordered list of lessons for a purpose, such as a 50-minute class. */
 export interface Playlist {
   readonly id: string;
   readonly title: string;

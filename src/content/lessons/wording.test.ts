@@ -42,7 +42,8 @@ test('every lesson that a step names in quotes exists', () => {
   for (const reference of named) expect(LESSONS.map(({ title }) => `lesson “${title}”`)).toContain(reference);
 });
 
-// An entry is committed once it is replicated (§5.3). A server learns that later, and advances its commitIndex.
+// An entry is committed once the leader that created it has replicated it on a majority (§5.3). A server learns that
+// later, and advances its commitIndex.
 test('no text says that a server commits an entry', () => {
   const scenarios = SCENARIO_LIBRARY.map(({ text }): unknown => JSON.parse(text));
   const sentences = sentencesIn([LESSONS, tour, QUIZ, PROOF_CAPTIONS, GLOSSARY, scenarios]);

@@ -1,4 +1,4 @@
-/** All quiz items, part by part. */
+/** All quiz items, ordered by topic. */
 import type { QuizItem } from './types.ts';
 import { availability } from './availability.ts';
 import { elections } from './elections.ts';

@@ -1,27 +1,27 @@
 /**
- * Which questions are due to be asked again: what was learnt lasts when it is asked for later, in another guise. An item
- * is met with the end of a lesson that names it, comes back two lessons later, and once more where most people get it
- * wrong. A wrong answer brings it back after one lesson, and does not count.
+ * Schedules quiz items for review, because recalling a fact later and in a different form helps students retain it. An
+ * item is first due at the end of a lesson that lists it. It returns two lessons later, and a hard item returns once
+ * more. A wrong answer doesn't count, and brings the item back after one lesson.
  */
 import type { Lesson } from '../lessons/types.ts';
 import type { MultipleChoiceQuestion } from '../../formats/multiple-choice.ts';
 import type { QuizItem } from './types.ts';
 
-/** A quiz item in the guise in which it is due. */
+/** A quiz item that is due, with the variant to ask. */
 export interface DueQuizItem {
   readonly item: QuizItem;
-  /** From 0. */
+  /** The index in `item.variants`. */
   readonly form: number;
   readonly asked: MultipleChoiceQuestion;
 }
 
-/** "q07/2": the item and its form, from 1. */
-export const quizVariantKey = (item: string, form: number): string => `${item}/${form + 1}`;
+/** Returns the key under which an answer is stored, such as "q07/2". The key counts variants from 1. */
+export const quizVariantKey = (item: string, variantIndex: number): string => `${item}/${variantIndex + 1}`;
 
 interface AnswerHistory {
-  /** Ids of lessons that were gone through to their end. */
+  /** The ids of the completed lessons. */
   readonly done: readonly string[];
-  /** In the order in which they were given; `question` is "lesson/step" or as `quizVariantKey` has it. */
+  /** All answers, oldest first. `question` is either "lesson/step" or a `quizVariantKey`. */
   readonly answers: readonly { readonly question: string; readonly right: boolean }[];
 }
 
@@ -31,22 +31,22 @@ const LESSONS_AFTER_WRONG = 1;
 export function dueQuizItems(
   items: readonly QuizItem[],
   lessons: readonly Lesson[],
-  known: AnswerHistory,
+  history: AnswerHistory,
 ): readonly DueQuizItem[] {
-  const met = new Set(lessons.filter(({ id }) => known.done.includes(id)).flatMap(({ quiz }) => quiz));
-  return items.flatMap((item) => (met.has(item.id) ? dueVariant(item, known) : []));
+  const introduced = new Set(lessons.filter(({ id }) => history.done.includes(id)).flatMap(({ quiz }) => quiz));
+  return items.flatMap((item) => (introduced.has(item.id) ? dueVariant(item, history) : []));
 }
 
 function dueVariant(item: QuizItem, { done, answers }: AnswerHistory): readonly DueQuizItem[] {
-  const mine = answers.filter(({ question }) => subject(question) === item.id);
-  if (mine.filter(({ right }) => right).length >= (item.hard ? 3 : 2)) return [];
-  const form = mine.length % item.variants.length;
-  const asked: readonly DueQuizItem[] = [{ item, form, asked: item.variants[form]! }];
-  const last = mine.at(-1);
-  if (last === undefined) return asked;
-  const since = answers.slice(answers.lastIndexOf(last) + 1).map(({ question }) => subject(question));
+  const itemAnswers = answers.filter(({ question }) => lessonOrItemId(question) === item.id);
+  if (itemAnswers.filter(({ right }) => right).length >= (item.hard ? 3 : 2)) return [];
+  const variantIndex = itemAnswers.length % item.variants.length;
+  const due: readonly DueQuizItem[] = [{ item, form: variantIndex, asked: item.variants[variantIndex]! }];
+  const last = itemAnswers.at(-1);
+  if (last === undefined) return due;
+  const since = answers.slice(answers.lastIndexOf(last) + 1).map(({ question }) => lessonOrItemId(question));
   const lessonsSince = done.filter((id) => since.includes(id)).length;
-  return lessonsSince >= (last.right ? LESSONS_BETWEEN : LESSONS_AFTER_WRONG) ? asked : [];
+  return lessonsSince >= (last.right ? LESSONS_BETWEEN : LESSONS_AFTER_WRONG) ? due : [];
 }
 
-const subject = (question: string): string => question.split('/')[0]!;
+const lessonOrItemId = (question: string): string => question.split('/')[0]!;

@@ -11,6 +11,6 @@ export interface QuizItem {
   readonly hard?: true;
   /** The moment of a run that proves the answer. */
   readonly proof: { readonly run: LessonRunSource; readonly at: RunMarker };
-  /** What its text claims about all runs of Raft. */
+  /** The model checker claims that back the item's general statements. */
   readonly claims?: readonly ClaimId[];
 }

@@ -17,36 +17,37 @@ interface File {
 }
 const fileOf = (name: string): File => JSON.parse(findLibraryScenario(name)!.text) as File;
 
-/** The scenario up to its last fault, with only these options turned on. */
-function brokenWorld(name: string, on: readonly OptionId[], seed: number): World {
+/** Returns the world just after the scenario's last link failure, with only these options turned on. */
+function worldAfterFaults(name: string, enabled: readonly OptionId[], seed: number): World {
   const { cluster, steps } = fileOf(name);
   const fault = steps.findLastIndex((step) => step.do === 'cut' || step.do === 'cutOneWay');
-  const bare = steps.slice(0, fault + 1).map(({ expect: _, ask: __, ...step }) => step);
+  const stepsWithoutChecks = steps.slice(0, fault + 1).map(({ expect: _, ask: __, ...step }) => step);
   const options = { preVote: false, checkQuorum: false, stickiness: false, noop: true };
-  const switches = { ...options, ...Object.fromEntries(on.map((id) => [id, true])) };
-  const { result } = play({ ...cluster, ...switches, seed }, bare);
+  const switches = { ...options, ...Object.fromEntries(enabled.map((id) => [id, true])) };
+  const { result } = play({ ...cluster, ...switches, seed }, stepsWithoutChecks);
   expect(result.failures).toEqual([]);
   const world = createWorld(result.run);
   advanceTo(world, result.end.now);
   return world;
 }
 
-/** The terms that have a leader at some time in the next `seconds`, while a client writes now and then. */
-function termsLed(world: World, seconds: number): ReadonlySet<number> {
-  const led = new Set<number>();
+/** Runs for `seconds` with periodic client writes, and returns the terms that had a leader during that time. */
+function runAndCollectLeaderTerms(world: World, seconds: number): ReadonlySet<number> {
+  const leaderTerms = new Set<number>();
   const end = world.now + seconds * SECOND;
   for (let round = 0; world.now < end; round++) {
     if (round % 50 === 0) executeCommand(world, 'write', { op: 'set', key: 'x', value: String(round), target: 0 });
     advanceTo(world, world.now + SECOND / 200);
     for (const { status, server } of world.nodes) {
-      if (status === 'up' && server.volatile.role.name === 'leader') led.add(server.persistent.currentTerm);
+      if (status === 'up' && server.volatile.role.name === 'leader') leaderTerms.add(server.persistent.currentTerm);
     }
   }
-  return led;
+  return leaderTerms;
 }
-const committed = ({ nodes }: World): number => Math.max(...nodes.map(({ server }) => server.volatile.commitIndex));
+const highestCommitIndex = ({ nodes }: World): number =>
+  Math.max(...nodes.map(({ server }) => server.volatile.commitIndex));
 
-type Fate =
+type Outcome =
   /** No more writes are committed. */
   | 'stuck'
   /** The leader keeps changing while the links are down. */
@@ -56,15 +57,15 @@ type Fate =
   /** One leader serves its clients, but healing the links causes an election. */
   | 'one more election';
 
-function fateOf(name: string, on: readonly OptionId[], seed: number): Fate {
-  const world = brokenWorld(name, on, seed);
-  termsLed(world, 5);
-  const before = committed(world);
-  const led = termsLed(world, 5);
-  if (led.size > 2) return 'restless';
-  if (committed(world) === before) return 'stuck';
+function outcomeOf(name: string, enabled: readonly OptionId[], seed: number): Outcome {
+  const world = worldAfterFaults(name, enabled, seed);
+  runAndCollectLeaderTerms(world, 5);
+  const before = highestCommitIndex(world);
+  const leaderTerms = runAndCollectLeaderTerms(world, 5);
+  if (leaderTerms.size > 2) return 'restless';
+  if (highestCommitIndex(world) === before) return 'stuck';
   executeCommand(world, 'healAll', {});
-  return termsLed(world, 3).size > 1 ? 'one more election' : 'quiet';
+  return runAndCollectLeaderTerms(world, 3).size > 1 ? 'one more election' : 'quiet';
 }
 
 describe.each([
@@ -109,19 +110,19 @@ describe.each([
     },
   },
 ])('$name', ({ name, fates }) => {
-  test.each(Object.entries(fates))('with %s: %s', (on, fate) => {
-    const options = on === 'nothing' ? [] : (on.split(' ') as OptionId[]);
-    expect(SEEDS.map((seed) => fateOf(name, options, seed))).toEqual(SEEDS.map(() => fate));
+  test.each(Object.entries(fates))('with %s: %s', (enabled, outcome) => {
+    const options = enabled === 'nothing' ? [] : (enabled.split(' ') as OptionId[]);
+    expect(SEEDS.map((seed) => outcomeOf(name, options, seed))).toEqual(SEEDS.map(() => outcome));
   });
 });
 
-/** The expectations that fail when these rules are turned off. */
+/** Returns the expectations that fail when these rules are turned off. */
 function failuresWithout(name: string, unsafe: readonly MutantId[]): readonly ScenarioFailure[] {
   const file = fileOf(name);
   return runScenario(scenarioOf(JSON.stringify({ ...file, cluster: { ...file.cluster, unsafe } }))).failures;
 }
 
-const TELLING: readonly (readonly [MutantId, string])[] = [
+const DETECTING_SCENARIOS: readonly (readonly [MutantId, string])[] = [
   ['installsOlder', 'late-snapshot'],
   ['dropsLogForSnapshot', 'snapshot-keeps-suffix'],
   ['refusesBelowSnapshot', 'own-snapshots'],
@@ -130,7 +131,7 @@ const TELLING: readonly (readonly [MutantId, string])[] = [
   ['leadsUnheard', 'prevote-check-quorum'],
 ];
 
-test.each(TELLING)('with the broken rule %s, %s fails', (rule, name) => {
+test.each(DETECTING_SCENARIOS)('with the broken rule %s, %s fails', (rule, name) => {
   expect(failuresWithout(name, [])).toEqual([]);
   expect(failuresWithout(name, [rule])).not.toEqual([]);
 });
@@ -141,6 +142,8 @@ test('the transfer target is ignored only with the broken rule', () => {
 });
 
 test('every rule beyond Figure 2 that can be broken has a scenario', () => {
-  const beyond = MUTANT_IDS.filter((id) => /^(SN|PV|CQ|LT)-/.test(MUTANT_RULES[id]));
-  expect([...TELLING.map(([rule]) => rule), 'ignoresSuccessor'].sort()).toEqual([...beyond].sort());
+  const extensionMutants = MUTANT_IDS.filter((id) => /^(SN|PV|CQ|LT)-/.test(MUTANT_RULES[id]));
+  expect([...DETECTING_SCENARIOS.map(([rule]) => rule), 'ignoresSuccessor'].sort()).toEqual(
+    [...extensionMutants].sort(),
+  );
 });

@@ -1,4 +1,6 @@
-/** What the scenarios about clients say of causes and cures: the same commands again, with one thing changed. */
+/**
+ * Checks the causes and fixes that the client scenarios describe, by replaying their commands with one option changed.
+ */
 import { expect, test } from 'vitest';
 import { checkHistory } from '../../linearizability/index.ts';
 import type { CLIENT_MUTANTS } from '../../raft/mutants/clients.ts';
@@ -14,11 +16,14 @@ import type { ScenarioResult } from '../../formats/scenario/types.ts';
 import { MS } from '../../sim/util/time.ts';
 import { findLibraryScenario } from './index.ts';
 
-const played = (name: string): ScenarioResult => runScenario(scenarioOf(findLibraryScenario(name)!.text));
+const playByName = (name: string): ScenarioResult => runScenario(scenarioOf(findLibraryScenario(name)!.text));
 
-/** What is wrong with the answers, and the last of them: to say nothing at all would be linearizable too. */
+/**
+ * Returns the linearizability verdict and the last result. The result matters because never responding is linearizable
+ * too.
+ */
 function outcomeOf(name: string, changed: Partial<Run['options']> = {}): [verdict: string, last: string] {
-  const { run, end } = played(name);
+  const { run, end } = playByName(name);
   const history = createHistory({ ...run, options: { ...run.options, ...changed } });
   advance(history, end.now + 2000 * MS);
   const { operations, recorded } = clientHistory(history.world);
@@ -27,40 +32,47 @@ function outcomeOf(name: string, changed: Partial<Run['options']> = {}): [verdic
 }
 
 function worldAt(name: string, label: string): World {
-  const { run, markers } = played(name);
+  const { run, markers } = playByName(name);
   const history = createHistory(run);
   advance(history, markers[label]!.now, { maxEvents: markers[label]!.events });
   return history.world;
 }
 
-const CAUGHT: Record<keyof typeof CLIENT_MUTANTS, { name: string; anomaly: string; wrong: string; right: string }> = {
-  readsUnconfirmed: { name: 'read-unconfirmed', anomaly: 'staleRead', wrong: '1', right: '2' },
-  readsBeforeCommit: { name: 'new-leader-reads-early', anomaly: 'staleRead', wrong: '1', right: '2' },
-  leasesWithoutLoyalty: { name: 'lease-without-loyalty', anomaly: 'staleRead', wrong: '1', right: '2' },
-  // With the rule S3 is not elected, so x=2 is still under way when C1 reads.
-  votesAfterRestart: { name: 'lease-restarted-voter', anomaly: 'staleRead', wrong: '1', right: '1' },
-  executesRepeats: { name: 'sessions-ignored', anomaly: 'executedTwice', wrong: '2', right: '1' },
-};
+const ANOMALIES: Record<keyof typeof CLIENT_MUTANTS, { name: string; anomaly: string; wrong: string; right: string }> =
+  {
+    readsUnconfirmed: { name: 'read-unconfirmed', anomaly: 'staleRead', wrong: '1', right: '2' },
+    readsBeforeCommit: { name: 'new-leader-reads-early', anomaly: 'staleRead', wrong: '1', right: '2' },
+    leasesWithoutLoyalty: { name: 'lease-without-loyalty', anomaly: 'staleRead', wrong: '1', right: '2' },
+    // With the rule on, S3 is not elected, so the write x=2 is still pending when C1 reads.
+    votesAfterRestart: { name: 'lease-restarted-voter', anomaly: 'staleRead', wrong: '1', right: '1' },
+    executesRepeats: { name: 'sessions-ignored', anomaly: 'executedTwice', wrong: '2', right: '1' },
+  };
 
-test.each(Object.entries(CAUGHT))('a client notices %s, and nothing with the rule on', (rule, caught) => {
-  expect(played(caught.name).run.options.unsafe).toEqual([rule]);
-  expect(outcomeOf(caught.name)).toEqual([caught.anomaly, caught.wrong]);
-  expect(outcomeOf(caught.name, { unsafe: [] })).toEqual(['linearizable', caught.right]);
-});
+test.each(Object.entries(ANOMALIES))(
+  'the broken rule %s causes a client anomaly, which disappears with the rule on',
+  (rule, expected) => {
+    expect(playByName(expected.name).run.options.unsafe).toEqual([rule]);
+    expect(outcomeOf(expected.name)).toEqual([expected.anomaly, expected.wrong]);
+    expect(outcomeOf(expected.name, { unsafe: [] })).toEqual(['linearizable', expected.right]);
+  },
+);
 
-test.each(READ_MODES)('the stale read is cured by $id just if that way is called safe', ({ id, isSafe }) => {
-  expect(outcomeOf('stale-read', { reads: id, ...optionsRequiredBy(id) })).toEqual(
-    isSafe ? ['linearizable', '2'] : ['staleRead', '1'],
-  );
-});
+test.each(READ_MODES)(
+  'the read mode $id prevents the stale read if and only if it is marked as safe',
+  ({ id, isSafe }) => {
+    expect(outcomeOf('stale-read', { reads: id, ...optionsRequiredBy(id) })).toEqual(
+      isSafe ? ['linearizable', '2'] : ['staleRead', '1'],
+    );
+  },
+);
 
-test('sessions cure the retry', () => {
+test('sessions keep a retried command from being executed twice', () => {
   expect(outcomeOf('retry-twice')).toEqual(['executedTwice', '2']);
   expect(outcomeOf('retry-twice', { sessions: true })).toEqual(['linearizable', '1']);
 });
 
 test.each(['lease-slow-clock', 'lease-fast-voters', 'lease-paused', 'lease-without-loyalty', 'lease-restarted-voter'])(
-  'ReadIndex is not misled in %s',
+  'ReadIndex returns the current value in %s',
   (name) => {
     expect(outcomeOf(name, { reads: 'readIndex' })).toEqual(['linearizable', '2']);
   },
@@ -78,7 +90,7 @@ test.each([
   ['lease-fast-voters', 's2-leads', [1]],
   ['lease-without-loyalty', 's3-leads', [1]],
   ['lease-restarted-voter', 's3-leads', [1]],
-])('in %s at %s, the servers %j count on a lease', (name, label, holders) => {
+])('in %s at %s, the servers %j consider their lease valid', (name, label, holders) => {
   const world = worldAt(name, label);
   const holding = world.nodes.filter((node) => serverTime(world, node) < roundsOf(node.server).leaseUntil);
   expect(holding.map(({ id }) => id)).toEqual(holders);

@@ -1,4 +1,4 @@
-/** Figure 8 breaks the commit rule at (c), and State Machine Safety only at (d). */
+/** Figure 8 violates the commit rule in panel (c), and State Machine Safety only in panel (d). */
 import { describe, expect, test } from 'vitest';
 import { commitmentAt, mainViolation, toArray, violationSentence } from '../../sim/index.ts';
 import { findLibraryScenario } from './index.ts';
@@ -64,25 +64,25 @@ test('an entry that is committed after the election of a later leader is reporte
   );
 });
 
-describe('stateMachineSafety in a scenario file at (c)', () => {
+describe('stateMachineSafety in a scenario file, at Figure 8(c)', () => {
   const problems = (expected: object) => playTo('counted', { expect: expected }).problems;
 
-  test('covers the commit rule in a breaks list, as in released files', () => {
+  test('also matches a commit rule violation in a `breaks` list, for compatibility with older files', () => {
     expect(problems({ breaks: ['stateMachineSafety'] })).toEqual([]);
   });
 
-  test('is exact in a breaks list that also names the commit rule', () => {
+  test('matches only itself in a `breaks` list that also names the commit rule', () => {
     expect(problems({ breaks: ['commitRule', 'stateMachineSafety'] })).toEqual([
       expect.stringContaining('State Machine Safety: expected a violation, got none.'),
     ]);
   });
 
-  test('holds, while the commit rule does not', () => {
+  test('passes in a `holds` list, although the commit rule fails', () => {
     expect(problems({ holds: ['stateMachineSafety'] })).toEqual([]);
     expect(problems({ holds: ['commitRule'] })).toHaveLength(1);
   });
 
-  test('ends a wait, as in released files', () => {
+  test('ends a wait for a violation when the commit rule is violated, for compatibility with older files', () => {
     const waitFor = (property: string) =>
       playTo('counted', { when: { condition: 'violation', property, within: 10 } }).problems;
     expect(waitFor('stateMachineSafety')).toEqual([]);

@@ -1,4 +1,4 @@
-/** The library: canonical scenarios, hand-ordered: by pack, and in teaching order within it. */
+/** The scenario library, ordered by group and then in teaching order. */
 import type { LibraryScenario } from './types.ts';
 import backWithPrevote from './availability/back-with-prevote.json?raw';
 import backWithTerm17 from './availability/back-with-term-17.json?raw';

@@ -1,4 +1,6 @@
-/** The contract of the library: what is said of each scenario, and that it plays without a failure, as its golden file has it. */
+/**
+ * Checks that every library scenario has complete metadata, plays without failures, and matches its golden transcript.
+ */
 import { describe, expect, test } from 'vitest';
 import { advance, createHistory } from '../../history/index.ts';
 import { stateHash } from '../../sim/index.ts';
@@ -14,24 +16,24 @@ describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, group, text, claims })
   const scenario = scenarioOf(text);
   const { result, history } = runScenarioWithHistory(scenario);
 
-  test('every step is taken, and every expectation holds', () => {
+  test('every step runs, and every expectation holds', () => {
     expect(result.failures).toEqual([]);
     expect(scenario.expect.length).toBeGreaterThan(0);
   });
 
-  test('what it did is a run: played again, it is the same to the bit', () => {
-    const again = createHistory(result.run);
-    advance(again, result.end.now, { maxEvents: result.end.events });
-    expect([again.world.events, again.world.now]).toEqual([result.end.events, result.end.now]);
-    expect(stateHash(again.world)).toBe(stateHash(history.world));
+  test('replaying its recorded run reaches an identical state', () => {
+    const replay = createHistory(result.run);
+    advance(replay, result.end.now, { maxEvents: result.end.events });
+    expect([replay.world.events, replay.world.now]).toEqual([result.end.events, result.end.now]);
+    expect(stateHash(replay.world)).toBe(stateHash(history.world));
   });
 
-  test('golden transcript', async () => {
+  test('matches its golden transcript', async () => {
     const lines = [`${number}. ${scenario.title}`, '', transcript({ result, history }), ''];
     await expect(lines.join('\n')).toMatchFileSnapshot(`${group}/golden/${name}.txt`);
   });
 
-  test('it says all that a card and a teacher need', () => {
+  test('has complete metadata for the library and for teachers', () => {
     const { title, goal, misconception, correction, tasks, teacher, minutes, sections } = scenario;
     for (const text of [goal, correction, teacher]) expect(text).toMatch(/^[A-Z].*[.?]$/);
     expect(title).toMatch(/[^.]$/);
@@ -41,12 +43,13 @@ describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, group, text, claims })
     expect(minutes).toBeLessThanOrEqual(10);
     for (const section of sections) expect(section).toMatch(/^(diss\. )?§\d+(\.\d+)*$/);
     expect(sections.length).toBeGreaterThan(0);
-    // In a list, what follows a section of the dissertation reads as one of the dissertation too.
+    // The paper's sections go first, because a section listed after a "diss." one would look like part of the
+    // dissertation.
     expect(sections.join()).not.toMatch(/diss.*,§/);
     expect(JSON.parse(text)).toHaveProperty('$schema');
   });
 
-  test('it asks something, and every answer is given its reason', () => {
+  test('has a question, and every option has an explanation', () => {
     const questions = scenario.steps.flatMap(({ question }) => question ?? []);
     expect(questions.length).toBeGreaterThan(0);
     for (const { answers } of questions) {
@@ -56,7 +59,7 @@ describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, group, text, claims })
     }
   });
 
-  test('what it says of all runs of Raft names its claims', () => {
+  test('lists the claims behind its general statements', () => {
     if (claims === undefined) expect(generalSentences(JSON.parse(text))).toEqual([]);
   });
 
@@ -66,8 +69,8 @@ describe.each(SCENARIO_LIBRARY)('$name', ({ name, number, group, text, claims })
   });
 });
 
-describe('the list', () => {
-  test('names are for links, and no two scenarios share a name or a title', () => {
+describe('the library', () => {
+  test('names are valid in links, and names and titles are unique', () => {
     const names = SCENARIO_LIBRARY.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
     for (const name of names) expect(name).toMatch(/^[a-z]+(-[a-z0-9]+)*$/);
@@ -75,17 +78,17 @@ describe('the list', () => {
     expect(new Set(titles).size).toBe(titles.length);
   });
 
-  test('pack by pack, and no pack is empty', () => {
-    const packs = SCENARIO_LIBRARY.map(({ group }) => group);
-    expect(packs.filter((pack, i) => pack !== packs[i - 1])).toEqual(SCENARIO_GROUPS.map(({ id }) => id));
+  test('is ordered by group, and no group is empty', () => {
+    const groups = SCENARIO_LIBRARY.map(({ group }) => group);
+    expect(groups.filter((group, i) => group !== groups[i - 1])).toEqual(SCENARIO_GROUPS.map(({ id }) => id));
   });
 
-  test('01 to 31 are all there', () => {
+  test('uses every scenario number from 1 to 31', () => {
     const numbers = new Set(SCENARIO_LIBRARY.map(({ number }) => number));
     expect([...numbers].sort((a, b) => a - b)).toEqual(Array.from({ length: 31 }, (_, i) => i + 1));
   });
 
-  test('what it does not have has no name', () => {
+  test('finds a scenario by name, and returns undefined for an unknown name', () => {
     expect(findLibraryScenario('figure-8')?.number).toBe(8);
     expect(findLibraryScenario('figure-9')).toBeUndefined();
   });

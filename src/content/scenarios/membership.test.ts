@@ -60,10 +60,10 @@ test.each<readonly [name: string, rule: MutantId]>([
 
 test('every membership rule that can be broken has a scenario', () => {
   const rules = MUTANT_IDS.filter((id) => /^(MC|JC|LN)-/.test(MUTANT_RULES[id]));
-  const told = new Set(
+  const covered = new Set(
     ['figure-10', 'second-change-too-early', 'bug-of-2015', 'removed-leader-counts'].flatMap((name) =>
       rules.filter((rule) => brokenBy(name, [rule]).length > 0),
     ),
   );
-  expect([...told, 'resignsEarly', 'addsBehind'].sort()).toEqual([...rules].sort());
+  expect([...covered, 'resignsEarly', 'addsBehind'].sort()).toEqual([...rules].sort());
 });

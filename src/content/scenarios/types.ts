@@ -1,19 +1,22 @@
 import type { ClaimId } from '../../model-checker/claims/index.ts';
 
-/** What the library says of a scenario beyond its file. */
+/** A scenario file and its metadata in the library. */
 export interface LibraryScenario {
-  /** In links: `#figure-8`. */
+  /** The name in links, as in `#figure-8`. */
   readonly name: string;
-  /** As the catalogue of canonical scenarios counts them: 8 is Figure 8. Variants share it. */
+  /** The number that the UI shows, as in "Scenario 8". Variants of a scenario share a number. */
   readonly number: number;
   readonly group: ScenarioGroupId;
-  /** The file as it stands in the repository; `readScenario` reads it. */
+  /** The JSON text of the file, for `readScenario`. */
   readonly text: string;
-  /** What its words say of all runs of Raft; none where "always" and "never" are meant of this run. */
+  /**
+   * The model checker claims that back the scenario's general statements. The list is empty if words such as "always"
+   * refer only to this run.
+   */
   readonly claims?: readonly ClaimId[];
 }
 
-/** In teaching order. */
+/** The groups of the library, in teaching order. */
 export const SCENARIO_GROUPS = [
   { id: 'basics', title: 'Introduction to Raft' },
   { id: 'elections', title: 'Leader election' },

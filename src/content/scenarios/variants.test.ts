@@ -44,7 +44,7 @@ describe('membership changes', () => {
     expect(problemsAfter('three-in-a-row', 'stuck', [REMOVE_S6[0]!, { expect: outcome }])).toEqual([]);
   });
 
-  test('the removal of S6 is committed by the three live servers if MC-4 is off', () => {
+  test('the removal of S6 is committed by the three live servers if changes may overlap (MC-4 is off)', () => {
     const steps = [...REMOVE_S6, { expect: { commitIndex: { S1: 5 }, members: 'S1-S5' } }];
     expect(problemsAfter('three-in-a-row', 'stuck', steps, { unsafe: ['addsBehind', 'changesAgainAtOnce'] })).toEqual(
       [],
@@ -96,7 +96,7 @@ describe('PreVote', () => {
   });
 
   test('lets a server with a delayed pre-vote start an election that it loses', () => {
-    const rehearsal = play({ servers: 3, clock: 'manual', preVote: true, noop: false }, [
+    const played = play({ servers: 3, clock: 'manual', preVote: true, noop: false }, [
       { do: 'elect', server: 'S1', via: ['S2', 'S3'] },
       { do: 'deliverAll' },
       { do: 'silence', server: 'S2' },
@@ -112,7 +112,7 @@ describe('PreVote', () => {
       },
       { do: 'deliverAll', expect: { leader: null, role: { S1: 'follower' } } },
     ]);
-    expect(problemsOf(rehearsal)).toEqual([]);
+    expect(problemsOf(played)).toEqual([]);
   });
 });
 

@@ -1,4 +1,4 @@
-/** Words that speak of more than the run that is shown. */
+/** Words that suggest a statement about all runs, and not just about the run shown. */
 const GENERAL = /\b(always|never|at most|only|cannot|can[’']t)\b/i;
 
 /** Every sentence in a piece of data, at any depth, except for the ids of claims. */

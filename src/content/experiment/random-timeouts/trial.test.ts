@@ -7,42 +7,42 @@ import { measureTrial, buildTrialScenario, createTrialRun } from './trial.ts';
 
 const settingOf = (id: string) => TIMEOUT_RANGES.find((setting) => setting.id === id)!;
 
-/** Milliseconds; what was given up counts as longest. */
+/** Returns the median downtime in milliseconds. A trial that hit the time limit counts as infinitely long. */
 function medianOf(id: string, trials: number): number {
-  const took = Array.from({ length: trials }, (_, i) => measureTrial(settingOf(id), i + 1) ?? Infinity);
-  return took.sort((a, b) => a - b)[Math.ceil(trials / 2) - 1]! / MS;
+  const durations = Array.from({ length: trials }, (_, i) => measureTrial(settingOf(id), i + 1) ?? Infinity);
+  return durations.sort((a, b) => a - b)[Math.ceil(trials / 2) - 1]! / MS;
 }
 
 describe('elections take as long as the paper has measured (Figure 16)', () => {
-  // The whole table, 1000 trials a line, stands in the README of the room.
-  test.each(['150-175', '150-200', '150-300'])('%s ms: the median is within 10 %%', (id) => {
+  // `docs/performance.md` has the full comparison, with more trials.
+  test.each(['150-175', '150-200', '150-300'])('%s ms: the median is within 10%% of the published one', (id) => {
     const published = settingOf(id).published.find(({ share }) => share === 0.5)!.at / MS;
     const median = medianOf(id, 400);
     expect(median).toBeGreaterThan(0.9 * published);
     expect(median).toBeLessThan(1.1 * published);
   });
-  test.each(['150-151', '150-155'])('%s ms: the median is within a factor of 1.5', (id) => {
+  test.each(['150-151', '150-155'])('%s ms: the median is within a factor of 1.5 of the published one', (id) => {
     const published = settingOf(id).published.find(({ share }) => share === 0.5)!.at / MS;
     const median = medianOf(id, 200);
     expect(median).toBeGreaterThan(published / 1.5);
     expect(median).toBeLessThan(published * 1.5);
   });
-  test('150-150 ms: tens of seconds, by the imprecision of timers', () => {
+  test('150-150 ms: an election takes tens of seconds with slightly imprecise timers', () => {
     const median = medianOf('150-150', 15);
     expect(median).toBeGreaterThan(10_000);
     expect(median).toBeLessThan(100_000);
   });
-  test('150-150 ms: never, with timers that are exact', () => {
+  test('150-150 ms: no leader is elected with exact timers', () => {
     for (const seed of [1, 2, 3]) expect(measureTrial({ ...settingOf('150-150'), timerJitter: 0 }, seed)).toBeNull();
   });
 });
 
-test.each(TIMEOUT_RANGES)('the run of $id is one that can be stored', (setting) => {
+test.each(TIMEOUT_RANGES)('a trial of $id is a valid run', (setting) => {
   const run = createTrialRun(setting, 1);
   expect(parseRun(run)).toEqual({ ok: true, run });
 });
 
-test('a trial can be opened at its crash, and ends where it was measured to end', () => {
+test('a trial opens just before its crash, and lasts as long as it was measured to last', () => {
   const setting = settingOf('150-200');
   const { text, from } = buildTrialScenario(setting, 7);
   const read = readScenario(text);
@@ -58,7 +58,7 @@ test('a trial can be opened at its crash, and ends where it was measured to end'
   ]);
 });
 
-test('only those with a longer log than two others win', () => {
+test('only S4 or S5, which have the longest logs, can win', () => {
   for (let seed = 1; seed <= 30; seed++) {
     const { text } = buildTrialScenario(settingOf('150-155'), seed);
     const read = readScenario(text);

@@ -1,6 +1,7 @@
 /**
- * One trial as the paper measured it (§9.3; diss. §9.4): the leader crashes somewhere between two heartbeats, the last
- * of which has reset all timers together, and the time runs until the others have heard the new leader's first one.
+ * One trial of the paper's experiment (§9.3; diss. §9.4). A heartbeat resets all election timers together, and the
+ * leader crashes at a random time before its next heartbeat. The trial measures the time until the other servers have
+ * received the new leader's first heartbeat.
  */
 import { recordScenario, writeScenario } from '../../../formats/scenario/index.ts';
 import {
@@ -21,14 +22,15 @@ import { trialText } from './text.ts';
 
 const SERVERS = 5;
 const LEADER = 1;
-/** Half the shortest election timeout. */
+/** The heartbeat interval is half of the minimum election timeout, as in the paper. */
 const HEARTBEAT = 75 * MS;
-/** A stream that the simulator does not have: at which moment between two heartbeats the leader crashes. */
-const CRASH = 0x7fff_0000;
+/** The id of the random stream that picks the time of the crash. The simulator uses no stream with this id. */
+const CRASH_STREAM = 0x7fff_0000;
 
 /**
- * S2 to S5 outlive S1. Three votes elect, so of the four only S4 and S5 can win: whose log is shorter gets no vote from
- * them. S1's heartbeats carry no entry and fit all of these logs, so they stay as they are.
+ * The entry terms of S1 to S5. After S1 crashes, a candidate needs three of the four remaining votes, so only S4 and S5
+ * can win: they deny their votes to S2 and S3, whose logs are shorter. S1's heartbeats carry no entries and pass every
+ * consistency check, so they don't change these logs.
  */
 const LOGS: readonly (readonly number[])[] = [[1], [1], [1], [1, 1], [1, 1, 1]];
 
@@ -39,9 +41,11 @@ export function createTrialRun({ longest, timerJitter }: TimeoutRangeSetting, se
     options: {
       ...options,
       noop: false,
-      // Measured on a local network with solid-state disks: a candidate asks while its own write is under way.
+      // The paper measured a local network with SSDs. Here a candidate sends RequestVote while its own disk write is
+      // still in progress.
       writeJitter: 5 * MS,
       askWithin: 6 * MS,
+      // The settings of the simulator.
       dials: {
         ...options.dials,
         latency: 300,
@@ -58,61 +62,66 @@ export function createTrialRun({ longest, timerJitter }: TimeoutRangeSetting, se
   };
 }
 
-/** How long the cluster has no leader that all have heard; null: longer than `cap`. */
+/**
+ * Returns the time from the crash until all running servers know the new leader, or null if that exceeds the time
+ * limit.
+ */
 export function measureTrial(setting: TimeoutRangeSetting, seed: number): Micros | null {
-  const world = beforeCrash(setting, seed);
+  const world = worldBeforeCrash(setting, seed);
   const from = world.now;
   executeCommand(world, 'crash', { server: LEADER });
-  return untilHeard(world, from + setting.cap) ? world.now - from : null;
+  return runUntilLeaderIsKnown(world, from + setting.cap) ? world.now - from : null;
 }
 
-/** The same trial as the text of a scenario, which tells what is measured. */
+/** Returns the same trial as a scenario file, with notes at the start and the end of the measurement. */
 export function buildTrialScenario(setting: TimeoutRangeSetting, seed: number): TrialScenario {
-  const world = beforeCrash(setting, seed);
+  const world = worldBeforeCrash(setting, seed);
   const from = { events: world.events, now: world.now };
   executeCommand(world, 'crash', { server: LEADER });
   const crash = { at: world.now, after: world.takenNow };
-  const heard = untilHeard(world, from.now + setting.cap);
+  const hasLeader = runUntilLeaderIsKnown(world, from.now + setting.cap);
   const end = { at: world.now, after: world.takenNow };
   const notes = [
     { ...crash, note: trialText.crash },
-    { ...end, note: heard ? trialText.heard(world.now - from.now) : trialText.gaveUp(setting.cap) },
+    { ...end, note: hasLeader ? trialText.heard(world.now - from.now) : trialText.gaveUp(setting.cap) },
   ];
   const title = trialText.title(setting.label, seed);
   return { text: writeScenario(recordScenario({ run: world.run, end, title, notes })), from };
 }
 
-/** S1 leads, and all have heard from it together. */
-function beforeCrash(setting: TimeoutRangeSetting, seed: number): World {
+/**
+ * Returns the world just before the crash. S1 is the leader, and its last heartbeat went to all followers together.
+ */
+function worldBeforeCrash(setting: TimeoutRangeSetting, seed: number): World {
   const world = createWorld(createTrialRun(setting, seed), { checks: false });
   while (takeEvent(world)!.timer !== 'heartbeat');
-  advanceTo(world, world.now + scaleRandom(drawRandom(seed, CRASH, 0), HEARTBEAT - 1));
+  advanceTo(world, world.now + scaleRandom(drawRandom(seed, CRASH_STREAM, 0), HEARTBEAT - 1));
   return world;
 }
 
-/** Goes on until three servers follow one leader; false when that has not come by `cap`. */
-function untilHeard(world: World, cap: Micros): boolean {
+/** Runs until three servers follow the same leader. Returns false if that hasn't happened by `deadline`. */
+function runUntilLeaderIsKnown(world: World, deadline: Micros): boolean {
   let leader = 0;
   let term = 0;
-  let heard = 0;
+  let followers = 0;
   while (true) {
     const event = takeEvent(world)!;
-    if (world.now > cap) return false;
+    if (world.now > deadline) return false;
     if (event.after === null) continue;
-    if (startsToLead(event)) {
+    if (becomesLeader(event)) {
       leader = event.server;
       term = event.after.persistent.currentTerm;
-      heard = 0;
-    } else if (follows(event, leader, term) && ++heard === SERVERS - 2) return true;
+      followers = 0;
+    } else if (startsFollowing(event, leader, term) && ++followers === SERVERS - 2) return true;
   }
   return false;
 }
 
-const startsToLead = ({ before, after }: SimEvent): boolean =>
+const becomesLeader = ({ before, after }: SimEvent): boolean =>
   after!.volatile.role.name === 'leader' && before!.volatile.role.name !== 'leader';
 
-/** For the first time: a follower knows nobody in a new term. */
-const follows = ({ before, after }: SimEvent, leader: number, term: number): boolean =>
+/** Whether the event makes a server recognize this leader in this term for the first time. */
+const startsFollowing = ({ before, after }: SimEvent, leader: number, term: number): boolean =>
   leader !== 0 &&
   after!.volatile.leaderId === leader &&
   after!.persistent.currentTerm === term &&

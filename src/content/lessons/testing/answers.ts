@@ -1,4 +1,4 @@
-/** Answers to a question: one that is right, and all that are wrong in a way of their own. */
+/** Generates correct and wrong answers to lesson questions. */
 import type { LessonAnswer, AnswerPrompt, LessonQuestion } from '../types.ts';
 
 export function rightAnswer(prompt: AnswerPrompt): LessonAnswer {
@@ -18,25 +18,27 @@ export function rightAnswer(prompt: AnswerPrompt): LessonAnswer {
   }
 }
 
-/** `servers`: of the cluster. What is foreseen first, then one that nobody has foreseen. */
+/**
+ * Returns the wrong answers that have their own feedback, followed by some that don't. `servers` is the cluster size.
+ */
 export function wrongAnswers(prompt: AnswerPrompt, servers: number): readonly LessonAnswer[] {
   const all = Array.from({ length: servers }, (_, i) => i + 1);
   switch (prompt.kind) {
     case 'choice':
       return prompt.answers.flatMap(({ right }, option) => (right ? [] : [{ kind: 'choice', option }]));
     case 'server': {
-      const foreseen = (prompt.wrong ?? []).map(({ answer }) => [answer].flat());
-      const others = [...all.map((server) => [server]), all].filter((some) => !isSame(some, prompt.right));
-      return [...foreseen, ...others].map((some) => ({ kind: 'server', servers: some }));
+      const anticipated = (prompt.wrong ?? []).map(({ answer }) => [answer].flat());
+      const others = [...all.map((server) => [server]), all].filter((ids) => !isSameSet(ids, prompt.right));
+      return [...anticipated, ...others].map((ids) => ({ kind: 'server', servers: ids }));
     }
     case 'message':
       return all
         .map((from) => ({ type: 'AppendEntries' as const, from, to: (from % servers) + 1 }))
-        .filter((one) => !prompt.right.some((right) => right.from === one.from && right.to === one.to))
+        .filter((message) => !prompt.right.some((right) => right.from === message.from && right.to === message.to))
         .map((message) => ({ kind: 'message', message }));
     case 'entry':
       return all
-        .filter((server) => !prompt.right.some((one) => one.server === server && one.index === 1))
+        .filter((server) => !prompt.right.some((entry) => entry.server === server && entry.index === 1))
         .map((server) => ({ kind: 'entry', server, index: 1 }));
     case 'log':
       return [...(prompt.wrong ?? []).map(({ answer }) => answer), `${prompt.right} 99`].map((log) => ({
@@ -51,8 +53,8 @@ export function wrongAnswers(prompt: AnswerPrompt, servers: number): readonly Le
   }
 }
 
-const isSame = (a: readonly number[], b: readonly number[]) =>
-  a.length === b.length && a.every((one) => b.includes(one));
+const isSameSet = (a: readonly number[], b: readonly number[]) =>
+  a.length === b.length && a.every((item) => b.includes(item));
 
 export const rightObservation = ({ observation }: LessonQuestion): number =>
   observation!.answers.findIndex(({ right }) => right);

@@ -1,4 +1,4 @@
-/** The runs of a lesson, really played, and what is true at their places. */
+/** Plays the runs of a lesson, and inspects the simulator's state at their markers. */
 import { lastIndex, termAt } from '../../../raft/core/log.ts';
 import { endMoment, type Moment, worldAt } from '../../../history/index.ts';
 import { messagesInFlight, type World } from '../../../sim/index.ts';
@@ -15,7 +15,7 @@ export interface LessonRun {
   readonly problems: readonly string[];
   readonly servers: number;
   readonly markers: ReadonlyMap<RunMarker, Moment>;
-  worldAt(place: RunMarker): World;
+  worldAt(marker: RunMarker): World;
 }
 
 export function playLessonRun(source: LessonRunSource): LessonRun {
@@ -23,10 +23,10 @@ export function playLessonRun(source: LessonRunSource): LessonRun {
   if (text === undefined) throw new Error(`There is no scenario “${'scenario' in source ? source.scenario : ''}”.`);
   const read = readScenario(text);
   if (!read.ok) throw new Error(read.problems.map(({ problem }) => problem).join(' '));
-  return staged(runScenarioWithHistory(read.scenario));
+  return toLessonRun(runScenarioWithHistory(read.scenario));
 }
 
-function staged({ result, history }: ScenarioWithHistory): LessonRun {
+function toLessonRun({ result, history }: ScenarioWithHistory): LessonRun {
   const servers = history.world.nodes.length;
   const markers = new Map(Object.entries(result.markers));
   markers.set('start', { events: result.run.options.servers, now: 0 });
@@ -35,28 +35,29 @@ function staged({ result, history }: ScenarioWithHistory): LessonRun {
     problems: result.failures.map(({ problem }) => problem),
     servers,
     markers,
-    worldAt(place) {
-      const moment = markers.get(place);
-      if (moment === undefined) throw new Error(`The run has no place “${place}”: ${[...markers.keys()].join(', ')}.`);
+    worldAt(marker) {
+      const moment = markers.get(marker);
+      if (moment === undefined)
+        throw new Error(`The run has no marker “${marker}”. Its markers are: ${[...markers.keys()].join(', ')}.`);
       return worldAt(history, moment);
     },
   };
 }
 
-const known = new Map<Lesson, ReadonlyMap<string, LessonRun>>();
+const cache = new Map<Lesson, ReadonlyMap<string, LessonRun>>();
 
-/** Of each run by its name, played once. */
+/** Returns the lesson's runs by name. Each lesson is played only once. */
 export function playLessonRuns(lesson: Lesson): ReadonlyMap<string, LessonRun> {
-  const stages =
-    known.get(lesson) ??
+  const runs =
+    cache.get(lesson) ??
     new Map(
       Object.entries(lesson.runs).flatMap(([name, source]) => ('run' in source ? [] : [[name, playLessonRun(source)]])),
     );
-  known.set(lesson, stages);
-  return stages;
+  cache.set(lesson, runs);
+  return runs;
 }
 
-/** The terms of a server's log, "1 1 4"; of one that is down what its disk holds. */
+/** Returns the terms in a server's log, such as "1 1 4". For a server that is down, it reads the log on disk. */
 export function logAt(world: World, server: number): string {
   const node = world.nodes[server - 1]!;
   const log = node.status === 'down' ? node.durable.log : node.server.persistent.log;
@@ -66,15 +67,18 @@ export function logAt(world: World, server: number): string {
 export const entriesAt = (world: World, server: number): number =>
   logAt(world, server).split(' ').filter(Boolean).length;
 
-/** How many servers have an entry as far as its leader knows, the leader included. */
+/** Returns how many servers have an entry as far as the leader knows, including the leader. */
 export function countAcknowledgedCopies(world: World, leader: number, index: number): number {
   const node = world.nodes[leader - 1]!;
   const role = node.status === 'down' ? undefined : node.server.volatile.role;
-  if (role?.name !== 'leader') throw new Error(`S${leader} does not lead.`);
+  if (role?.name !== 'leader') throw new Error(`S${leader} is not a leader.`);
   return role.matchIndex.filter((match, id) => id === leader || match >= index).length;
 }
 
 export const isInFlight = (world: World, { type, from, to }: MessageRef): boolean =>
   messagesInFlight(world).some(
-    (one) => one.from === from && one.to === to && (one.body.type === type || one.body.type === `${type}Request`),
+    (message) =>
+      message.from === from &&
+      message.to === to &&
+      (message.body.type === type || message.body.type === `${type}Request`),
   );

@@ -1,71 +1,78 @@
-/** Goes through a lesson as the page does: the machine says where the run has to stand, and it really can stand there. */
+/** Steps through a lesson as the page does, and checks that the run can reach every playback target. */
 import { startLesson, reduceLesson, type LessonPosition, playbackTargetFor } from '../player.ts';
 import type { LessonAnswer, Lesson, LessonQuestion } from '../types.ts';
 import { playLessonRuns } from './lesson-runs.ts';
 
 export interface ScriptedReader {
   answer(question: LessonQuestion, servers: number): LessonAnswer;
-  /** Which of the options, the `time`th time it is asked, from 0. */
-  look(question: LessonQuestion, time: number): number;
+  /** Returns the option to choose for the observation question. `attempt` counts from 0. */
+  look(question: LessonQuestion, attempt: number): number;
 }
 
-/** Where the reader stood, one standing after the other. Throws where something is not as it has to be. */
+/**
+ * Returns every position that the student passes through. Throws if the lesson gets stuck or a playback target is
+ * invalid.
+ */
 export function playThrough(lesson: Lesson, reader: ScriptedReader): readonly LessonPosition[] {
-  const stages = playLessonRuns(lesson);
+  const runs = playLessonRuns(lesson);
   const path: LessonPosition[] = [];
-  let standing = startLesson(lesson);
-  let present = -1;
+  let position = startLesson(lesson);
+  let currentEvent = -1;
   let run = '';
-  while (standing.phase !== 'ended') {
-    path.push(standing);
-    if (path.length > 50 * lesson.steps.length) throw new Error(`${where(lesson, standing)}: it does not end.`);
-    const stand = playbackTargetFor(lesson, standing);
-    const stage = stages.get(stand.run)!;
-    const eventsAt = (place: string) => stage.worldAt(place).events;
-    const held = stand.limit === null ? Infinity : eventsAt(stand.limit);
-    const from = stand.run === run ? present : -1;
-    run = stand.run;
-    if (stand.from !== null) present = eventsAt(stand.from);
-    if (stand.to !== null) {
-      const target = eventsAt(stand.to);
-      if (stand.mode !== 'jump' && stand.from === null && target < from) {
-        throw new Error(`${where(lesson, standing)}: “${stand.to}” lies before where the run stands; it needs a jump.`);
+  while (position.phase !== 'ended') {
+    path.push(position);
+    if (path.length > 50 * lesson.steps.length)
+      throw new Error(`${describePosition(lesson, position)}: the lesson does not end.`);
+    const target = playbackTargetFor(lesson, position);
+    const lessonRun = runs.get(target.run)!;
+    const eventsAt = (marker: string) => lessonRun.worldAt(marker).events;
+    const limit = target.limit === null ? Infinity : eventsAt(target.limit);
+    const from = target.run === run ? currentEvent : -1;
+    run = target.run;
+    if (target.from !== null) currentEvent = eventsAt(target.from);
+    if (target.to !== null) {
+      const targetEvent = eventsAt(target.to);
+      if (target.mode !== 'jump' && target.from === null && targetEvent < from) {
+        throw new Error(
+          `${describePosition(lesson, position)}: “${target.to}” is before the current event, so the step needs a jump.`,
+        );
       }
-      present = target;
+      currentEvent = targetEvent;
     }
-    if (present > held)
-      throw new Error(`${where(lesson, standing)}: it stands beyond “${stand.limit}”, which is held.`);
-    const next = nextPosition(lesson, standing, reader, stage.servers);
-    if (next.phase === standing.phase && next.step === standing.step) {
-      throw new Error(`${where(lesson, standing)}: it does not go on.`);
+    if (currentEvent > limit)
+      throw new Error(`${describePosition(lesson, position)}: the run is past the playback limit “${target.limit}”.`);
+    const next = nextPosition(lesson, position, reader, lessonRun.servers);
+    if (next.phase === position.phase && next.step === position.step) {
+      throw new Error(`${describePosition(lesson, position)}: the lesson does not advance.`);
     }
-    standing = next;
+    position = next;
   }
   return path;
 }
 
-const where = ({ id, steps }: Lesson, { step, phase }: LessonPosition) => `${id}/${steps[step]!.id}, ${phase}`;
+const describePosition = ({ id, steps }: Lesson, { step, phase }: LessonPosition) =>
+  `${id}/${steps[step]!.id}, ${phase}`;
 
 function nextPosition(
   lesson: Lesson,
-  standing: LessonPosition,
+  position: LessonPosition,
   reader: ScriptedReader,
   servers: number,
 ): LessonPosition {
-  const { question } = lesson.steps[standing.step]!;
-  const { observed } = standing;
-  switch (standing.phase) {
+  const { question } = lesson.steps[position.step]!;
+  const { observed } = position;
+  switch (position.phase) {
     case 'going':
     case 'watching':
     case 'replaying':
-      return reduceLesson(lesson, standing, { kind: 'arrived' });
+      return reduceLesson(lesson, position, { kind: 'arrived' });
     case 'doing':
-      return reduceLesson(lesson, standing, { kind: 'done' });
+      return reduceLesson(lesson, position, { kind: 'done' });
     case 'asking':
-      return reduceLesson(lesson, standing, { kind: 'lock', answer: reader.answer(question!, servers) });
+      return reduceLesson(lesson, position, { kind: 'lock', answer: reader.answer(question!, servers) });
     case 'observing':
-      return reduceLesson(lesson, standing, { kind: 'observe', option: reader.look(question!, observed.length) });
+      return reduceLesson(lesson, position, { kind: 'observe', option: reader.look(question!, observed.length) });
     default:
-      return reduceLesson(lesson, standing, { kind: 'continue' });
+      return reduceLesson(lesson, position, { kind: 'continue' });
   }
 }

@@ -1,4 +1,4 @@
-/** The lessons of this part, in teaching order. */
+/** The lessons of this topic, in teaching order. */
 import type { Lesson } from '../../types.ts';
 import { backWithTerm17 } from './back-with-term-17.ts';
 import { countingLeader } from './counting-leader.ts';

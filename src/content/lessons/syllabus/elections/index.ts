@@ -1,4 +1,4 @@
-/** The lessons of this part, in teaching order. */
+/** The lessons of this topic, in teaching order. */
 import type { Lesson } from '../../types.ts';
 import { leaderIsolated } from './leader-isolated.ts';
 import { normalElection } from './normal-election.ts';

@@ -1,4 +1,4 @@
-/** The lessons of this part, in teaching order. */
+/** The lessons of this topic, in teaching order. */
 import type { Lesson } from '../../types.ts';
 import { figure7 } from './figure-7.ts';
 import { figure8 } from './figure-8.ts';

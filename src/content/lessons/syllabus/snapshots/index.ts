@@ -1,4 +1,4 @@
-/** The lessons of this part, in teaching order. */
+/** The lessons of this topic, in teaching order. */
 import type { Lesson } from '../../types.ts';
 import { entry3IsGone } from './entry-3-is-gone.ts';
 import { snapshotMeetsLog } from './snapshot-meets-log.ts';
