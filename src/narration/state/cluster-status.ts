@@ -32,7 +32,7 @@ function networkOf(view: Situation): Connectivity {
   return {
     servers: serversOf(view),
     isCut: (from, to) => cuts.has(`${from} ${to}`),
-    isEnough: (server, agreed) => hasQuorum(quorumStatusForServer(view, server, agreed)),
+    isQuorum: (server, agreed) => hasQuorum(quorumStatusForServer(view, server, agreed)),
   };
 }
 
@@ -57,7 +57,7 @@ export const hasMajority = (view: Situation): boolean => hasMajorityIn(networkOf
 
 /** Whether a server is a voter in its own configuration and reaches a majority of it that would vote for it (§5.4.1). */
 export function canWin(view: Situation, { id, lastTerm, lastIndex }: ServerView): boolean {
-  const voters = serverReachability(view, id).back.filter((other) => {
+  const voters = serverReachability(view, id).responding.filter((other) => {
     const voter = view.servers[other]!;
     return rules.upToDate(lastTerm, lastIndex, voter.lastTerm, voter.lastIndex);
   });

@@ -105,7 +105,7 @@ function overviewOf(view: ClusterView): Overview {
   const up = all.filter(({ status }) => status === 'up');
   const byTerm = (role: ServerView['role']) =>
     up.filter((server) => server.role === role).sort((a, b) => b.currentTerm - a.currentTerm || a.id - b.id);
-  const reach = ({ id }: ServerView) => quorumStatusForServer(view, id, serverReachability(view, id).back);
+  const reach = ({ id }: ServerView) => quorumStatusForServer(view, id, serverReachability(view, id).responding);
   return {
     votesAreFinal: !isRuleOff(view, 'votesTwice', 'forgetsVote', 'forgetsTerm', 'countsLateVotes'),
     all,
@@ -259,11 +259,11 @@ function isSplit(view: ClusterView, { all, highest, candidates, votesAreFinal }:
  * Explains why a server has no majority: either its messages reach too few servers, or their replies can't get back.
  */
 function explainNoMajority(view: ClusterView, { all }: Overview, server: ServerView, strings: StateMessages): RichText {
-  const { there, back } = serverReachability(view, server.id);
+  const { reached: there, responding } = serverReachability(view, server.id);
   const reached = quorumStatusForServer(view, server.id, there);
   if (!hasQuorum(reached)) return strings.reaches(server.id, reached, view.size);
   const { id, currentTerm, role, votes } = server;
-  const unheardServers = all.filter((other) => there.includes(other.id) && !back.includes(other.id));
+  const unheardServers = all.filter((other) => there.includes(other.id) && !responding.includes(other.id));
   const voted = unheardServers.every((other) => {
     return other.votedFor === id && other.currentTerm === currentTerm && votes[other.id] !== 1;
   });

@@ -36,7 +36,7 @@ function snapshot(
   { id, lastIndex, snapshotIndex = 0, sending = [] }: ServerView,
   strings: StateMessages,
 ) {
-  const reachable = serverReachability(view, id).back;
+  const reachable = serverReachability(view, id).responding;
   const behind = sending.filter(
     ({ to, last }) => reachable.includes(to) && (view.servers[to]?.lastIndex ?? last) < last,
   );
@@ -63,7 +63,7 @@ const rivalsOf = (view: ClusterView): readonly ServerView[] =>
     ({ id, status, role }) =>
       status === 'up' &&
       /andidate$/.test(role) &&
-      hasQuorum(quorumStatusForServer(view, id, serverReachability(view, id).back)),
+      hasQuorum(quorumStatusForServer(view, id, serverReachability(view, id).responding)),
   );
 
 /**
@@ -90,7 +90,7 @@ const idsOf = (servers: readonly ServerView[]): readonly ServerId[] => servers.m
  */
 function isBlocked(view: ClusterView, rival: ServerView): boolean {
   if (rival.role !== 'preCandidate' && view.network.options?.stickiness !== true) return false;
-  const reachable = serverReachability(view, rival.id).back;
+  const reachable = serverReachability(view, rival.id).responding;
   const possibleVoters = serversOf(view).filter(({ id, role, hearsLeader = false }) => {
     return rival.votes[id] === 1 || (reachable.includes(id) && role !== 'leader' && !hearsLeader);
   });

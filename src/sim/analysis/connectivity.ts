@@ -20,5 +20,5 @@ export const connectivityOf = (world: World): Connectivity => ({
     currentTerm: server.persistent.currentTerm,
   })),
   isCut: (from, to) => isCut(world, from, to),
-  isEnough: (server, agreed) => hasQuorum(quorumStatusAt(world, nodeOf(world, server), agreed)),
+  isQuorum: (server, agreed) => hasQuorum(quorumStatusAt(world, nodeOf(world, server), agreed)),
 });

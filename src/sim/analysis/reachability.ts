@@ -13,26 +13,28 @@ export interface Connectivity {
   }[];
   readonly isCut: (from: ServerId, to: ServerId) => boolean;
   /** Whether `agreed` is a quorum in the configuration that `server` uses. */
-  readonly isEnough: (server: ServerId, agreed: readonly ServerId[]) => boolean;
+  readonly isQuorum: (server: ServerId, agreed: readonly ServerId[]) => boolean;
 }
 
 /**
- * `there` lists the running servers that a server can send to, including itself. `back` lists those of them that can
+ * `reached` lists the running servers that a server can send to, including itself. `responding` lists those of them that can
  * reply.
  */
 export interface Reachability {
-  readonly there: readonly ServerId[];
-  readonly back: readonly ServerId[];
+  readonly reached: readonly ServerId[];
+  readonly responding: readonly ServerId[];
 }
 
 /** Whether any running server can exchange messages with a majority of its own configuration. */
 export const hasMajority = (network: Connectivity): boolean =>
-  network.servers.some(({ id, status }) => status === 'up' && network.isEnough(id, reachabilityOf(network, id).back));
+  network.servers.some(
+    ({ id, status }) => status === 'up' && network.isQuorum(id, reachabilityOf(network, id).responding),
+  );
 
 export function reachabilityOf({ servers, isCut }: Connectivity, id: ServerId): Reachability {
   const up = servers.filter(({ status }) => status === 'up').map((server) => server.id);
-  const there = up.filter((other) => other === id || !isCut(id, other));
-  return { there, back: there.filter((other) => other === id || !isCut(other, id)) };
+  const reached = up.filter((other) => other === id || !isCut(id, other));
+  return { reached, responding: reached.filter((other) => other === id || !isCut(other, id)) };
 }
 
 /**
@@ -45,14 +47,14 @@ export function isolationReason(
   network: Connectivity,
   leader: { readonly id: ServerId; readonly currentTerm: Term },
 ): IsolationReason {
-  const { there, back } = reachabilityOf(network, leader.id);
-  if (!network.isEnough(leader.id, there)) return 'unreached';
-  if (!network.isEnough(leader.id, back)) return 'unheard';
+  const { reached, responding } = reachabilityOf(network, leader.id);
+  if (!network.isQuorum(leader.id, reached)) return 'unreached';
+  if (!network.isQuorum(leader.id, responding)) return 'unheard';
   const isNewer = (id: ServerId) =>
     network.servers.some((server) => server.id === id && server.currentTerm > leader.currentTerm);
-  return network.isEnough(
+  return network.isQuorum(
     leader.id,
-    back.filter((id) => !isNewer(id)),
+    responding.filter((id) => !isNewer(id)),
   )
     ? ''
     : 'overtaken';

@@ -188,7 +188,9 @@ function expectVotes(absence: Of<'noLeader'>, view: PageView, world: World): voi
   expect(most).toBe(
     Math.max(
       0,
-      ...world.nodes.filter(({ status }) => status === 'up').map(({ id }) => serverReachability(view, id).back.length),
+      ...world.nodes
+        .filter(({ status }) => status === 'up')
+        .map(({ id }) => serverReachability(view, id).responding.length),
     ),
   );
   if (manual) expect(next).toBe(0);

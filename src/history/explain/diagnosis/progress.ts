@@ -242,7 +242,7 @@ export function diagnoseElection(world: World, only?: SimNode): Diagnosis {
   const stuck = leader !== null && whyLeaderIsStuck(world, leader) !== '' ? leader : null;
   const next = nextToTimeOut(world, up);
   const { agreed: running, needed, group } = clusterQuorumStatus(world, idsOf(up), world.options.rules);
-  const reachableQuorums = up.map((node) => quorumStatusAt(world, node, reachabilityOf(network, node.id).back));
+  const reachableQuorums = up.map((node) => quorumStatusAt(world, node, reachabilityOf(network, node.id).responding));
   const deadlock = findElectionDeadlock(world);
   return {
     kind: 'noLeader',
@@ -270,9 +270,9 @@ function checksQuorum({ options, unsafe }: World) {
 /** Whether a server in a newer term can respond to the leader, which makes the leader step down (TM-1). */
 function isOvertaken(world: World, leader: SimNode): boolean {
   const { currentTerm } = leader.server.persistent;
-  const { back } = reachabilityOf(connectivityOf(world), leader.id);
+  const { responding } = reachabilityOf(connectivityOf(world), leader.id);
   const isNewer = (id: ServerId) => nodeOf(world, id).server.persistent.currentTerm > currentTerm;
-  return back.some(isNewer) && !world.unsafe.includes('ignoresTermOfReplies');
+  return responding.some(isNewer) && !world.unsafe.includes('ignoresTermOfReplies');
 }
 
 /** Whether the server keeps hearing from this leader, and therefore rejects other candidates (PV-2, CQ-3). */

@@ -183,7 +183,7 @@ export function partitionSideLine(side: readonly number[], cluster: StageCluster
   if (lacking > 0) return stageText.side.needs(lacking);
   if (leader && !isOvertaken(leader, cluster)) return stageText.side.stillLeads(leader.id);
   const isAlone = ({ id }: ServerState) =>
-    lackingIn(quorumStatusForServer(cluster, id, serverReachability(cluster, id).back)) > 0;
+    lackingIn(quorumStatusForServer(cluster, id, serverReachability(cluster, id).responding)) > 0;
   if (running.every(isAlone)) return stageText.side.cannot;
   return here.agreed === here.needed && side.length > 3
     ? stageText.side.canElectIfAll(here.needed)
