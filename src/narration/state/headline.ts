@@ -259,11 +259,11 @@ function isSplit(view: ClusterView, { all, highest, candidates, votesAreFinal }:
  * Explains why a server has no majority: either its messages reach too few servers, or their replies can't get back.
  */
 function explainNoMajority(view: ClusterView, { all }: Overview, server: ServerView, strings: StateMessages): RichText {
-  const { reached: there, responding } = serverReachability(view, server.id);
-  const reached = quorumStatusForServer(view, server.id, there);
+  const { reached: reachable, responding } = serverReachability(view, server.id);
+  const reached = quorumStatusForServer(view, server.id, reachable);
   if (!hasQuorum(reached)) return strings.reaches(server.id, reached, view.size);
   const { id, currentTerm, role, votes } = server;
-  const unheardServers = all.filter((other) => there.includes(other.id) && !responding.includes(other.id));
+  const unheardServers = all.filter((other) => reachable.includes(other.id) && !responding.includes(other.id));
   const voted = unheardServers.every((other) => {
     return other.votedFor === id && other.currentTerm === currentTerm && votes[other.id] !== 1;
   });
