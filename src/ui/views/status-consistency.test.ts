@@ -1,6 +1,6 @@
 /**
- * One state has one judgement: what a label, the headline, a panel and the spoken text say of random moments is compared with
- * a plain look at the whole world.
+ * Checks that all views agree on the cluster's status. At random points in random runs, the labels, the headline, the
+ * Why? panel and the screen reader text are compared with a naive analysis of the simulator's state.
  */
 import { expect, test } from 'vitest';
 import { speakState } from '../../narration/state/spoken-state.ts';
@@ -23,7 +23,7 @@ import { cases } from '../../dev/testing/cases.ts';
 import { type PageView, pageViewOf } from '../../workers/simulation/testing/page-view.ts';
 import { serverStatusLines, partitionSideLine } from './stage/servers/status-lines.ts';
 
-type Of<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
+type DiagnosisOf<Kind extends Diagnosis['kind']> = Extract<Diagnosis, { kind: Kind }>;
 
 function expectCopies({ logs, ...view }: PageView, world: World): void {
   for (const { id, status, durable, server } of world.nodes) {
@@ -74,8 +74,8 @@ function expectSides(view: PageView, world: World): void {
   }
 }
 
-/** What a text says that a leader needs; '' where it speaks of something else. */
-function saidToNeed(text: string): string {
+/** Returns what a text says the leader needs in order to commit, or '' if the text is about something else. */
+function statedNeed(text: string): string {
   if (/needs an entry of its/.test(text)) return 'ownEntry';
   if (/awaits answers|has not heard so/.test(text)) return 'answers';
   return /entry \d+ on \d+|Entry \d+ is on|waits for entry/.test(text) ? 'copies' : '';
@@ -96,9 +96,9 @@ function expectLeaders(view: PageView, history: History): void {
     const { needs, own, copies, needed } = plainly.commitRequirement(world, leader);
     expect(/no new commits/.test(label), label).toBe(!able.includes(leader));
     if (!able.includes(leader)) continue;
-    expect(saidToNeed(label), label).toBe(needs === 'nothing' ? '' : needs);
+    expect(statedNeed(label), label).toBe(needs === 'nothing' ? '' : needs);
     if (needs === 'copies') expect(label).toBe(`entry ${own} on ${copies}, needs ${needed}`);
-    // Whose the clock is changes the words, and nothing of what they say.
+    // The manual clock changes the headline's wording, but must not change its meaning.
     for (const manual of [false, true]) expectHeadline({ ...view, manual }, world, leader, needs);
   }
 }
@@ -106,8 +106,8 @@ function expectLeaders(view: PageView, history: History): void {
 function expectHeadline(view: PageView, world: World, leader: World['nodes'][number], needs: string): void {
   const { text, support } = headlineOf(view);
   const headline = `${text}. ${support}`;
-  if (!headline.includes(`S${leader.id} leads term ${plainly.termOf(leader)}`) || saidToNeed(headline) === '') return;
-  expect(saidToNeed(headline), headline).toBe(needs);
+  if (!headline.includes(`S${leader.id} leads term ${plainly.termOf(leader)}`) || statedNeed(headline) === '') return;
+  expect(statedNeed(headline), headline).toBe(needs);
   for (const [, index, , on] of headline.matchAll(/Entry (\d+)( of term \d+)? is on (?:the disks of )?(\d+) of/g)) {
     const entry = plainly.allEntries(world, leader.server.persistent.log)[Number(index) - 1]!;
     const { agreed } = plainly.countIn(plainly.configurationAt(world, leader), plainly.serversStoring(world, entry));
@@ -115,73 +115,75 @@ function expectHeadline(view: PageView, world: World, leader: World['nodes'][num
   }
 }
 
-/** Who has what the leader has, where the headline speaks of it. */
+/** Checks the headline's claims about which followers are up to date. */
 function expectFollowers(view: PageView, world: World, leader: World['nodes'][number]): void {
   const { text, support } = headlineOf(view);
   if (text !== `S${leader.id} leads term ${plainly.termOf(leader)}`) return;
-  const stands = world.nodes.map((node) => plainly.compareWithLeader(world, leader, node));
-  if (/Everyone has/.test(support)) expect(new Set(stands)).toEqual(new Set(['stored']));
-  const said = /(S.*) (?:is (\d+) entr\w+ behind|(are behind)|(?:is|are) (still writing))/.exec(support);
-  if (said === null) return;
-  for (const [, id] of said[1]!.matchAll(/S(\d+)/g)) {
-    const stand = stands[Number(id) - 1]!;
-    if (said[4] !== undefined) expect(stand, support).toBe('writing');
-    else expect(stand, support).toMatch(said[2] === undefined ? /behind/ : `${said[2]} behind`);
+  const progress = world.nodes.map((node) => plainly.compareWithLeader(world, leader, node));
+  if (/Everyone has/.test(support)) expect(new Set(progress)).toEqual(new Set(['stored']));
+  const match = /(S.*) (?:is (\d+) entr\w+ behind|(are behind)|(?:is|are) (still writing))/.exec(support);
+  if (match === null) return;
+  for (const [, id] of match[1]!.matchAll(/S(\d+)/g)) {
+    const followerProgress = progress[Number(id) - 1]!;
+    if (match[4] !== undefined) expect(followerProgress, support).toBe('writing');
+    else expect(followerProgress, support).toMatch(match[2] === undefined ? /behind/ : `${match[2]} behind`);
   }
 }
 
-/** Why an entry is not committed, or not known to be. */
-function expectWaiting(
-  absence: Of<'notCommitted' | 'commitUnknown'>,
+/** Checks the explanation of why an entry isn't committed, or why a server doesn't know that it is. */
+function expectCommitDiagnosis(
+  diagnosisOfEntry: DiagnosisOf<'notCommitted' | 'commitUnknown'>,
   world: World,
   sent: readonly plainly.SentAppend[],
   known: ReadonlySet<string>,
 ): void {
-  const { index, term, leader: id, blocked, own, missing } = absence;
+  const { index, term, leader: id, blocked, own, missing } = diagnosisOfEntry;
   const entry = plainly.entryOf(world, index, term);
   expect([0, term]).toContain(plainly.committedAt(world, index));
   const leader = plainly.runningLeaders(world).find((node) => node.id === id);
   const holds =
     leader !== undefined && plainly.allEntries(world, leader.server.persistent.log)[index - 1]?.term === term;
-  if (absence.kind === 'notCommitted') {
+  if (diagnosisOfEntry.kind === 'notCommitted') {
     const holders = plainly.serversStoring(world, entry).length;
-    expect(absence.copies).toBe(
+    expect(diagnosisOfEntry.copies).toBe(
       plainly.countIn(plainly.clusterConfiguration(world), plainly.serversStoring(world, entry)).agreed,
     );
-    // Where nothing is under way, nothing can take it away; elsewhere it may be so.
-    const { everywhere } = absence;
+    // A message in flight could still overwrite the entry, so `everywhere` must be exact only when the cluster is idle.
+    const { everywhere } = diagnosisOfEntry;
     if (everywhere || isQuiet(world)) expect(everywhere).toBe(holders === world.nodes.length);
   }
-  if (absence.kind === 'commitUnknown') {
-    const tellers = plainly.leadersKnowingCommit(world, absence.server, index);
-    expect(blocked === '' ? tellers : []).toEqual(tellers);
-    // What is on its way arrives, whether or not it can be answered.
-    if (blocked === '') expect(plainly.isLinkOpen(world, id, absence.server)).toBe(true);
+  if (diagnosisOfEntry.kind === 'commitUnknown') {
+    const informedLeaders = plainly.leadersKnowingCommit(world, diagnosisOfEntry.server, index);
+    expect(blocked === '' ? informedLeaders : []).toEqual(informedLeaders);
+    // Only the link from the leader must be open, because the news arrives even if the reply can't.
+    if (blocked === '') expect(plainly.isLinkOpen(world, id, diagnosisOfEntry.server)).toBe(true);
   }
   expect(blocked === 'noLeader').toBe(leader === undefined);
   expect(blocked === 'leaderLacksIt').toBe(leader !== undefined && !holds);
   const waits = leader !== undefined && holds && leader.server.volatile.commitIndex < index;
   if (waits && plainly.canCommit(world, leader)) {
-    expect(blocked === 'olderTerm', JSON.stringify(absence)).toBe(term < plainly.termOf(leader));
+    expect(blocked === 'olderTerm', JSON.stringify(diagnosisOfEntry)).toBe(term < plainly.termOf(leader));
     if (blocked === 'olderTerm') expect(own).toBe(plainly.commitRequirement(world, leader).own);
   }
   for (const { server, because } of missing) {
     const coming = messagesInFlight(world).map((envelope) => ({ envelope, lost: false }));
-    const came = [...sent, ...coming].filter((one) => one.envelope.to === server && plainly.carries(one, index, term));
-    const said = `S${server} ${because} ${JSON.stringify(absence)}`;
-    if (leader !== undefined && holds) expect(plainly.reasonHolds(world, because, server, id), said).toBe(true);
-    else if (because === 'notSent') expect(came, said).toEqual([]);
-    else if (['lost', 'refused', 'gone'].includes(because)) expect(came, said).not.toEqual([]);
+    const appends = [...sent, ...coming].filter(
+      (item) => item.envelope.to === server && plainly.carries(item, index, term),
+    );
+    const context = `S${server} ${because} ${JSON.stringify(diagnosisOfEntry)}`;
+    if (leader !== undefined && holds) expect(plainly.reasonHolds(world, because, server, id), context).toBe(true);
+    else if (because === 'notSent') expect(appends, context).toEqual([]);
+    else if (['lost', 'refused', 'gone'].includes(because)) expect(appends, context).not.toEqual([]);
     if (!['untold', 'newsLost', 'forgotten'].includes(because)) continue;
-    expect(plainly.serversStoring(world, entry), said).toContain(server);
-    expect(because === 'forgotten', said).toBe(known.has(`${server} ${index} ${term}`));
+    expect(plainly.serversStoring(world, entry), context).toContain(server);
+    expect(because === 'forgotten', context).toBe(known.has(`${server} ${index} ${term}`));
   }
 }
 
-function expectVotes(absence: Of<'noLeader'>, view: PageView, world: World): void {
-  const { candidates, next, manual, most, up, slow } = absence;
+function expectVotes(diagnosisOfEntry: DiagnosisOf<'noLeader'>, view: PageView, world: World): void {
+  const { candidates, next, manual, most, up, slow } = diagnosisOfEntry;
   const { diskLatency, latency, jitter, electionTimeoutMin } = world.dials;
-  // Two disks, two ways.
+  // An election needs two disk writes and two message delays.
   const isSlow = !manual && 2 * (diskLatency + latency + jitter) > electionTimeoutMin;
   expect(slow !== null).toBe(isSlow && candidates.length > 0);
   expect(up).toBe(world.nodes.filter(({ status }) => status === 'up').length);
@@ -204,17 +206,17 @@ function expectVotes(absence: Of<'noLeader'>, view: PageView, world: World): voi
     }
 }
 
-/** The headline and the answer to why nobody leads agree on whether anybody can win. */
-function expectHope(view: PageView, absence: Of<'noLeader'>): void {
-  // Whoever has resumed at this very instant may be about to read a vote, so of the first one the headline claims nothing.
+/** Checks that the headline and the Why? panel agree on whether any candidate can win. */
+function expectWinnableAgrees(view: PageView, diagnosisOfEntry: DiagnosisOf<'noLeader'>): void {
+  // A server that has just resumed may be about to process a vote, so the headline makes no such claim at time 0.
   if (view.clock === 0) return;
   const { text, support } = headlineOf({ ...view, manual: false });
-  const why = absenceText(absence, 0).sentences.map(plainText).join(' ');
-  const said = `${text}. ${support} ${why}`;
-  expect(text, said).not.toMatch(/Nobody can win/.test(why) ? /^Election: S. needs/ : /^No majority/);
+  const why = absenceText(diagnosisOfEntry, 0).sentences.map(plainText).join(' ');
+  const context = `${text}. ${support} ${why}`;
+  expect(text, context).not.toMatch(/Nobody can win/.test(why) ? /^Election: S. needs/ : /^No majority/);
 }
 
-function expectWords(explanation: Explanation, world: World): void {
+function expectWellFormedText(explanation: Explanation, world: World): void {
   const { diagnosis, now } = explanation;
   expect(now).toBe(world.now);
   if (diagnosis === null) return;
@@ -225,75 +227,80 @@ function expectWords(explanation: Explanation, world: World): void {
     expect(text).not.toMatch(/-\d|undefined|NaN|Infinity|S0/);
 }
 
-test('what is said of random moments is so, in every place', { tags: ['slow'] }, () => {
-  const met = new Set<string>();
-  for (let seed = 1; seed <= cases(12); seed++) {
-    let read = 0;
-    const sent: plainly.SentAppend[] = [];
-    const known = new Set<string>();
-    simulateLeaderChurn(seed, (history) => {
-      const { world } = history;
-      sent.push(...plainly.endedAppends(eventsFrom(history, read)));
-      for (const entry of plainly.knownCommits(eventsFrom(history, read))) known.add(entry);
-      read = world.events;
-      const view = pageViewOf(world);
-      expectLogs(view, world);
-      expectReach(view, world);
-      expectSides(view, world);
-      expectLeaders(view, history);
-      const leader = explain(history, { about: 'leader' });
-      expectWords(leader, world);
-      if (leader.diagnosis?.kind === 'noLeader') {
-        expectVotes(leader.diagnosis, view, world);
-        expectHope(view, leader.diagnosis);
-        if (leader.diagnosis.leader !== 0) met.add('leads in vain');
-        if (leader.diagnosis.manual) met.add('by hand');
-        if (leader.diagnosis.slow !== null) met.add('slow');
-        for (const { missing } of leader.diagnosis.candidates) for (const { because } of missing) met.add(because);
-      }
-      for (const { id, server } of world.nodes) {
-        const { entries, length } = server.persistent.log;
-        const last = entries[length - 1];
-        if (last === undefined) continue;
-        const answer = explain(history, { about: 'entry', server: id, index: last.index, term: last.term });
-        expectWords(answer, world);
-        const isDoomed = view.logs.entries.some(
-          (one) => one.doomed && one.index === last.index && one.term === last.term,
-        );
-        expect(answer.diagnosis?.kind === 'superseded').toBe(isDoomed);
-        if (answer.diagnosis === null || !('blocked' in answer.diagnosis)) continue;
-        expectWaiting(answer.diagnosis, world, sent, known);
-        met.add(`${answer.diagnosis.kind} ${answer.diagnosis.blocked}`);
-        for (const { because } of answer.diagnosis.missing) met.add(because);
-      }
-    });
-  }
-  // The lives are such that all that can be wrong comes up.
-  for (const what of [
-    'notCommitted olderTerm',
-    'commitUnknown olderTerm',
-    'commitUnknown noLeader',
-    'commitUnknown unreached',
-    'commitUnknown ',
-    'untold',
-    'lost',
-    'votedUnheard',
-    'votedFor',
-    'leads in vain',
-    'by hand',
-    'slow',
-    'snapshotFirst',
-    'sticky',
-    'unanswered',
-  ])
-    expect(met).toContain(what);
-});
-
 test(
-  'where a term has two leaders, copies of one entry are not taken for copies of another',
+  "labels, headlines and explanations match the simulator's state throughout random runs",
   { tags: ['slow'] },
   () => {
-    let others = 0;
+    const covered = new Set<string>();
+    for (let seed = 1; seed <= cases(12); seed++) {
+      let read = 0;
+      const sent: plainly.SentAppend[] = [];
+      const known = new Set<string>();
+      simulateLeaderChurn(seed, (history) => {
+        const { world } = history;
+        sent.push(...plainly.endedAppends(eventsFrom(history, read)));
+        for (const entry of plainly.knownCommits(eventsFrom(history, read))) known.add(entry);
+        read = world.events;
+        const view = pageViewOf(world);
+        expectLogs(view, world);
+        expectReach(view, world);
+        expectSides(view, world);
+        expectLeaders(view, history);
+        const leader = explain(history, { about: 'leader' });
+        expectWellFormedText(leader, world);
+        if (leader.diagnosis?.kind === 'noLeader') {
+          expectVotes(leader.diagnosis, view, world);
+          expectWinnableAgrees(view, leader.diagnosis);
+          if (leader.diagnosis.leader !== 0) covered.add('leads in vain');
+          if (leader.diagnosis.manual) covered.add('by hand');
+          if (leader.diagnosis.slow !== null) covered.add('slow');
+          for (const { missing } of leader.diagnosis.candidates)
+            for (const { because } of missing) covered.add(because);
+        }
+        for (const { id, server } of world.nodes) {
+          const { entries, length } = server.persistent.log;
+          const last = entries[length - 1];
+          if (last === undefined) continue;
+          const answer = explain(history, { about: 'entry', server: id, index: last.index, term: last.term });
+          expectWellFormedText(answer, world);
+          const isDoomed = view.logs.entries.some(
+            (item) => item.doomed && item.index === last.index && item.term === last.term,
+          );
+          expect(answer.diagnosis?.kind === 'superseded').toBe(isDoomed);
+          if (answer.diagnosis === null || !('blocked' in answer.diagnosis)) continue;
+          expectCommitDiagnosis(answer.diagnosis, world, sent, known);
+          covered.add(`${answer.diagnosis.kind} ${answer.diagnosis.blocked}`);
+          for (const { because } of answer.diagnosis.missing) covered.add(because);
+        }
+      });
+    }
+    // Make sure that the random runs covered every kind of diagnosis.
+    for (const what of [
+      'notCommitted olderTerm',
+      'commitUnknown olderTerm',
+      'commitUnknown noLeader',
+      'commitUnknown unreached',
+      'commitUnknown ',
+      'untold',
+      'lost',
+      'votedUnheard',
+      'votedFor',
+      'leads in vain',
+      'by hand',
+      'slow',
+      'snapshotFirst',
+      'sticky',
+      'unanswered',
+    ])
+      expect(covered).toContain(what);
+  },
+);
+
+test(
+  'when a term has two leaders, different entries with the same index and term are counted separately',
+  { tags: ['slow'] },
+  () => {
+    let duplicates = 0;
     for (let seed = 1; seed <= cases(20); seed++)
       simulateFaultRun(seed, {
         servers: 3,
@@ -301,21 +308,21 @@ test(
         watch: (world) => {
           const view = pageViewOf(world);
           expectCopies(view, world);
-          others +=
+          duplicates +=
             view.logs.entries.length - new Set(view.logs.entries.map(({ index, term }) => `${index} ${term}`)).size;
         },
       });
-    expect(others).toBeGreaterThan(0);
+    expect(duplicates).toBeGreaterThan(0);
   },
 );
 
-test('what the headline and the logs say is so where leaders commit much', { tags: ['slow'] }, () => {
+test("the headline and the logs match the simulator's state in runs with many commits", { tags: ['slow'] }, () => {
   for (let seed = 1; seed <= cases(30); seed++)
     simulateFaultRun(seed, {
       watch: (world) => {
         const view = pageViewOf(world);
         expectLogs(view, world);
-        for (const leader of plainly.runningLeaders(world).filter((one) => plainly.canCommit(world, one))) {
+        for (const leader of plainly.runningLeaders(world).filter((item) => plainly.canCommit(world, item))) {
           expectHeadline(view, world, leader, plainly.commitRequirement(world, leader).needs);
           for (const seen of [view, pageViewOf(world, 8)]) expectFollowers(seen, world, leader);
         }

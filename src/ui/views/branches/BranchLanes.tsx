@@ -18,22 +18,25 @@ interface Props {
   readonly branches: readonly BranchInfo[];
   readonly shown: BranchId;
   readonly time: TimelineScale;
-  /** Pixels left of the timeline's plot. */
+  /** The width of the margin to the left of the timeline's plot, in pixels. */
   readonly gutter: number;
 }
 
-/** Lines are drawn for a stretch of so many windows, and anew when it is left. */
+/** The lines are drawn for this many timeline widths, and redrawn when the view scrolls out of that range. */
 const WINDOWS = 4;
 
-/** A line for each future, moving with the timeline below it; thick for the one that is shown, as far as it is known. */
+/**
+ * Draws a line for each branch that scrolls with the timeline below. The current branch's line is thick, and ends at
+ * the latest simulated time.
+ */
 export const BranchLanes = memo(function BranchLanes({ branches, shown, time, gutter }: Props) {
   const { known, knownStrip, strip, now, base } = useLaneMoves(time);
   const height = branches.length * BRANCH_HEIGHT;
   const lanes = useMemo(() => {
-    const stretch = { base, scale: time.scale, least: -time.width, most: (WINDOWS + 1) * time.width };
-    return layOutBranchLanes(branches.map(endless(shown)), BRANCH_HEIGHT, stretch);
+    const drawnRange = { base, scale: time.scale, least: -time.width, most: (WINDOWS + 1) * time.width };
+    return layOutBranchLanes(branches.map(extendIfShown(shown)), BRANCH_HEIGHT, drawnRange);
   }, [branches, shown, base, time]);
-  const present = lanes.find(({ id }) => id === shown);
+  const shownLane = lanes.find(({ id }) => id === shown);
   return (
     <div className={styles.plot} style={{ left: gutter, width: time.width, height }} aria-hidden="true">
       <SlidingStrip moving={strip}>
@@ -41,9 +44,9 @@ export const BranchLanes = memo(function BranchLanes({ branches, shown, time, gu
       </SlidingStrip>
       <div ref={known} className={styles.known} style={{ width: time.width, height }}>
         <SlidingStrip moving={knownStrip}>
-          {present && <path className={styles.line} data-shown d={present.line} />}
+          {shownLane && <path className={styles.line} data-shown d={shownLane.line} />}
           {lanes.map((lane, i) => (
-            <Signs key={lane.id} lane={lane} branch={branches[i]!} shown={lane.id === shown} />
+            <BranchMarkers key={lane.id} lane={lane} branch={branches[i]!} shown={lane.id === shown} />
           ))}
         </SlidingStrip>
       </div>
@@ -52,26 +55,26 @@ export const BranchLanes = memo(function BranchLanes({ branches, shown, time, gu
   );
 });
 
-/** The one that is shown goes on while it is drawn: its end is where the frame around it ends. */
-const endless = (shown: BranchId) => (branch: BranchInfo) =>
+/** The current branch grows during playback, so its line has no end and is clipped by its container instead. */
+const extendIfShown = (shown: BranchId) => (branch: BranchInfo) =>
   branch.id === shown ? { ...branch, end: { ...branch.end, now: Infinity } } : branch;
 
-/** Where it parts, what made it, who was elected first, and where it ends. */
-function Signs({ lane, branch, shown }: { lane: BranchLane; branch: BranchInfo; shown: boolean }) {
+/** Marks a branch's fork point, its first command, its first elected leader and its end. */
+function BranchMarkers({ lane, branch, shown }: { lane: BranchLane; branch: BranchInfo; shown: boolean }) {
   const { y, fork, actX, leaderX, endX } = lane;
   return (
     <g data-shown={shown || undefined}>
-      {fork && <path className={styles.fork} d={outlinePath('diamond', 5)} transform={at(fork)} />}
+      {fork && <path className={styles.fork} d={outlinePath('diamond', 5)} transform={translateTo(fork)} />}
       {actX !== null && branch.firstCommand && (
         <g
           className={isFault(branch.firstCommand.name, branch.firstCommand.args) ? undefined : styles.own}
-          transform={at({ x: actX, y })}
+          transform={translateTo({ x: actX, y })}
         >
           <FaultShape kind="lost" unit={6} />
         </g>
       )}
       {leaderX !== null && branch.leader && (
-        <g transform={at({ x: leaderX, y })}>
+        <g transform={translateTo({ x: leaderX, y })}>
           <path data-term={termColorSlot(branch.leader.term)} className={styles.crown} d={outlinePath('crown', 6)} />
           <text className={styles.leads} x="11" y="-3">
             {timelineText.elected(branch.leader.server)}
@@ -83,22 +86,25 @@ function Signs({ lane, branch, shown }: { lane: BranchLane; branch: BranchInfo; 
   );
 }
 
-const at = ({ x, y }: { readonly x: number; readonly y: number }) => `translate(${x} ${y})`;
+const translateTo = ({ x, y }: { readonly x: number; readonly y: number }) => `translate(${x} ${y})`;
 
-const MOVING = ['strip', 'known', 'knownStrip', 'now'] as const;
+const MOVING_ELEMENTS = ['strip', 'known', 'knownStrip', 'now'] as const;
 
-/** Moves lines and now-line with the timeline; `base` is the time at x = 0 and changes once in a few windows. */
+/**
+ * Moves the lines and the playhead with the timeline. `base` is the time at x = 0, and changes only every `WINDOWS`
+ * timeline widths.
+ */
 function useLaneMoves(time: TimelineScale) {
-  const stretch = WINDOWS * (time.width / time.scale);
+  const drawnDuration = WINDOWS * (time.width / time.scale);
   const [base, setBase] = useState(0);
-  const places = useCallback(() => {
+  const getOffsets = useCallback(() => {
     const origin = getTimelineOrigin(time);
-    const wanted = Math.max(0, Math.floor(leftEdge(origin, time) / stretch)) * stretch;
-    if (wanted !== base) setBase(wanted);
+    const nextBase = Math.max(0, Math.floor(leftEdge(origin, time) / drawnDuration)) * drawnDuration;
+    if (nextBase !== base) setBase(nextBase);
     const { now, end } = getTimelineRunExtent();
     const x = (at: Micros) => Math.round(xOfTime(at, origin, time));
     const [known, knownStrip] = showLeftOf(Math.min(x(end), time.width), x(base), time.width);
     return { strip: x(base), known, knownStrip, now: x(now) };
-  }, [time, base, stretch]);
-  return { ...useTranslateX(MOVING, places), base };
+  }, [time, base, drawnDuration]);
+  return { ...useTranslateX(MOVING_ELEMENTS, getOffsets), base };
 }

@@ -9,7 +9,7 @@ import { renderView } from '../../testing/render-view.ts';
 import { BranchStrip, branchStripText } from './BranchStrip.tsx';
 
 const moment = (now: number) => ({ events: now, now });
-const asItWas: BranchInfo = {
+const original: BranchInfo = {
   id: 1,
   name: '',
   parent: 0,
@@ -28,33 +28,33 @@ const crash: BranchInfo = {
   leader: null,
 };
 
-const strip = (changes: Partial<State> = {}): HTMLElement =>
+const renderStrip = (changes: Partial<State> = {}): HTMLElement =>
   renderView(<BranchStrip layout={rowLayout(5, 'desktop')} time={timelineScale(DEFAULT_WINDOW_STEP, 904)} />, {
     branch: 1,
-    branches: [asItWas, crash],
+    branches: [original, crash],
     ...changes,
   });
 
-describe('the strip of branches', () => {
-  test('has a row for each future, the shown one marked', () => {
-    strip();
+describe('the branch strip', () => {
+  test('has a row for each branch and marks the current branch', () => {
+    renderStrip();
     expect(screen.getAllByRole('row')).toHaveLength(2);
     expect(screen.getByRole('button', { name: /current branch\./ })).toHaveAccessibleName(/^Branch 1, /);
     expect(screen.getByRole('button', { name: /^Branch 2, My crash/ })).toBeVisible();
   });
 
-  test('is one tab stop', () => expect(strip().querySelectorAll('[tabindex="0"]')).toHaveLength(1));
+  test('has a single tab stop', () => expect(renderStrip().querySelectorAll('[tabindex="0"]')).toHaveLength(1));
 
-  test('compares any other with the shown one, and says with which it does', () => {
-    strip();
+  test('offers to compare with another branch, and marks the branch being compared', () => {
+    renderStrip();
     expect(screen.getByRole('button', { name: branchStripText.compareWith(2) })).toBeVisible();
     expect(screen.queryByRole('button', { pressed: true })).toBeNull();
-    strip({ comparedBranch: 2 });
+    renderStrip({ comparedBranch: 2 });
     expect(screen.getAllByRole('button', { pressed: true })).toHaveLength(1);
   });
 });
 
-test('it is as high as its branches, at most four, and only on wide pages', () => {
+test('the strip grows to at most four rows, and is hidden on phones or with a single branch', () => {
   expect([1, 2, 3, 4, 9].map((count) => branchesHeight(count, 'desktop'))).toEqual([0, 64, 92, 120, 120]);
   expect(branchesHeight(3, 'phone')).toBe(0);
 });

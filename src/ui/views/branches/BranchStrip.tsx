@@ -14,8 +14,8 @@ import styles from './Branches.module.css';
 
 export const branchStripText = {
   strip: 'Branches of this run',
-  show: (id: number, name: string, line: string, shown: boolean) =>
-    `Branch ${id}, ${name}, ${line}${shown ? ', current branch' : ''}.`,
+  show: (id: number, name: string, summary: string, shown: boolean) =>
+    `Branch ${id}, ${name}, ${summary}${shown ? ', current branch' : ''}.`,
   shown: 'current branch',
   compare: 'Compare',
   compareWith: (id: number) => `Compare with branch ${id}`,
@@ -25,14 +25,14 @@ export const branchStripText = {
   name: 'Name',
 } as const;
 
-/** To show, to compare, more. */
+/** Each row has three buttons: show the branch, compare, and more actions. */
 const COLUMNS = 3;
 
-/** The futures of the run as thin parallel timelines above the one that is shown (design §7a). */
+/** Shows the run's branches as thin parallel lines above the timeline. */
 export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout: RowLayout; time: TimelineScale }) {
   const branches = useStore((state) => state.branches);
   const shown = useStore((state) => state.branch);
-  const comparing = useStore((state) => state.comparedBranch);
+  const comparedBranch = useStore((state) => state.comparedBranch);
   const { gridProps, cellProps } = useRovingGrid(branches.length, () => COLUMNS);
   const remove = useBranchRemoval(gridProps.ref);
   const height = branchesHeight(branches.length, layout.screen);
@@ -46,7 +46,7 @@ export const BranchStrip = memo(function BranchStrip({ layout, time }: { layout:
               key={branch.id}
               branch={branch}
               shown={branch.id === shown}
-              compared={branch.id === comparing}
+              compared={branch.id === comparedBranch}
               stays={branchRemovalBlocker(branch, branches.length)}
               onRemove={() => remove(branch.id)}
               cell={(column) => cellProps(i, column)}
@@ -62,17 +62,17 @@ interface Props {
   readonly branch: BranchInfo;
   readonly shown: boolean;
   readonly compared: boolean;
-  /** Why it cannot be removed; '' = it can. */
+  /** The reason that the branch cannot be deleted, or '' if it can. */
   readonly stays: string;
   readonly onRemove: () => void;
   readonly cell: (column: number) => ReturnType<RovingGrid['cellProps']>;
 }
 
-/** Its number and its words over the line, and what can be done with it. */
+/** A branch's number, name and buttons, drawn over its line. */
 function BranchRow({ branch, shown, compared, stays, onRemove, cell }: Props) {
   const [menu, setMenu] = useState<MenuProps['at'] | null>(null);
   const { id } = branch;
-  const [name, line] = [branchName(branch), branchSummary(branch)];
+  const [name, summary] = [branchName(branch), branchSummary(branch)];
   const compare = () => actions.compareWith(compared ? 0 : id);
   const choose = ({ shiftKey }: MouseEvent | KeyboardEvent) => {
     if (shiftKey && !shown) compare();
@@ -84,7 +84,7 @@ function BranchRow({ branch, shown, compared, stays, onRemove, cell }: Props) {
         <button
           type="button"
           className={styles.name}
-          aria-label={branchStripText.show(id, name, line, shown)}
+          aria-label={branchStripText.show(id, name, summary, shown)}
           onClick={choose}
           {...cell(0)}
         >
@@ -92,7 +92,7 @@ function BranchRow({ branch, shown, compared, stays, onRemove, cell }: Props) {
           <b>
             <SubscriptText text={name} />
           </b>
-          <span>{shown ? branchStripText.shown : line}</span>
+          <span>{shown ? branchStripText.shown : summary}</span>
         </button>
       </span>
       <span role="gridcell" className={styles.acts}>
@@ -135,10 +135,10 @@ interface MenuProps extends Pick<Props, 'branch' | 'stays' | 'onRemove'> {
   readonly onClose: () => void;
 }
 
-/** Another name for a branch, or its end. */
+/** The menu for renaming or deleting a branch. */
 function BranchMenu({ branch: { id }, name, at, stays, onRemove, onClose }: MenuProps) {
-  const [naming, setNaming] = useState(false);
-  if (naming)
+  const [isRenaming, setRenaming] = useState(false);
+  if (isRenaming)
     return (
       <LazyPopup label={name} at={at} onClose={onClose}>
         <NoteForm
@@ -162,7 +162,7 @@ function BranchMenu({ branch: { id }, name, at, stays, onRemove, onClose }: Menu
       ]}
       at={at}
       onChoose={(chosen) => {
-        if (chosen === 'rename') return setNaming(true);
+        if (chosen === 'rename') return setRenaming(true);
         onClose();
         onRemove();
       }}

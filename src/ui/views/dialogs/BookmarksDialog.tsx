@@ -10,12 +10,12 @@ import styles from './dialogs.module.css';
 
 const labels = dialogText.bookmarks;
 
-/** The moments that the reader has marked, to go back to and to name. */
+/** Lists the user's bookmarks, with buttons to go to, rename or remove each one. */
 export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
   const bookmarks = useStore((state) => state.bookmarks);
-  const several = useStore((state) => state.branches.length > 1);
-  const [edited, setEdited] = useState(0);
-  const name = (id: number, note: string, at: number) => (edited === id ? '' : bookmarkName(note, at));
+  const hasSeveralBranches = useStore((state) => state.branches.length > 1);
+  const [editedId, setEditedId] = useState(0);
+  const name = (id: number, note: string, at: number) => (editedId === id ? '' : bookmarkName(note, at));
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
       {bookmarks.length === 0 && <p>{labels.none}</p>}
@@ -33,19 +33,19 @@ export function BookmarksDialog({ onClose }: { readonly onClose: () => void }) {
               >
                 <span className={styles.time}>{formatClock(moment.now)}</span>
                 {name(id, note, moment.now)}
-                {several && <span className={styles.when}>{labels.inBranch(branch)}</span>}
+                {hasSeveralBranches && <span className={styles.when}>{labels.inBranch(branch)}</span>}
               </Button>
-              <Button onClick={() => setEdited(edited === id ? 0 : id)} aria-expanded={edited === id}>
+              <Button onClick={() => setEditedId(editedId === id ? 0 : id)} aria-expanded={editedId === id}>
                 {labels.rename}
               </Button>
               <Button onClick={() => actions.removeBookmark(id)}>{labels.remove}</Button>
-              {edited === id && (
+              {editedId === id && (
                 <NoteForm
                   label={labels.note}
                   initial={note}
-                  onCancel={() => setEdited(0)}
+                  onCancel={() => setEditedId(0)}
                   onDone={(text) => {
-                    setEdited(0);
+                    setEditedId(0);
                     actions.renameBookmark(id, text);
                   }}
                 />

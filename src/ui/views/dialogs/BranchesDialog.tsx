@@ -9,30 +9,30 @@ import styles from './dialogs.module.css';
 
 const labels = dialogText.branches;
 
-/** All futures of the run: to look at, compare, name and delete, where there is no room for them above the timeline. */
+/** Lets the user view, compare, rename and delete branches on screens that are too small for the branch strip. */
 export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
   const branches = useStore((state) => state.branches);
   const shown = useStore((state) => state.branch);
-  const comparing = useStore((state) => state.comparedBranch);
-  const [edited, setEdited] = useState(0);
+  const comparedBranch = useStore((state) => state.comparedBranch);
+  const [editedId, setEditedId] = useState(0);
   const list = useRef<HTMLUListElement>(null);
   const remove = useBranchRemoval(list);
-  const then = (act: () => void) => () => {
+  const closeAnd = (action: () => void) => () => {
     onClose();
-    act();
+    action();
   };
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
       <ul ref={list} className={styles.list}>
         {branches.map((branch) => {
           const { id } = branch;
-          const stays = branchRemovalBlocker(branch, branches.length);
+          const removalBlocker = branchRemovalBlocker(branch, branches.length);
           return (
             <li key={id} data-shown={id === shown || undefined}>
               <Button
                 className={styles.wideButton}
                 aria-current={id === shown || undefined}
-                onClick={then(() => actions.showBranch(id))}
+                onClick={closeAnd(() => actions.showBranch(id))}
               >
                 <span className={styles.number} data-shown={id === shown || undefined}>
                   {id}
@@ -42,30 +42,30 @@ export function BranchesDialog({ onClose }: { readonly onClose: () => void }) {
               </Button>
               {id !== shown && (
                 <Button
-                  aria-pressed={id === comparing}
-                  onClick={then(() => actions.compareWith(id === comparing ? 0 : id))}
+                  aria-pressed={id === comparedBranch}
+                  onClick={closeAnd(() => actions.compareWith(id === comparedBranch ? 0 : id))}
                 >
                   {labels.compare}
                 </Button>
               )}
-              <Button aria-expanded={edited === id} onClick={() => setEdited(edited === id ? 0 : id)}>
+              <Button aria-expanded={editedId === id} onClick={() => setEditedId(editedId === id ? 0 : id)}>
                 {labels.rename}
               </Button>
               <Button
-                unavailable={stays !== ''}
-                tip={stays}
-                aria-description={stays || undefined}
+                unavailable={removalBlocker !== ''}
+                tip={removalBlocker}
+                aria-description={removalBlocker || undefined}
                 onClick={() => remove(id)}
               >
                 {labels.remove}
               </Button>
-              {edited === id && (
+              {editedId === id && (
                 <NoteForm
                   label={labels.name}
                   initial={branchName(branch)}
-                  onCancel={() => setEdited(0)}
+                  onCancel={() => setEditedId(0)}
                   onDone={(text) => {
-                    setEdited(0);
+                    setEditedId(0);
                     actions.renameBranch(id, text);
                   }}
                 />

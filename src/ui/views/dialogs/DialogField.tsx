@@ -7,14 +7,14 @@ import styles from './dialogs.module.css';
 interface FieldProps extends Omit<ComponentProps<'input'>, 'id' | 'onChange' | 'autoFocus'> {
   readonly label: string;
   readonly note?: string;
-  /** Why what stands in it cannot be taken; '' = it can. */
+  /** The validation error, or '' if the value is valid. */
   readonly problem?: string;
-  /** It has the focus when the dialog opens. */
+  /** Whether the field receives the focus when the dialog opens. */
   readonly first?: boolean;
   readonly onChange: (text: string) => void;
 }
 
-/** A line of text with its label; what is wrong with it stands below it. */
+/** A labeled text input with a hint or a validation error below it. */
 export function DialogField({ label, note = '', problem = '', first = false, onChange, ...input }: FieldProps) {
   const id = useId();
   return (
@@ -37,14 +37,14 @@ export function DialogField({ label, note = '', problem = '', first = false, onC
   );
 }
 
-/** As long as a name of a branch may be. */
-const LONGEST = 60;
+/** The maximum length of a branch name, which also applies to bookmark notes. */
+const MAX_NOTE_LENGTH = 60;
 
-/** One line that the reader may write to a thing of a list. */
+/** A one-line form for editing a branch's name or a bookmark's note. */
 export function NoteForm(props: {
   readonly label: string;
   readonly initial: string;
-  /** In a popup, which gives the focus itself. */
+  /** Whether the form is inside a popup, which manages the focus itself. */
   readonly inPopup?: boolean;
   readonly onDone: (text: string) => void;
   readonly onCancel: () => void;
@@ -65,7 +65,7 @@ export function NoteForm(props: {
       }}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return;
-        // It closes the line, not the dialog around it.
+        // Escape should close only this form, not the surrounding dialog.
         event.preventDefault();
         props.onCancel();
       }}
@@ -73,7 +73,7 @@ export function NoteForm(props: {
       <DialogField
         label={props.label}
         value={text}
-        maxLength={LONGEST}
+        maxLength={MAX_NOTE_LENGTH}
         onFocus={(event) => event.currentTarget.select()}
         onChange={setText}
       />

@@ -8,8 +8,8 @@ test.each([
   ['.5', 500_000],
   ['0', 0],
   ['12', 12_000_000],
-])('%s is a time', (text, micros) => expect(parseTypedTime(text)).toBe(micros));
+])('parses “%s” as a time', (text, micros) => expect(parseTypedTime(text)).toBe(micros));
 
-test.each(['', 's', '1.2.3', '-1', 'noon', '1 h', '1e3'])('“%s” is none', (text) =>
+test.each(['', 's', '1.2.3', '-1', 'noon', '1 h', '1e3'])('returns NaN for “%s”', (text) =>
   expect(parseTypedTime(text)).toBeNaN(),
 );

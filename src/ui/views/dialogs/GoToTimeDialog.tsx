@@ -9,22 +9,22 @@ import styles from './dialogs.module.css';
 
 const labels = dialogText.goTo;
 
-/** To a time of what is known, or on to a later one. */
+/** Seeks to a time that the user enters, or offers to run until that time if it has not been simulated yet. */
 export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
   const end = useStore((state) => state.end.now);
   const clock = useStore((state) => state.clock);
   const [text, setText] = useState(() => formatClock(clock));
   const [problem, setProblem] = useState('');
-  /** A time beyond what is known that was asked for; -1 = none. */
-  const [beyond, setBeyond] = useState(-1);
-  // By hand no time passes by itself.
-  const offered = useStore((state) => state.manual) ? -1 : beyond;
+  /** The requested time if it is past the end of the run, or -1 otherwise. */
+  const [futureTime, setFutureTime] = useState(-1);
+  // Time doesn't advance by itself under the manual clock, so don't offer to run until a later time.
+  const offeredTime = useStore((state) => state.manual) ? -1 : futureTime;
   const go = () => {
     const at = parseTypedTime(text);
     if (Number.isNaN(at)) return setProblem(labels.noTime);
-    // Three decimals are all that is shown of the end: what is typed may round it up.
+    // The end time is displayed in whole milliseconds, so accept a value that was rounded up.
     if (at > end + 1000) {
-      setBeyond(at);
+      setFutureTime(at);
       return setProblem(labels.beyond(formatClock(end)));
     }
     onClose();
@@ -48,18 +48,18 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
           onChange={(changed) => {
             setText(changed);
             setProblem('');
-            setBeyond(-1);
+            setFutureTime(-1);
           }}
         />
         <div className={styles.foot}>
-          {offered >= 0 && (
+          {offeredTime >= 0 && (
             <Button
               onClick={() => {
                 onClose();
-                actions.runTo(offered);
+                actions.runTo(offeredTime);
               }}
             >
-              {labels.runOn(formatClock(offered))}
+              {labels.runOn(formatClock(offeredTime))}
             </Button>
           )}
           <Button look="primary" type="submit">
@@ -71,9 +71,11 @@ export function GoToTimeDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** Reads a time as people type it, in seconds unless it says ms: '1.288', '1,288 s', '1288 ms'; NaN for anything else. */
+/**
+ * Parses a time such as '1.288', '1,288 s' or '1288 ms'. The default unit is seconds. Returns NaN for invalid input.
+ */
 export function parseTypedTime(text: string): Micros {
-  const [, figure, unit] = /^(\d+(?:[.,]\d+)?|[.,]\d+)\s*(s|ms)?$/i.exec(text.trim()) ?? [];
-  if (figure === undefined) return Number.NaN;
-  return Math.round(Number(figure.replace(',', '.')) * (unit?.toLowerCase() === 'ms' ? 1000 : 1_000_000));
+  const [, digits, unit] = /^(\d+(?:[.,]\d+)?|[.,]\d+)\s*(s|ms)?$/i.exec(text.trim()) ?? [];
+  if (digits === undefined) return Number.NaN;
+  return Math.round(Number(digits.replace(',', '.')) * (unit?.toLowerCase() === 'ms' ? 1000 : 1_000_000));
 }

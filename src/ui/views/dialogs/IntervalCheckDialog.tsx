@@ -33,15 +33,15 @@ const labels = {
 
 const ENDS = ['from', 'to'] as const;
 type Texts = Readonly<Record<(typeof ENDS)[number], string>>;
-const USUAL_LENGTH = 300_000;
-/** The clock shows whole milliseconds, so an end means all of its millisecond. */
+const DEFAULT_DURATION = 300_000;
+/** The clock shows whole milliseconds, so the range includes all of its last millisecond. */
 const REST_OF_MILLISECOND = 999;
 
-/** Whether one order explains the answers between two times. */
+/** Checks whether the responses within a time range are linearizable. */
 export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void }) {
   const [texts, setTexts] = useState<Texts>(() => {
     const { clock } = useStore.getState();
-    return { from: formatClock(Math.max(0, clock - USUAL_LENGTH)), to: formatClock(clock) };
+    return { from: formatClock(Math.max(0, clock - DEFAULT_DURATION)), to: formatClock(clock) };
   });
   const [problems, setProblems] = useState<Partial<Texts>>({});
   const [checked, setChecked] = useState<{
@@ -51,10 +51,10 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
   const check = async (event: FormEvent) => {
     event.preventDefault();
     const times = { from: parseTypedTime(texts.from), to: parseTypedTime(texts.to) };
-    const found = problemsOf(times, useStore.getState().clock);
-    setProblems(found);
+    const errors = validateRange(times, useStore.getState().clock);
+    setProblems(errors);
     setChecked(null);
-    if (found.from || found.to) return;
+    if (errors.from || errors.to) return;
     setChecked({
       times,
       finding: await actions.fetchLinearizabilityResult({ ...times, to: times.to + REST_OF_MILLISECOND }),
@@ -90,10 +90,10 @@ export function IntervalCheckDialog({ onClose }: { readonly onClose: () => void 
   );
 }
 
-function problemsOf({ from, to }: CheckedTimeRange, now: number): Partial<Texts> {
-  const problemOf = (at: number): string =>
+function validateRange({ from, to }: CheckedTimeRange, now: number): Partial<Texts> {
+  const validateTime = (at: number): string =>
     Number.isNaN(at) ? dialogText.goTo.noTime : at > now ? labels.ahead(now) : '';
-  return { from: problemOf(from), to: problemOf(to) || (to < from ? labels.backwards : '') };
+  return { from: validateTime(from), to: validateTime(to) || (to < from ? labels.backwards : '') };
 }
 
 function Conflict({ conflict }: { readonly conflict: LinearizabilityConflict }) {

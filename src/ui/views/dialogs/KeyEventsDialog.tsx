@@ -3,23 +3,25 @@ import { actions, KEY_EVENT_KINDS, useStore } from '../../store/index.ts';
 import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
-/** What counts as a key event: where "next key event" stops. */
+/** Lets the user choose the kinds of events at which "Next key event" stops. */
 export function KeyEventsDialog({ onClose }: { readonly onClose: () => void }) {
   const chosen = useStore((state) => state.interests);
   return (
     <Dialog title={dialogText.stops.title} closeLabel={dialogText.close} onClose={onClose}>
       <fieldset className={styles.checks}>
         <legend>{dialogText.stops.note}</legend>
-        {KEY_EVENT_KINDS.map((interest) => (
-          <label key={interest}>
+        {KEY_EVENT_KINDS.map((kind) => (
+          <label key={kind}>
             <input
               type="checkbox"
-              checked={chosen.includes(interest)}
+              checked={chosen.includes(kind)}
               onChange={({ currentTarget: { checked } }) =>
-                actions.setInterests(KEY_EVENT_KINDS.filter((it) => (it === interest ? checked : chosen.includes(it))))
+                actions.setInterests(
+                  KEY_EVENT_KINDS.filter((other) => (other === kind ? checked : chosen.includes(other))),
+                )
               }
             />
-            {dialogText.stops.interests[interest]}
+            {dialogText.stops.interests[kind]}
           </label>
         ))}
       </fieldset>

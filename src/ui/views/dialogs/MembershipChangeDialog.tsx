@@ -19,31 +19,31 @@ const MEMBER_KINDS = (['voter', 'learner', 'none'] satisfies MemberKind[]).map((
   value,
   label: labels.places[value],
 }));
-/** New servers that can be chosen besides those there are. */
-const MORE = 2;
+/** The number of new servers that are offered in addition to the existing ones. */
+const EXTRA_SERVERS = 2;
 
-/** The choice that stands at the first server. */
-const beginsAtFirst = (list: HTMLElement | null) => markInitialFocus(list?.querySelector('input:checked') ?? null);
+/** Gives the initial focus to the first server's selected option. */
+const focusFirstServer = (list: HTMLElement | null) => markInitialFocus(list?.querySelector('input:checked') ?? null);
 
-/** Who is to be a member, and before anybody confirms it, what that takes. */
+/** Lets the user choose a new configuration, and explains the steps of the change before it is applied. */
 export function MembershipChangeDialog({ onClose }: { readonly onClose: () => void }) {
   const members = useStore((state) => state.members);
   const size = useStore((state) => state.size);
-  const atOnce = useStore((state) => state.unsafe.includes('switchesDirectly'));
-  // What comes next begins where all that has been asked for ends.
+  const switchesDirectly = useStore((state) => state.unsafe.includes('switchesDirectly'));
+  // The change starts from the configuration that will be in effect once all pending changes finish.
   const before = plannedConfiguration(members);
   const [wanted, setWanted] = useState({ voters: before.voters, learners: before.learners });
   const [problem, setProblem] = useState('');
-  const verdict = assessMembershipChange(before, wanted, size, atOnce);
-  const last = Math.min(MAX_SERVER_ID, Math.max(size, ...wanted.voters, ...wanted.learners) + MORE);
+  const verdict = assessMembershipChange(before, wanted, size, switchesDirectly);
+  const last = Math.min(MAX_SERVER_ID, Math.max(size, ...wanted.voters, ...wanted.learners) + EXTRA_SERVERS);
   const confirm = async () => {
-    const refusal = await actions.command('changeMembers', wanted);
-    if (refusal === '') onClose();
-    else setProblem(refusal);
+    const rejection = await actions.command('changeMembers', wanted);
+    if (rejection === '') onClose();
+    else setProblem(rejection);
   };
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose}>
-      <ul ref={beginsAtFirst} className={styles.members}>
+      <ul ref={focusFirstServer} className={styles.members}>
         {range(1, last + 1).map((id) => (
           <li key={id}>
             <b>S{id}</b>
@@ -52,8 +52,8 @@ export function MembershipChangeDialog({ onClose }: { readonly onClose: () => vo
               label={labels.server(id, id > size)}
               choices={MEMBER_KINDS}
               value={memberKindOf(wanted, id)}
-              onChange={(place) => {
-                setWanted(withMemberKind(wanted, id, place));
+              onChange={(kind) => {
+                setWanted(withMemberKind(wanted, id, kind));
                 setProblem('');
               }}
             />

@@ -9,26 +9,26 @@ import styles from './dialogs.module.css';
 const MAX_SEED = 0xffff_ffff;
 const SIZES = ['1', '2', '3', '4', '5', '6', '7', '8', '9'].map((size) => ({ value: size, label: size }));
 
-/** Another cluster from nothing: its size and the seed of its chances. */
+/** Starts a new run with the chosen cluster size and random seed. */
 export function NewRunDialog({ onClose }: { readonly onClose: () => void }) {
   const run = useStore((state) => state.run);
   const [servers, setServers] = useState(String(run?.options.servers ?? 5));
   const [seed, setSeed] = useState(String(run?.seed ?? 0));
   const [problem, setProblem] = useState('');
 
-  const then = (act: () => void) => () => {
+  const closeAnd = (action: () => void) => () => {
     onClose();
-    act();
+    action();
   };
-  /** What is chosen here holds for logs that are set as well. */
-  const thenWithSize = (act: () => void) =>
-    then(() => {
+  /** The cluster size chosen here also applies to the editor for starting logs. */
+  const applySizeAnd = (action: () => void) =>
+    closeAnd(() => {
       actions.setLogEditorSize(Number(servers));
-      act();
+      action();
     });
   const start = () => {
     if (!/^\d{1,10}$/.test(seed.trim()) || Number(seed) > MAX_SEED) return setProblem(dialogText.newRun.badSeed);
-    thenWithSize(() => actions.newRun({ servers: Number(servers), seed: Number(seed) }))();
+    applySizeAnd(() => actions.newRun({ servers: Number(servers), seed: Number(seed) }))();
   };
   return (
     <Dialog title={dialogText.newRun.title} closeLabel={dialogText.close} onClose={onClose}>
@@ -55,9 +55,9 @@ export function NewRunDialog({ onClose }: { readonly onClose: () => void }) {
           }}
         />
         <div className={styles.foot}>
-          <Button onClick={thenWithSize(() => actions.setPage('logEditor'))}>{dialogText.newRun.setLogs}</Button>
-          <Button onClick={then(actions.sameSeedAgain)}>{dialogText.newRun.sameSeed}</Button>
-          <Button onClick={then(actions.newSeed)}>{dialogText.newRun.newSeed}</Button>
+          <Button onClick={applySizeAnd(() => actions.setPage('logEditor'))}>{dialogText.newRun.setLogs}</Button>
+          <Button onClick={closeAnd(actions.sameSeedAgain)}>{dialogText.newRun.sameSeed}</Button>
+          <Button onClick={closeAnd(actions.newSeed)}>{dialogText.newRun.newSeed}</Button>
           <Button look="primary" ref={markInitialFocus} onClick={start}>
             {dialogText.newRun.start}
           </Button>

@@ -6,11 +6,11 @@ import { OperationForm } from '../side-panel/clients/OperationForm.tsx';
 import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
-/** A client's write or read: at first by the selected client, and to the selected server. */
+/** The form for a client write or read. It defaults to the selected client and the selected server. */
 export function OperationDialog({ onClose }: { readonly onClose: () => void }) {
   const kind = useStore(({ dialog }) => (dialog === 'read' ? dialog : 'write'));
-  const hasDials = useStore(selectHasSidePanel);
-  const toDial = () => {
+  const hasSettings = useStore(selectHasSidePanel);
+  const openRateSetting = () => {
     onClose();
     actions.openSetting(`${kind}Rate`);
   };
@@ -21,8 +21,8 @@ export function OperationDialog({ onClose }: { readonly onClose: () => void }) {
         className={styles.roomy}
       >
         <OperationForm only={kind} onSent={onClose} />
-        {hasDials && (
-          <Button look="quiet" onClick={toDial}>
+        {hasSettings && (
+          <Button look="quiet" onClick={openRateSetting}>
             {dialogText[kind].many}
           </Button>
         )}

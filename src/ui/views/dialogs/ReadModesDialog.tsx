@@ -31,16 +31,16 @@ const labels = {
   note: 'An unsafe read mode often returns the correct value by luck. Choosing lease reads also turns on leader stickiness and CheckQuorum.',
 } as const;
 
-/** What the clients would have been told with each way of reading, and the way into each of these runs. */
+/** Shows what the clients would have read in each read mode, with a button to replay the run in that mode. */
 export function ReadModesDialog({ onClose }: { readonly onClose: () => void }) {
-  // Each new moment would be played six times.
+  // Pause playback, because every change of the current time would trigger six more replays.
   useEffect(() => actions.pause(), []);
-  const answer = useWorkerQuery(actions.fetchReadModeComparison, true);
-  const compared = answer?.compared;
+  const response = useWorkerQuery(actions.fetchReadModeComparison, true);
+  const compared = response?.compared;
   return (
     <Dialog title={labels.title} closeLabel={dialogText.close} onClose={onClose} className={styles.dialog}>
       <p role="status">
-        {answer === undefined ? labels.waiting : compared ? labels.how(compared.until) : labels.tooLong}
+        {response === undefined ? labels.waiting : compared ? labels.how(compared.until) : labels.tooLong}
       </p>
       {compared && <Table compared={compared} onClose={onClose} />}
     </Dialog>

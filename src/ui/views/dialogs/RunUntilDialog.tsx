@@ -20,12 +20,14 @@ type Params = OfferedCondition['params'];
 const questionOf = (condition: OfferedCondition, args?: CommandArgs) =>
   ({ kind: 'condition', condition: buildCondition(condition, args) }) as const;
 
-/** Every condition of the registry; one with parameters opens its form. */
+/** Lists the conditions to run until. Choosing a condition that has parameters opens a form for them. */
 export function RunUntilDialog({ onClose }: { readonly onClose: () => void }) {
   const [open, setOpen] = useState('');
   const [scope, setScope] = useState<'this' | 'all'>('this');
   const presenting = useStore((state) => state.presenting);
-  const conditions = OFFERED_CONDITIONS.filter((one) => scope === 'this' || whyUnsupported(questionOf(one)) === null);
+  const conditions = OFFERED_CONDITIONS.filter(
+    (condition) => scope === 'this' || whyUnsupported(questionOf(condition)) === null,
+  );
   const run = (condition: OfferedCondition, args: CommandArgs) => {
     onClose();
     if (scope === 'this') actions.runUntil(condition.id, args);
@@ -74,10 +76,10 @@ function Form(props: { readonly verb: string; readonly params: Params; readonly 
       const value = values[param.name]!;
       if (param.type === 'choice' || param.type === 'text') args[param.name] = value;
       else {
-        const figure = value.trim() === '' ? Number.NaN : Number(value) * (param.type === 'duration' ? 1000 : 1);
-        if (param.type === 'integer' && !(Number.isInteger(figure) && figure >= param.min && figure <= param.max))
+        const number = value.trim() === '' ? Number.NaN : Number(value) * (param.type === 'duration' ? 1000 : 1);
+        if (param.type === 'integer' && !(Number.isInteger(number) && number >= param.min && number <= param.max))
           return setProblem({ name: param.name, text: labels.outside(param.label, param.min, param.max) });
-        args[param.name] = figure;
+        args[param.name] = number;
       }
     }
     onRun(args);
@@ -89,7 +91,7 @@ function Form(props: { readonly verb: string; readonly params: Params; readonly 
   return (
     <form className={styles.conditionForm} onSubmit={submit}>
       {params.map((param) => (
-        <Asked
+        <ParameterField
           key={param.name}
           param={param}
           size={size}
@@ -105,7 +107,7 @@ function Form(props: { readonly verb: string; readonly params: Params; readonly 
   );
 }
 
-function Asked(props: {
+function ParameterField(props: {
   readonly param: Params[number];
   readonly size: number;
   readonly value: string;

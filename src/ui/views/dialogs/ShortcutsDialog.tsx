@@ -6,17 +6,16 @@ import { DialogField } from './DialogField.tsx';
 import { dialogText } from './text.ts';
 import styles from './dialogs.module.css';
 
-/** One line of the list. */
 export interface ShortcutRow {
   readonly group: string;
-  /** The keys as they stand on a keyboard: `Shift + K`. */
+  /** The key combinations as displayed, such as `Shift + K`. */
   readonly keys: readonly string[];
   readonly does: string;
-  /** What must be the case; '' = it always works. */
+  /** The condition under which the shortcut works, or '' if it always works. */
   readonly when: string;
 }
 
-/** All keys that do something, by group, searchable. */
+/** A searchable list of all keyboard shortcuts, by group. */
 export function ShortcutsDialog({
   rows,
   onClose,
@@ -27,8 +26,8 @@ export function ShortcutsDialog({
   const [search, setSearch] = useState('');
   const singleKeys = useStore((state) => state.singleKeys);
   const presenting = useStore((state) => state.presenting);
-  const wanted = search.trim().toLowerCase();
-  const found = rows.filter((row) => `${row.keys.join(' ')} ${row.does} ${row.when}`.toLowerCase().includes(wanted));
+  const query = search.trim().toLowerCase();
+  const found = rows.filter((row) => `${row.keys.join(' ')} ${row.does} ${row.when}`.toLowerCase().includes(query));
   const groups = [...new Set(found.map((row) => row.group))];
   return (
     <Dialog title={dialogText.keys.title} closeLabel={dialogText.close} onClose={onClose}>
@@ -38,7 +37,7 @@ export function ShortcutsDialog({
         </p>
       )}
       <DialogField label={dialogText.keys.search} role="searchbox" first value={search} onChange={setSearch} />
-      {/* In front of a class nothing takes the place of what is presented. */}
+      {/* Don't offer the tour during a presentation, because it would replace the presented run. */}
       {!presenting && (
         <p className={styles.tour}>
           {dialogText.keys.tour} <Button onClick={startTour}>{dialogText.keys.startTour}</Button>

@@ -13,7 +13,7 @@ import { RunUntilDialog } from './RunUntilDialog.tsx';
 import { KeyEventsDialog } from './KeyEventsDialog.tsx';
 import { dialogText } from './text.ts';
 
-const nothing = () => undefined;
+const noop = () => undefined;
 const onlyBranch = {
   id: 1,
   name: '',
@@ -24,47 +24,47 @@ const onlyBranch = {
   leader: null,
 };
 
-test('every condition of the registry can be run until', () => {
-  renderView(<RunUntilDialog onClose={nothing} />);
+test('the "Run until" dialog offers every condition', () => {
+  renderView(<RunUntilDialog onClose={noop} />);
   const offered = screen.getAllByRole('button').map(({ textContent }) => textContent);
   for (const { label } of OFFERED_CONDITIONS) expect(offered).toContainEqual(expect.stringContaining(label));
 });
 
-test('every kind of key event can be chosen, and the chosen ones are checked', () => {
-  renderView(<KeyEventsDialog onClose={nothing} />, { interests: ['commit', 'fault'] });
+test('every kind of key event has a checkbox, and the selected kinds are checked', () => {
+  renderView(<KeyEventsDialog onClose={noop} />, { interests: ['commit', 'fault'] });
   const checked = KEY_EVENT_KINDS.filter(
     (kind) => screen.getByRole<HTMLInputElement>('checkbox', { name: dialogText.stops.interests[kind] }).checked,
   );
   expect(checked.toSorted()).toEqual(['commit', 'fault']);
 });
 
-test('the field for a time begins with the present and says how far the run is known', () => {
-  renderView(<GoToTimeDialog onClose={nothing} />, { end: { events: 300, now: 3_204_000 } });
+test('the "Go to time" dialog starts with the current time and shows where the run ends', () => {
+  renderView(<GoToTimeDialog onClose={noop} />, { end: { events: 300, now: 3_204_000 } });
   expect(screen.getByRole('textbox')).toHaveValue('1.288');
   expect(screen.getByRole('dialog')).toHaveTextContent('3.204');
 });
 
-test('bookmarks are listed in the order of time, with their notes', () => {
+test('bookmarks are listed in chronological order, with their notes', () => {
   const mark = (id: number, now: number, note: string) => ({ id, branch: 1, moment: { events: id, now }, note });
-  renderView(<BookmarksDialog onClose={nothing} />, {
+  renderView(<BookmarksDialog onClose={noop} />, {
     branches: [onlyBranch],
     bookmarks: [mark(1, 2_000_000, 'late'), mark(2, 1_000_000, 'early')],
   });
   const [first, second] = screen.getAllByRole('listitem');
   expect(first).toHaveTextContent('early');
   expect(second).toHaveTextContent('late');
-  expect(renderView(<BookmarksDialog onClose={nothing} />)).toHaveTextContent(dialogText.bookmarks.none);
+  expect(renderView(<BookmarksDialog onClose={noop} />)).toHaveTextContent(dialogText.bookmarks.none);
 });
 
-test('branches are listed where no strip has room for them; the last one stays', () => {
-  renderView(<BranchesDialog onClose={nothing} />, { branch: 1, branches: [onlyBranch] });
+test('the branches dialog marks the current branch and does not allow deleting the only branch', () => {
+  renderView(<BranchesDialog onClose={noop} />, { branch: 1, branches: [onlyBranch] });
   expect(screen.getByRole('button', { current: true })).toBeVisible();
   expect(screen.getByRole('button', { name: /^Delete/ })).toHaveAttribute('aria-disabled', 'true');
 });
 
-describe('the members', () => {
-  test('are chosen among the servers there are and the next new ones', () => {
-    renderView(<MembershipChangeDialog onClose={nothing} />, {
+describe('the membership dialog', () => {
+  test('lists the existing servers and two new ones', () => {
+    renderView(<MembershipChangeDialog onClose={noop} />, {
       size: 3,
       members: { ...scene.members, now: { voters: [1, 2], outgoing: [], learners: [3] } },
     });
@@ -91,13 +91,13 @@ describe('the members', () => {
     ['nobody', [], [], false, /at least one voter/],
     ['S5 without S4', [1, 2, 3, 5], [], false, /add S4 before or together with S5/],
     ['the same', [1, 2, 3], [], false, /already/],
-  ] as const)('%s: explains the change before it is confirmed', (_, voters, learners, isPossible, says) => {
+  ] as const)('%s: explains the change before it is confirmed', (_, voters, learners, isPossible, explanation) => {
     const verdict = assessMembershipChange(before, { voters, learners }, 3, false);
     expect(verdict.isPossible).toBe(isPossible);
-    expect(verdict.text).toMatch(says);
+    expect(verdict.text).toMatch(explanation);
   });
 
-  test('with MC-1 off several change at once, and it says what that risks', () => {
+  test('warns about disjoint majorities when several servers change with rule MC-1 turned off', () => {
     const { text } = assessMembershipChange(before, { voters: [1, 2, 3, 4, 5], learners: [] }, 3, true);
     expect(text).toMatch(
       /\(MC-1\) is turned off, so this change takes one step\. The old and new majorities may be disjoint\./,

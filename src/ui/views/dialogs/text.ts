@@ -1,4 +1,3 @@
-/** The text of the dialogs. */
 export const dialogText = {
   close: 'Close',
   keys: {

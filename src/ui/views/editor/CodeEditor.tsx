@@ -5,11 +5,11 @@ import { editorText } from './text.ts';
 import styles from './ScenarioEditor.module.css';
 
 export interface CodeEditorHandle {
-  /** Puts the caret there and brings it into sight. Both from 1. */
+  /** Moves the caret to a position and scrolls it into view. The line and column start at 1. */
   jumpTo(line: number, column: number): void;
 }
 
-/** Text with the numbers of its lines; those with a problem are marked. */
+/** A text area with line numbers that highlights the lines that have problems. */
 export function CodeEditor(props: {
   readonly text: string;
   readonly problems: readonly TextProblem[];
@@ -19,7 +19,7 @@ export function CodeEditor(props: {
 }) {
   const { text, problems, handle, describedBy, onWrite } = props;
   const area = useRef<HTMLTextAreaElement>(null);
-  const behind = useRef<HTMLDivElement>(null);
+  const backdrop = useRef<HTMLDivElement>(null);
   useImperativeHandle(handle, () => ({
     jumpTo(line, column) {
       const element = area.current!;
@@ -31,15 +31,15 @@ export function CodeEditor(props: {
       element.scrollLeft = 0;
     },
   }));
-  const follow = () => {
-    behind.current!.style.transform = `translateY(${-area.current!.scrollTop}px)`;
+  const syncScroll = () => {
+    backdrop.current!.style.transform = `translateY(${-area.current!.scrollTop}px)`;
   };
   const lines = text.split('\n').length;
   const marked = new Set(problems.map(({ line }) => line).filter((line) => line > 0 && line <= lines));
   return (
     <div className={styles.code}>
       <div className={styles.clip} aria-hidden="true">
-        <div ref={behind} className={styles.behind}>
+        <div ref={backdrop} className={styles.behind}>
           {[...marked].map((line) => (
             <span key={line} className={styles.mark} style={{ top: `calc(var(--line-height) * ${line - 1})` }} />
           ))}
@@ -59,38 +59,38 @@ export function CodeEditor(props: {
         autoCorrect="off"
         value={text}
         onChange={({ currentTarget }) => onWrite(currentTarget.value)}
-        onScroll={follow}
+        onScroll={syncScroll}
       />
     </div>
   );
 }
 
-/** Milliseconds without a key until the text is read. */
-const PAUSE = 250;
+/** The text is validated after this many milliseconds without typing. */
+const VALIDATION_DELAY_MS = 250;
 
-/** What is wrong with the text; null while it is not known. */
+/** Validates the text and returns its problems, or null while validation is pending. */
 export function useProblems(text: string | null): readonly TextProblem[] | null {
-  const [read, setRead] = useState<{ text: string; problems: readonly TextProblem[] } | null>(null);
+  const [result, setResult] = useState<{ text: string; problems: readonly TextProblem[] } | null>(null);
   useEffect(() => {
     if (text === null) return;
-    let wanted = true;
+    let isCurrent = true;
     const timer = setTimeout(() => {
       actions.checkScenario(text).then(
-        (problems) => wanted && setRead({ text, problems }),
+        (problems) => isCurrent && setResult({ text, problems }),
         () => undefined,
       );
-    }, PAUSE);
+    }, VALIDATION_DELAY_MS);
     return () => {
-      wanted = false;
+      isCurrent = false;
       clearTimeout(timer);
     };
   }, [text]);
-  return read !== null && read.text === text ? read.problems : null;
+  return result !== null && result.text === text ? result.problems : null;
 }
 
-/** What is wrong with the text; each leads to its place. */
+/** The validation status and the list of problems. */
 export function Problems(props: {
-  /** Null while the text is read. */
+  /** Null while validation is pending. */
   readonly problems: readonly TextProblem[] | null;
   readonly id: string;
   readonly onJump: JumpToPosition;
@@ -113,7 +113,7 @@ export function Problems(props: {
 
 export type JumpToPosition = (line: number, column: number) => void;
 
-/** Each leads to its place in the text. */
+/** Clicking a problem moves the caret to its position in the text. */
 export function ProblemList({
   problems,
   onJump,
@@ -136,6 +136,6 @@ export function ProblemList({
   );
 }
 
-/** How a list of what is wrong is said; null while it is not known. */
-export const problemsTone = (wrong: readonly unknown[] | null): 'good' | 'problem' | undefined =>
-  wrong === null ? undefined : wrong.length === 0 ? 'good' : 'problem';
+/** Returns the tone of the status message for a list of problems, or undefined while the list is unknown. */
+export const problemsTone = (problems: readonly unknown[] | null): 'good' | 'problem' | undefined =>
+  problems === null ? undefined : problems.length === 0 ? 'good' : 'problem';

@@ -11,19 +11,19 @@ import styles from './ScenarioEditor.module.css';
 interface Props {
   readonly text: string;
   readonly isSound: boolean;
-  /** The answer is '' or why not. */
+  /** Resolves with an error message, or '' on success. */
   readonly onSave: (name: string, text: string) => Promise<string>;
   readonly onSay: (tone: 'good' | 'problem', sentence: string) => void;
   readonly onJump: JumpToPosition;
 }
 
-/** What can be done with the text. */
+/** The controls to open, download, save and check the scenario. */
 export function EditorActions({ text, isSound, onSave, onSay, onJump }: Props) {
-  const [named, setNamed] = useState<string | null>(null);
+  const [typedName, setTypedName] = useState<string | null>(null);
   const id = useId();
   const title = titleInSource(text);
   const notice = versionNoticeIn(text);
-  const name = named ?? title;
+  const name = typedName ?? title;
 
   const open = async () => {
     const [first] = await actions.openScenarioText(text).catch(() => [{ problem: editorText.failedToLoad }]);
@@ -39,7 +39,7 @@ export function EditorActions({ text, isSound, onSave, onSay, onJump }: Props) {
     const problem = await onSave(name, text).catch(() => editorText.failedToLoad);
     if (problem !== '') onSay('problem', problem);
     else onSay('good', editorText.savedAs(name.trim()));
-    setNamed(null);
+    setTypedName(null);
   };
   return (
     <section className={styles.part} aria-label={editorText.text}>
@@ -57,7 +57,7 @@ export function EditorActions({ text, isSound, onSave, onSay, onJump }: Props) {
           id={`${id}-name`}
           autoComplete="off"
           value={name}
-          onChange={({ currentTarget }) => setNamed(currentTarget.value)}
+          onChange={({ currentTarget }) => setTypedName(currentTarget.value)}
         />
         <Button type="submit">{editorText.save}</Button>
       </form>
@@ -66,12 +66,14 @@ export function EditorActions({ text, isSound, onSave, onSay, onJump }: Props) {
   );
 }
 
-/** Plays the text and tells what is not as it expects. Another text is not checked yet. */
+/**
+ * Runs the scenario and lists the expectations that fail. The parent resets this component whenever the text changes.
+ */
 function ScenarioTest({ text, isSound, onJump }: Pick<Props, 'text' | 'isSound' | 'onJump'>) {
   const [isPlaying, setPlaying] = useState(false);
-  /** Null until it was played to its end. */
+  /** Null until the scenario has finished running. */
   const [failures, setFailures] = useState<readonly TextProblem[] | null>(null);
-  const rehearse = async () => {
+  const runCheck = async () => {
     setPlaying(true);
     setFailures(null);
     const notLoaded = { line: 0, column: 0, path: '', problem: editorText.failedToLoad };
@@ -81,18 +83,18 @@ function ScenarioTest({ text, isSound, onJump }: Pick<Props, 'text' | 'isSound' 
   return (
     <div className={styles.part}>
       <h2>{editorText.expectations}</h2>
-      <Button unavailable={!isSound || isPlaying} onClick={() => void rehearse()}>
+      <Button unavailable={!isSound || isPlaying} onClick={() => void runCheck()}>
         {editorText.check}
       </Button>
       <p role="status" data-tone={problemsTone(failures)}>
-        {isPlaying ? editorText.checkingExpectations : sentenceOf(failures)}
+        {isPlaying ? editorText.checkingExpectations : checkStatusText(failures)}
       </p>
       <ProblemList problems={failures ?? []} onJump={onJump} />
     </div>
   );
 }
 
-function sentenceOf(failures: readonly TextProblem[] | null): string {
+function checkStatusText(failures: readonly TextProblem[] | null): string {
   if (failures === null) return editorText.notChecked;
   return failures.length === 0 ? editorText.asExpected : editorText.failed(failures.length);
 }

@@ -4,15 +4,15 @@ import { actions } from '../../store/index.ts';
 import { readScenarioFile } from './EditorSources.tsx';
 import { SCENARIO_TEMPLATE } from './template.ts';
 
-// The page has its worker read what is brought.
+// The real action validates files in the worker, which these tests don't start.
 beforeEach(() => {
   vi.spyOn(actions, 'checkScenario').mockImplementation((text) => {
-    const read = readScenario(text);
-    return Promise.resolve(read.ok ? [] : read.problems);
+    const result = readScenario(text);
+    return Promise.resolve(result.ok ? [] : result.problems);
   });
 });
 
-test('a scenario is taken', async () => {
+test('accepts a valid scenario file', async () => {
   expect(await readScenarioFile(new File([SCENARIO_TEMPLATE], 'a.json'))).toEqual({
     kind: 'scenario',
     name: 'a.json',
@@ -20,7 +20,7 @@ test('a scenario is taken', async () => {
   });
 });
 
-test('UTF-16 is taken, as Windows saves it', async () => {
+test('accepts UTF-16 files, as saved by Windows', async () => {
   const bytes = Uint16Array.from(`\uFEFF${SCENARIO_TEMPLATE}`, (character) => character.charCodeAt(0));
   expect(await readScenarioFile(new File([bytes], 'a.json'))).toMatchObject({
     kind: 'scenario',
@@ -28,9 +28,11 @@ test('UTF-16 is taken, as Windows saves it', async () => {
   });
 });
 
-test('of another text the first problem is told, with its line', async () => {
-  const brought = await readScenarioFile(new File(['{\n  "raftarium": 1,\n  "title": 5,\n  "steps": []\n}'], 'b.json'));
-  expect(brought).toMatchObject({ kind: 'wrong', line: '"title": 5,', first: { line: 3, path: 'title' } });
+test('reports the first problem of an invalid scenario, with its line', async () => {
+  const imported = await readScenarioFile(
+    new File(['{\n  "raftarium": 1,\n  "title": 5,\n  "steps": []\n}'], 'b.json'),
+  );
+  expect(imported).toMatchObject({ kind: 'wrong', line: '"title": 5,', first: { line: 3, path: 'title' } });
 });
 
 test.each([
@@ -39,7 +41,7 @@ test.each([
   ['zeros', new Uint8Array(8), /could not be read as text/],
   ['too much', 'x'.repeat(1_000_001), /larger than the 1 MB limit/],
   ['far too much', new Uint8Array(5_000_000), /larger than the 1 MB limit/],
-])('%s is a sentence', async (_, content, sentence) => {
-  const brought = await readScenarioFile(new File([content], 'c.json'));
-  expect(brought).toMatchObject({ kind: 'unreadable', sentence: expect.stringMatching(sentence) as string });
+])('explains why it cannot read %s', async (_, content, message) => {
+  const imported = await readScenarioFile(new File([content], 'c.json'));
+  expect(imported).toMatchObject({ kind: 'unreadable', sentence: expect.stringMatching(message) as string });
 });

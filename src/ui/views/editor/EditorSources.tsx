@@ -7,7 +7,7 @@ import { SCENARIO_TEMPLATE } from './template.ts';
 import { editorText } from './text.ts';
 import styles from './ScenarioEditor.module.css';
 
-/** Where a text comes from: the run that is shown, a file, nothing. */
+/** The buttons that start a draft from the current run, from a file or from the template. */
 export function EditorSources(props: {
   readonly onText: (text: string, sentence: string) => void;
   readonly onProblem: (sentence: string) => void;
@@ -34,12 +34,12 @@ export function EditorSources(props: {
   );
 }
 
-/** Characters of the longest text that is taken. */
+/** The maximum length of a scenario file, in characters. */
 const MAX_FILE_SIZE = 1_000_000;
 
 type ImportedFile =
   | { readonly kind: 'scenario'; readonly name: string; readonly text: string }
-  /** It can be read, and what it says is no scenario; `line`: the first one with a problem, as it stands there. */
+  /** The file is readable but is not a valid scenario. `line` is the text of the first line that has a problem. */
   | {
       readonly kind: 'wrong';
       readonly name: string;
@@ -49,7 +49,7 @@ type ImportedFile =
     }
   | { readonly kind: 'unreadable'; readonly sentence: string };
 
-/** A file that somebody brings. */
+/** Decodes and validates a file that the user dropped or opened. */
 export async function readScenarioFile(file: File): Promise<ImportedFile> {
   const { name } = file;
   if (file.size > 4 * MAX_FILE_SIZE) return { kind: 'unreadable', sentence: editorText.tooLarge(name) };

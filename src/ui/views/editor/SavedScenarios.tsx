@@ -4,13 +4,13 @@ import type { SavedScenario } from '../../store/index.ts';
 import { editorText } from './text.ts';
 import styles from './ScenarioEditor.module.css';
 
-/** What the reader keeps on this device. */
+/** Lists the scenarios that the user has saved on this device. */
 export function SavedScenarios(props: {
   readonly saved: readonly SavedScenario[];
-  readonly onEdit: (one: SavedScenario) => void;
-  /** The answer is '' or why not. */
+  readonly onEdit: (scenario: SavedScenario) => void;
+  /** Resolves with an error message, or '' on success. */
   readonly onRename: (name: string, to: string) => Promise<string>;
-  readonly onRemove: (one: SavedScenario) => void;
+  readonly onRemove: (scenario: SavedScenario) => void;
 }) {
   const { saved, onEdit, onRename, onRemove } = props;
   const [renaming, setRenaming] = useState('');
@@ -19,13 +19,13 @@ export function SavedScenarios(props: {
       <h2 id="saved-here">{editorText.saved}</h2>
       {saved.length === 0 && <p>{editorText.nothingSaved}</p>}
       <ul className={styles.saved}>
-        {saved.map((one) =>
-          one.name === renaming ? (
-            <li key={one.name}>
+        {saved.map((scenario) =>
+          scenario.name === renaming ? (
+            <li key={scenario.name}>
               <NameForm
-                name={one.name}
+                name={scenario.name}
                 onName={async (to) => {
-                  const problem = await onRename(one.name, to);
+                  const problem = await onRename(scenario.name, to);
                   if (problem === '') setRenaming('');
                   return problem;
                 }}
@@ -33,19 +33,23 @@ export function SavedScenarios(props: {
               />
             </li>
           ) : (
-            <li key={one.name}>
+            <li key={scenario.name}>
               <button
                 type="button"
                 className={styles.savedName}
-                aria-label={editorText.edit(one.name)}
-                onClick={() => onEdit(one)}
+                aria-label={editorText.edit(scenario.name)}
+                onClick={() => onEdit(scenario)}
               >
-                {one.name}
+                {scenario.name}
               </button>
-              <Button look="quiet" aria-label={editorText.rename(one.name)} onClick={() => setRenaming(one.name)}>
+              <Button
+                look="quiet"
+                aria-label={editorText.rename(scenario.name)}
+                onClick={() => setRenaming(scenario.name)}
+              >
                 {editorText.renameShort}
               </Button>
-              <Button look="quiet" aria-label={editorText.remove(one.name)} onClick={() => onRemove(one)}>
+              <Button look="quiet" aria-label={editorText.remove(scenario.name)} onClick={() => onRemove(scenario)}>
                 {editorText.removeShort}
               </Button>
             </li>
@@ -56,7 +60,7 @@ export function SavedScenarios(props: {
   );
 }
 
-/** Escape leaves the name as it is. */
+/** The form for renaming a scenario. Escape cancels it. */
 function NameForm(props: { name: string; onName: (to: string) => Promise<string>; onCancel: () => void }) {
   const [problem, setProblem] = useState('');
   const input = useRef<HTMLInputElement>(null);

@@ -11,39 +11,40 @@ import { useSavedScenarios } from './use-saved-scenarios.ts';
 import { editorText } from './text.ts';
 import styles from './ScenarioEditor.module.css';
 
-/** What came of the last thing that was done. */
+/** The result of the user's last action. */
 interface StatusMessage {
   readonly tone: 'good' | 'problem';
   readonly sentence: string;
   readonly more?: ReactNode;
-  /** Another text took the place of the one before. */
+  /** Whether the action replaced the draft, so that restoring the previous draft should be offered. */
   readonly before?: boolean;
 }
 
-/** Scenarios as text, over the run, which is kept as it is. */
+/** The page for editing a scenario as JSON. It covers the current run without changing it. */
 export function ScenarioEditor() {
   const code = useRef<CodeEditorHandle>(null);
   const middle = useRef<HTMLDivElement>(null);
   const problemsId = useId();
   const draft = useDraft();
   const problems = useProblems(draft.text);
-  const kept = useSavedScenarios();
-  const [saying, setSaying] = useState<StatusMessage | null>(null);
-  const say = (tone: StatusMessage['tone'], sentence: string, more?: ReactNode) => setSaying({ tone, sentence, more });
+  const savedScenarios = useSavedScenarios();
+  const [status, setStatus] = useState<StatusMessage | null>(null);
+  const showStatus = (tone: StatusMessage['tone'], sentence: string, more?: ReactNode) =>
+    setStatus({ tone, sentence, more });
 
-  const put = (text: string, sentence: string) => {
+  const replaceDraft = (text: string, sentence: string) => {
     draft.replace(text);
-    setSaying({ tone: 'good', sentence, before: true });
-    // On a phone the text may be out of sight.
+    setStatus({ tone: 'good', sentence, before: true });
+    // On a phone, the text may be scrolled out of view.
     middle.current?.scrollIntoView({ block: 'start' });
   };
-  const bring = async (file: File) => {
-    const brought = await readScenarioFile(file);
-    if (brought.kind === 'scenario') put(brought.text, editorText.opened(brought.name));
-    else if (brought.kind === 'unreadable') say('problem', brought.sentence);
+  const importFile = async (file: File) => {
+    const imported = await readScenarioFile(file);
+    if (imported.kind === 'scenario') replaceDraft(imported.text, editorText.opened(imported.name));
+    else if (imported.kind === 'unreadable') showStatus('problem', imported.sentence);
     else {
-      const { name, first, line, text } = brought;
-      say(
+      const { name, first, line, text } = imported;
+      showStatus(
         'problem',
         editorText.notScenario(name),
         <>
@@ -52,23 +53,23 @@ export function ScenarioEditor() {
             {first.problem}
           </p>
           {line !== '' && <code className={styles.wrongLine}>{line}</code>}
-          <Button onClick={() => put(text, editorText.opened(name))}>{editorText.openAnyway}</Button>
+          <Button onClick={() => replaceDraft(text, editorText.opened(name))}>{editorText.openAnyway}</Button>
         </>,
       );
     }
   };
-  const onFile = useEffectEvent((file: File) => void bring(file));
+  const onFile = useEffectEvent((file: File) => void importFile(file));
   useEffect(() => subscribeToImportedFiles((file) => onFile(file)), []);
 
   const remove = async (name: string, text: string) => {
-    const problem = await kept.remove(name);
-    const restore = () => void kept.save(name, text).then(() => setSaying(null));
-    if (problem !== '') say('problem', problem);
-    else say('good', editorText.removed(name), <Button onClick={restore}>{editorText.restore}</Button>);
+    const problem = await savedScenarios.remove(name);
+    const restore = () => void savedScenarios.save(name, text).then(() => setStatus(null));
+    if (problem !== '') showStatus('problem', problem);
+    else showStatus('good', editorText.removed(name), <Button onClick={restore}>{editorText.restore}</Button>);
   };
-  const takeBack = () => {
+  const restoreDraft = () => {
     draft.replace(draft.before!);
-    setSaying({ tone: 'good', sentence: editorText.textRestored, before: true });
+    setStatus({ tone: 'good', sentence: editorText.textRestored, before: true });
   };
 
   const jump: JumpToPosition = (line, column) => code.current?.jumpTo(line, column);
@@ -77,20 +78,22 @@ export function ScenarioEditor() {
     <OverlayPage title={editorText.title} sentence={editorText.intro}>
       <div className={styles.editor}>
         <div className={styles.shelf}>
-          <EditorSources onText={put} onProblem={(sentence) => say('problem', sentence)} />
+          <EditorSources onText={replaceDraft} onProblem={(sentence) => showStatus('problem', sentence)} />
           <SavedScenarios
-            saved={kept.saved}
-            onEdit={(one) => put(one.text, editorText.opened(one.name))}
-            onRename={kept.rename}
+            saved={savedScenarios.saved}
+            onEdit={(scenario) => replaceDraft(scenario.text, editorText.opened(scenario.name))}
+            onRename={savedScenarios.rename}
             onRemove={({ name, text }) => void remove(name, text)}
           />
         </div>
         <div ref={middle} className={styles.middle}>
           <div className={styles.said} role="status">
             {draft.problem !== '' && <p data-tone="problem">{draft.problem}</p>}
-            {saying && <p data-tone={saying.tone}>{saying.sentence}</p>}
-            {saying?.more}
-            {saying?.before && draft.before !== null && <Button onClick={takeBack}>{editorText.restoreText}</Button>}
+            {status && <p data-tone={status.tone}>{status.sentence}</p>}
+            {status?.more}
+            {status?.before && draft.before !== null && (
+              <Button onClick={restoreDraft}>{editorText.restoreText}</Button>
+            )}
           </div>
           {text === null ? (
             <p role="status">{editorText.loading}</p>
@@ -106,7 +109,13 @@ export function ScenarioEditor() {
         </div>
         <div className={styles.side}>
           {text !== null && (
-            <EditorActions text={text} isSound={problems?.length === 0} onSave={kept.save} onSay={say} onJump={jump} />
+            <EditorActions
+              text={text}
+              isSound={problems?.length === 0}
+              onSave={savedScenarios.save}
+              onSay={showStatus}
+              onJump={jump}
+            />
           )}
           <Problems id={problemsId} problems={problems} onJump={jump} />
         </div>

@@ -1,15 +1,15 @@
 /**
- * Files that are dropped anywhere on the page, or chosen. Without this the browser would leave the page for a dropped
- * file. Small, since it listens from the beginning; who takes the file comes later.
+ * Handles files that the user chooses or drops anywhere on the page. Without a drop handler, the browser would navigate
+ * to the file. This module loads at startup, so it stays small and the code that reads the files loads on demand.
  */
 import { useRef } from 'react';
 import { Button } from '../../kit/controls/index.ts';
 import { actions } from '../../store/index.ts';
 
-let waiting: File | null = null;
+let pendingFile: File | null = null;
 let subscriber: ((file: File) => void) | null = null;
 
-/** Listens until the answer is called. */
+/** Listens for dropped files. Returns a function that stops listening. */
 export function watchFileDrops(): () => void {
   const over = (event: DragEvent) => {
     if (event.dataTransfer?.types.includes('Files')) event.preventDefault();
@@ -36,20 +36,20 @@ async function openFile(file: File): Promise<void> {
   if (!isHistory) openFileInEditor(file);
 }
 
-/** To the editor, which is opened for it where it is not yet. */
+/** Passes a file to the editor, and opens the editor first if necessary. */
 export function openFileInEditor(file: File): void {
   if (subscriber) subscriber(file);
   else {
-    waiting = file;
+    pendingFile = file;
     actions.setPage('editor');
   }
 }
 
-/** Takes the file that waits, and each one from now on until the answer is called. */
-export function subscribeToImportedFiles(take: (file: File) => void): () => void {
-  subscriber = take;
-  if (waiting) take(waiting);
-  waiting = null;
+/** Passes the pending file, if any, and every later file to the callback. Returns a function that unsubscribes. */
+export function subscribeToImportedFiles(onFile: (file: File) => void): () => void {
+  subscriber = onFile;
+  if (pendingFile) onFile(pendingFile);
+  pendingFile = null;
   return () => {
     subscriber = null;
   };
@@ -70,7 +70,7 @@ export function FileButton({ label }: { readonly label: string }) {
         onChange={({ currentTarget }) => {
           const file = currentTarget.files?.[0];
           if (file) void openFile(file);
-          // The same file again is a file again.
+          // Reset the input so that choosing the same file again fires another change event.
           currentTarget.value = '';
         }}
       />

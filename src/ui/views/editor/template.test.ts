@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { runScenario, readScenario } from '../../../formats/scenario/index.ts';
 import { offsetOfPosition, SCENARIO_TEMPLATE, titleInSource } from './template.ts';
 
-test('a new scenario is valid, and all goes as it says', () => {
+test('the template is a valid scenario whose expectations pass', () => {
   const read = readScenario(SCENARIO_TEMPLATE);
   expect(read.ok && runScenario(read.scenario).failures).toEqual([]);
 });
 
-test('the title is found in text that is not finished', () => {
+test('finds the title in incomplete JSON', () => {
   expect(titleInSource(SCENARIO_TEMPLATE)).toBe('My scenario');
   expect(titleInSource('{ "title": " Who \\"leads\\"? ", "steps": [')).toBe('Who "leads"?');
   expect(titleInSource('{ “title”: “Who leads?”, “steps”: [')).toBe('Who leads?');
@@ -15,7 +15,7 @@ test('the title is found in text that is not finished', () => {
   expect(titleInSource('')).toBe('');
 });
 
-describe('a place in the text', () => {
+describe('offsetOfPosition', () => {
   const text = 'ab\n\ncdef';
   test.each([
     [1, 1, 0],
@@ -24,5 +24,7 @@ describe('a place in the text', () => {
     [3, 2, 5],
     [3, 99, 8],
     [99, 1, 8],
-  ])('line %i, column %i', (line, column, offset) => expect(offsetOfPosition(text, line, column)).toBe(offset));
+  ])('converts line %i, column %i to an offset within the text', (line, column, offset) =>
+    expect(offsetOfPosition(text, line, column)).toBe(offset),
+  );
 });

@@ -1,6 +1,6 @@
 import { toPlainText } from '../../../formats/scenario/values/plain-text.ts';
 
-/** What a new scenario begins with: it is valid, and shows where things go. */
+/** The initial text of a new scenario. It is valid and shows the structure of the file. */
 export const SCENARIO_TEMPLATE = `{
   "$schema": "./scenario.schema.json",
   "raftarium": 1,
@@ -17,7 +17,7 @@ export const SCENARIO_TEMPLATE = `{
 }
 `;
 
-/** The title as the text has it; '' where it cannot be seen. */
+/** Extracts the title from JSON that may be incomplete. Returns '' if there is no title. */
 export function titleInSource(text: string): string {
   const [, quoted = '""'] = /"title"\s*:\s*("(?:[^"\\\n]|\\.)*")/.exec(toPlainText(text)) ?? [];
   try {
@@ -27,7 +27,7 @@ export function titleInSource(text: string): string {
   }
 }
 
-/** Where a line and a column, both from 1, lie in the text. */
+/** Converts a line and a column, both starting at 1, to an offset in the text. */
 export function offsetOfPosition(text: string, line: number, column: number): number {
   const lines = text.split('\n');
   const before = lines.slice(0, line - 1).reduce((sum, { length }) => sum + length + 1, 0);

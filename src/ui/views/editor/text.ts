@@ -1,4 +1,3 @@
-/** The text of the scenario editor. */
 import type { TextProblem } from '../../store/index.ts';
 
 const UNCHANGED = 'Your scenario was not changed.';

@@ -2,38 +2,38 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { actions } from '../../store/index.ts';
 import { SCENARIO_TEMPLATE } from './template.ts';
 
-/** Milliseconds without a key until the draft is stored. */
-const PAUSE = 300;
+/** The draft is saved after this many milliseconds without typing. */
+const SAVE_DELAY_MS = 300;
 
 export interface EditorDraft {
-  /** Null until the last one has been found. */
+  /** Null until the stored draft has loaded. */
   readonly text: string | null;
-  /** What stood there before another text took its place; null when there was none. */
+  /** The text before the last call to `replace`, or null if there is nothing to restore. */
   readonly before: string | null;
-  /** Why it is not kept through a reload; '' = it is. */
+  /** The reason that the draft could not be saved, or '' if it was saved. */
   readonly problem: string;
   write(text: string): void;
-  /** Another text takes its place; this one can be had back. */
+  /** Replaces the text, and keeps the old text in `before` so that it can be restored. */
   replace(text: string): void;
 }
 
-/** The text that is being written. It outlives the page where the browser stores anything. */
+/** Manages the editor's draft, which survives a reload if browser storage is available. */
 export function useDraft(): EditorDraft {
   const [{ text, before }, setTexts] = useState<Pick<EditorDraft, 'text' | 'before'>>({ text: null, before: null });
   const [problem, setProblem] = useState('');
   const unsaved = useRef<string | null>(null);
-  const store = useCallback(() => {
+  const flush = useCallback(() => {
     if (unsaved.current === null) return;
-    const kept = actions.saveDraft(unsaved.current);
+    const saving = actions.saveDraft(unsaved.current);
     unsaved.current = null;
-    kept.then(setProblem, () => undefined);
+    saving.then(setProblem, () => undefined);
   }, []);
   const write = (next: string) => {
     unsaved.current = next;
     setTexts(({ before }) => ({ text: next, before }));
   };
   const replace = (raw: string) => {
-    // As a text field has them.
+    // Normalize line endings the way a text area does.
     const next = raw.replace(/\r\n?/g, '\n');
     unsaved.current = next;
     setTexts(({ text, before }) => ({
@@ -43,25 +43,25 @@ export function useDraft(): EditorDraft {
   };
 
   useEffect(() => {
-    // A file that was brought in the meantime has the right of way; the draft can be had back.
-    const begin = (draft: string) =>
+    // A file that was imported while the draft was loading takes priority. The draft can still be restored.
+    const applyStoredDraft = (draft: string) =>
       setTexts(({ text, before }) => {
         if (text === null) return { text: draft || SCENARIO_TEMPLATE, before };
         const isWorthKeeping = draft !== '' && draft !== SCENARIO_TEMPLATE && draft !== text;
         return { text, before: before ?? (isWorthKeeping ? draft : null) };
       });
-    actions.fetchDraft().then(begin, () => begin(''));
+    actions.fetchDraft().then(applyStoredDraft, () => applyStoredDraft(''));
   }, []);
   useEffect(() => {
-    const timer = setTimeout(store, PAUSE);
+    const timer = setTimeout(flush, SAVE_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [text, store]);
+  }, [text, flush]);
   useEffect(() => {
-    window.addEventListener('pagehide', store);
+    window.addEventListener('pagehide', flush);
     return () => {
-      window.removeEventListener('pagehide', store);
-      store();
+      window.removeEventListener('pagehide', flush);
+      flush();
     };
-  }, [store]);
+  }, [flush]);
   return { text, before, problem, write, replace };
 }

@@ -3,28 +3,28 @@ import { actions, type SavedScenario } from '../../store/index.ts';
 
 export interface SavedScenarioList {
   readonly saved: readonly SavedScenario[];
-  /** The answers are '' or why not. */
+  /** Each method resolves with an error message, or '' on success. */
   save(name: string, text: string): Promise<string>;
   rename(name: string, to: string): Promise<string>;
   remove(name: string): Promise<string>;
 }
 
-/** What the reader keeps on this device, and the ways to change it. */
+/** Returns the scenarios saved on this device, and methods to change them. */
 export function useSavedScenarios(): SavedScenarioList {
   const [saved, setSaved] = useState<readonly SavedScenario[]>([]);
-  const look = () => actions.fetchSavedScenarios().then(setSaved, () => undefined);
+  const refresh = () => actions.fetchSavedScenarios().then(setSaved, () => undefined);
   useEffect(() => {
-    void look();
+    void refresh();
   }, []);
-  const after = async (done: Promise<string>): Promise<string> => {
-    const problem = await done;
-    await look();
+  const refreshAfter = async (change: Promise<string>): Promise<string> => {
+    const problem = await change;
+    await refresh();
     return problem;
   };
   return {
     saved,
-    save: (name, text) => after(actions.saveScenario(name, text)),
-    rename: (name, to) => after(actions.renameSavedScenario(name, to)),
-    remove: (name) => after(actions.removeSavedScenario(name)),
+    save: (name, text) => refreshAfter(actions.saveScenario(name, text)),
+    rename: (name, to) => refreshAfter(actions.renameSavedScenario(name, to)),
+    remove: (name) => refreshAfter(actions.removeSavedScenario(name)),
   };
 }

@@ -7,16 +7,16 @@ import { PredictionOutcome, Prediction } from './Prediction.tsx';
 import { ResultTable } from './ResultTable.tsx';
 import { statisticText, tickText, electionTimeText } from './text.ts';
 
-test('times as people read them', () => {
+test('formats times in milliseconds or seconds', () => {
   expect([287_400, 1_199_000, 41_132_000].map(electionTimeText)).toEqual(['287 ms', '1,199 ms', '41.1 s']);
   expect([100_000, 10_000_000].map(tickText)).toEqual(['100 ms', '10 s']);
   expect(statisticText({ time: 200_000_000, atLeast: true })).toBe('> 200.0 s');
 });
 
-test('nothing of what comes out is told with the question', () => {
-  const asked = textOf(renderView(<Prediction />));
-  expect(asked).toContain('Which timeout range gives the shortest median downtime?');
-  expect(asked).not.toMatch(/paper|\d ms/);
+test('the prediction form reveals no results', () => {
+  const text = textOf(renderView(<Prediction />));
+  expect(text).toContain('Which timeout range gives the shortest median downtime?');
+  expect(text).not.toMatch(/paper|\d ms/);
 });
 
 function showResults(): void {
@@ -24,7 +24,7 @@ function showResults(): void {
   onTestFinished(() => useExperiment.setState(before));
   const { lines } = before;
   const times = [null, 1000, 300, 140, 150, 170];
-  const some = lines.map((line, i) =>
+  const linesWithTrials = lines.map((line, i) =>
     withTrials(
       line,
       Array.from({ length: 10 }, (_, n) => {
@@ -36,11 +36,11 @@ function showResults(): void {
   useExperiment.setState({
     phase: 'stopped',
     expected: { fastest: '150-300', longestTail: '150-151' },
-    lines: some,
+    lines: linesWithTrials,
   });
 }
 
-test('the table says what the curves show, says the cap, and opens trials', () => {
+test('the table shows the statistics and the time limit, with buttons that open trials', () => {
   showResults();
   const table = textOf(renderView(<ResultTable />));
   expect(table).toContain('150–150 ms 10 of 100 10 trials hit the 200 s limit');
@@ -49,17 +49,17 @@ test('the table says what the curves show, says the cap, and opens trials', () =
   expect(screen.getAllByRole('button')).toHaveLength(18);
 });
 
-test('each curve that has an end has its range there', () => {
+test('labels each curve that has a finished trial with its timeout range', () => {
   showResults();
   renderView(<ExperimentPlot />);
   const labels = screen.getAllByText(/^150–\d+$/, { selector: 'text' }).map(({ textContent }) => textContent);
-  // By their ends; nothing of 150–150 has ended.
+  // The labels are ordered by where their curves end. No 150–150 trial has finished.
   expect(labels).toEqual(['150–175', '150–200', '150–300', '150–155', '150–151']);
 });
 
-test('what was expected stands beside what came', () => {
+test('shows the prediction next to the measured result', () => {
   showResults();
-  const said = textOf(renderView(<PredictionOutcome />));
-  expect(said).toContain('Shortest median You predicted 150–300 ms (174 ms) . Measured: 150–175 ms (144 ms)');
-  expect(said).toContain('Longest tail You predicted 150–151 ms (1,009 ms) . Measured: 150–150 ms (> 200.0 s)');
+  const text = textOf(renderView(<PredictionOutcome />));
+  expect(text).toContain('Shortest median You predicted 150–300 ms (174 ms) . Measured: 150–175 ms (144 ms)');
+  expect(text).toContain('Longest tail You predicted 150–151 ms (1,009 ms) . Measured: 150–150 ms (> 200.0 s)');
 });

@@ -8,11 +8,11 @@ import { ResultTable } from './ResultTable.tsx';
 import { experimentText } from './text.ts';
 import styles from './Experiment.module.css';
 
-const selectAsking = ({ phase }: ExperimentState) => phase === 'asking';
+const selectIsPredicting = ({ phase }: ExperimentState) => phase === 'asking';
 
-/** Elections by the thousand, as Figure 16 of the paper has them; over the run. */
+/** The page that runs many elections to reproduce Figure 16 of the Raft paper. */
 export function Experiment() {
-  const asking = useExperiment(selectAsking);
+  const isPredicting = useExperiment(selectIsPredicting);
   useEffect(() => experimentActions.leave, []);
   return (
     <OverlayPage title={experimentText.title} sentence={experimentText.sentence}>
@@ -22,7 +22,7 @@ export function Experiment() {
           <p>{experimentText.measured}</p>
           <p>{experimentText.settings}</p>
         </section>
-        {asking ? (
+        {isPredicting ? (
           <Prediction />
         ) : (
           <>

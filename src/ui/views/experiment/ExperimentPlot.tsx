@@ -13,34 +13,34 @@ import { SERIES_DASHES, openTrial, selectSeries } from './series.ts';
 import { statisticText, experimentText } from './text.ts';
 import styles from './ExperimentPlot.module.css';
 
-/** Where the diagram stands on a desk of 1440 x 900: what is drawn before the box has been measured. */
-const UNMEASURED = { width: 1020, height: 640 };
+/** The plot's size in a 1440 x 900 window, which is used until the container has been measured. */
+const DEFAULT_SIZE = { width: 1020, height: 640 };
 
-/** As in the published figure, and on to the cap. */
-const FROM = 80_000;
-const TO = 200_000_000;
+/** The time axis, in microseconds. It starts where the paper's figure does and ends at the trials' time limit. */
+const MIN_TIME = 80_000;
+const MAX_TIME = 200_000_000;
 const SHARES = [0, 0.25, 0.5, 0.75, 1];
-/** Of a label, with its room: "150–300", or where that is too wide for all of them, "–300". */
-const [LABEL, SHORT_LABEL] = [64, 40];
-/** What stands before the first label. */
-const AXIS_LABEL = 44;
+/** The widths of a full label ("150–300") and of the short form ("–300") for narrow plots, including spacing. */
+const [LABEL_WIDTH, SHORT_LABEL_WIDTH] = [64, 40];
+/** The space reserved to the left of the first label. */
+const AXIS_LABEL_WIDTH = 44;
 
-/** The cumulative curves: ours over those of the paper. */
+/** Plots the cumulative distribution of election times, over the paper's curves. */
 export function ExperimentPlot() {
   const lines = useExperiment(selectSeries);
   const box = useRef<HTMLDivElement>(null);
-  const { width, height } = useSize(box, UNMEASURED);
-  const [near, setNear] = useState<{ readonly curve: number; readonly rank: number } | null>(null);
-  const plane = curvePlane(width, height, FROM, TO);
+  const { width, height } = useSize(box, DEFAULT_SIZE);
+  const [hovered, setHovered] = useState<{ readonly curve: number; readonly rank: number } | null>(null);
+  const plane = curvePlane(width, height, MIN_TIME, MAX_TIME);
   const curves = lines.map(timesOf);
-  const line = near && lines[near.curve];
-  const trial = near && line?.trials[near.rank];
-  const figure = line && trial && getTrialTime(trial, line.setting);
-  const [rank, of] = [(near?.rank ?? 0) + 1, line?.trials.length ?? 0];
+  const line = hovered && lines[hovered.curve];
+  const trial = hovered && line?.trials[hovered.rank];
+  const trialTime = line && trial && getTrialTime(trial, line.setting);
+  const [rank, total] = [(hovered?.rank ?? 0) + 1, line?.trials.length ?? 0];
 
-  const find = ({ currentTarget, clientX, clientY }: PointerEvent<SVGSVGElement>) => {
+  const hoverNearest = ({ currentTarget, clientX, clientY }: PointerEvent<SVGSVGElement>) => {
     const { left, top } = currentTarget.getBoundingClientRect();
-    setNear(nearestTrial(curves, { x: clientX - left, y: clientY - top }, plane));
+    setHovered(nearestTrial(curves, { x: clientX - left, y: clientY - top }, plane));
   };
   return (
     <figure className={styles.figure}>
@@ -52,9 +52,9 @@ export function ExperimentPlot() {
           height={height}
           className={styles.plot}
           data-pointing={Boolean(trial)}
-          onPointerMove={find}
-          onPointerDown={find}
-          onPointerLeave={() => setNear(null)}
+          onPointerMove={hoverNearest}
+          onPointerDown={hoverNearest}
+          onPointerLeave={() => setHovered(null)}
           onClick={() => line && trial && void openTrial(line.setting, trial.seed)}
         >
           <Axes plane={plane} />
@@ -79,12 +79,14 @@ export function ExperimentPlot() {
             ))}
           </svg>
           <Labels lines={lines} plane={plane} />
-          {figure && <circle className={styles.point} r="6" cx={plane.x(figure.time)} cy={plane.y(rank / of)} />}
+          {trialTime && (
+            <circle className={styles.point} r="6" cx={plane.x(trialTime.time)} cy={plane.y(rank / total)} />
+          )}
         </svg>
       </div>
       <figcaption className={styles.caption}>
-        {line && figure
-          ? experimentText.point(line.setting.label, rank, of, statisticText(figure))
+        {line && trialTime
+          ? experimentText.point(line.setting.label, rank, total, statisticText(trialTime))
           : experimentText.hover}
       </figcaption>
     </figure>
@@ -93,7 +95,7 @@ export function ExperimentPlot() {
 
 type Plane = ReturnType<typeof curvePlane>;
 
-/** Of those that ended. */
+/** Returns the times of the finished trials, and the total number of trials. */
 function timesOf({ trials }: TrialSeries) {
   return { times: trials.flatMap(({ took }) => took ?? []), of: trials.length };
 }
@@ -110,7 +112,7 @@ function Axes({ plane }: { readonly plane: Plane }) {
           </text>
         </g>
       ))}
-      {curveTicks(FROM, TO).map(({ at, labelled }) => (
+      {curveTicks(MIN_TIME, MAX_TIME).map(({ at, labelled }) => (
         <g key={at}>
           <line x1={plane.x(at)} x2={plane.x(at)} y1={labelled ? top : bottom} y2={bottom + (labelled ? 6 : 4)} />
           {labelled && (
@@ -130,7 +132,7 @@ function Axes({ plane }: { readonly plane: Plane }) {
   );
 }
 
-/** Each line's range, above the end of its curve. */
+/** Labels each curve with its timeout range, above the curve's end. */
 function Labels({ lines, plane }: { readonly lines: readonly TrialSeries[]; readonly plane: Plane }) {
   const ends = lines
     .flatMap(({ setting, trials }) => {
@@ -140,11 +142,11 @@ function Labels({ lines, plane }: { readonly lines: readonly TrialSeries[]; read
       return [{ ...setting, x: plane.x(last.took), y: plane.y(share) }];
     })
     .sort((a, b) => a.x - b.x);
-  const first = plane.left + AXIS_LABEL;
-  const short = plane.right - first < lines.length * LABEL;
-  const places = spreadLabels(
+  const first = plane.left + AXIS_LABEL_WIDTH;
+  const short = plane.right - first < lines.length * LABEL_WIDTH;
+  const labelXs = spreadLabels(
     ends.map(({ x }) => x),
-    ends.map(() => (short ? SHORT_LABEL : LABEL)),
+    ends.map(() => (short ? SHORT_LABEL_WIDTH : LABEL_WIDTH)),
     first,
     plane.right,
   );
@@ -152,8 +154,8 @@ function Labels({ lines, plane }: { readonly lines: readonly TrialSeries[]; read
     <g className={styles.labels}>
       {ends.map(({ id, label, x, y }, i) => (
         <g key={id}>
-          <line x1={x} y1={y} x2={places[i]} y2={plane.top - 12} />
-          <text x={places[i]} y={plane.top - 17} textAnchor="middle">
+          <line x1={x} y1={y} x2={labelXs[i]} y2={plane.top - 12} />
+          <text x={labelXs[i]} y={plane.top - 17} textAnchor="middle">
             {label.replace(short ? /^\d+| ms/g : ' ms', '')}
           </text>
         </g>

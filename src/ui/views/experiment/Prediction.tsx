@@ -1,4 +1,4 @@
-/** What the reader expects, before anything is shown, and beside what came. */
+/** The form in which the user predicts the results, and the comparison of that prediction with the measurements. */
 import { Button, ToggleGroup } from '../../kit/controls/index.ts';
 import {
   type ExperimentState,
@@ -16,7 +16,7 @@ import styles from './Experiment.module.css';
 
 const selectExpected = ({ expected }: ExperimentState) => expected;
 
-/** Who asked anew has lost the button that he pressed. */
+/** "Start over" removes the button that had the focus, so move the focus to the heading. */
 function focusAfterResults(heading: HTMLElement | null): void {
   if (document.activeElement === document.body) heading?.focus();
 }
@@ -28,12 +28,12 @@ export function Prediction() {
     name: experimentText.range(label.replace(' ms', '')),
   }));
   const ready = expected.fastest !== '' && expected.longestTail !== '';
-  const ranges = (asked: 'fastest' | 'longestTail') => (
+  const ranges = (question: 'fastest' | 'longestTail') => (
     <ToggleGroup
-      label={experimentText[asked]}
+      label={experimentText[question]}
       choices={choices}
-      value={expected[asked]}
-      onChange={(range) => experimentActions.setPrediction({ [asked]: range })}
+      value={expected[question]}
+      onChange={(range) => experimentActions.setPrediction({ [question]: range })}
       className={styles.ranges}
     />
   );
@@ -66,16 +66,16 @@ export function Prediction() {
   );
 }
 
-/** What was expected beside what came, once every line has some trials. */
+/** Shows the prediction next to the measured result, once every timeout range has some trials. */
 export function PredictionOutcome() {
   const lines = useExperiment(selectSeries);
   const expected = useExperiment(selectExpected);
-  const came = { fastest: findFastestSetting(lines), longestTail: findLongestTailSetting(lines) };
-  if (came.fastest === '') return null;
-  const beside = (asked: 'fastest' | 'longestTail', share: number) => (
+  const measured = { fastest: findFastestSetting(lines), longestTail: findLongestTailSetting(lines) };
+  if (measured.fastest === '') return null;
+  const comparison = (question: 'fastest' | 'longestTail', share: number) => (
     <dd>
-      {experimentText.you} <b>{said(lines, expected[asked], share)}</b>. {experimentText.here}:{' '}
-      <b>{said(lines, came[asked], share)}</b>.
+      {experimentText.you} <b>{describeRange(lines, expected[question], share)}</b>. {experimentText.here}:{' '}
+      <b>{describeRange(lines, measured[question], share)}</b>.
     </dd>
   );
   return (
@@ -83,9 +83,9 @@ export function PredictionOutcome() {
       <h2>{experimentText.outcome}</h2>
       <dl>
         <dt>{experimentText.outcomeFastest}</dt>
-        {beside('fastest', 0.5)}
+        {comparison('fastest', 0.5)}
         <dt>{experimentText.outcomeTail}</dt>
-        {beside('longestTail', 0.99)}
+        {comparison('longestTail', 0.99)}
       </dl>
       <ul>
         {experimentText.explanation.map((sentence) => (
@@ -96,8 +96,8 @@ export function PredictionOutcome() {
   );
 }
 
-function said(lines: readonly TrialSeries[], id: string, share: number): string {
+function describeRange(lines: readonly TrialSeries[], id: string, share: number): string {
   const line = lines.find(({ setting }) => setting.id === id);
-  const figure = line && getTimeAtQuantile(line, share);
-  return line && figure ? experimentText.withFigure(line.setting.label, statisticText(figure)) : '';
+  const time = line && getTimeAtQuantile(line, share);
+  return line && time ? experimentText.withFigure(line.setting.label, statisticText(time)) : '';
 }

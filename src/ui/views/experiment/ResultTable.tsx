@@ -13,7 +13,7 @@ import styles from './ResultTable.module.css';
 
 const QUANTILES = [0.5, 0.9, 0.99] as const;
 
-/** The figures of every line beside the paper's: all that the curves show, in words. */
+/** The statistics of each timeout range next to the paper's. This table is the text equivalent of the plot. */
 export function ResultTable() {
   const lines = useExperiment(selectSeries);
   return (
@@ -70,7 +70,7 @@ function LineRow({ line, dash }: { readonly line: TrialSeries; readonly dash: st
   );
 }
 
-const textOf = (figure: TrialTime | null): string => (figure === null ? '–' : statisticText(figure));
+const textOf = (time: TrialTime | null): string => (time === null ? '–' : statisticText(time));
 
 function Quantile({ line, share }: { readonly line: TrialSeries; readonly share: (typeof QUANTILES)[number] }) {
   const trial = getTrialAtQuantile(line, share);

@@ -12,37 +12,37 @@ import styles from './Experiment.module.css';
 
 const selectPhase = ({ phase }: ExperimentState) => phase;
 const selectDone = ({ lines }: ExperimentState) => sum(lines, ({ trials }) => trials.length);
-const selectOf = ({ lines }: ExperimentState) => sum(lines, ({ wanted }) => wanted);
+const selectTotal = ({ lines }: ExperimentState) => sum(lines, ({ wanted }) => wanted);
 const selectWanted = ({ wanted }: ExperimentState) => wanted;
 
-/** Start and stop, and how far it has come. */
+/** The button that starts or stops the experiment, and the progress bar. */
 export function ExperimentControls() {
   const phase = useExperiment(selectPhase);
   const done = useExperiment(selectDone);
-  const of = useExperiment(selectOf);
+  const total = useExperiment(selectTotal);
   const running = phase === 'running';
   const { start, stop, reset } = experimentActions;
-  const { said, ...act } = {
+  const { said, ...buttonProps } = {
     asking: { said: '' },
-    running: { said: experimentText.running(done, of), children: experimentText.stop, onClick: stop },
-    stopped: { said: experimentText.stopped(done, of), children: experimentText.resume, onClick: start },
-    done: { said: experimentText.done(of), children: experimentText.startOver, onClick: reset },
+    running: { said: experimentText.running(done, total), children: experimentText.stop, onClick: stop },
+    stopped: { said: experimentText.stopped(done, total), children: experimentText.resume, onClick: start },
+    done: { said: experimentText.done(total), children: experimentText.startOver, onClick: reset },
     failed: { said: experimentText.failed, children: experimentText.tryAgain, onClick: start },
   }[phase];
   return (
     <div className={styles.controls}>
-      {/* One button, which has the focus when the reader has locked in, and keeps it. */}
-      <Button look={running || phase === 'done' ? 'plain' : 'primary'} autoFocus {...act} />
+      {/* All phases share one button, so that it keeps the focus that it gets when the prediction is submitted. */}
+      <Button look={running || phase === 'done' ? 'plain' : 'primary'} autoFocus {...buttonProps} />
       {!running && <TrialCountField />}
       <p className={styles.count}>{said}</p>
-      <progress className={styles.progress} value={done} max={of} aria-label={experimentText.running(done, of)} />
+      <progress className={styles.progress} value={done} max={total} aria-label={experimentText.running(done, total)} />
     </div>
   );
 }
 
 const CHOICES = TRIAL_COUNTS.map((n) => ({ value: String(n), label: experimentText.howManyChoice(n) }));
 
-/** How often each range is tried. */
+/** Selects the number of trials for each timeout range. */
 export function TrialCountField() {
   return (
     <ToggleGroup
@@ -54,27 +54,27 @@ export function TrialCountField() {
   );
 }
 
-/** Said once for each line that is through, and at the end: not at each trial. */
-const selectSaid = (state: ExperimentState): string => {
+/** The announcement changes only when a timeout range or the whole experiment finishes, not after each trial. */
+const selectAnnouncement = (state: ExperimentState): string => {
   const { phase, lines } = state;
   if (phase === 'asking') return '';
-  // Tried from the last to the first.
+  // The ranges run from last to first, so the first finished range in the list is the most recent.
   const latest = lines.find(({ trials, wanted }) => trials.length >= wanted);
   const median = latest && getTimeAtQuantile(latest, 0.5);
-  const told = !latest
+  const announcement = !latest
     ? experimentText.announceStart
     : median
       ? experimentText.announceSeries(latest.setting.label, statisticText(median))
       : '';
-  if (phase === 'done') return `${told} ${experimentText.done(selectOf(state))}`;
-  return phase === 'failed' ? experimentText.failed : told;
+  if (phase === 'done') return `${announcement} ${experimentText.done(selectTotal(state))}`;
+  return phase === 'failed' ? experimentText.failed : announcement;
 };
 
-/** How far it has come, for whoever cannot see it. */
+/** Announces the progress to screen readers. */
 export function ProgressAnnouncement() {
   return (
     <p role="status" className="visually-hidden">
-      {useExperiment(selectSaid)}
+      {useExperiment(selectAnnouncement)}
     </p>
   );
 }

@@ -1,14 +1,16 @@
-/** What diagram and table have in common: the looks of a line, and the way into one of its trials. */
+/** Code that the plot and the table share: the line styles, and opening a trial. */
 import { actions } from '../../store/index.ts';
 import { type ExperimentState, experimentActions, type TrialSeries } from '../../store/experiment/index.ts';
 import { experimentText } from './text.ts';
 
 export const selectSeries = ({ lines }: ExperimentState): readonly TrialSeries[] => lines;
 
-/** Lines differ in their dashes, not in their colour. By the order of the settings; the recommended range is whole. */
+/**
+ * The dash pattern of each timeout range, in order. All curves have the same color, and the recommended range is solid.
+ */
 export const SERIES_DASHES = ['1.5 4', '11 3 2 3 2 3', '11 3 2 3', '4 3', '9 4', 'none'] as const;
 
-/** Opens a trial as a run, paused at its crash; the run before it can be had back. */
+/** Opens a trial as a run, paused at the leader's crash. The user can return to the previous run. */
 export async function openTrial({ id, label }: TrialSeries['setting'], seed: number): Promise<void> {
   const trial = await experimentActions.fetchTrial(id, seed);
   const problems = trial === null ? null : await actions.openScenarioText(trial.text);

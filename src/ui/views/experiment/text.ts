@@ -2,21 +2,21 @@
 import type { Micros } from '../../../sim/state/types.ts';
 import type { TrialTime } from '../../store/experiment/index.ts';
 
-const whole = (n: number): string => String(Math.round(n)).replace(/\B(?=(\d{3})+$)/g, ',');
+const formatInteger = (n: number): string => String(Math.round(n)).replace(/\B(?=(\d{3})+$)/g, ',');
 
-/** Whole milliseconds below ten seconds, otherwise seconds. */
+/** Formats a time in whole milliseconds below ten seconds, and in seconds otherwise. */
 export function electionTimeText(time: Micros): string {
-  return time < 10_000_000 ? `${whole(time / 1000)} ms` : `${(time / 1_000_000).toFixed(1)} s`;
+  return time < 10_000_000 ? `${formatInteger(time / 1000)} ms` : `${(time / 1_000_000).toFixed(1)} s`;
 }
 
-/** On an axis: 100 ms, 10 s. */
+/** Formats an axis tick, such as "100 ms" or "10 s". */
 export const tickText = (time: Micros): string => (time < 1_000_000 ? `${time / 1000} ms` : `${time / 1_000_000} s`);
 
 /** For a trial that hit the time limit, only a lower bound is known. */
 export const statisticText = ({ time, atLeast }: TrialTime): string =>
   `${atLeast ? '> ' : ''}${electionTimeText(time)}`;
 
-const trials = (n: number) => `${whole(n)} ${n === 1 ? 'trial' : 'trials'}`;
+const trials = (n: number) => `${formatInteger(n)} ${n === 1 ? 'trial' : 'trials'}`;
 
 export const experimentText = {
   title: 'Why randomize election timeouts?',
@@ -43,9 +43,9 @@ export const experimentText = {
   resume: 'Continue',
   startOver: 'Start over',
   tryAgain: 'Try again',
-  running: (done: number, of: number) => `${whole(done)} of ${trials(of)}`,
-  stopped: (done: number, of: number) => `Stopped after ${whole(done)} of ${trials(of)}.`,
-  done: (of: number) => `Finished ${trials(of)}. Each trial is a separate run of the simulator.`,
+  running: (done: number, total: number) => `${formatInteger(done)} of ${trials(total)}`,
+  stopped: (done: number, total: number) => `Stopped after ${formatInteger(done)} of ${trials(total)}.`,
+  done: (total: number) => `Finished ${trials(total)}. Each trial is a separate run of the simulator.`,
   failed: 'The experiment stopped unexpectedly. The results so far have been kept.',
 
   announceStart: 'The experiment is running.',
@@ -57,8 +57,8 @@ export const experimentText = {
   percent: (share: number) => `${Math.round(share * 100)}%`,
   tick: tickText,
   hover: 'Hover over a curve to select a trial, and click to open it. The thin lines show the paper’s results.',
-  point: (label: string, rank: number, of: number, time: string) =>
-    `${label}: this trial took ${time} and ranks ${whole(rank)} of ${whole(of)} by speed. Click to open it.`,
+  point: (label: string, rank: number, total: number, time: string) =>
+    `${label}: this trial took ${time} and ranks ${formatInteger(rank)} of ${formatInteger(total)} by speed. Click to open it.`,
 
   table: 'Time without a leader, by election timeout range',
   columnRange: 'Range',
@@ -67,8 +67,10 @@ export const experimentText = {
   columnMean: 'Mean',
   paper: (time: string) => `paper: ${time}`,
   paperAtLeast: (time: number) => `> ${electionTimeText(time)}`,
-  open: (label: string, what: string, time: string) => `Open the ${what} trial for ${label}, which took ${time}`,
-  count: (done: number, of: number) => (done < of ? `${whole(done)} of ${whole(of)}` : whole(done)),
+  open: (label: string, statistic: string, time: string) =>
+    `Open the ${statistic} trial for ${label}, which took ${time}`,
+  count: (done: number, total: number) =>
+    done < total ? `${formatInteger(done)} of ${formatInteger(total)}` : formatInteger(done),
   cap: (n: number, cap: number) => `${trials(n)} hit the ${tickText(cap)} limit`,
   tableHint: 'Click a result to open that trial, paused at the crash.',
 
@@ -92,7 +94,8 @@ export const experimentText = {
   limitationsWrites:
     'In this experiment, a candidate sends RequestVote while it is still writing its term and vote to disk, as the dissertation allows (§9.3). Elsewhere in Raftarium, a candidate waits for that write to finish first.',
 
-  opened: (label: string, seed: number) => `Trial ${whole(seed)} with timeouts of ${label}, paused at the crash.`,
+  opened: (label: string, seed: number) =>
+    `Trial ${formatInteger(seed)} with timeouts of ${label}, paused at the crash.`,
   back: 'Back to the experiment',
   notOpened: 'This trial could not be opened. Try again.',
 } as const;

@@ -12,7 +12,7 @@ import styles from './History.module.css';
 export interface HistoryOperationsProps {
   readonly operations: readonly ExcerptOperation[];
   readonly conflictSize: number;
-  /** The id of the selected operation, and of the one to keep in view. */
+  /** `selected` is the id of the selected operation, and `revealed` is the id of the operation to keep in view. */
   readonly selected: number | null;
   readonly revealed: number | null;
   readonly onSelect: (id: number) => void;
@@ -20,7 +20,9 @@ export interface HistoryOperationsProps {
 
 const MAX_GUTTER = 130;
 
-/** Each operation as a bar from its request to its response. A line connects the linearization points in order. */
+/**
+ * Draws each operation as a bar from its request to its response. A line connects the linearization points in order.
+ */
 export function HistoryChart({
   operations,
   conflictSize,
@@ -30,8 +32,8 @@ export function HistoryChart({
 }: HistoryOperationsProps): ReactNode {
   const scroller = useRef<HTMLDivElement>(null);
   const visibleWidth = useWidth(scroller, 0);
-  const names = operations.map(({ client }) => textWidth(historyFileText.client(client), 14, true));
-  const gutter = Math.min(MAX_GUTTER, Math.ceil(Math.max(...names)) + 20);
+  const nameWidths = operations.map(({ client }) => textWidth(historyFileText.client(client), 14, true));
+  const gutter = Math.min(MAX_GUTTER, Math.ceil(Math.max(...nameWidths)) + 20);
   const { width, height, rows, bars } = useMemo(
     () => layOutHistory(operations, visibleWidth - gutter),
     [operations, visibleWidth, gutter],
@@ -41,11 +43,11 @@ export function HistoryChart({
     const element = scroller.current;
     const bar = revealed === null ? undefined : bars.get(revealed);
     if (element === null || bar === undefined) return;
-    const room = element.clientWidth - gutter;
+    const plotWidth = element.clientWidth - gutter;
     const { scrollLeft, scrollTop, clientHeight } = element;
-    // Leave most of the room on the left, where the operations that led to this one are.
-    if (bar.left < scrollLeft || bar.right > scrollLeft + room) {
-      element.scrollLeft = Math.min(bar.left - 8, bar.right - 0.8 * room);
+    // Leave most of the space on the left, to show the operations that came before the revealed operation.
+    if (bar.left < scrollLeft || bar.right > scrollLeft + plotWidth) {
+      element.scrollLeft = Math.min(bar.left - 8, bar.right - 0.8 * plotWidth);
     }
     if (bar.y - bar.height < scrollTop || bar.y + bar.height / 2 > scrollTop + clientHeight) {
       element.scrollTop = bar.y - clientHeight / 2;

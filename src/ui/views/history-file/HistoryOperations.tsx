@@ -18,15 +18,15 @@ const SCOPES: readonly ToggleOption<HistoryExcerpt['scope']>[] = [
   { value: 'all', label: historyFileText.scopes.all },
 ];
 
-/** One part of a checked history as a chart and a table, with the controls that choose the part. */
+/** Shows an excerpt of a checked history as a chart and a table, with the controls that choose the excerpt. */
 export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNode {
   const { scope, key, previous, next } = excerpt;
   const { keys, conflictSize, failedKey } = summary;
   const hasKeys = keys.length > 1 && scope === 'all';
-  const hasParts = previous !== null || next !== null;
+  const hasPages = previous !== null || next !== null;
   return (
     <>
-      {(conflictSize > 0 || hasKeys || hasParts) && (
+      {(conflictSize > 0 || hasKeys || hasPages) && (
         <div className={styles.toolbar}>
           {conflictSize > 0 && (
             <ToggleGroup
@@ -54,8 +54,8 @@ export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNo
               </select>
             </label>
           )}
-          <span role="status">{hasParts && historyFileText.range(excerpt)}</span>
-          {hasParts && (
+          <span role="status">{hasPages && historyFileText.range(excerpt)}</span>
+          {hasPages && (
             <div className={styles.pager}>
               <Button unavailable={previous === null} onClick={() => onQuery({ scope, key, start: previous })}>
                 {historyFileText.previous}
@@ -67,13 +67,13 @@ export function HistoryOperations({ summary, excerpt, onQuery }: Props): ReactNo
           )}
         </div>
       )}
-      {/* Each part starts with its own selection and scroll position. */}
-      <Part key={JSON.stringify([scope, key, excerpt.start])} summary={summary} excerpt={excerpt} />
+      {/* The key resets the selection and the scroll position for each excerpt. */}
+      <Excerpt key={JSON.stringify([scope, key, excerpt.start])} summary={summary} excerpt={excerpt} />
     </>
   );
 }
 
-function Part({ summary: { verdict, conflictSize }, excerpt: { operations } }: Omit<Props, 'onQuery'>): ReactNode {
+function Excerpt({ summary: { verdict, conflictSize }, excerpt: { operations } }: Omit<Props, 'onQuery'>): ReactNode {
   const [selected, setSelected] = useState<number | null>(null);
   const lastInConflict = operations.find(({ conflictNumber }) => conflictNumber > 0 && conflictNumber === conflictSize);
   const shared = {

@@ -15,14 +15,14 @@ interface Props {
   readonly progress: LessonProgress;
   readonly chosen: CatalogSelection;
   readonly text: string;
-  /** What is looked for in all parts, so that none is the chosen one; empty: nothing is. */
+  /** The search terms. A search covers all topics, so no topic is shown as selected unless this list is empty. */
   readonly terms: readonly string[];
   readonly field: RefObject<HTMLInputElement | null>;
   readonly onSearch: (text: string) => void;
   readonly onChoose: (chosen: CatalogSelection) => void;
 }
 
-/** Search, the parts with how far the reader has come, plans for an occasion, and the ways out. */
+/** The search field, the topics with the user's progress, the lesson plans, and links to other pages. */
 export function CatalogSidebar(props: Props) {
   const { syllabus, progress, chosen, text, terms, field, onSearch, onChoose } = props;
   const searching = terms.length > 0;
@@ -35,19 +35,19 @@ export function CatalogSidebar(props: Props) {
         <h2>{lessonCatalogText.parts}</h2>
         <ul className={styles.packs}>
           {syllabus.parts.map(({ id, title }) => {
-            const own = syllabus.lessons.filter(({ part }) => part === id);
-            const done = countCompletedLessons(own, progress);
-            const hits = own.filter((lesson) => lessonMatches(lesson, terms)).length;
+            const topicLessons = syllabus.lessons.filter(({ part }) => part === id);
+            const done = countCompletedLessons(topicLessons, progress);
+            const hits = topicLessons.filter((lesson) => lessonMatches(lesson, terms)).length;
             return (
-              own.length > 0 && (
+              topicLessons.length > 0 && (
                 <SidebarRow
                   key={id}
                   title={title}
-                  count={searching ? hits : lessonCatalogText.doneOf(done, own.length)}
+                  count={searching ? hits : lessonCatalogText.doneOf(done, topicLessons.length)}
                   name={
                     searching
                       ? lessonCatalogText.partHits(title, hits)
-                      : lessonCatalogText.partName(title, done, own.length)
+                      : lessonCatalogText.partName(title, done, topicLessons.length)
                   }
                   isChosen={isChosen('part', id)}
                   onChoose={() => onChoose({ kind: 'part', id })}

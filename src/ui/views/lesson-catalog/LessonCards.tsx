@@ -23,7 +23,7 @@ interface Props {
   readonly onOpen: (lesson: string, byKey: boolean) => void;
 }
 
-/** The lessons of a part or of a plan, in order. */
+/** The lessons of a topic or a lesson plan, in order. */
 export function LessonCards({ group, numberOf, progress, open, terms, onOpen }: Props) {
   const { id, title, goal, lessons, minutes } = group;
   return (
@@ -41,7 +41,7 @@ export function LessonCards({ group, numberOf, progress, open, terms, onOpen }: 
         </span>
       </header>
       <p className={styles.goal}>{goal}</p>
-      {minutes !== undefined && <Plan {...{ group, numberOf, progress }} />}
+      {minutes !== undefined && <PlanButtons {...{ group, numberOf, progress }} />}
       <ol className={cards.cards}>
         {lessons.map((lesson) => (
           <LessonCard
@@ -59,8 +59,8 @@ export function LessonCards({ group, numberOf, progress, open, terms, onOpen }: 
   );
 }
 
-/** Starts its first lesson, or goes on with the first that is not done. */
-function Plan({ group, numberOf, progress }: Pick<Props, 'group' | 'numberOf' | 'progress'>) {
+/** The buttons that start or present a lesson plan, beginning at its first unfinished lesson. */
+function PlanButtons({ group, numberOf, progress }: Pick<Props, 'group' | 'numberOf' | 'progress'>) {
   const { id: plan, lessons } = group;
   const next = lessons.find(({ id }) => !progress.lessons[id]?.done);
   const [first] = lessons;
@@ -83,16 +83,19 @@ function Plan({ group, numberOf, progress }: Pick<Props, 'group' | 'numberOf' | 
 
 interface CardProps extends Pick<Props, 'progress' | 'terms' | 'onOpen'> {
   readonly lesson: Lesson;
-  /** From 1, in the whole syllabus. */
+  /** The lesson's number in the whole syllabus, starting at 1. */
   readonly number: number;
   readonly isOpen: boolean;
 }
 
-/** A lesson: what it is for, what it is against, and how far the reader has come. A click opens it, a double click starts it. */
+/**
+ * Shows a lesson's goal, the misconception that it addresses, and the user's progress. A click opens the lesson's
+ * details, and a double click starts it.
+ */
 function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardProps) {
   const { id, title, minutes, goal, misconception } = lesson;
-  const own = useId();
-  const standing = completionOf(lesson, progress);
+  const idPrefix = useId();
+  const completion = completionOf(lesson, progress);
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter') return;
     event.preventDefault();
@@ -105,37 +108,37 @@ function LessonCard({ lesson, number, progress, isOpen, terms, onOpen }: CardPro
         className={cx(cards.card, styles.card)}
         data-card={id}
         aria-current={isOpen}
-        aria-labelledby={`${own}-number ${own}-title ${own}-minutes`}
-        aria-describedby={`${own}-about`}
+        aria-labelledby={`${idPrefix}-number ${idPrefix}-title ${idPrefix}-minutes`}
+        aria-describedby={`${idPrefix}-about`}
         tabIndex={isOpen ? 0 : -1}
         onClick={() => onOpen(id, false)}
         onDoubleClick={() => startOrResumeLesson(id)}
         onKeyDown={onKeyDown}
       >
-        <span className={cx(options.number, styles.number)} data-done={standing.isDone || undefined}>
+        <span className={cx(options.number, styles.number)} data-done={completion.isDone || undefined}>
           <span aria-hidden="true">{number}</span>
-          <span id={`${own}-number`} className="visually-hidden">
+          <span id={`${idPrefix}-number`} className="visually-hidden">
             {lessonCatalogText.number(number)}
           </span>
         </span>
         <span className={styles.words}>
           <span className={cards.head}>
-            <b id={`${own}-title`} className={cards.title}>
+            <b id={`${idPrefix}-title`} className={cards.title}>
               <HighlightedText text={title} terms={terms} />
             </b>
-            <span id={`${own}-minutes`} className={cards.minutes}>
+            <span id={`${idPrefix}-minutes`} className={cards.minutes}>
               <span aria-hidden="true">{pageText.minutes(minutes)}</span>
               <span className="visually-hidden">{pageText.minutesName(minutes)}</span>
             </span>
           </span>
-          <span id={`${own}-about`} className={cards.about}>
+          <span id={`${idPrefix}-about`} className={cards.about}>
             <span>
               <HighlightedText text={goal} terms={terms} />
             </span>
             <span className={cards.misconception}>
               <b>{pageText.misconception}:</b> <HighlightedText text={asSentence(misconception)} terms={terms} />
             </span>
-            <LessonProgressBar standing={standing} />
+            <LessonProgressBar standing={completion} />
           </span>
         </span>
       </button>

@@ -20,9 +20,9 @@ import styles from './LessonCatalog.module.css';
 const toLibrary = () => actions.setPage('library');
 const toQuiz = () => actions.setPage('quiz');
 
-/** The syllabus and how far the reader has come in it, over the run. */
+/** The page that lists all lessons and the user's progress. */
 export function LessonCatalog() {
-  const [syllabus, again] = useLoaded(actions.fetchSyllabus);
+  const [syllabus, retry] = useLoaded(actions.fetchSyllabus);
   const sentence = syllabus ? lessonCatalogText.sentence(syllabus.lessons.length, syllabus.parts.length) : '';
   return (
     <OverlayPage title={lessonCatalogText.title} sentence={sentence} navigation={<OtherPages />}>
@@ -32,7 +32,7 @@ export function LessonCatalog() {
         <PageLoadStatus
           text={syllabus === null ? lessonCatalogText.failed : lessonCatalogText.loading}
           failed={syllabus === null}
-          onAgain={again}
+          onAgain={retry}
         />
       )}
     </OverlayPage>
@@ -52,11 +52,14 @@ function OtherPages() {
   );
 }
 
-/** Parts and plans at the left, their lessons, and the opened one at the right. */
+/**
+ * Lays out the topics and plans on the left, their lessons in the middle, and the selected lesson's details on the
+ * right.
+ */
 function Course({ syllabus }: { readonly syllabus: Syllabus }) {
   const { lessons } = syllabus;
   const progress = useStore((state) => state.progress);
-  const [open, setOpen] = useState(() => presentOf(syllabus));
+  const [open, setOpen] = useState(() => initialLessonId(syllabus));
   const [chosen, setChosen] = useState<CatalogSelection>(() => partOf(syllabus, open));
   const [text, setText] = useState('');
   const [isPage, setIsPage] = useState(false);
@@ -68,7 +71,7 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
   const groups = groupLessons(syllabus, chosen, terms);
   const hits = groups.flatMap((group) => group.lessons);
   const lesson = hits.find(({ id }) => id === open) ?? hits[0];
-  const numberOf = (id: string) => lessons.findIndex((one) => one.id === id) + 1;
+  const numberOf = (id: string) => lessons.findIndex((candidate) => candidate.id === id) + 1;
 
   const choose = (next: CatalogSelection) => {
     setText('');
@@ -153,11 +156,11 @@ function Course({ syllabus }: { readonly syllabus: Syllabus }) {
   );
 }
 
-/** The one thing to do now. */
+/** Suggests what to do next: start a lesson, continue one, or take the quiz. */
 function SuggestionButton({ lessons, progress }: Pick<Syllabus, 'lessons'> & { readonly progress: LessonProgress }) {
-  const ahead = suggestNextLesson(lessons, progress);
-  if (!ahead) return null;
-  const { kind, lesson, step } = ahead;
+  const suggestion = suggestNextLesson(lessons, progress);
+  if (!suggestion) return null;
+  const { kind, lesson, step } = suggestion;
   if (kind === 'allDone')
     return (
       <div className={styles.goOn}>
@@ -198,8 +201,8 @@ function SuggestionButton({ lessons, progress }: Pick<Syllabus, 'lessons'> & { r
   );
 }
 
-/** The lesson that is open below, else the one to do now. */
-function presentOf({ lessons }: Syllabus): string {
+/** Returns the id of the lesson in progress behind this page, or otherwise the id of the suggested lesson. */
+function initialLessonId({ lessons }: Syllabus): string {
   const { lesson, progress } = useStore.getState();
   return (
     lessons.find(({ id }) => id === lesson?.lesson.id)?.id ?? suggestNextLesson(lessons, progress)?.lesson.id ?? ''

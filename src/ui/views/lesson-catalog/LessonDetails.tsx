@@ -19,21 +19,20 @@ interface Props {
   readonly lesson: Lesson;
   readonly progress: LessonProgress;
   readonly number: number;
-  /** The title of its part. */
+  /** The title of the lesson's topic. */
   readonly part: string;
-  /** A page of its own, where there is room for one thing at a time. */
+  /** Whether the details fill the whole page, as they do on narrow screens. */
   readonly isPage: boolean;
   readonly onBack: () => void;
 }
 
-/** All that is to be known of a lesson before it starts. */
 export function LessonDetails({ lesson, progress, number, part, isPage, onBack }: Props) {
   const { id, title, goal, misconception, minutes, sections, teacher, steps } = lesson;
   const back = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     if (isPage) back.current?.focus();
   }, [isPage]);
-  const standing = completionOf(lesson, progress);
+  const completion = completionOf(lesson, progress);
   const predictions = steps.flatMap(({ question }) => question ?? []);
   const tasks = steps.flatMap(({ task }) => task ?? []);
   return (
@@ -51,7 +50,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
         </h2>
         <p className={open.facts}>{lessonCatalogText.facts(minutes, sections, part)}</p>
         <p className={styles.standing}>
-          <LessonProgressBar standing={standing} />
+          <LessonProgressBar standing={completion} />
         </p>
         <dl>
           <Fact term={lessonCatalogText.goal} text={asSentence(goal)} />
@@ -78,13 +77,13 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
         <div className={open.acts}>
           <Button look="primary" onClick={() => startOrResumeLesson(id)}>
             <icons.Play />
-            {standing.step > 0
-              ? lessonCatalogText.continueAt(standing.step)
-              : standing.isDone
+            {completion.step > 0
+              ? lessonCatalogText.continueAt(completion.step)
+              : completion.isDone
                 ? lessonCatalogText.again
                 : lessonCatalogText.start}
           </Button>
-          {standing.step > 1 && <Button onClick={() => restartLesson(lesson)}>{lessonCatalogText.again}</Button>}
+          {completion.step > 1 && <Button onClick={() => restartLesson(lesson)}>{lessonCatalogText.again}</Button>}
           <Button onClick={() => void presentLesson(lesson)}>{lessonCatalogText.present}</Button>
           <CopyLink key={id} to={`lesson/${id}`} name={lessonCatalogText.link} />
         </div>
@@ -94,7 +93,7 @@ export function LessonDetails({ lesson, progress, number, part, isPage, onBack }
   );
 }
 
-/** How its run of the library ends; nothing for a lesson whose runs are its own. */
+/** Previews the end of the lesson's library scenario. A lesson that defines all its runs inline has no preview. */
 function LessonPicture({ lesson }: { readonly lesson: Lesson }) {
   const source = Object.values(lesson.runs).find((run) => 'scenario' in run);
   return source ? (
@@ -103,10 +102,10 @@ function LessonPicture({ lesson }: { readonly lesson: Lesson }) {
 }
 
 function Picture({ name, showsLogs }: { readonly name: string; readonly showsLogs: boolean }) {
-  const place = useRef<HTMLDivElement>(null);
-  const preview = usePreview(name, place);
+  const container = useRef<HTMLDivElement>(null);
+  const preview = usePreview(name, container);
   return (
-    <div ref={place} className={open.picture}>
+    <div ref={container} className={open.picture}>
       <PreviewPicture preview={preview} showsLogs={showsLogs} servers={5} />
     </div>
   );

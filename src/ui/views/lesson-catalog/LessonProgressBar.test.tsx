@@ -19,46 +19,55 @@ const lesson = (id: string): Lesson => ({
 const [one, two, three] = ['one', 'two', 'three'].map(lesson) as [Lesson, Lesson, Lesson];
 const all = [one, two, three];
 const progress = (lessons: LessonProgress['lessons']): LessonProgress => ({ lessons, answers: [] });
-const ahead = (lessons: LessonProgress['lessons']) => {
+const suggestion = (lessons: LessonProgress['lessons']) => {
   const found = suggestNextLesson(all, progress(lessons));
   return found && [found.kind, found.lesson.id, found.step];
 };
 
-describe('in a lesson', () => {
-  const standing = (kept: LessonProgress['lessons'][string]) => completionOf(one, progress({ one: kept }));
+describe('completionOf', () => {
+  const completion = (saved: LessonProgress['lessons'][string]) => completionOf(one, progress({ one: saved }));
 
-  test('nothing kept: not begun', () => {
+  test('a lesson with no saved progress is not started', () => {
     expect(completionOf(one, progress({}))).toEqual({ isDone: false, step: 0, of: 3 });
   });
-  test('stopped at its first step: begun', () => {
-    expect(standing({ step: 'a', done: false })).toEqual({ isDone: false, step: 1, of: 3 });
+  test('a lesson that was left at its first step counts as started', () => {
+    expect(completion({ step: 'a', done: false })).toEqual({ isDone: false, step: 1, of: 3 });
   });
-  test('finished: at the start again, until it is begun again', () => {
-    expect(standing({ step: 'a', done: true })).toEqual({ isDone: true, step: 0, of: 3 });
-    expect(standing({ step: 'b', done: true })).toEqual({ isDone: true, step: 2, of: 3 });
+  test('a completed lesson has no current step until it is restarted', () => {
+    expect(completion({ step: 'a', done: true })).toEqual({ isDone: true, step: 0, of: 3 });
+    expect(completion({ step: 'b', done: true })).toEqual({ isDone: true, step: 2, of: 3 });
   });
-  test('a step that is no more: at its start', () => {
-    expect(standing({ step: 'gone', done: false })).toEqual({ isDone: false, step: 1, of: 3 });
+  test('falls back to the first step if the saved step no longer exists', () => {
+    expect(completion({ step: 'gone', done: false })).toEqual({ isDone: false, step: 1, of: 3 });
   });
 });
 
-describe('ahead', () => {
-  test('with nothing kept, the first', () => expect(ahead({})).toEqual(['begin', 'one', 0]));
-  test('what was begun last and not finished', () => {
-    expect(ahead({ three: { step: 'b', done: false }, one: { step: 'a', done: true } })).toEqual(['goOn', 'three', 2]);
+describe('suggestNextLesson', () => {
+  test('suggests the first lesson when there is no saved progress', () =>
+    expect(suggestion({})).toEqual(['begin', 'one', 0]));
+  test('prefers the most recently started lesson that is unfinished', () => {
+    expect(suggestion({ three: { step: 'b', done: false }, one: { step: 'a', done: true } })).toEqual([
+      'goOn',
+      'three',
+      2,
+    ]);
   });
-  test('else the next one after the furthest', () => {
-    expect(ahead({ two: { step: 'a', done: true } })).toEqual(['next', 'three', 0]);
+  test('suggests the lesson after the furthest completed lesson', () => {
+    expect(suggestion({ two: { step: 'a', done: true } })).toEqual(['next', 'three', 0]);
   });
-  test('else one that was left out', () => {
-    expect(ahead({ three: { step: 'a', done: true }, two: { step: 'a', done: true } })).toEqual(['next', 'one', 0]);
+  test('suggests a skipped lesson when the last lesson is completed', () => {
+    expect(suggestion({ three: { step: 'a', done: true }, two: { step: 'a', done: true } })).toEqual([
+      'next',
+      'one',
+      0,
+    ]);
   });
-  test('else nothing', () => {
+  test('reports when all lessons are completed', () => {
     const done = { step: 'a', done: true };
-    expect(ahead({ one: done, two: done, three: done })).toEqual(['allDone', 'one', 0]);
+    expect(suggestion({ one: done, two: done, three: done })).toEqual(['allDone', 'one', 0]);
     expect(countCompletedLessons(all, progress({ one: done, two: done }))).toBe(2);
   });
-  test('a lesson that is in no list, such as the tour, is not counted', () => {
-    expect(ahead({ tour: { step: 'x', done: false } })).toEqual(['begin', 'one', 0]);
+  test('ignores lessons outside the syllabus, such as the tour', () => {
+    expect(suggestion({ tour: { step: 'x', done: false } })).toEqual(['begin', 'one', 0]);
   });
 });

@@ -1,4 +1,4 @@
-/** How far the reader has come: in a lesson, and in the whole syllabus. Steps count from 1 here. */
+/** Computes and shows the user's progress in a lesson and in the syllabus. Step numbers in this file start at 1. */
 import { range } from 'd3';
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { LessonProgress } from '../../store/index.ts';
@@ -6,22 +6,27 @@ import { lessonCatalogText } from './text.ts';
 import styles from './LessonCatalog.module.css';
 
 export interface LessonCompletion {
-  /** Gone through to its end once. */
+  /** Whether the user has completed the lesson at least once. */
   readonly isDone: boolean;
-  /** Where to go on; 0: at the start, where a lesson that is not begun is, or one that was just finished. */
+  /** The step to continue from, or 0 if the lesson is not started or was just completed. */
   readonly step: number;
   readonly of: number;
 }
 
 export function completionOf({ id, steps }: Lesson, { lessons }: LessonProgress): LessonCompletion {
-  const kept = lessons[id];
-  const at = steps.findIndex((step) => step.id === kept?.step);
-  const isDone = kept?.done ?? false;
-  // Whoever stopped at the first step of a lesson has begun it; of one that is done that is where it begins again.
-  return { isDone, step: kept === undefined || (isDone && at <= 0) ? 0 : Math.max(at, 0) + 1, of: steps.length };
+  const saved = lessons[id];
+  const stepIndex = steps.findIndex((step) => step.id === saved?.step);
+  const isDone = saved?.done ?? false;
+  // Being on the first step counts as started, unless the lesson is done: completing a lesson resets it to its first
+  // step.
+  return {
+    isDone,
+    step: saved === undefined || (isDone && stepIndex <= 0) ? 0 : Math.max(stepIndex, 0) + 1,
+    of: steps.length,
+  };
 }
 
-/** A box for each step as on the headline of a lesson, and a word. */
+/** Shows a box for each step, as in the lesson's headline, followed by a status label. */
 export function LessonProgressBar({ standing }: { readonly standing: LessonCompletion }) {
   const { isDone, step, of } = standing;
   return (
@@ -63,18 +68,22 @@ export interface SuggestedLesson {
   readonly step: number;
 }
 
-/** What to do now: the lesson that was begun last and not finished, else the first that is not done. */
+/**
+ * Suggests the most recently started unfinished lesson. Otherwise, suggests the lesson after the furthest completed
+ * one, and then any skipped lesson.
+ */
 export function suggestNextLesson(lessons: readonly Lesson[], progress: LessonProgress): SuggestedLesson | null {
   const first = lessons[0];
   if (!first) return null;
-  const begun = Object.keys(progress.lessons).findLast(
+  const startedId = Object.keys(progress.lessons).findLast(
     (id) => !progress.lessons[id]!.done && lessons.some((lesson) => lesson.id === id),
   );
-  const stopped = lessons.find(({ id }) => id === begun);
-  if (stopped) return { kind: 'goOn', lesson: stopped, step: completionOf(stopped, progress).step };
+  const inProgress = lessons.find(({ id }) => id === startedId);
+  if (inProgress) return { kind: 'goOn', lesson: inProgress, step: completionOf(inProgress, progress).step };
   const isDone = ({ id }: Lesson) => progress.lessons[id]?.done ?? false;
   const furthest = lessons.findLastIndex(isDone);
-  const next = lessons.find((lesson, i) => i > furthest && !isDone(lesson)) ?? lessons.find((one) => !isDone(one));
+  const next =
+    lessons.find((lesson, i) => i > furthest && !isDone(lesson)) ?? lessons.find((lesson) => !isDone(lesson));
   if (!next) return { kind: 'allDone', lesson: first, step: 0 };
   return { kind: furthest < 0 ? 'begin' : 'next', lesson: next, step: 0 };
 }

@@ -1,9 +1,9 @@
-/** Which lessons the middle of the page shows: a part's, a plan's, or what was looked for. */
+/** Selects the lessons that the catalog lists: those of a topic, those of a lesson plan, or the search results. */
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { Syllabus } from '../../store/index.ts';
 import { containsAllTerms } from '../../components/page/text-search.ts';
 
-/** What is chosen on the shelf. */
+/** The topic (`part`) or lesson plan that is selected in the sidebar. */
 export type CatalogSelection = { readonly kind: 'part' | 'plan'; readonly id: string };
 
 export interface LessonCardGroup {
@@ -11,7 +11,7 @@ export interface LessonCardGroup {
   readonly title: string;
   readonly goal: string;
   readonly lessons: readonly Lesson[];
-  /** Of a plan, which can be started as a whole. */
+  /** The total duration. Only lesson plans have one. */
   readonly minutes?: number;
 }
 
@@ -28,6 +28,9 @@ export function groupLessons(
     return [{ ...plan, lessons: plan.lessons.flatMap((id) => lessons.filter((lesson) => lesson.id === id)) }];
   return parts
     .filter(({ id }) => terms.length > 0 || id === chosen.id)
-    .map((part) => ({ ...part, lessons: lessons.filter((one) => one.part === part.id && lessonMatches(one, terms)) }))
+    .map((part) => ({
+      ...part,
+      lessons: lessons.filter((lesson) => lesson.part === part.id && lessonMatches(lesson, terms)),
+    }))
     .filter((group) => group.lessons.length > 0);
 }

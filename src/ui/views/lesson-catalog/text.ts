@@ -1,12 +1,11 @@
-/** Text for the lesson catalog. */
 import { pluralize } from '../../../narration/index.ts';
 
 const lessons = (n: number) => pluralize(n, 'lesson', 'lessons');
 
 export const lessonCatalogText = {
   title: 'Lessons',
-  sentence: (of: number, parts: number) =>
-    `${lessons(of)} in ${pluralize(parts, 'topic', 'topics')}. Predict what happens, watch the simulation, and learn why.`,
+  sentence: (total: number, parts: number) =>
+    `${lessons(total)} in ${pluralize(parts, 'topic', 'topics')}. Predict what happens, watch the simulation, and learn why.`,
   loading: 'Loading lessons…',
   failed: 'The lessons could not be loaded. Check your connection and try again.',
   scenarios: 'Scenarios',
@@ -15,8 +14,8 @@ export const lessonCatalogText = {
   sidebar: 'Topics and lesson plans',
   parts: 'Topics',
   plans: 'Lesson plans',
-  doneOf: (done: number, of: number) => `${done} / ${of}`,
-  partName: (title: string, done: number, of: number) => `${title}, ${done} of ${lessons(of)} completed`,
+  doneOf: (done: number, total: number) => `${done} / ${total}`,
+  partName: (title: string, done: number, total: number) => `${title}, ${done} of ${lessons(total)} completed`,
   partHits: (title: string, hits: number) => `${title}, ${pluralize(hits, 'result', 'results')}`,
   hits: (n: number) => pluralize(n, 'result', 'results'),
   planName: (title: string, minutes: number) => `${title}, ${pluralize(minutes, 'minute', 'minutes')}`,
@@ -32,10 +31,10 @@ export const lessonCatalogText = {
   nextWhy: 'This is the next lesson that you have not completed.',
   allDoneWhy: 'Take the quiz to review what you have learned.',
 
-  /** `minutes` is the length of the whole plan, and `own` is the length of its lessons. */
-  inPlan: (n: number, minutes: number, own: number) =>
-    own < minutes
-      ? `${lessons(n)}: ${own} min, plus ${minutes - own} min for polls and discussion`
+  /** `minutes` is the duration of the whole plan, and `lessonMinutes` is the total duration of its lessons. */
+  inPlan: (n: number, minutes: number, lessonMinutes: number) =>
+    lessonMinutes < minutes
+      ? `${lessons(n)}: ${lessonMinutes} min, plus ${minutes - lessonMinutes} min for polls and discussion`
       : `${lessons(n)}, ${pluralize(minutes, 'minute', 'minutes')}`,
   startPlan: 'Start lesson plan',
   continuePlan: (number: number) => `Continue with lesson ${number}`,
@@ -45,13 +44,13 @@ export const lessonCatalogText = {
   number: (number: number) => `Lesson ${number}`,
   isDone: 'Completed',
   isNew: 'Not started',
-  at: (step: number, of: number) => `On step ${step} of ${of}`,
-  doneAt: (step: number, of: number) => `Completed, now on step ${step} of ${of}`,
+  at: (step: number, total: number) => `On step ${step} of ${total}`,
+  doneAt: (step: number, total: number) => `Completed, now on step ${step} of ${total}`,
 
   opened: 'Lesson details',
   toList: 'All lessons',
-  facts: (minutes: number, sections: readonly string[], place: string) =>
-    [pluralize(minutes, 'minute', 'minutes'), sections.join(', '), place].filter(Boolean).join(' · '),
+  facts: (minutes: number, sections: readonly string[], topic: string) =>
+    [pluralize(minutes, 'minute', 'minutes'), sections.join(', '), topic].filter(Boolean).join(' · '),
   goal: 'Goal',
   inIt: 'In this lesson',
   counts: (steps: number, predictions: number, tasks: number) =>

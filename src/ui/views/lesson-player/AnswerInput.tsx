@@ -1,4 +1,7 @@
-/** Where the answer is given; what can be clicked on the picture can be pressed here too. */
+/**
+ * The inputs for answering a lesson's question. Anything that can be clicked in the cluster view also has a button
+ * here.
+ */
 import { range } from 'd3';
 import { type ReactNode, useEffect } from 'react';
 import { Button } from '../../kit/controls/index.ts';
@@ -24,7 +27,7 @@ const selectDraft = ({ lesson }: State) => lesson?.draft ?? null;
 const selectSize = (state: State) => state.size;
 
 export function AnswerInput({ prompt, lettered }: { readonly prompt: AnswerPrompt; readonly lettered: boolean }) {
-  usePicking(prompt);
+  useSelectionAsAnswer(prompt);
   const draft = useStore(selectDraft);
   switch (prompt.kind) {
     case 'choice': {
@@ -47,19 +50,19 @@ export function AnswerInput({ prompt, lettered }: { readonly prompt: AnswerPromp
 const NONE: Selection = { kind: 'none' };
 
 /**
- * Whatever the reader selects on the picture, by pointer or by key, while it is asked for is the answer. It is taken out
- * of the selection, so that the next click on it is another one.
+ * Treats a server, message or entry that the user selects as the answer, if the question asks for that kind of object.
+ * The selection is then cleared, so that a second click on the same object also registers.
  */
-function usePicking(prompt: AnswerPrompt): void {
+function useSelectionAsAnswer(prompt: AnswerPrompt): void {
   useEffect(() => {
     if (useStore.getState().selection.kind !== 'none') actions.select(NONE);
     return useStore.subscribe(({ selection }, before) => {
-      if (selection !== before.selection && pick(prompt, selection)) actions.select(NONE);
+      if (selection !== before.selection && draftFromSelection(prompt, selection)) actions.select(NONE);
     });
   }, [prompt]);
 }
 
-function pick(prompt: AnswerPrompt, selection: Selection): boolean {
+function draftFromSelection(prompt: AnswerPrompt, selection: Selection): boolean {
   const { messages } = useStore.getState();
   if (prompt.kind === 'server' && selection.kind === 'server') {
     chooseServer(selection.server, allowsSeveralServers(prompt));
@@ -79,8 +82,8 @@ const chooseServer = (id: number, several: boolean) =>
   actions.draftAnswer(toggleServerInAnswer(selectDraft(useStore.getState()), id, several));
 const chooseOption = (option: number) => actions.draftAnswer({ kind: 'choice', option });
 
-/** What there is to press, under a line that says how. */
-function Things(props: { readonly how: string; readonly inRow?: boolean; readonly children: ReactNode }) {
+/** A group of answer buttons below a line of instructions. */
+function AnswerButtons(props: { readonly how: string; readonly inRow?: boolean; readonly children: ReactNode }) {
   return (
     <>
       <p className={styles.how}>{props.how}</p>
@@ -91,13 +94,13 @@ function Things(props: { readonly how: string; readonly inRow?: boolean; readonl
   );
 }
 
-/** The servers in a row; those on the picture do the same. */
+/** A button for each server. Clicking a server in the cluster view has the same effect. */
 function Servers({ several }: { readonly several: boolean }) {
   const size = useStore(selectSize);
   const draft = useStore(selectDraft);
   const chosen = draft?.kind === 'server' ? draft.servers : [];
   return (
-    <Things how={lessonPlayerText.servers(several)} inRow>
+    <AnswerButtons how={lessonPlayerText.servers(several)} inRow>
       {range(1, size + 1).map((id) => (
         <Button
           key={id}
@@ -108,44 +111,44 @@ function Servers({ several }: { readonly several: boolean }) {
           {lessonPlayerText.server(id)}
         </Button>
       ))}
-    </Things>
+    </AnswerButtons>
   );
 }
 
-/** The messages in flight by name. */
+/** A button for each message in flight. */
 function Messages() {
   const messages = selectableMessages(useStore((state) => state.messages));
   const draft = useStore(selectDraft);
   return (
-    <Things how={messages.length === 0 ? lessonPlayerText.noMessages : lessonPlayerText.messages}>
-      {messages.map((one) => {
-        const message = messageRefOf(one);
+    <AnswerButtons how={messages.length === 0 ? lessonPlayerText.noMessages : lessonPlayerText.messages}>
+      {messages.map((inFlight) => {
+        const message = messageRefOf(inFlight);
         return (
           <Button
-            key={one.id}
+            key={inFlight.id}
             className={styles.thing}
             aria-pressed={draft?.kind === 'message' && isSameMessageRef(draft.message, message)}
             onClick={() => actions.draftAnswer({ kind: 'message', message })}
           >
-            <MessageGlyph kind={one.kind} term={one.term} count={one.count} size={24} />
-            {lessonPlayerText.flight(inFlightMessageLabel(one), one.from, one.to)}
+            <MessageGlyph kind={inFlight.kind} term={inFlight.term} count={inFlight.count} size={24} />
+            {lessonPlayerText.flight(inFlightMessageLabel(inFlight), inFlight.from, inFlight.to)}
           </Button>
         );
       })}
-    </Things>
+    </AnswerButtons>
   );
 }
 
 const entriesOf = ({ rows, entries }: State['logs'], server: number) =>
-  [...(rows[server] ?? [])].flatMap((place) => entries[place] ?? []);
+  [...(rows[server] ?? [])].flatMap((entryIndex) => entries[entryIndex] ?? []);
 
-/** The logs as small cells, a row for each server. */
+/** A button for each log entry, with one row per server. */
 function Entries() {
   const size = useStore(selectSize);
   const logs = useStore((state) => state.logs);
   const draft = useStore(selectDraft);
   return (
-    <Things how={logs.longest === 0 ? lessonPlayerText.noEntries : lessonPlayerText.entries}>
+    <AnswerButtons how={logs.longest === 0 ? lessonPlayerText.noEntries : lessonPlayerText.entries}>
       {range(1, size + 1).map((server) => (
         <div key={server} className={styles.log}>
           <b>{lessonPlayerText.server(server)}</b>
@@ -164,6 +167,6 @@ function Entries() {
           ))}
         </div>
       ))}
-    </Things>
+    </AnswerButtons>
   );
 }

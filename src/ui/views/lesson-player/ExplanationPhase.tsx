@@ -15,7 +15,7 @@ import { HandsHistogram } from './ShowOfHands.tsx';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
-/** Why it came so: what happened beside what was said, and the event that decides between them. */
+/** Compares the user's answer with what happened, explains why, and offers to show the deciding event. */
 export function ExplanationPhase({ open, step: { question }, children }: LessonPhaseProps) {
   const [proof, setProof] = useState<'right' | 'wrong' | null>(null);
   const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
@@ -28,7 +28,7 @@ export function ExplanationPhase({ open, step: { question }, children }: LessonP
   return (
     <>
       <Outcome open={open} question={question} />
-      <Seen open={open} question={question} />
+      <MissedObservation open={open} question={question} />
       {grade?.wrong && <MisconceptionNote wrong={grade.wrong} />}
       <p className={styles.text}>
         <Prose text={question.because} />
@@ -55,7 +55,7 @@ interface AnsweredProps {
   readonly question: LessonQuestion;
 }
 
-/** The reader's answer and the correct one, or the results of a class poll. */
+/** The user's answer and the correct answer, or the results of a class poll. */
 function Outcome({ open: { position, grade }, question }: AnsweredProps) {
   const { answer } = position;
   const { prompt } = question;
@@ -75,15 +75,15 @@ function Outcome({ open: { position, grade }, question }: AnsweredProps) {
   return (
     <>
       <h3 className={styles.ask}>{right ? questionText.right : questionText.wrong}</h3>
-      {/* First, so that it is in sight however long the answers are. */}
+      {/* The correct answer comes first, so that it is visible even when the answers are long. */}
       {!right && correctAnswer}
       <AnswerVerdict right={right} label={lessonPlayerText.yourAnswer} text={answerText(answer, question)} />
     </>
   );
 }
 
-/** What was twice seen wrongly. */
-function Seen({ open, question }: AnsweredProps) {
+/** Says what happened, if the user answered the follow-up question incorrectly twice. */
+function MissedObservation({ open, question }: AnsweredProps) {
   const { observed } = open.position;
   const options = question.observation?.answers ?? [];
   const right = options.find((option) => option.right);
@@ -91,14 +91,14 @@ function Seen({ open, question }: AnsweredProps) {
   return <AnswerVerdict right label={lessonPlayerText.happened} text={right.text} />;
 }
 
-/** The event that decides, with the rule that acted or refused; the picture stands at it. */
+/** Describes the deciding event and the rules that fired. The run is paused at that event. */
 function Proof({ event }: { readonly event: number }) {
   const row = useEventRow(event);
   const section = useRef<HTMLElement>(null);
-  const isThere = Boolean(row);
+  const isLoaded = Boolean(row);
   useEffect(() => {
     section.current?.scrollIntoView({ block: 'nearest' });
-  }, [isThere]);
+  }, [isLoaded]);
   if (!row) return null;
   const { headline, reason } = sentenceOf(row);
   return (

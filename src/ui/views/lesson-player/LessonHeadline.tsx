@@ -14,18 +14,18 @@ import styles from './LessonHeadline.module.css';
 const MENU = 'lesson-menu';
 const openLessons = () => actions.setPage('lessons');
 
-/** The headline while a lesson is open: which one, how far, and the ways out of it. */
+/** The headline during a lesson, with its title, its progress and the buttons to present or leave it. */
 export function LessonHeadline() {
   const open = useStore(selectLesson);
-  return open && <Opened open={open} />;
+  return open && <OpenLessonHeadline open={open} />;
 }
 
-function Opened({ open }: { readonly open: OpenLesson }) {
+function OpenLessonHeadline({ open }: { readonly open: OpenLesson }) {
   const { lesson, position, fromScenario } = open;
   const syllabus = useSyllabus();
   const number = (syllabus?.lessons.findIndex(({ id }) => id === lesson.id) ?? -1) + 1;
   const menu = useRef<HTMLDivElement>(null);
-  const acts = (
+  const buttons = (
     <>
       {!fromScenario && <LinkToStep lesson={lesson.id} step={lesson.steps[position.step]!.id} />}
       <Button look="headline" onClick={actions.present}>
@@ -54,7 +54,7 @@ function Opened({ open }: { readonly open: OpenLesson }) {
       </div>
       {lesson.steps.length > 1 && <StepBoxes open={open} />}
       <nav className={styles.acts} aria-label={lessonPlayerText.menu}>
-        {acts}
+        {buttons}
       </nav>
       <Button look="headline" className={styles.more} popoverTarget={MENU} aria-label={lessonPlayerText.menu}>
         <icons.More />
@@ -68,18 +68,23 @@ function Opened({ open }: { readonly open: OpenLesson }) {
         className={styles.menu}
         onClick={() => menu.current?.hidePopover()}
       >
-        {acts}
+        {buttons}
       </div>
     </header>
   );
 }
 
-/** A box for each step; those that were seen lead back to it, and no further: questions keep their outcome. */
+/**
+ * A box for each step. Only steps that the user has reached are clickable, so that skipping ahead cannot reveal an
+ * answer.
+ */
 function StepBoxes({ open: { lesson, position } }: { readonly open: OpenLesson }) {
   const progress = useStore((state) => state.progress.lessons)[lesson.id];
-  const kept = progress?.done ? lesson.steps.length - 1 : lesson.steps.findIndex(({ id }) => id === progress?.step);
+  const savedStep = progress?.done
+    ? lesson.steps.length - 1
+    : lesson.steps.findIndex(({ id }) => id === progress?.step);
   const [reached, setReached] = useState({ lesson: lesson.id, step: 0 });
-  const seen = Math.max(kept, position.step, reached.lesson === lesson.id ? reached.step : 0);
+  const seen = Math.max(savedStep, position.step, reached.lesson === lesson.id ? reached.step : 0);
   if (reached.lesson !== lesson.id || reached.step < seen) setReached({ lesson: lesson.id, step: seen });
   return (
     <ol className={styles.boxes} aria-label={lessonPlayerText.steps}>
@@ -117,12 +122,14 @@ function Box({ step, here, seen }: { readonly step: number; readonly here: boole
   );
 }
 
-/** Copies the link of this step; where the clipboard refuses, the link itself is selected. */
+/**
+ * Copies the link to this step. If the clipboard is unavailable, it shows the link and selects it for manual copying.
+ */
 function LinkToStep({ lesson, step }: { readonly lesson: string; readonly step: string }) {
   const field = useRef<HTMLInputElement>(null);
   const { copied, copy } = useCopy(field);
   const link = `${actions.getShareBaseUrl()}#lesson/${lesson}/${step}`;
-  const refused = copied === 'refused';
+  const copyFailed = copied === 'refused';
   return (
     <span className={styles.link}>
       <Button look="headline" onClick={() => void copy(link)}>
@@ -130,17 +137,17 @@ function LinkToStep({ lesson, step }: { readonly lesson: string; readonly step: 
       </Button>
       <span role="status" className="visually-hidden">
         {copied === 'yes' && lessonPlayerText.copied}
-        {refused && lessonPlayerText.copyByHand(isMac())}
+        {copyFailed && lessonPlayerText.copyByHand(isMac())}
       </span>
       <input
         ref={field}
-        className={refused ? styles.field : 'visually-hidden'}
-        tabIndex={refused ? 0 : -1}
+        className={copyFailed ? styles.field : 'visually-hidden'}
+        tabIndex={copyFailed ? 0 : -1}
         readOnly
         value={link}
         aria-label={lessonPlayerText.linkField}
-        aria-hidden={!refused}
-        title={refused ? lessonPlayerText.copyByHand(isMac()) : undefined}
+        aria-hidden={!copyFailed}
+        title={copyFailed ? lessonPlayerText.copyByHand(isMac()) : undefined}
       />
     </span>
   );

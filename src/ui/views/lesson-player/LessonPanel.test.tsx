@@ -41,53 +41,53 @@ const lesson: Lesson = {
   quiz: [],
 };
 
-/** Led to a phase, with an answer where one was given. */
-function opened(phase: LessonPhase, answer: LessonAnswer = { kind: 'choice', option: 1 }): OpenLesson {
+/** Advances the lesson to the given phase, submitting `answer` along the way. */
+function lessonInPhase(phase: LessonPhase, answer: LessonAnswer = { kind: 'choice', option: 1 }): OpenLesson {
   let position = startLesson(lesson);
-  const happenings = [
+  const inputs = [
     { kind: 'arrived' },
     { kind: 'lock', answer },
     { kind: 'arrived' },
     { kind: 'observe', option: 0 },
     { kind: 'continue' },
   ] as const;
-  for (const happening of happenings) {
+  for (const input of inputs) {
     if (position.phase === phase) break;
-    position = reduceLesson(lesson, position, happening);
+    position = reduceLesson(lesson, position, input);
   }
   expect(position.phase).toBe(phase);
   const grade = gradeAnswer(lesson.steps[0]!, position.answer);
   return { lesson, fromScenario: false, position, draft: null, grade, handCounts: [0, 0] };
 }
 
-const panel = (open: OpenLesson): HTMLElement => renderView(<LessonPanel />, { lesson: open });
+const renderPanel = (open: OpenLesson): HTMLElement => renderView(<LessonPanel />, { lesson: open });
 const submitButton = () => screen.getByRole('button', { name: /^Submit answer/ });
 
 describe('the lesson panel', () => {
   test('shows the options and requires a choice before submitting', () => {
-    const view = panel(opened('asking'));
+    const view = renderPanel(lessonInPhase('asking'));
     expect(screen.getByRole('heading', { name: 'Predict' })).toBeVisible();
     expect(screen.getByRole('radio', { name: /It has not voted yet\./ })).not.toBeChecked();
     expect(submitButton()).toHaveAttribute('aria-disabled', 'true');
     expect(view.innerHTML).not.toContain('had its vote');
   });
   test('formats terms and rule ids in the text', () => {
-    const view = panel(opened('asking'));
+    const view = renderPanel(lessonInPhase('asking'));
     expect(view.querySelector('[data-term="4"]')).toBeInTheDocument();
     expect(screen.getByRole('button', { name: 'Open rule: Election restriction (RV-3)' })).toBeVisible();
   });
   test('marks the chosen option', () => {
-    const view = panel({ ...opened('asking'), draft: { kind: 'choice', option: 0 } });
+    const view = renderPanel({ ...lessonInPhase('asking'), draft: { kind: 'choice', option: 0 } });
     expect(view).toHaveTextContent('Your answer');
     expect(submitButton()).not.toHaveAttribute('aria-disabled', 'true');
   });
   test('hides the feedback during playback and the follow-up question', () => {
     for (const phase of ['watching', 'observing'] as const)
-      expect(panel(opened(phase)).innerHTML).not.toContain('Common misconception');
+      expect(renderPanel(lessonInPhase(phase)).innerHTML).not.toContain('Common misconception');
   });
   test('shows both answers, the misconception and its correction', () => {
-    const view = panel(opened('explaining'));
-    for (const said of [
+    const view = renderPanel(lessonInPhase('explaining'));
+    for (const text of [
       'Not quite',
       'Your answer: No',
       'Correct answer: Yes',
@@ -95,27 +95,28 @@ describe('the lesson panel', () => {
       'In fact: Term',
       'Show why my answer is wrong',
     ])
-      expect(view).toHaveTextContent(said);
+      expect(view).toHaveTextContent(text);
   });
   test('offers no counterevidence after a correct answer', () => {
-    const view = panel(opened('explaining', { kind: 'choice', option: 0 }));
+    const view = renderPanel(lessonInPhase('explaining', { kind: 'choice', option: 0 }));
     expect(screen.getByRole('button', { name: 'Show the deciding event' })).toBeVisible();
     expect(view.innerHTML).not.toContain('Show why my answer is wrong');
   });
   test('shows the results of a class poll', () => {
-    panel(opened('explaining', { kind: 'hands', hands: [6, 11] }));
+    renderPanel(lessonInPhase('explaining', { kind: 'hands', hands: [6, 11] }));
     expect(screen.getByText(/No: 11 of 17 votes/)).toBeVisible();
   });
 });
 
 describe('screen reader announcements', () => {
-  test('the question with its numbered options', () =>
-    expect(lessonAnnouncement(opened('asking'))).toBe(
+  test('read the question with its numbered options', () =>
+    expect(lessonAnnouncement(lessonInPhase('asking'))).toBe(
       'Predict. S4 asks in term 4 (RV-3). What does S3 answer? 1: Yes. It has not voted yet. 2: No',
     ));
-  test('the verdict with its feedback', () =>
-    expect(lessonAnnouncement(opened('explaining'))).toContain(
+  test('read the verdict with its feedback', () =>
+    expect(lessonAnnouncement(lessonInPhase('explaining'))).toContain(
       'Not quite. Your answer: No. Correct answer: Yes. It has not voted yet. Common misconception: S3 is still led by S1. In fact: Term 4 is newer.',
     ));
-  test('no answer before the explanation', () => expect(lessonAnnouncement(opened('watching'))).not.toContain('Yes'));
+  test('do not reveal the answer before the explanation', () =>
+    expect(lessonAnnouncement(lessonInPhase('watching'))).not.toContain('Yes'));
 });

@@ -31,39 +31,39 @@ const PHASES = {
   ended: LessonSummary,
 } as const;
 
-/** Where a lesson is read and answered; the picture beside it is what it is about. */
+/** The panel next to the cluster view in which the user reads a lesson and answers its questions. */
 export function LessonPanel() {
   const open = useStore(selectLesson);
-  return open && <Opened open={open} />;
+  return open && <OpenLessonPanel open={open} />;
 }
 
-function Opened({ open }: { readonly open: OpenLesson }) {
+function OpenLessonPanel({ open }: { readonly open: OpenLesson }) {
   const { lesson, position } = open;
   const { phase } = position;
-  const other = useStore((state) => state.comparedBranch);
+  const comparedBranch = useStore((state) => state.comparedBranch);
   const scroller = useRef<HTMLDivElement>(null);
   const heading = useRef<HTMLHeadingElement>(null);
-  const here = `${lesson.id} ${position.step} ${phase}`;
+  const positionKey = `${lesson.id} ${position.step} ${phase}`;
   useEffect(() => {
     scroller.current?.scrollTo(0, 0);
     if (useStore.getState().selectedRule !== '') actions.openRule('');
     if (takePanelFocusRequest()) heading.current?.focus({ preventScroll: true });
-  }, [here]);
+  }, [positionKey]);
   const step = currentLessonStep(open);
-  // Before that a claim would give the answer away.
-  const isTold = phase === 'explaining' || (phase === 'reading' && !step.question);
+  // Claims appear only after the answer is revealed, because they would give it away.
+  const showsClaims = phase === 'explaining' || (phase === 'reading' && !step.question);
   const Phase = phase === 'ended' && step.question?.ungraded ? AnsweredPhase : PHASES[phase];
   return (
-    <aside className={styles.panel} aria-label={lessonPlayerText.panel} onClickCapture={markOwn}>
+    <aside className={styles.panel} aria-label={lessonPlayerText.panel} onClickCapture={requestFocusOnNavigation}>
       <div ref={scroller} className={styles.scroller}>
         <div className={styles.body}>
           <h2 ref={heading} tabIndex={-1} className={styles.kicker}>
-            {kickerOf(open)}
+            {headingText(open)}
           </h2>
-          <Phase key={here} open={open} step={step}>
+          <Phase key={positionKey} open={open} step={step}>
             <RuleCard />
-            {step.compare && other !== 0 && <BranchComparison other={other} />}
-            {isTold && step.claims?.[0] && <StepClaims ids={step.claims} />}
+            {step.compare && comparedBranch !== 0 && <BranchComparison other={comparedBranch} />}
+            {showsClaims && step.claims?.[0] && <StepClaims ids={step.claims} />}
           </Phase>
         </div>
       </div>
@@ -72,26 +72,28 @@ function Opened({ open }: { readonly open: OpenLesson }) {
   );
 }
 
-/** What somebody has sent is asked, not taught. */
-function kickerOf(open: OpenLesson): string {
+/** Returns the panel's heading. An ungraded question from a shared link has its own headings. */
+function headingText(open: OpenLesson): string {
   const { phase } = open.position;
-  const isSent = currentLessonStep(open).question?.ungraded;
-  return isSent && phase === 'asking'
+  const isShared = currentLessonStep(open).question?.ungraded;
+  return isShared && phase === 'asking'
     ? lessonPlayerText.question
-    : isSent && phase === 'ended'
+    : isShared && phase === 'ended'
       ? lessonPlayerText.submitted
       : lessonPlayerText.kickers[phase];
 }
 
-/** What only moves within the step leaves the focus where it is. */
-function markOwn({ target }: { readonly target: EventTarget }): void {
+/**
+ * Moves the focus to the next heading only after a click on a navigation button. Other clicks leave the focus in place.
+ */
+function requestFocusOnNavigation({ target }: { readonly target: EventTarget }): void {
   if (target instanceof Element && target.closest('[data-leads]')) requestPanelFocus();
 }
 
 const RULES = new Map(rulesByBox().flatMap(({ rules }) => rules.map((rule) => [rule.id, rule] as const)));
 const close = () => actions.openRule('');
 
-/** The rule whose id was pressed, in one sentence, with its section. */
+/** Summarizes the rule whose id the user clicked in the lesson text. */
 function RuleCard() {
   const id = useStore((state) => state.selectedRule);
   const rule = id === '' ? undefined : RULES.get(id);
@@ -111,7 +113,7 @@ function RuleCard() {
   );
 }
 
-/** What a step says, once and politely, to whoever cannot see the panel. */
+/** Announces the current step to screen readers. */
 function Announcement({ open }: { readonly open: OpenLesson }) {
   return (
     <p role="status" className="visually-hidden">
@@ -120,8 +122,12 @@ function Announcement({ open }: { readonly open: OpenLesson }) {
   );
 }
 
-const PICKED: ReadonlySet<LessonAnswer['kind']> = new Set<LessonAnswer['kind']>(['server', 'message', 'entry']);
-const listed = (options: readonly { readonly text: string; readonly detail?: string }[]): string =>
+const SELECTABLE_ANSWER_KINDS: ReadonlySet<LessonAnswer['kind']> = new Set<LessonAnswer['kind']>([
+  'server',
+  'message',
+  'entry',
+]);
+const numberedList = (options: readonly { readonly text: string; readonly detail?: string }[]): string =>
   options.map((option, i) => `${i + 1}: ${optionText(option)}`).join(' ');
 const withPeriod = (text: string): string => (text.endsWith('.') ? text : `${text}.`);
 
@@ -129,40 +135,40 @@ export function lessonAnnouncement(open: OpenLesson): string {
   const { lesson, position, grade, draft } = open;
   const step = currentLessonStep(open);
   const { question, task } = step;
-  const kicker = `${kickerOf(open)}.`;
+  const heading = `${headingText(open)}.`;
   switch (position.phase) {
     case 'going':
       return '';
     case 'reading':
-      // Of a task that is done the text was heard before.
+      // The step's text was already announced during the task, so announce only the explanation.
       return task?.because === undefined ? step.text : `${lessonPlayerText.done}. ${task.because}`;
     case 'doing':
-      return `${kicker} ${step.text} ${task?.instruction ?? ''}`;
+      return `${heading} ${step.text} ${task?.instruction ?? ''}`;
     case 'asking': {
-      // What is picked on the picture is nowhere else heard: the focus stays where it is.
-      if (question && draft !== null && PICKED.has(draft.kind))
+      // Selecting an answer in the cluster view doesn't move the focus, so the selection must be announced.
+      if (question && draft !== null && SELECTABLE_ANSWER_KINDS.has(draft.kind))
         return `${lessonPlayerText.chosen}: ${answerText(draft, question)}.`;
-      const options = question?.prompt.kind === 'choice' ? listed(question.prompt.answers) : '';
-      return `${kicker} ${step.text} ${question?.text ?? ''} ${options}`;
+      const options = question?.prompt.kind === 'choice' ? numberedList(question.prompt.answers) : '';
+      return `${heading} ${step.text} ${question?.text ?? ''} ${options}`;
     }
     case 'watching':
       return lessonPlayerText.watching;
     case 'replaying':
       return lessonPlayerText.replaying;
     case 'observing':
-      return question?.observation ? `${question.observation.text} ${listed(question.observation.answers)}` : '';
+      return question?.observation ? `${question.observation.text} ${numberedList(question.observation.answers)}` : '';
     case 'explaining': {
       if (!question || position.answer === null) return question?.because ?? '';
       const { wrong = null } = grade ?? {};
-      const said = `${lessonPlayerText.yourAnswer}: ${withPeriod(answerText(position.answer, question))}`;
-      const was = `${lessonPlayerText.correctAnswer}: ${withPeriod(correctAnswerText(question.prompt))}`;
-      if (grade === null) return `${was} ${question.because}`;
+      const yourAnswer = `${lessonPlayerText.yourAnswer}: ${withPeriod(answerText(position.answer, question))}`;
+      const correctAnswer = `${lessonPlayerText.correctAnswer}: ${withPeriod(correctAnswerText(question.prompt))}`;
+      if (grade === null) return `${correctAnswer} ${question.because}`;
       return wrong === null
         ? `${questionText.right}. ${question.because}`
-        : `${questionText.wrong}. ${said} ${was} ${feedbackText(wrong)} ${question.because}`;
+        : `${questionText.wrong}. ${yourAnswer} ${correctAnswer} ${feedbackText(wrong)} ${question.because}`;
     }
     case 'ended':
-      if (question?.ungraded) return `${kicker} ${lessonPlayerText.notTold} ${lessonPlayerText.tryIt}`;
-      return `${kicker} ${lessonPlayerText.goal} ${lesson.goal}`;
+      if (question?.ungraded) return `${heading} ${lessonPlayerText.notTold} ${lessonPlayerText.tryIt}`;
+      return `${heading} ${lessonPlayerText.goal} ${lesson.goal}`;
   }
 }

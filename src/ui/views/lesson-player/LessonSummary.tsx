@@ -14,24 +14,26 @@ import { StepFooter, type LessonPhaseProps } from './StepFooter.tsx';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
-/** More than this at once is an examination. */
-const MOST = 2;
+/** More review questions than this would feel like an exam. */
+const MAX_REVIEW_QUESTIONS = 2;
 const openLessons = () => actions.setPage('lessons');
 
-/** What is asked again, what was learnt, and what comes next. */
+/** The end of a lesson: review questions, the lesson's goal, and a link to the next lesson. */
 export function LessonSummary({ open: { lesson, fromScenario }, children }: LessonPhaseProps) {
   const syllabus = useSyllabus();
   const answers = useStore((state) => state.progress.answers);
-  const followed = useStore((state) => state.progress.plan ?? '');
-  const { next = null, plan = null } = syllabus ? findNextLesson(syllabus, lesson.id, followed) : {};
-  // The newest answer to each question of this lesson counts.
+  const planId = useStore((state) => state.progress.plan ?? '');
+  const { next = null, plan = null } = syllabus ? findNextLesson(syllabus, lesson.id, planId) : {};
+  // Only the latest answer to each of this lesson's questions counts.
   const given = new Map(
-    answers.filter(({ question }) => question.startsWith(`${lesson.id}/`)).map((one) => [one.question, one.right]),
+    answers
+      .filter(({ question }) => question.startsWith(`${lesson.id}/`))
+      .map((answer) => [answer.question, answer.right]),
   );
   const right = [...given.values()].filter(Boolean).length;
   return (
     <>
-      {/* First, so that all its answers are in sight on the screen of a laptop. */}
+      {/* The review question comes first, so that all its options fit on a laptop screen. */}
       {!fromScenario && <ReviewQuestions own={lesson.quiz} />}
       {lesson.goal !== '' && (
         <p className={styles.text}>
@@ -54,27 +56,30 @@ export function LessonSummary({ open: { lesson, fromScenario }, children }: Less
   );
 }
 
-/** Of what is due: this lesson's own first. Asked once, so that an answer does not take its question away. */
+/**
+ * Asks the quiz questions that are due, starting with this lesson's. The list is fetched only once, because a question
+ * is no longer due after it is answered.
+ */
 function ReviewQuestions({ own }: { readonly own: readonly string[] }) {
   const [due] = useLoaded(actions.fetchDueQuizItems);
   const rank = ({ item }: DueQuizItem) => (own.includes(item.id) ? 0 : 1);
-  const [at, setAt] = useState(0);
-  const first = [...(due ?? [])].sort((a, b) => rank(a) - rank(b)).slice(0, MOST);
-  const one = first[at];
-  // One at a time, so that none lies below the foot of the panel.
-  const goOn = at < first.length - 1 ? () => setAt(at + 1) : null;
-  return one && <QuizQuestion key={one.item.id} due={one} follows={at > 0} onGoOn={goOn} />;
+  const [index, setIndex] = useState(0);
+  const questions = [...(due ?? [])].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_REVIEW_QUESTIONS);
+  const current = questions[index];
+  // Show one question at a time, so that none is hidden below the panel's footer.
+  const showNext = index < questions.length - 1 ? () => setIndex(index + 1) : null;
+  return current && <QuizQuestion key={current.item.id} due={current} follows={index > 0} onGoOn={showNext} />;
 }
 
 interface QuestionProps {
   readonly due: DueQuizItem;
-  /** The press that led here is gone: the focus comes along. */
+  /** Whether to take the focus, because the "Next question" button that had it is gone. */
   readonly follows: boolean;
-  /** To the next one; null after the last. */
+  /** Advances to the next question. Null for the last question. */
   readonly onGoOn: (() => void) | null;
 }
 
-/** A question of the quiz, asked in place; answered, it tells why at once. */
+/** An inline quiz question that shows its explanation as soon as it is answered. */
 function QuizQuestion({ due, follows, onGoOn }: QuestionProps) {
   const [given, setGiven] = useState<number | null>(null);
   const heading = useRef<HTMLHeadingElement>(null);

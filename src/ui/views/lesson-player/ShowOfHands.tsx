@@ -1,4 +1,4 @@
-/** Counting hands in a class, and what comes of it. */
+/** Class polls: counting a show of hands, and displaying the results. */
 import { max, sum } from 'd3';
 import { useState } from 'react';
 import { Button } from '../../kit/controls/index.ts';
@@ -16,15 +16,18 @@ import styles from './ShowOfHands.module.css';
 
 const NONE: readonly number[] = [];
 
-interface Raised {
+interface PollOption {
   readonly name: string;
-  /** The answer itself, where its short name does not say it. */
+  /** The full text of the answer, if `name` is only its number. */
   readonly text?: string;
   readonly right: boolean;
 }
 
-/** For what hands are counted: options by their numbers, else the answers; where none can be listed who was right. */
-function useRaised(prompt: AnswerPrompt): readonly Raised[] {
+/**
+ * Returns the options of a poll. Multiple-choice options are named by number. If the possible answers cannot be listed,
+ * the poll counts correct and incorrect answers.
+ */
+function usePollOptions(prompt: AnswerPrompt): readonly PollOption[] {
   const choices = pollChoicesFor(
     prompt,
     useStore((state) => state.size),
@@ -39,11 +42,11 @@ function useRaised(prompt: AnswerPrompt): readonly Raised[] {
   );
 }
 
-/** For whoever asks a class: hands for each answer, seen by nobody else until they are revealed. */
+/** Lets a teacher enter the number of votes for each answer, and then reveal the results. */
 export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
   const [open, setOpen] = useState(false);
   const hands = useStore((state) => state.lesson?.handCounts ?? NONE);
-  const options = useRaised(prompt).map(({ name }) => name);
+  const options = usePollOptions(prompt).map(({ name }) => name);
   const total = sum(hands);
   if (!open && total === 0)
     return (
@@ -78,7 +81,7 @@ export function ShowOfHands({ prompt }: { readonly prompt: AnswerPrompt }) {
   );
 }
 
-/** How many chose what, shown when it is revealed; what is right is marked by a tick, not by colour alone. */
+/** A bar chart of the votes. The correct answer has a check mark, so that it isn't identified only by color. */
 export function HandsHistogram({
   prompt,
   hands,
@@ -87,10 +90,10 @@ export function HandsHistogram({
   readonly hands: readonly number[];
 }) {
   const total = sum(hands);
-  const most = max(hands) ?? 0;
+  const maxCount = max(hands) ?? 0;
   return (
     <ul className={styles.histogram} aria-label={lessonPlayerText.hands.chart}>
-      {useRaised(prompt).map(({ name, text, right }, i) => {
+      {usePollOptions(prompt).map(({ name, text, right }, i) => {
         const count = hands[i] ?? 0;
         return (
           <li key={i} data-right={right || undefined}>
@@ -104,7 +107,7 @@ export function HandsHistogram({
                   <SubscriptText text={text} />
                 </small>
               )}
-              <i style={{ width: most === 0 ? 0 : `${(100 * count) / most}%` }} />
+              <i style={{ width: maxCount === 0 ? 0 : `${(100 * count) / maxCount}%` }} />
             </span>
             <span className={styles.amount} aria-hidden="true">
               {count}

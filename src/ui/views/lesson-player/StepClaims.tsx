@@ -5,7 +5,10 @@ import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { lessonPlayerText } from './text.ts';
 import styles from './StepClaims.module.css';
 
-/** What a step says of all runs, each with the search that tests it. The lesson waits below that page. */
+/**
+ * Lists a step's claims about all runs, each with a button that tests the claim in the model checker. The lesson stays
+ * open meanwhile.
+ */
 export function StepClaims({ ids }: { readonly ids: readonly ClaimId[] }) {
   return (
     <details className={styles.claims}>

@@ -5,15 +5,18 @@ import { actions, type OpenLesson } from '../../store/index.ts';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
-/** What each phase of a step is told. */
+/** The props that the component for each phase receives. */
 export interface LessonPhaseProps {
   readonly open: OpenLesson;
   readonly step: LessonStep;
-  /** What was asked for besides, above the way on: a rule, a comparison. */
+  /** Extra content to show above the footer, such as a rule card or a branch comparison. */
   readonly children: ReactNode;
 }
 
-/** The way on, always in sight at the foot of the panel, within reach of a thumb. */
+/**
+ * The navigation buttons, which stay at the bottom of the panel so that they are always visible and easy to reach on a
+ * phone.
+ */
 export function StepFooter({ first = false, children }: { readonly first?: boolean; readonly children?: ReactNode }) {
   return (
     <div className={styles.foot} data-leads="">
@@ -27,7 +30,7 @@ export function StepFooter({ first = false, children }: { readonly first?: boole
   );
 }
 
-/** On from what is read or explained. */
+/** The footer after a reading or an explanation. */
 export function ContinueButton({ open: { lesson, position } }: Pick<LessonPhaseProps, 'open'>) {
   const last = position.step === lesson.steps.length - 1;
   return (

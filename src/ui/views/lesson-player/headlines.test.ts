@@ -32,7 +32,10 @@ const lesson: Lesson = {
   quiz: [],
 };
 
-/** S1 leads two of five servers, by hand, and the run is known further than it is shown. */
+/**
+ * Builds a state in which S1 leads a minority of two out of five servers, under the manual clock. The run is simulated
+ * past the current time.
+ */
 function stateAt(step: number, phase: LessonPhase | null, broken = false): State {
   const leader = { ...server(1), role: 'leader', currentTerm: 1, lastIndex: 1 } as const;
   const view = cluster([leader, server(2), server(3), server(4, { currentTerm: 2 }), server(5)], {
@@ -50,7 +53,7 @@ function stateAt(step: number, phase: LessonPhase | null, broken = false): State
   } as unknown as State;
 }
 
-test('a class is told how the run stands: neither whose move it is nor how far it is known', () => {
+test('the headline describes the cluster without mentioning the manual clock or the end of the recording', () => {
   for (const state of [stateAt(0, null), stateAt(0, 'reading'), stateAt(1, 'explaining')]) {
     const { text, support } = spoilerFreeHeadline(state);
     expect(text).toBe('S1 is the leader of term 1 but can’t commit new entries');
@@ -58,12 +61,12 @@ test('a class is told how the run stands: neither whose move it is nor how far i
   }
 });
 
-test('on the way to a question nothing is judged, on the way to a step without one all is', () => {
+test("the cluster's status is hidden while playing toward a question, but shown while playing toward other steps", () => {
   expect(spoilerFreeHeadline(stateAt(1, 'going'))).toMatchObject({ text: 'The smaller side', support: 'Step 2 of 2' });
   expect(spoilerFreeHeadline(stateAt(0, 'going')).text).toBe('S1 is the leader of term 1 but can’t commit new entries');
 });
 
-test('while a question is open the headline judges nothing, and does not say that something broke', () => {
+test("while a question is open, the headline hides the cluster's status and any safety violation", () => {
   for (const phase of ['asking', 'watching', 'observing', 'replaying'] as const)
     for (const broken of [false, true])
       expect(spoilerFreeHeadline(stateAt(1, phase, broken))).toEqual({

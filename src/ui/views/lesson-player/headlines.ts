@@ -1,4 +1,4 @@
-/** The headline while a lesson is open or a class looks on. */
+/** The headline text for lessons and presentations. */
 import { selectShowsVerdicts } from '../../components/question/lesson-selectors.ts';
 import { headlineOf } from '../../../narration/index.ts';
 import type { State } from '../../store/index.ts';
@@ -6,7 +6,10 @@ import { lessonPlayerText } from './text.ts';
 
 type HeadlineText = State['headline'];
 
-/** How the run stands, and nothing of the tool: whose move it is and how far it is known already is for whoever plays. */
+/**
+ * Describes only the state of the cluster. Notes about the manual clock and the recording are omitted, because an
+ * audience doesn't need them.
+ */
 export function runStatusHeadline(state: State): HeadlineText {
   const { lesson, branch, branches, manual, end, clock } = state;
   return headlineOf({
@@ -18,7 +21,10 @@ export function runStatusHeadline(state: State): HeadlineText {
   });
 }
 
-/** As `runStatusHeadline`; until a question is explained where in the lesson one is, for all else may be its answer. */
+/**
+ * Like `runStatusHeadline`, but shows only the lesson's title and step until a question is explained, because the
+ * status could reveal the answer.
+ */
 export function spoilerFreeHeadline(state: State): HeadlineText {
   const { lesson } = state;
   if (lesson === null || selectShowsVerdicts(state)) return runStatusHeadline(state);

@@ -1,15 +1,15 @@
 /**
- * Whether the reader has pressed a control of the lesson since the page last turned to something new: only then does
- * the focus go along, for whoever is busy on the picture must not be torn away from it.
+ * Tracks whether the user pressed a lesson control since the panel last changed. Only then does the panel take the
+ * focus, so that it never interrupts a user who is working in the cluster view.
  */
-let pressed = false;
+let isRequested = false;
 
 export const requestPanelFocus = (): void => {
-  pressed = true;
+  isRequested = true;
 };
 
 export function takePanelFocusRequest(): boolean {
-  const was = pressed;
-  pressed = false;
-  return was;
+  const wasRequested = isRequested;
+  isRequested = false;
+  return wasRequested;
 }

@@ -1,4 +1,4 @@
-/** A question from its asking on: it is answered, the run goes on, and the reader says what was to be seen. */
+/** The phases of a question: the user answers it, watches the run continue, and reports what happened. */
 import { useState } from 'react';
 import { Button } from '../../kit/controls/index.ts';
 import { isCompleteAnswer } from '../../../content/lessons/grading.ts';
@@ -16,21 +16,21 @@ import { runStatusHeadline } from './headlines.ts';
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
-/** The question stands before its decisive event, and nothing goes on before it is answered. */
+/** Asks the question. The run stays paused before the deciding event until the user answers. */
 export function QuestionPhase({ open: { position, draft }, step: { text, question }, children }: LessonPhaseProps) {
-  const [hinted, setHinted] = useState(false);
+  const [showsHint, setShowsHint] = useState(false);
   if (!question) return null;
-  const { text: ask, prompt, hint, ungraded = false } = question;
+  const { text: questionText, prompt, hint, ungraded = false } = question;
   return (
     <>
       <p className={styles.text}>
         <Prose text={text} />
       </p>
       <h3 className={styles.ask}>
-        <Prose text={ask} />
+        <Prose text={questionText} />
       </h3>
       <AnswerInput prompt={prompt} lettered={ungraded} />
-      {hinted && hint !== undefined && (
+      {showsHint && hint !== undefined && (
         <p className={styles.hint} role="status">
           <b>{lessonPlayerText.hint}</b> <Prose text={hint} />
         </p>
@@ -47,13 +47,18 @@ export function QuestionPhase({ open: { position, draft }, step: { text, questio
         >
           {lessonPlayerText.submit}
         </Button>
-        {hint !== undefined && !hinted && <Button onClick={() => setHinted(true)}>{lessonPlayerText.showHint}</Button>}
+        {hint !== undefined && !showsHint && (
+          <Button onClick={() => setShowsHint(true)}>{lessonPlayerText.showHint}</Button>
+        )}
       </StepFooter>
     </>
   );
 }
 
-/** What somebody sent has been answered: nobody here knows what is right, but the run may be tried. */
+/**
+ * Follows the answer to a shared question. The link doesn't include the correct answer, so this phase offers to
+ * continue the run.
+ */
 export function AnsweredPhase({ open: { position }, step: { question } }: LessonPhaseProps) {
   if (!question || position.answer === null) return null;
   return (
@@ -72,7 +77,7 @@ export function AnsweredPhase({ open: { position }, step: { question } }: Lesson
       <p className={styles.text}>{lessonPlayerText.notTold}</p>
       <p className={styles.text}>{lessonPlayerText.tryIt}</p>
       <StepFooter first={position.step === 0}>
-        <Button look="primary" onClick={playOn}>
+        <Button look="primary" onClick={continueRun}>
           {lessonPlayerText.playOn}
         </Button>
       </StepFooter>
@@ -80,24 +85,27 @@ export function AnsweredPhase({ open: { position }, step: { question } }: Lesson
   );
 }
 
-function playOn(): void {
+function continueRun(): void {
   actions.leaveLesson();
   if (!useStore.getState().manual) actions.play();
 }
 
-/** While the run decides a question the panel tells what can be watched, but not that it broke something; before it is asked, nothing. */
+/**
+ * Selects the status text to show during playback. To avoid spoilers, it is empty before a question is asked, and for a
+ * safety violation that has not been explained yet.
+ */
 const selectText = (state: State) => {
   const { text, broken } = runStatusHeadline(state);
   if (selectShowsVerdicts(state)) return text;
   return broken || state.lesson?.position.phase === 'going' ? '' : text;
 };
 
-/** The run is on its way: what happens now is told as the headline would, for the lesson stands in the headline's place. */
+/** Shows the cluster's status during playback, because the lesson's title has replaced the usual headline. */
 export function PlayingPhase({ open: { position }, step: { question }, children }: LessonPhaseProps) {
   const { phase, answer } = position;
   const text = useStore(selectText);
   const playing = useStore((state) => state.playing);
-  const comes = phase === 'going';
+  const isApproaching = phase === 'going';
   return (
     <>
       {text !== '' && (
@@ -106,7 +114,11 @@ export function PlayingPhase({ open: { position }, step: { question }, children 
         </p>
       )}
       <p className={styles.note}>
-        {comes ? lessonPlayerText.going : phase === 'watching' ? lessonPlayerText.watching : lessonPlayerText.replaying}
+        {isApproaching
+          ? lessonPlayerText.going
+          : phase === 'watching'
+            ? lessonPlayerText.watching
+            : lessonPlayerText.replaying}
       </p>
       {question && answer && answer.kind !== 'hands' && (
         <div className={styles.said}>
@@ -119,9 +131,11 @@ export function PlayingPhase({ open: { position }, step: { question }, children 
         </div>
       )}
       {children}
-      {(comes || !playing) && (
+      {(isApproaching || !playing) && (
         <StepFooter first>
-          <Button onClick={actions.continueLesson}>{comes ? lessonPlayerText.arrive : lessonPlayerText.next}</Button>
+          <Button onClick={actions.continueLesson}>
+            {isApproaching ? lessonPlayerText.arrive : lessonPlayerText.next}
+          </Button>
         </StepFooter>
       )}
     </>
@@ -133,7 +147,7 @@ const choose = (option: number) => {
   actions.submitObservation(option);
 };
 
-/** What was seen, before anything is explained. */
+/** Asks the user what happened, before showing the explanation. */
 export function ObservationPhase({ open: { position }, step: { question }, children }: LessonPhaseProps) {
   if (!question?.observation) return null;
   const { text, answers } = question.observation;

@@ -1,4 +1,4 @@
-/** Steps that ask nothing: one reads, or does something on the picture. */
+/** The phases of steps without a question: reading, and doing a task in the cluster view. */
 import { useEffect, useState } from 'react';
 import { Button } from '../../kit/controls/index.ts';
 import type { SettingId } from '../../../sim/index.ts';
@@ -13,22 +13,22 @@ import { StepFooter, ContinueButton, type LessonPhaseProps } from './StepFooter.
 import { lessonPlayerText } from './text.ts';
 import styles from './LessonPanel.module.css';
 
-/** Wall milliseconds until help is offered unasked. */
-const PATIENCE = 20_000;
+/** The hint appears automatically after this many milliseconds of real time. */
+const HINT_DELAY_MS = 20_000;
 
 export function ReadingPhase({ open, step: { text, task, why, page }, children }: LessonPhaseProps) {
-  // One that was passed over has not come true.
+  // This is false if the user skipped the task.
   const done = useStore((state) => state.conditionMet);
   return (
     <>
       {task && done && <AnswerVerdict right label={lessonPlayerText.done} text={task.instruction} />}
       <p className={styles.text}>
-        {/* What stood here while it was to be done has been read. */}
+        {/* The user already read the step's text during the task, so show the task's explanation instead. */}
         <Prose text={(done && task?.because) || text} />
       </p>
-      {why && done && <LastStory />}
+      {why && done && <LatestExplanation />}
       {page && (
-        // It lies over the lesson, which stays where it is.
+        // The page opens on top of the lesson, which keeps its position.
         <p>
           <Button onClick={() => actions.setPage(page)}>{lessonPlayerText.pages[page]}</Button>
         </p>
@@ -39,8 +39,8 @@ export function ReadingPhase({ open, step: { text, task, why, page }, children }
   );
 }
 
-/** What led to what has just been done, as Why? tells it of anything outside of lessons. */
-function LastStory() {
+/** Explains the latest key event, as the Why? tab does outside of lessons. */
+function LatestExplanation() {
   const story = useWorkerQuery(loadExplanation, LATEST_KEY_EVENT);
   if (!story) return null;
   return (
@@ -52,11 +52,11 @@ function LastStory() {
   );
 }
 
-/** The run is the reader's: something is to be done on the picture, and done it goes on by itself. */
+/** Lets the user control the run to complete a task. The lesson continues automatically when the task is done. */
 export function TaskPhase({ open: { position }, step: { text, task }, children }: LessonPhaseProps) {
-  const [hinted, setHinted] = useState(false);
+  const [showsHint, setShowsHint] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setHinted(true), PATIENCE);
+    const timer = setTimeout(() => setShowsHint(true), HINT_DELAY_MS);
     return () => clearTimeout(timer);
   }, []);
   if (!task) return null;
@@ -70,7 +70,7 @@ export function TaskPhase({ open: { position }, step: { text, task }, children }
       </h3>
       {task.settings && <TaskSettings ids={task.settings} />}
       <div role="status">
-        {hinted && (
+        {showsHint && (
           <p className={styles.hint}>
             <b>{lessonPlayerText.hint}</b> <Prose text={task.hint} />
           </p>
@@ -78,18 +78,20 @@ export function TaskPhase({ open: { position }, step: { text, task }, children }
       </div>
       {children}
       <StepFooter first={position.step === 0}>
-        {!hinted && <Button onClick={() => setHinted(true)}>{lessonPlayerText.showHint}</Button>}
+        {!showsHint && <Button onClick={() => setShowsHint(true)}>{lessonPlayerText.showHint}</Button>}
         <Button onClick={actions.skipTask}>{lessonPlayerText.skip}</Button>
       </StepFooter>
     </>
   );
 }
 
-/** Those that a task needs: the side panel, where all of them are, has given its place to the lesson. */
+/** Shows the settings that a task needs, because the lesson has replaced the side panel that normally holds them. */
 function TaskSettings({ ids }: { readonly ids: readonly SettingId[] }) {
-  const dials = useStore((state) => state.network.dials);
-  const said = settingVerdicts(dials);
+  const settings = useStore((state) => state.network.dials);
+  const verdicts = settingVerdicts(settings);
   return catalog.settings
     .filter(({ id }) => ids.includes(id))
-    .map((dial) => <SettingRow key={dial.id} dial={dial} value={dials[dial.id]} verdict={said[dial.id] ?? ''} />);
+    .map((setting) => (
+      <SettingRow key={setting.id} dial={setting} value={settings[setting.id]} verdict={verdicts[setting.id] ?? ''} />
+    ));
 }

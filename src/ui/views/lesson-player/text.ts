@@ -1,4 +1,3 @@
-/** Text for the lesson player's controls and messages. */
 import { pluralize } from '../../../narration/index.ts';
 import { manualCopyHint } from '../../hooks/use-copy.ts';
 import type { LessonPhase } from '../../../content/lessons/player.ts';
@@ -21,10 +20,10 @@ export const lessonPlayerText = {
   } satisfies Record<LessonPhase, string>,
 
   title: (number: number, title: string) => (number > 0 ? `Lesson ${number}: ${title}` : title),
-  count: (step: number, of: number) => `Step ${step} of ${of}`,
+  count: (step: number, total: number) => `Step ${step} of ${total}`,
   steps: 'Lesson steps',
-  step: (step: number, here: boolean, seen: boolean) =>
-    `Step ${step}${here ? ', current step' : seen ? '' : ', not reached yet'}`,
+  step: (step: number, isCurrent: boolean, isReached: boolean) =>
+    `Step ${step}${isCurrent ? ', current step' : isReached ? '' : ', not reached yet'}`,
   present: 'Present',
   lessons: 'Lessons',
   link: 'Copy link',
@@ -69,8 +68,8 @@ export const lessonPlayerText = {
     `Entry ${index} on S${id}, term ${term}${command === '' ? '' : `, ${command}`}`,
   server,
   /** An item in the list of messages in flight. */
-  flight: (what: string, from: number, to: number) =>
-    `${what}, ${from > 0 ? server(from) : 'client'} to ${to > 0 ? server(to) : 'client'}`,
+  flight: (label: string, from: number, to: number) =>
+    `${label}, ${from > 0 ? server(from) : 'client'} to ${to > 0 ? server(to) : 'client'}`,
   log: (id: number) => `Terms of the entries in S${id}’s log`,
   logHelp: 'Type the term of each entry, such as 1 1 4, or use the buttons below.',
   logCells: (log: readonly number[]) =>
@@ -98,8 +97,8 @@ export const lessonPlayerText = {
   skip: 'Skip task',
 
   goal: 'Lesson goal:',
-  seen: (right: number, of: number) =>
-    of === 0 ? '' : `You got ${right} of ${pluralize(of, 'prediction', 'predictions')} right.`,
+  seen: (right: number, total: number) =>
+    total === 0 ? '' : `You got ${right} of ${pluralize(total, 'prediction', 'predictions')} right.`,
   again: 'Review question',
   another: 'Next question',
   nextLesson: (title: string) => `Next: ${title}`,
@@ -128,8 +127,8 @@ export const lessonPlayerText = {
     clear: 'Clear',
     fold: 'Close',
     total: (n: number) => `${pluralize(n, 'vote', 'votes')} counted so far.`,
-    bar: (option: string, n: number, of: number, right: boolean) =>
-      `${option}: ${n} of ${pluralize(of, 'vote', 'votes')}${right ? ', correct' : ''}`,
+    bar: (option: string, n: number, total: number, right: boolean) =>
+      `${option}: ${n} of ${pluralize(total, 'vote', 'votes')}${right ? ', correct' : ''}`,
     chart: 'Votes for each answer',
   },
 } as const;

@@ -1,4 +1,4 @@
-/** Answers that are typed: a log, a number. */
+/** The inputs for typed answers: a log or a number. */
 import { max, range } from 'd3';
 import { useId, useState } from 'react';
 import { Button, IconButton } from '../../kit/controls/index.ts';
@@ -9,16 +9,18 @@ import { MAX_ANSWER_LOG_LENGTH, parseLogAnswer, termsOfLogAnswer } from '../../c
 import { lessonPlayerText } from './text.ts';
 import styles from './AnswerInput.module.css';
 
-/** The terms that a log may hold: none is later than the latest. */
-const selectLatest = ({ servers }: State) => Math.max(1, max(servers, (one) => one?.currentTerm) ?? 0);
-/** More terms than this are typed. */
-const MOST = 9;
+/** Selects the highest term in the cluster. No log entry can have a later term. */
+const selectLatestTerm = ({ servers }: State) => Math.max(1, max(servers, (server) => server?.currentTerm) ?? 0);
+/** Only the latest terms get a button. Earlier terms must be typed. */
+const MAX_TERM_BUTTONS = 9;
 
-/** A log written as the terms of its entries; how many there will be is part of the answer. */
+/**
+ * An input for a log, written as the terms of its entries. The length isn't shown, because it is part of the answer.
+ */
 export function LogAnswerField({ server, right }: { readonly server: number; readonly right: string }) {
   const id = useId();
-  const latest = useStore(selectLatest);
-  const oneDigit = Math.max(latest, ...termsOfLogAnswer(right)) < 10;
+  const latestTerm = useStore(selectLatestTerm);
+  const oneDigit = Math.max(latestTerm, ...termsOfLogAnswer(right)) < 10;
   const [text, setText] = useState('');
   const log = parseLogAnswer(text, oneDigit);
 
@@ -57,7 +59,7 @@ export function LogAnswerField({ server, right }: { readonly server: number; rea
         {lessonPlayerText.logHelp}
       </p>
       <div className={styles.row}>
-        {range(Math.max(1, latest - MOST + 1), latest + 1).map((term) => (
+        {range(Math.max(1, latestTerm - MAX_TERM_BUTTONS + 1), latestTerm + 1).map((term) => (
           <Button
             key={term}
             aria-label={lessonPlayerText.term(term)}
@@ -77,7 +79,7 @@ export function LogAnswerField({ server, right }: { readonly server: number; rea
 
 const readNumber = (text: string): number | null => (/^\d{1,9}$/.test(text) ? Number(text) : null);
 
-/** A whole number from 0 on, typed or stepped to. */
+/** An input for a non-negative integer, with buttons to decrease and increase it. */
 export function NumberAnswerField({ unit }: { readonly unit: string }) {
   const id = useId();
   const [text, setText] = useState('');

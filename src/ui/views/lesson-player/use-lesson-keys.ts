@@ -5,34 +5,40 @@ import { actions, type OpenLesson, useStore } from '../../store/index.ts';
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import { requestPanelFocus } from './pending-focus.ts';
 
-/** Where a key has a meaning of its own: in fields and dialogs, and Enter on what keys have led to. */
-const ELSEWHERE =
+/**
+ * Lesson shortcuts are ignored inside these elements, which handle keys themselves. Enter also keeps its usual meaning
+ * on an `ACTIVATABLE` element.
+ */
+const HANDLES_OWN_KEYS =
   'input:not([type=radio]), select, textarea, [contenteditable], dialog, [role=dialog], [role=menu], [popover]';
-const PRESSED = 'button, a, summary, [role=gridcell], [role=row], [role=columnheader], [role=rowheader]';
+const ACTIVATABLE = 'button, a, summary, [role=gridcell], [role=row], [role=columnheader], [role=rowheader]';
 
-/** `1` to `9` choose, Enter locks in and goes on, Backspace goes back. They come before the keys of the page. */
+/**
+ * Handles the lesson shortcuts: `1` to `9` choose an option, Enter submits or continues, and Backspace goes back. They
+ * take priority over the global shortcuts.
+ */
 export function useLessonKeys(): void {
   useEffect(() => {
-    const listen = (event: KeyboardEvent) => {
+    const onKeyDown = (event: KeyboardEvent) => {
       const state = useStore.getState();
       const { lesson, page, singleKeys, dialog } = state;
       if (!lesson || page !== 'run' || dialog !== 'none' || event.defaultPrevented || event.repeat) return;
       if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey || document.querySelector('dialog:modal'))
         return;
       const target = event.target instanceof Element ? event.target : document.body;
-      if (target.closest(ELSEWHERE)) return;
-      const acted =
+      if (target.closest(HANDLES_OWN_KEYS)) return;
+      const handled =
         event.key === 'Enter'
-          ? (target.closest(PRESSED) === null || hasPassiveFocus(target)) && advance(lesson)
+          ? (target.closest(ACTIVATABLE) === null || hasPassiveFocus(target)) && advance(lesson)
           : event.key === 'Backspace'
             ? goBack(lesson)
             : singleKeys && /^[1-9]$/.test(event.key) && choose(lesson, Number(event.key) - 1);
-      if (!acted) return;
+      if (!handled) return;
       event.preventDefault();
       event.stopImmediatePropagation();
     };
-    window.addEventListener('keydown', listen, { capture: true });
-    return () => window.removeEventListener('keydown', listen, { capture: true });
+    window.addEventListener('keydown', onKeyDown, { capture: true });
+    return () => window.removeEventListener('keydown', onKeyDown, { capture: true });
   }, []);
 }
 
@@ -54,7 +60,10 @@ function goBack({ position }: OpenLesson): boolean {
   return true;
 }
 
-/** Of servers that are asked for, the number selects one, as always. */
+/**
+ * Chooses an option by its number. For questions about servers this returns false, so that the global shortcut selects
+ * the server.
+ */
 function choose(lesson: OpenLesson, option: number): boolean {
   const { phase } = lesson.position;
   const { question } = currentLessonStep(lesson);

@@ -10,20 +10,20 @@ import type { LibraryFilter } from './filter.ts';
 import { libraryText } from './text.ts';
 import styles from '../../components/page/Sidebar.module.css';
 
-/** Stands for the reader's own among the ids of packs. */
+/** The id of the user's saved scenarios, used in place of a pack id. */
 export const SAVED_SCENARIOS_GROUP_ID = '/saved';
-const MINUTES = [5, 10];
+const MINUTE_LIMITS = [5, 10];
 
-/** The editor takes it, and its last text can be had back there. */
+/** Opens the template in the editor, where the previous draft can still be restored. */
 const openEmptyScenario = () => openFileInEditor(new File([SCENARIO_TEMPLATE], libraryText.emptyName));
 
-/** Search, packs, filters, and the ways to a scenario that is not in the library. */
+/** The search field, the topics (packs), the filters, and buttons that open scenarios from other sources. */
 export function LibrarySidebar(props: {
   readonly library: ScenarioLibrary;
   readonly wanted: LibraryFilter;
-  /** With those of their scenarios that pass the search and the filters. */
+  /** Each pack, with only the scenarios that match the search and the filters. */
   readonly packs: readonly ScenarioCardGroup[];
-  /** '' = all, SAVED = what the reader keeps. */
+  /** The id of the selected pack, `SAVED_SCENARIOS_GROUP_ID` for saved scenarios, or '' for all packs. */
   readonly pack: string;
   readonly saved: readonly SavedScenario[];
   readonly field: RefObject<HTMLInputElement | null>;
@@ -41,16 +41,16 @@ export function LibrarySidebar(props: {
         label: String(size),
         name: libraryText.serversName(size),
         on: servers.includes(size),
-        want: { servers: servers.includes(size) ? servers.filter((one) => one !== size) : [...servers, size] },
+        want: { servers: servers.includes(size) ? servers.filter((other) => other !== size) : [...servers, size] },
       })),
     },
     {
       title: libraryText.time,
-      chips: MINUTES.map((most) => ({
-        label: libraryText.atMost(most),
-        name: libraryText.atMostName(most),
-        on: minutes === most,
-        want: { minutes: minutes === most ? Infinity : most },
+      chips: MINUTE_LIMITS.map((limit) => ({
+        label: libraryText.atMost(limit),
+        name: libraryText.atMostName(limit),
+        on: minutes === limit,
+        want: { minutes: minutes === limit ? Infinity : limit },
       })),
     },
   ];

@@ -16,19 +16,19 @@ export interface ScenarioCardGroup {
   readonly cards: readonly LibraryCard[];
 }
 
-/** The cards, pack by pack: one tab stop, arrows between them in the order of the page. */
+/** The scenario cards, grouped by pack. They share one tab stop, and the arrow keys move between them. */
 export function ScenarioCards(props: {
   readonly groups: readonly ScenarioCardGroup[];
   readonly open: string;
   readonly done: readonly string[];
   readonly terms: readonly string[];
-  /** `byKey`: the focus moved there; else it was pressed. */
+  /** `byKey` is true if an arrow key moved the focus to the card, and false if the card was clicked. */
   readonly onOpen: (name: string, byKey: boolean) => void;
   readonly onStart: (name: string) => void;
 }) {
   const { groups, open, done, terms, onOpen, onStart } = props;
   const all = groups.flatMap(({ cards }) => cards);
-  const stop = all.some(({ name }) => name === open) ? open : all[0]?.name;
+  const tabStop = all.some(({ name }) => name === open) ? open : all[0]?.name;
   return (
     <CardList onMove={(name) => onOpen(name, true)}>
       {groups.map(({ id, title, cards }) => (
@@ -47,7 +47,7 @@ export function ScenarioCards(props: {
                 card={card}
                 isOpen={card.name === open}
                 isDone={done.includes(card.name)}
-                hasTabStop={card.name === stop}
+                hasTabStop={card.name === tabStop}
                 terms={terms}
                 onOpen={onOpen}
                 onStart={onStart}
@@ -60,12 +60,15 @@ export function ScenarioCards(props: {
   );
 }
 
-/** A scenario: how it ends, what it is for, and what it is against. A click opens it, a double click starts it. */
+/**
+ * Shows a scenario's final state, its goal and the misconception that it addresses. A click opens the scenario's
+ * details, and a double click starts it.
+ */
 const Card = memo(function Card(props: {
   readonly card: LibraryCard;
   readonly isOpen: boolean;
   readonly isDone: boolean;
-  /** The one tab stop of the cards. */
+  /** Whether this card is the list's single tab stop. */
   readonly hasTabStop: boolean;
   readonly terms: readonly string[];
   readonly onOpen: (name: string, byKey: boolean) => void;
@@ -106,7 +109,7 @@ const Card = memo(function Card(props: {
               <HighlightedText text={title} terms={terms} />
             </b>
             <span id={`${id}-minutes`} className={styles.minutes}>
-              {isDone && <Tick />}
+              {isDone && <CompletedMark />}
               <span aria-hidden="true">{pageText.minutes(minutes)}</span>
               <span className="visually-hidden">{pageText.minutesName(minutes)}</span>
             </span>
@@ -132,8 +135,8 @@ const Card = memo(function Card(props: {
   );
 });
 
-/** It was seen to its end. */
-function Tick() {
+/** The check mark for a scenario that the user has watched to the end. */
+function CompletedMark() {
   return (
     <svg className={styles.tick} width="16" height="16" viewBox="0 0 16 16" role="img" aria-label={libraryText.isDone}>
       <path d="M2.5 8.5l3.6 3.8L13.5 4" />

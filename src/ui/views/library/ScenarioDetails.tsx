@@ -11,12 +11,11 @@ import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import { libraryText } from './text.ts';
 import styles from '../../components/page/card-details.module.css';
 
-/** All that is to be known of a scenario before it starts. */
 export function ScenarioDetails(props: {
   readonly card: LibraryCard;
-  /** "Leader election, scenario 3" */
+  /** The scenario's position in the library, such as "Leader election, scenario 3". */
   readonly place: string;
-  /** A page of its own, where there is room for one thing at a time. */
+  /** Whether the details fill the whole page, as they do on narrow screens. */
   readonly isPage: boolean;
   readonly onStart: (name: string, playing: boolean) => void;
   readonly onBack: () => void;

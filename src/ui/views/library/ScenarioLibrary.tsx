@@ -25,9 +25,9 @@ import savedStyles from './Saved.module.css';
 const start = (name: string, playing: boolean) => void actions.openScenario(name, { playing });
 const play = (name: string) => start(name, true);
 
-/** The scenarios, over the run (design §7a). */
+/** The page for browsing and searching the scenarios. */
 export function ScenarioLibrary() {
-  const [library, again] = useLoaded(actions.fetchLibrary);
+  const [library, retry] = useLoaded(actions.fetchLibrary);
   const sentence = library ? libraryText.sentence(library.cards.length, library.packs.length) : '';
   const toLessons = (
     <Button look="headline" className={styles.roomy} onClick={() => actions.setPage('lessons')}>
@@ -42,49 +42,51 @@ export function ScenarioLibrary() {
         <PageLoadStatus
           text={library === null ? libraryText.failed : libraryText.loading}
           failed={library === null}
-          onAgain={again}
+          onAgain={retry}
         />
       )}
     </OverlayPage>
   );
 }
 
-/** Packs at the left, their cards, and the opened one at the right. */
+/** Lays out the packs on the left, their cards in the middle, and the selected scenario's details on the right. */
 function LibraryContent({ library }: { readonly library: LibraryData }) {
-  const [wanted, setWanted] = useState<LibraryFilter>(NO_FILTER);
-  const [open, setOpen] = useState(() => presentOf(library));
-  const ownPack = library.cards.find(({ name }) => name === open)?.pack ?? '';
-  const [pack, setPack] = useState(ownPack);
-  /** The first hit is shown instead of what the reader has opened. */
+  const [filter, setFilter] = useState<LibraryFilter>(NO_FILTER);
+  const [open, setOpen] = useState(() => initialScenarioName(library));
+  const openPack = library.cards.find(({ name }) => name === open)?.pack ?? '';
+  const [pack, setPack] = useState(openPack);
+  /** Whether the details show the first search result instead of the scenario that the user selected. */
   const [showsFirst, setShowsFirst] = useState(false);
   const [isPage, setIsPage] = useState(false);
   const done = useStore((state) => state.completedScenarios);
   const { saved } = useSavedScenarios();
   const narrow = useNarrow();
   const field = useRef<HTMLInputElement>(null);
-  const shelves = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
 
-  const terms = useMemo(() => searchTermsOf(wanted.text), [wanted.text]);
+  const terms = useMemo(() => searchTermsOf(filter.text), [filter.text]);
   const searching = terms.length > 0;
-  const packs = useMemo(() => foundIn(library, wanted), [library, wanted]);
-  /** A pack without a hit gives way to those of all packs. */
+  const packs = useMemo(() => filterPacks(library, filter), [library, filter]);
+  /** If the selected pack has no matches, show the matches from all packs. */
   const shownPack = packs.some(({ id, cards }) => id === pack && cards.length === 0) ? '' : pack;
   const groups = packs.filter(({ id, cards }) => cards.length > 0 && (shownPack === '' || id === shownPack));
   const hits = groups.flatMap(({ cards }) => cards);
   const opened = (pack === SAVED_SCENARIOS_GROUP_ID ? library.cards : hits).find(({ name }) => name === open);
   const card = (showsFirst ? undefined : opened) ?? hits[0];
 
-  /** Words are looked for in all packs; without any, what the reader has opened is shown again in its pack. */
-  const want = (change: Partial<LibraryFilter>) => {
+  /**
+   * Updates the filter. A search covers all packs, and clearing the search returns to the selected scenario's pack.
+   */
+  const updateFilter = (change: Partial<LibraryFilter>) => {
     if (change.text !== undefined) {
       const isSearch = change.text.trim() !== '';
-      setPack(isSearch ? '' : ownPack);
+      setPack(isSearch ? '' : openPack);
       setShowsFirst(isSearch);
     }
-    setWanted({ ...wanted, ...change });
+    setFilter({ ...filter, ...change });
   };
   const choosePack = (id: string) => {
-    const first = packs.find((one) => one.id === id)?.cards[0];
+    const first = packs.find((candidate) => candidate.id === id)?.cards[0];
     setPack(id);
     setShowsFirst(false);
     if (first && !narrow) setOpen(first.name);
@@ -98,12 +100,12 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
     [narrow],
   );
   const focusCard = useCallback(
-    () => shelves.current?.querySelector<HTMLElement>('[data-card][tabindex="0"]')?.focus(),
+    () => container.current?.querySelector<HTMLElement>('[data-card][tabindex="0"]')?.focus(),
     [],
   );
   const focusFirst = () => {
     setShowsFirst(true);
-    shelves.current?.querySelector<HTMLElement>('[data-card]')?.focus();
+    container.current?.querySelector<HTMLElement>('[data-card]')?.focus();
   };
   useEffect(focusCard, [focusCard]);
   const toList = () => {
@@ -114,22 +116,22 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
   const onKeyDown = (event: KeyboardEvent) =>
     handleSearchKey(event, {
       field,
-      escape: (inField) => (isPage ? toList : inField && wanted.text !== '' ? () => want({ text: '' }) : null),
+      escape: (inField) => (isPage ? toList : inField && filter.text !== '' ? () => updateFilter({ text: '' }) : null),
       toFound: searching ? focusFirst : focusCard,
     });
   const shownAsPage = narrow && isPage;
   return (
-    <div ref={shelves} className={styles.shelves} onKeyDown={onKeyDown}>
+    <div ref={container} className={styles.shelves} onKeyDown={onKeyDown}>
       {!shownAsPage && (
         <>
           <LibrarySidebar
             library={library}
-            wanted={wanted}
+            wanted={filter}
             packs={packs}
             pack={shownPack}
             saved={saved}
             field={field}
-            onWant={want}
+            onWant={updateFilter}
             onPack={choosePack}
           />
           <div className={styles.middle}>
@@ -137,7 +139,7 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
               {searching && libraryText.hits(packs.flatMap(({ cards }) => cards).length)}
             </p>
             {pack === SAVED_SCENARIOS_GROUP_ID ? (
-              <Saved saved={saved} />
+              <SavedList saved={saved} />
             ) : groups.length > 0 ? (
               <ScenarioCards
                 groups={groups}
@@ -150,9 +152,11 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
             ) : (
               <div className={styles.nothing}>
                 <p>
-                  {isKnown(library, wanted.text) ? libraryText.nothingLeft : libraryText.nothing(wanted.text.trim())}
+                  {hasTextMatch(library, filter.text)
+                    ? libraryText.nothingLeft
+                    : libraryText.nothing(filter.text.trim())}
                 </p>
-                <Button onClick={() => want(NO_FILTER)}>{libraryText.showAll}</Button>
+                <Button onClick={() => updateFilter(NO_FILTER)}>{libraryText.showAll}</Button>
               </div>
             )}
           </div>
@@ -161,7 +165,7 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
       {card && (!narrow || shownAsPage) && (
         <ScenarioDetails
           card={card}
-          place={placeOf(library, card)}
+          place={positionText(library, card)}
           isPage={shownAsPage}
           onStart={start}
           onBack={toList}
@@ -171,8 +175,8 @@ function LibraryContent({ library }: { readonly library: LibraryData }) {
   );
 }
 
-/** What the reader keeps on this device. */
-function Saved({ saved }: { readonly saved: readonly SavedScenario[] }) {
+/** Lists the scenarios that the user has saved on this device. */
+function SavedList({ saved }: { readonly saved: readonly SavedScenario[] }) {
   const [problem, setProblem] = useState({ name: '', text: '' });
   const start = async ({ name, text }: SavedScenario) => {
     const [first] = await actions.openScenarioText(text);
@@ -186,17 +190,17 @@ function Saved({ saved }: { readonly saved: readonly SavedScenario[] }) {
       </header>
       {saved.length === 0 && <p className={savedStyles.none}>{libraryText.nothingSaved}</p>}
       <ul className={savedStyles.list}>
-        {saved.map((one) => (
-          <li key={one.name}>
-            <b>{one.name}</b>
-            <Button aria-label={libraryText.startNamed(one.name)} onClick={() => void start(one)}>
+        {saved.map((scenario) => (
+          <li key={scenario.name}>
+            <b>{scenario.name}</b>
+            <Button aria-label={libraryText.startNamed(scenario.name)} onClick={() => void start(scenario)}>
               <icons.Play />
               {libraryText.start}
             </Button>
-            <Button aria-label={libraryText.editNamed(one.name)} onClick={() => edit(one)}>
+            <Button aria-label={libraryText.editNamed(scenario.name)} onClick={() => edit(scenario)}>
               {libraryText.edit}
             </Button>
-            {problem.name === one.name && problem.text !== '' && <p role="alert">{problem.text}</p>}
+            {problem.name === scenario.name && problem.text !== '' && <p role="alert">{problem.text}</p>}
           </li>
         ))}
       </ul>
@@ -204,29 +208,29 @@ function Saved({ saved }: { readonly saved: readonly SavedScenario[] }) {
   );
 }
 
-/** The editor takes it as it takes any file. */
+/** Opens a saved scenario in the editor as if it were an imported file. */
 const edit = ({ name, text }: SavedScenario) => openFileInEditor(new File([text], name));
 
-/** Every pack with those of its scenarios that pass the search and the filters. */
-const foundIn = ({ packs, cards }: LibraryData, wanted: LibraryFilter): readonly ScenarioCardGroup[] =>
+/** Returns every pack, with only the scenarios that match the filter. */
+const filterPacks = ({ packs, cards }: LibraryData, filter: LibraryFilter): readonly ScenarioCardGroup[] =>
   packs.map(({ id, title }) => ({
     id,
     title,
-    cards: cards.filter((card) => card.pack === id && scenarioMatches(card, wanted)),
+    cards: cards.filter((card) => card.pack === id && scenarioMatches(card, filter)),
   }));
 
-/** Whether the words alone are found somewhere: then it is the filters that leave nothing. */
-const isKnown = ({ cards }: LibraryData, text: string): boolean =>
+/** Whether the search text matches any scenario when the other filters are ignored. */
+const hasTextMatch = ({ cards }: LibraryData, text: string): boolean =>
   cards.some((card) => scenarioMatches(card, { ...NO_FILTER, text }));
 
-/** The scenario that runs below, else the first. */
-function presentOf({ cards }: LibraryData): string {
+/** Returns the name of the scenario that is running behind this page, or otherwise of the first scenario. */
+function initialScenarioName({ cards }: LibraryData): string {
   const running = useStore.getState().scenario?.name;
   return (cards.find(({ name }) => name === running) ?? cards[0])?.name ?? '';
 }
 
-/** The topic of a scenario and its number within that topic. */
-function placeOf({ packs, cards }: LibraryData, card: LibraryCard): string {
+/** Describes a scenario's position: its topic and its number within that topic. */
+function positionText({ packs, cards }: LibraryData, card: LibraryCard): string {
   const title = packs.find(({ id }) => id === card.pack)?.title;
   const number = cards.filter(({ pack }) => pack === card.pack).indexOf(card) + 1;
   return title === undefined ? '' : libraryText.place(title, number);

@@ -19,24 +19,26 @@ const card: LibraryCard = {
   servers: 5,
   shows: 'logs',
 };
-const wants = (text: string) => scenarioMatches(card, { ...NO_FILTER, text });
+const matches = (text: string) => scenarioMatches(card, { ...NO_FILTER, text });
 
-describe('a search finds', () => {
+describe('scenario search', () => {
   test.each(['figure', 'FIGURE 8', 'replaced', 'always enough', 'cm-1', '5.4.2', '§5.4', 'majority  copies', ''])(
-    '%o',
-    (text) => expect(wants(text)).toBe(true),
+    'matches %o',
+    (text) => expect(matches(text)).toBe(true),
   );
-  test.each(['paxos', 'figure paxos', 'CM-2', '5.4.3'])('not %o', (text) => expect(wants(text)).toBe(false));
+  test.each(['paxos', 'figure paxos', 'CM-2', '5.4.3'])('does not match %o', (text) =>
+    expect(matches(text)).toBe(false),
+  );
 });
 
-test('filters leave out what takes longer or has other servers', () => {
+test('filters exclude scenarios that are too long or have a different cluster size', () => {
   expect(scenarioMatches(card, { ...NO_FILTER, minutes: 5 })).toBe(false);
   expect(scenarioMatches(card, { ...NO_FILTER, minutes: 8 })).toBe(true);
   expect(scenarioMatches(card, { ...NO_FILTER, servers: [3, 7] })).toBe(false);
   expect(scenarioMatches(card, { ...NO_FILTER, servers: [3, 5] })).toBe(true);
 });
 
-test('references are named only where a word was found in them', () => {
+test('lists only the rule ids and sections that match a search term', () => {
   expect(matchingReferences(card, searchTermsOf('rv-4 majority'))).toEqual(['RV-4']);
   expect(matchingReferences(card, searchTermsOf('5.4'))).toEqual(['§5.4.2']);
   expect(matchingReferences(card, [])).toEqual([]);

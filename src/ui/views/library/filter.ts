@@ -1,17 +1,20 @@
-/** Which scenarios the reader asks for. */
+/** Searching and filtering the scenario library. */
 import type { LibraryCard } from '../../store/index.ts';
 import { containsAllTerms, searchTermsOf } from '../../components/page/text-search.ts';
 
 export interface LibraryFilter {
   readonly text: string;
-  /** Any of these numbers of servers; none: whatever number. */
+  /** The cluster sizes to include. An empty list includes all sizes. */
   readonly servers: readonly number[];
-  /** At most so many minutes. */
+  /** The maximum duration in minutes. */
   readonly minutes: number;
 }
 export const NO_FILTER: LibraryFilter = { text: '', servers: [], minutes: Infinity };
 
-/** Every word is found somewhere: in title, goal, misconception, rule ids or sections. */
+/**
+ * Whether a scenario passes the filters, and every search term appears in its title, goal, misconception, rule ids or
+ * sections.
+ */
 export function scenarioMatches(card: LibraryCard, { text, servers, minutes }: LibraryFilter): boolean {
   if (card.minutes > minutes || (servers.length > 0 && !servers.includes(card.servers))) return false;
   return containsAllTerms(
@@ -20,7 +23,7 @@ export function scenarioMatches(card: LibraryCard, { text, servers, minutes }: L
   );
 }
 
-/** The rule ids and sections in which a word was found: what the card itself would not show. */
+/** Returns the rule ids and sections that match a search term. Cards show them to explain why they matched. */
 export function matchingReferences({ rules, sections }: LibraryCard, terms: readonly string[]): readonly string[] {
   return [...sections, ...rules].filter((reference) => terms.some((term) => containsAllTerms([reference], [term])));
 }

@@ -1,4 +1,3 @@
-/** Text for the scenario library. */
 import { pluralize } from '../../../narration/index.ts';
 
 function scenarios(n: number): string {
@@ -48,8 +47,8 @@ export const libraryText = {
 
   opened: 'Scenario details',
   toList: 'All scenarios',
-  facts: (servers: number, minutes: number, sections: readonly string[], place: string) =>
-    [pluralize(servers, 'server', 'servers'), pluralize(minutes, 'minute', 'minutes'), sections.join(', '), place]
+  facts: (servers: number, minutes: number, sections: readonly string[], position: string) =>
+    [pluralize(servers, 'server', 'servers'), pluralize(minutes, 'minute', 'minutes'), sections.join(', '), position]
       .filter(Boolean)
       .join(' · '),
   place: (topic: string, number: number) => `${topic}, scenario ${number}`,

@@ -2,38 +2,38 @@ import { useEffect, useState } from 'react';
 import type { DraftAnalysis } from './draft.ts';
 import { analysisLines, logEditorText } from './text.ts';
 
-/** Wall milliseconds without a key. */
-const PAUSE = 1000;
+/** The analysis is announced after this many milliseconds without typing. */
+const ANNOUNCE_DELAY_MS = 1000;
 
-/** The answer in one breath. */
+/** Returns the whole analysis as one paragraph, for screen readers. */
 export function analysisSummary({ answer, problems }: DraftAnalysis): string {
   if (answer === null) return problems.map(({ text }) => text).join(' ');
   const { electable, stretches } = answer;
-  const fates = analysisLines(stretches).map(
-    (stretch) => `${logEditorText.fate[stretch.fate]}: ${logEditorText.about(stretch)}`,
+  const safetyLines = analysisLines(stretches).map(
+    (range) => `${logEditorText.fate[range.fate]}: ${logEditorText.about(range)}`,
   );
   return [
     `${logEditorText.winners(electable)}.`,
     logEditorText.when(electable),
     logEditorText.votes(electable),
-    ...fates,
+    ...safetyLines,
   ]
     .filter(Boolean)
     .join(' ');
 }
 
-/** Says each new answer once nobody has typed for a second; what stood there from the start is there to be read. */
+/** Announces each new analysis once the user stops typing. The initial analysis is not announced. */
 export function AnalysisAnnouncement({ text }: { readonly text: string }) {
-  const [said, setSaid] = useState('');
-  const [first] = useState(text);
+  const [announced, setAnnounced] = useState('');
+  const [initialText] = useState(text);
   useEffect(() => {
-    if (text === first && said === '') return;
-    const timer = setTimeout(() => setSaid(text), PAUSE);
+    if (text === initialText && announced === '') return;
+    const timer = setTimeout(() => setAnnounced(text), ANNOUNCE_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [text, first, said]);
+  }, [text, initialText, announced]);
   return (
     <p role="status" className="visually-hidden">
-      {said}
+      {announced}
     </p>
   );
 }

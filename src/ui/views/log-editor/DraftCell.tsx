@@ -4,14 +4,14 @@ import { EntryBox } from '../../components/log-entry/EntryBox.tsx';
 import styles from './LogEditor.module.css';
 
 /**
- * An entry by its term, drawn as in the run: with a foot on a majority, dashed on fewer servers. What will become of it is
- * another question, and has marks of its own: a frame around what is safe, a stop on the corner of what will be removed.
+ * Draws an entry as the log view does: with a colored base if it is on a majority, and dashed otherwise. Safety has
+ * separate marks: a frame around a safe entry, and a stop sign on an entry that will be deleted.
  */
 export function DraftCell(props: {
   readonly term: Term;
-  /** The one that it is part of; undefined: nothing can be said of it. */
+  /** The analyzed range that contains the entry, or undefined if there is no analysis. */
   readonly stretch: Pick<EntrySafetyRange, 'fate' | 'majority'> | undefined;
-  /** It is what cannot be. */
+  /** Whether this entry makes the logs impossible. */
   readonly wrong?: boolean;
 }) {
   const { term, stretch, wrong = false } = props;

@@ -8,25 +8,28 @@ import { voteRejectionText } from './vote-rejections.ts';
 import { analysisLines, logEditorText } from './text.ts';
 import styles from './LogAnalysis.module.css';
 
-/** Who can win, with whose votes, and what becomes of the entries; or why nothing can be said. */
+/**
+ * Shows which servers can win an election, whose votes they can get, and which entries are safe. For invalid logs, it
+ * explains the problem instead.
+ */
 export function LogAnalysis(props: {
   readonly judgement: DraftAnalysis;
   readonly ref: Ref<HTMLElement>;
-  /** Said before the answer. */
+  /** Notices to show above the analysis. */
   readonly children: ReactNode;
 }) {
   const { answer, problems, holders } = props.judgement;
   return (
     <section ref={props.ref} className={styles.answers} aria-label={logEditorText.answers} tabIndex={-1}>
       {props.children}
-      {problems.length > 0 && <NoAnswer problems={problems} />}
+      {problems.length > 0 && <InvalidLogs problems={problems} />}
       {answer && (
         <>
           <h2>{logEditorText.winners(answer.electable)}</h2>
           <p className={styles.support}>{logEditorText.when(answer.electable)}</p>
           <Votes electable={answer.electable} holders={holders} />
           <h3>{logEditorText.fates}</h3>
-          <Fates stretches={answer.stretches} />
+          <EntrySafetyList stretches={answer.stretches} />
           {answer.stretches.length > 0 && (
             <Button
               className={styles.comeAbout}
@@ -41,8 +44,8 @@ export function LogAnalysis(props: {
   );
 }
 
-/** Names each rule that the logs violate once. */
-function NoAnswer({ problems }: { readonly problems: readonly DraftProblem[] }) {
+/** Explains why there is no analysis. Each violated rule is listed only once. */
+function InvalidLogs({ problems }: { readonly problems: readonly DraftProblem[] }) {
   const unreadable = problems.filter(({ kind }) => kind === 'text').map(({ server }) => server);
   const violated = [...new Set(problems.map(({ kind }) => kind))].filter((kind) => kind !== 'text');
   return (
@@ -60,12 +63,15 @@ function NoAnswer({ problems }: { readonly problems: readonly DraftProblem[] }) 
   );
 }
 
-/** A row for each server that could ask, a column for each that could answer; below it, why some refuse. */
+/**
+ * A table with a row for each candidate and a column for each voter. Each row is followed by the reasons for its denied
+ * votes.
+ */
 function Votes({ electable, holders }: { readonly electable: Electability; readonly holders: readonly ServerLog[] }) {
   const { candidates, needed } = electable;
   const isUp = (id: number) => candidates.some((candidate) => candidate.id === id);
   const vote = (voters: readonly number[], id: number) => (!isUp(id) ? 'isDown' : voters.includes(id) ? 'yes' : 'no');
-  const refusing = (voters: readonly number[]) => holders.filter(({ id }) => vote(voters, id) === 'no');
+  const denyingVoters = (voters: readonly number[]) => holders.filter(({ id }) => vote(voters, id) === 'no');
   if (candidates.length === 0) return null;
   return (
     <>
@@ -100,16 +106,16 @@ function Votes({ electable, holders }: { readonly electable: Electability; reado
                     : logEditorText.fails(voters.length, needed)}
                 </td>
               </tr>
-              {refusing(voters).length > 0 && (
+              {denyingVoters(voters).length > 0 && (
                 <tr className={styles.why}>
-                  <td colSpan={holders.length + 2}>{voteRejectionText(holders[id - 1]!, refusing(voters))}</td>
+                  <td colSpan={holders.length + 2}>{voteRejectionText(holders[id - 1]!, denyingVoters(voters))}</td>
                 </tr>
               )}
             </Fragment>
           ))}
         </tbody>
       </table>
-      {candidates.some(({ voters }) => refusing(voters).length > 0) && (
+      {candidates.some(({ voters }) => denyingVoters(voters).length > 0) && (
         <p className={styles.restriction}>
           <Button aria-label={logEditorText.openRule} onClick={openRule}>
             {logEditorText.rule}
@@ -121,7 +127,7 @@ function Votes({ electable, holders }: { readonly electable: Electability; reado
   );
 }
 
-/** What is typed stays while the rule is read beside the run. */
+/** Shows the rule in the side panel. The form keeps its contents while the editor is closed. */
 function openRule(): void {
   actions.openRule(logEditorText.rule);
   actions.setPage('run');
@@ -136,18 +142,18 @@ const Vote = ({ is }: { readonly is: keyof typeof STROKES }) => (
   </svg>
 );
 
-function Fates({ stretches }: { readonly stretches: readonly EntrySafetyRange[] }) {
+function EntrySafetyList({ stretches }: { readonly stretches: readonly EntrySafetyRange[] }) {
   if (stretches.length === 0) return <p className={styles.support}>{logEditorText.noEntries}</p>;
   return (
     <>
       <ul className={styles.fates}>
-        {analysisLines(stretches).map((stretch) => (
-          <li key={`${stretch.first} ${stretch.holders.join(' ')}`}>
+        {analysisLines(stretches).map((range) => (
+          <li key={`${range.first} ${range.holders.join(' ')}`}>
             <span aria-hidden="true">
-              <DraftCell term={stretch.term} stretch={stretch} />
+              <DraftCell term={range.term} stretch={range} />
             </span>
             <p>
-              <b>{logEditorText.fate[stretch.fate]}:</b> {logEditorText.about(stretch)}
+              <b>{logEditorText.fate[range.fate]}:</b> {logEditorText.about(range)}
             </p>
           </li>
         ))}

@@ -32,17 +32,20 @@ const CHOICES = Array.from({ length: DRAFT_SIZES.most - DRAFT_SIZES.least + 1 },
   label: size,
 }));
 
-/** The logs of a figure, typed; the question of the exam, answered; and a run that goes on from there. */
+/**
+ * The page on which the user types logs, such as those of an exam question, sees their analysis, and starts a run from
+ * them.
+ */
 export function LogEditor() {
   const [form, setForm] = useState(() => loadEditorForm(useStore.getState().logEditorSize));
   const { draft, firstIndex } = form;
   const [lastPaste, setLastPaste] = useState<PastedLogs | null>(null);
-  const judgement = useMemo(() => analyzeDraft(draft, firstIndex), [draft, firstIndex]);
-  const { holders, problems, notes } = judgement;
+  const analysis = useMemo(() => analyzeDraft(draft, firstIndex), [draft, firstIndex]);
+  const { holders, problems, notes } = analysis;
   const formElement = useRef<HTMLElement>(null);
-  const answers = useRef<HTMLElement>(null);
-  /** Servers behind the last log that was typed have a vote, too. */
-  const typed = draft.findLastIndex(({ text }) => text.trim() !== '') + 1;
+  const analysisElement = useRef<HTMLElement>(null);
+  /** The number of servers up to the last non-empty log. Later servers also vote, so a notice points them out. */
+  const typedCount = draft.findLastIndex(({ text }) => text.trim() !== '') + 1;
   const change = (next: LogEditorForm, paste: PastedLogs | null = null) => {
     setForm(saveEditorForm(next));
     actions.setLogEditorSize(next.draft.length);
@@ -55,7 +58,7 @@ export function LogEditor() {
   };
   const chooseAlternative = (paste: PastedLogs) => {
     change(paste.form, paste);
-    // The button that had the focus disappears.
+    // The clicked button disappears, so move the focus to the first log.
     formElement.current!.querySelector<HTMLElement>('[data-log]')!.focus();
   };
   const setFirstIndex = (index: number): string => {
@@ -67,8 +70,8 @@ export function LogEditor() {
   return (
     <OverlayPage title={logEditorText.title} sentence={logEditorText.sentence}>
       <div className={styles.page}>
-        <button type="button" className={styles.inShort} onClick={() => lookAt(answers.current!)}>
-          {logEditorText.inShort(judgement.answer?.electable)} <span>{logEditorText.why}</span>
+        <button type="button" className={styles.inShort} onClick={() => scrollToAndFocus(analysisElement.current!)}>
+          {logEditorText.inShort(analysis.answer?.electable)} <span>{logEditorText.why}</span>
         </button>
         <section
           ref={formElement}
@@ -97,38 +100,40 @@ export function LogEditor() {
             </span>
           </div>
           <PasteNotice paste={lastPaste} onChoose={chooseAlternative} />
-          <Heads
+          <LogTable
             firstIndex={firstIndex}
             columns={Math.max(6, ...holders.map(({ log }) => log.length - firstIndex + 1))}
           >
-            {holders.map((holder, i) => (
+            {holders.map((serverLog, i) => (
               <ServerRow
-                key={holder.id}
+                key={serverLog.id}
                 row={draft[i]!}
-                holder={holder}
-                stretches={judgement.answer?.stretches ?? []}
+                holder={serverLog}
+                stretches={analysis.answer?.stretches ?? []}
                 firstIndex={firstIndex}
-                problem={problems.find(({ server }) => server === holder.id)}
+                problem={problems.find(({ server }) => server === serverLog.id)}
                 note={notes[i]!}
                 onChange={(changes) => change({ ...form, draft: draft.with(i, { ...draft[i]!, ...changes }) })}
                 onPaste={(text, replacesField) => pasteAt(i, text, replacesField)}
               />
             ))}
-          </Heads>
+          </LogTable>
           <div className={styles.how}>
             <p>{logEditorText.how}</p>
             <NumberField label={logEditorText.firstIndex} value={firstIndex} onCommit={setFirstIndex} />
           </div>
         </section>
-        <LogAnalysis ref={answers} judgement={judgement}>
+        <LogAnalysis ref={analysisElement} judgement={analysis}>
           {firstIndex > 1 && <p className={styles.notice}>{omittedEntriesText(firstIndex)}</p>}
-          {typed > 1 && typed < draft.length && (
+          {typedCount > 1 && typedCount < draft.length && (
             <p className={styles.notice}>
               {logEditorText.empty(
-                holders.slice(typed).map(({ id }) => id),
+                holders.slice(typedCount).map(({ id }) => id),
                 firstIndex,
               )}
-              <Button onClick={() => change(resizeForm(form, typed))}>{logEditorText.onlyTyped(typed)}</Button>
+              <Button onClick={() => change(resizeForm(form, typedCount))}>
+                {logEditorText.onlyTyped(typedCount)}
+              </Button>
             </p>
           )}
         </LogAnalysis>
@@ -137,7 +142,7 @@ export function LogEditor() {
             look="primary"
             unavailable={problems.length > 0}
             aria-describedby="start-note"
-            onClick={() => void start(draft, judgement)}
+            onClick={() => void start(draft, analysis)}
           >
             {logEditorText.start}
           </Button>
@@ -148,25 +153,29 @@ export function LogEditor() {
           </p>
         </footer>
       </div>
-      <AnalysisAnnouncement text={analysisSummary(judgement)} />
+      <AnalysisAnnouncement text={analysisSummary(analysis)} />
     </OverlayPage>
   );
 }
 
-function lookAt(section: HTMLElement): void {
-  // What cannot come to the top would push the whole page up.
+function scrollToAndFocus(section: HTMLElement): void {
+  // Aligning a short section with the top would scroll the whole page, so use 'nearest'.
   section.scrollIntoView({ block: 'nearest' });
   section.focus({ preventScroll: true });
 }
 
-/** The page goes once the run is there. */
+/** Starts a run from the logs, and closes the editor once the run has loaded. */
 async function start(draft: LogsDraft, { holders }: DraftAnalysis): Promise<void> {
   await actions.startWithLogs(holders.map(({ currentTerm, log }, i) => ({ currentTerm, log, down: draft[i]!.down })));
   actions.setPage('run');
 }
 
-/** The rows under their headings. `columns`: entries for which there is room. */
-function Heads(props: { readonly firstIndex: number; readonly columns: number; readonly children: React.ReactNode }) {
+/** Renders the column headings above the rows. `columns` is the number of entry columns. */
+function LogTable(props: {
+  readonly firstIndex: number;
+  readonly columns: number;
+  readonly children: React.ReactNode;
+}) {
   const indices = Array.from({ length: props.columns }, (_, i) => props.firstIndex + i);
   return (
     <div style={{ '--columns': props.columns } as React.CSSProperties}>
@@ -181,17 +190,17 @@ function Heads(props: { readonly firstIndex: number; readonly columns: number; r
         <span>{logEditorText.currentTerm}</span>
         <span>{logEditorText.state}</span>
       </div>
-      <ul onKeyDown={move}>{props.children}</ul>
+      <ul onKeyDown={moveFocus}>{props.children}</ul>
     </div>
   );
 }
 
-/** Up and down, and Enter, go from log to log as in a spreadsheet. */
-function move(event: KeyboardEvent<HTMLElement>): void {
-  const by = { ArrowUp: -1, ArrowDown: 1, Enter: 1 }[event.key];
+/** Moves the focus between the logs with the up and down arrows and Enter, as in a spreadsheet. */
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+  const offset = { ArrowUp: -1, ArrowDown: 1, Enter: 1 }[event.key];
   const logs = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-log]')];
-  const here = logs.indexOf(event.target as HTMLElement);
-  if (by === undefined || here < 0) return;
+  const current = logs.indexOf(event.target as HTMLElement);
+  if (offset === undefined || current < 0) return;
   event.preventDefault();
-  logs[here + by]?.focus();
+  logs[current + offset]?.focus();
 }

@@ -10,12 +10,15 @@ interface Props {
   readonly onChoose: (alternative: PastedLogs) => void;
 }
 
-/** Says how pasted text was read or why it was rejected, and offers the other reading of ambiguous text. */
+/**
+ * Explains how pasted text was interpreted or why it was rejected. For ambiguous text, it offers the other
+ * interpretation.
+ */
 export function PasteNotice({ paste, onChoose }: Props) {
   const text = paste?.problem ? logEditorText.notPasted(paste.problem) : (paste?.notes.join(' ') ?? '');
   const alternative = paste?.alternative;
   const element = useRef<HTMLDivElement>(null);
-  // The paste may have been in a row further down.
+  // The user may have pasted into a row further down, so scroll the notice into view.
   useEffect(() => {
     if (text !== '') element.current!.scrollIntoView({ block: 'nearest' });
   }, [text]);

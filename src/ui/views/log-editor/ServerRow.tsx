@@ -16,7 +16,7 @@ interface Props {
   /** Entries before this index are not drawn. */
   readonly firstIndex: number;
   readonly problem: DraftProblem | undefined;
-  /** How an ambiguous text was read, or ''. */
+  /** A note on how ambiguous text was interpreted, or ''. */
   readonly note: string;
   readonly onChange: (changes: Partial<DraftRow>) => void;
   /** Returns false to let the field insert the text. */
@@ -28,21 +28,21 @@ const STATES = [
   { value: 'down', label: logEditorText.down },
 ] as const;
 
-/** One server: its log to type and to see, its term, and whether it is down. */
+/** The form row for one server: its log as text and as cells, its current term, and whether it is down. */
 export function ServerRow({ row, holder, stretches, firstIndex, problem, note, onChange, onPaste }: Props) {
   const { id, currentTerm, log } = holder;
-  const sentenceId = `problem-${id}`;
-  const sentence = problem?.text ?? note;
+  const messageId = `problem-${id}`;
+  const message = problem?.text ?? note;
   const paste = (event: ClipboardEvent<HTMLInputElement>) => {
     const { selectionStart, selectionEnd, value } = event.currentTarget;
     const replacesField = selectionStart === 0 && selectionEnd === value.length;
     if (onPaste(event.clipboardData.getData('text'), replacesField)) event.preventDefault();
   };
-  /** What is typed takes the place of an example's log. Whoever wants to change a part of it presses once more. */
-  const pressed = useRef(false);
-  const press = ({ currentTarget: field }: MouseEvent<HTMLInputElement>) => {
-    if (row.isExample && !pressed.current && field.selectionStart === field.selectionEnd) field.select();
-    pressed.current = true;
+  /** The first click selects an example's whole log, so that typing replaces it. A second click places the caret. */
+  const wasClicked = useRef(false);
+  const selectExample = ({ currentTarget: field }: MouseEvent<HTMLInputElement>) => {
+    if (row.isExample && !wasClicked.current && field.selectionStart === field.selectionEnd) field.select();
+    wasClicked.current = true;
   };
   return (
     <li className={styles.row} aria-label={`S${id}`}>
@@ -55,15 +55,15 @@ export function ServerRow({ row, holder, stretches, firstIndex, problem, note, o
         ref={id === 1 ? markInitialFocus : undefined}
         aria-label={logEditorText.logOf(id)}
         aria-invalid={problem !== undefined}
-        aria-describedby={sentence ? sentenceId : undefined}
+        aria-describedby={message ? messageId : undefined}
         value={row.text}
         autoComplete="off"
         spellCheck={false}
         onFocus={({ currentTarget }) => {
-          pressed.current = false;
+          wasClicked.current = false;
           if (row.isExample) currentTarget.select();
         }}
-        onClick={press}
+        onClick={selectExample}
         onChange={(event) => onChange({ text: event.currentTarget.value, isExample: false })}
         onPaste={paste}
       />
@@ -72,7 +72,7 @@ export function ServerRow({ row, holder, stretches, firstIndex, problem, note, o
           <DraftCell
             key={i}
             term={term}
-            stretch={stretchAt(stretches, id, firstIndex + i)}
+            stretch={rangeAt(stretches, id, firstIndex + i)}
             wrong={problem?.index === firstIndex + i}
           />
         ))}
@@ -85,40 +85,40 @@ export function ServerRow({ row, holder, stretches, firstIndex, problem, note, o
         value={row.down ? 'down' : 'up'}
         onChange={(state) => onChange({ down: state === 'down' })}
       />
-      <p id={sentenceId} className={styles.problem} data-invalid={problem !== undefined}>
-        {sentence}
+      <p id={messageId} className={styles.problem} data-invalid={problem !== undefined}>
+        {message}
       </p>
     </li>
   );
 }
 
-const stretchAt = (stretches: readonly EntrySafetyRange[], id: number, index: number) =>
+const rangeAt = (stretches: readonly EntrySafetyRange[], id: number, index: number) =>
   stretches.find(({ first, last, holders }) => first <= index && index <= last && holders.includes(id));
 
-/** Arrows and buttons change it by one; an empty field stands for the latest term of all logs. */
+/** The input for a server's current term. Clearing the field restores the default, which is derived from the logs. */
 function TermField(props: {
   readonly id: number;
   readonly term: number;
   readonly onChange: (term: number | null) => void;
 }) {
   const { id, term, onChange } = props;
-  /** While it is typed. */
+  /** The field's text during typing, or null to show `term`. */
   const [typed, setTyped] = useState<string | null>(null);
-  const turn = (by: number) => {
+  const stepBy = (delta: number) => {
     setTyped(null);
-    onChange(Math.min(MAX_TYPED_TERM, Math.max(0, term + by)));
+    onChange(Math.min(MAX_TYPED_TERM, Math.max(0, term + delta)));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
     event.preventDefault();
-    turn(event.key === 'ArrowUp' ? 1 : -1);
+    stepBy(event.key === 'ArrowUp' ? 1 : -1);
   };
   return (
     <span className={styles.term}>
       <span className={styles.termLabel} aria-hidden="true">
         {logEditorText.currentTerm}
       </span>
-      <Button tabIndex={-1} aria-label={logEditorText.lower(id)} onClick={() => turn(-1)}>
+      <Button tabIndex={-1} aria-label={logEditorText.lower(id)} onClick={() => stepBy(-1)}>
         −
       </Button>
       <input
@@ -140,7 +140,7 @@ function TermField(props: {
           onChange(text === '' ? null : Number(text));
         }}
       />
-      <Button tabIndex={-1} aria-label={logEditorText.raise(id)} onClick={() => turn(1)}>
+      <Button tabIndex={-1} aria-label={logEditorText.raise(id)} onClick={() => stepBy(1)}>
         +
       </Button>
     </span>

@@ -12,7 +12,7 @@ import { analysisSummary } from './AnalysisAnnouncement.tsx';
 
 const withLogs = (...logs: readonly string[]): LogsDraft => logs.map(createDraftRow);
 
-test('Figure 8 (c): who can win, and what may be lost, in one breath', () => {
+test('Figure 8(c): summarizes which servers can win and which entries may be lost', () => {
   expect(analysisSummary(analyzeDraft(exampleDrafts.figure8))).toBe(
     [
       'S1, S2, S3 and S5 can win an election now.',
@@ -28,10 +28,10 @@ test('Figure 8 (c): who can win, and what may be lost, in one breath', () => {
 });
 
 test('Figure 7: entries 1 to 9 of its leader are safe, and conflicting entries will be deleted', () => {
-  const spoken = analysisSummary(analyzeDraft(exampleDrafts.figure7));
-  expect(spoken).toContain('S1, S2, S4 and S5 can win');
-  expect(spoken).toContain('Safe: entries 1 to 9. Every future leader will have these entries.');
-  expect(spoken).toContain('Will be deleted: entries 4 to 11, stored on S7. A different entry at index 4 is safe.');
+  const summary = analysisSummary(analyzeDraft(exampleDrafts.figure7));
+  expect(summary).toContain('S1, S2, S4 and S5 can win');
+  expect(summary).toContain('Safe: entries 1 to 9. Every future leader will have these entries.');
+  expect(summary).toContain('Will be deleted: entries 4 to 11, stored on S7. A different entry at index 4 is safe.');
 });
 
 test('a server that is down is neither a candidate nor a voter', () => {
@@ -45,7 +45,7 @@ test('a server that is down is neither a candidate nor a voter', () => {
   );
 });
 
-test('a current term follows the logs until it is set', () => {
+test('derives each current term from the logs unless the user sets it', () => {
   const draft = withLogs('1 3', '1', '1');
   expect(analyzeDraft(draft).holders.map(({ currentTerm }) => currentTerm)).toEqual([3, 3, 3]);
   const [first, ...others] = draft;
@@ -54,7 +54,7 @@ test('a current term follows the logs until it is set', () => {
   ]);
 });
 
-test('logs that need a later term than their own have it from the start', () => {
+test('raises the default current term if the logs are possible only with a later term', () => {
   const { holders, answer, problems } = analyzeDraft(withLogs('1 2 2', '1 2', '1 3'));
   expect(problems).toEqual([]);
   expect(holders.map(({ currentTerm }) => currentTerm)).toEqual([4, 4, 4]);
@@ -69,26 +69,26 @@ test('unreadable and impossible logs are marked together', () => {
 });
 
 test('given the leader in the first row, exactly the impossible follower logs are marked', () => {
-  const judgement = analyzeDraft(
+  const analysis = analyzeDraft(
     withLogs('1 1 4 4 4 6', '1 1 2 2 4', '1 1 2 2 5 6', '1 1 7 7 7', '1 1 4 4 2', '1 1 1 1'),
   );
-  expect(judgement.problems).toMatchObject([
+  expect(analysis.problems).toMatchObject([
     { kind: 'mismatch', server: 2, index: 3 },
     { kind: 'mismatch', server: 3, index: 3 },
     { kind: 'falls', server: 5, index: 5 },
   ]);
-  expect(analysisSummary(judgement)).toMatch(/S1 and S2 .* S1 and S3 .* S5’s entry/);
+  expect(analysisSummary(analysis)).toMatch(/S1 and S2 .* S1 and S3 .* S5’s entry/);
 });
 
 test('an entry is called safe, with no claim about whether it is committed', () => {
-  const spoken = analysisSummary(analyzeDraft(withLogs('1 1 2', '1 1 1 1', '1 1 2 2', '1 1', '1 1 2')));
-  expect(spoken).toContain('Safe: entries 1 to 3.');
-  expect(spoken).not.toMatch(/commit/i);
+  const summary = analysisSummary(analyzeDraft(withLogs('1 1 2', '1 1 1 1', '1 1 2 2', '1 1', '1 1 2')));
+  expect(summary).toContain('Safe: entries 1 to 3.');
+  expect(summary).not.toMatch(/commit/i);
 });
 
 const texts = ({ draft }: LogEditorForm) => draft.map(({ text }) => text);
 
-test('a log comes back with its server', () => {
+test("restores a server's log when the cluster shrinks and grows again", () => {
   const fewer = resizeForm(createEditorForm(withLogs('1', '2', '3', '4')), 3);
   expect(texts(fewer)).toEqual(['1', '2', '3']);
   expect(texts(resizeForm(fewer, 5))).toEqual(['1', '2', '3', '4', '']);

@@ -1,4 +1,4 @@
-/** What stands in the form, and what is made of it. */
+/** The state of the log editor's form, and the analysis of that state. */
 import type { Index, ServerId, Term } from '../../../raft/core/types.ts';
 import {
   type Electability,
@@ -14,21 +14,24 @@ import {
 import { parseLogs } from '../../../narration/log-text.ts';
 
 export interface DraftRow {
-  /** Its log as it was typed. */
+  /** The server's log, as typed. */
   readonly text: string;
-  /** Its log is that of an example still. */
+  /** Whether the log is still an unedited example. */
   readonly isExample: boolean;
-  /** Null: the first term for all in which the logs can be, from the latest of them on. */
+  /**
+   * The server's current term. Null selects the default: the lowest term, starting from the latest entry's, in which
+   * the logs are possible.
+   */
   readonly term: Term | null;
   readonly down: boolean;
 }
 
-/** S1 stands first. */
+/** One row for each server, starting with S1. */
 export type LogsDraft = readonly DraftRow[];
 
-/** As for a new run. */
+/** The same limits as for a new run. */
 export const DRAFT_SIZES = { least: 1, most: 9 };
-/** The entries that fit in a row. */
+/** The number of entries that fit in a row. */
 export const MAX_DRAFT_ENTRIES = 12;
 
 export const createDraftRow = (text: string): DraftRow => ({ text, isExample: false, term: null, down: false });
@@ -45,7 +48,7 @@ const FIGURE_7 = [
   '1 1 1 2 2 2 3 3 3 3 3',
 ];
 
-/** The server at the top of Figure 7 is S1, (a) to (f) are S2 to S7. Of Figure 8 it is (c). */
+/** In Figure 7, the leader at the top is S1, and followers (a) to (f) are S2 to S7. `figure8` is Figure 8(c). */
 export const exampleDrafts = {
   figure7: example(FIGURE_7),
   figure8: example(['1 2 4', '1 2', '1 2', '1', '1 3']),
@@ -53,7 +56,7 @@ export const exampleDrafts = {
 
 export interface LogEditorForm {
   readonly draft: LogsDraft;
-  /** What was typed for servers that are not there now: it comes back with them. */
+  /** The rows of servers that were removed from the form. They are restored if the cluster grows again. */
   readonly spare: LogsDraft;
   /** The index of the first entry in each row. */
   readonly firstIndex: Index;
@@ -62,7 +65,7 @@ export interface LogEditorForm {
 export const createEditorForm = (draft: LogsDraft): LogEditorForm => ({ draft, spare: [], firstIndex: 1 });
 export const createEmptyForm = (size: number): LogEditorForm => resizeForm(createEditorForm([]), size);
 
-/** Servers come and go at the end. */
+/** Adds or removes servers at the end of the list. */
 export function resizeForm({ draft, spare, firstIndex }: LogEditorForm, size: number): LogEditorForm {
   const all = [...draft, ...spare];
   return {
@@ -72,22 +75,22 @@ export function resizeForm({ draft, spare, firstIndex }: LogEditorForm, size: nu
   };
 }
 
-/** Either what can be said of the logs, or why nothing can. */
+/** The analysis of the logs, or the problems that prevent an analysis. */
 export interface DraftAnalysis {
   readonly holders: readonly ServerLog[];
   readonly answer: { readonly electable: Electability; readonly stretches: readonly EntrySafetyRange[] } | null;
-  /** At most one for each server, in the order of the servers. There is an answer only if this is empty. */
+  /** At most one problem for each server, in server order. `answer` is null unless this list is empty. */
   readonly problems: readonly DraftProblem[];
-  /** By server: how an ambiguous text was read, or ''. */
+  /** For each server, a note on how ambiguous text was interpreted, or ''. */
   readonly notes: readonly string[];
 }
 
 export interface DraftProblem {
-  /** `text`: a log that cannot be read. */
+  /** The kind `text` means that the log could not be parsed. */
   readonly kind: StartingLogProblem['kind'] | 'text';
   readonly text: string;
   readonly server: ServerId;
-  /** The entry to mark; 0 for none. */
+  /** The index of the entry to highlight, or 0 for none. */
   readonly index: Index;
 }
 
@@ -102,7 +105,8 @@ export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnal
     currentTerms,
   );
   const notes = parsed.map(({ note }) => note);
-  // A conflict between the readable parts of the logs is certain. Counting votes takes the whole logs.
+  // Partly parsed logs are enough to find conflicts, but checking whether a term could have been won needs the complete
+  // logs.
   const isReadable = parsed.every(({ problem }) => problem === '');
   const impossible = findLogProblems(holders)
     .filter(({ kind }) => isReadable || kind !== 'unwon')
@@ -117,15 +121,15 @@ export function analyzeDraft(draft: LogsDraft, firstIndex: Index = 1): DraftAnal
   return { holders, answer: { electable, stretches: entrySafetyRanges(holders) }, problems, notes };
 }
 
-/** A conflict between two logs is shown at the later server. */
-function toLogProblem(why: StartingLogProblem): DraftProblem {
-  const about = { kind: why.kind, text: impossibleLogsText(why) };
-  if (why.kind === 'mismatch') return { ...about, server: why.servers[1], index: why.differs };
-  if (why.kind === 'twoLeaders') return { ...about, server: why.servers[1], index: why.begins[1] };
-  return { ...about, server: why.server, index: why.index };
+/** A conflict between two logs is reported on the second server's row. */
+function toLogProblem(problem: StartingLogProblem): DraftProblem {
+  const common = { kind: problem.kind, text: impossibleLogsText(problem) };
+  if (problem.kind === 'mismatch') return { ...common, server: problem.servers[1], index: problem.differs };
+  if (problem.kind === 'twoLeaders') return { ...common, server: problem.servers[1], index: problem.begins[1] };
+  return { ...common, server: problem.server, index: problem.index };
 }
 
-/** What was typed last is there again when the page is opened again, for as many servers as are asked for now. */
-let kept = createEditorForm([]);
-export const loadEditorForm = (size: number): LogEditorForm => resizeForm(kept, size);
-export const saveEditorForm = (form: LogEditorForm): LogEditorForm => (kept = form);
+/** The form is kept in memory, so that reopening the editor restores it. */
+let savedForm = createEditorForm([]);
+export const loadEditorForm = (size: number): LogEditorForm => resizeForm(savedForm, size);
+export const saveEditorForm = (form: LogEditorForm): LogEditorForm => (savedForm = form);

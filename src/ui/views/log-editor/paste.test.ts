@@ -6,18 +6,18 @@ const texts = ({ draft }: LogEditorForm) => draft.map(({ text }) => text);
 const winners = ({ draft, firstIndex }: LogEditorForm) => analyzeDraft(draft, firstIndex).answer?.electable.winners;
 const pasteAtS1 = (text: string, form = createEmptyForm(3)) => pasteLogs(form, 0, text, true)!;
 
-test('rows fill the logs from the focused server on, and servers are added for them', () => {
+test('pasted rows fill the logs starting at the focused server, adding servers as needed', () => {
   const form = { ...createEmptyForm(3), draft: exampleDrafts.figure8.slice(0, 3) };
   expect(texts(pasteLogs(form, 1, '1\t2\r\n1\t3\r\n2\r\n', true)!.form)).toEqual(['1 2 4', '1 2', '1 3', '2']);
 });
 
-test('row labels are accepted, and choose the server wherever the focus is', () => {
+test('row labels determine the server, regardless of the focus', () => {
   const { form, notes, alternative } = pasteLogs(createEmptyForm(3), 2, 'S1: 2 3 4\nS2: 2 6\nS3: 2 6\n', true)!;
   expect([texts(form), notes, alternative]).toEqual([['2 3 4', '2 6', '2 6'], [], null]);
   expect(winners(form)).toEqual([2, 3]);
 });
 
-test('a first row that could list the indexes is offered as the index row', () => {
+test('offers to treat the first row as a header if it could be a list of indexes', () => {
   const paste = pasteAtS1('  7 8 9\n  2\n  2 2 3\n  2 2 4\n');
   expect(texts(paste.form)).toEqual(['7 8 9', '2', '2 2 3', '2 2 4']);
   const { form } = paste.alternative!.paste;
@@ -26,14 +26,14 @@ test('a first row that could list the indexes is offered as the index row', () =
   expect(pasteAtS1('1 1\n1 1\n1', form).form.firstIndex).toBe(1);
 });
 
-test('too many rows are rejected, but the offer stays if the index row is the one too many', () => {
+test('rejects too many rows, but offers to treat the first row as a header if the rest would fit', () => {
   const form = createEmptyForm(3);
   const paste = pasteAtS1(`1 2${'\n1'.repeat(9)}`, form);
   expect(paste).toMatchObject({ form, problem: expect.stringContaining('S10') });
   expect(paste.alternative!.paste.form.draft).toHaveLength(9);
 });
 
-test('one line is split into logs as on the command line', () => {
+test('splits a single line into logs the way the CLI does', () => {
   expect(texts(pasteAtS1('1,1,2; 1,1,2; 1').form)).toEqual(['1 1 2', '1 1 2', '1']);
   const paste = pasteAtS1('12, 12, 13');
   expect(texts(paste.form)).toEqual(['12 12 13', '', '']);
@@ -41,7 +41,7 @@ test('one line is split into logs as on the command line', () => {
   expect(holders.map(({ log }) => log.join(' '))).toEqual(['1 2', '1 2', '1 3']);
 });
 
-test('a part of one log is left to the field', () => {
+test('leaves a single log or a fragment for the text field to insert', () => {
   expect(pasteLogs(createEmptyForm(3), 0, '1 1 2\n', true)).toBeNull();
   expect(pasteLogs(createEmptyForm(3), 0, '1,1', false)).toBeNull();
 });

@@ -4,19 +4,19 @@ import { type LogEditorForm, MAX_DRAFT_ENTRIES, resizeForm, DRAFT_SIZES } from '
 import { logEditorText } from './text.ts';
 
 export interface PastedLogs {
-  /** Unchanged if the text was rejected. */
+  /** The updated form, or the original form if the text was rejected. */
   readonly form: LogEditorForm;
-  /** Why the text was rejected; '' if it was not. */
+  /** The reason that the text was rejected, or '' if it was accepted. */
   readonly problem: string;
-  /** Sentences about how the text was read. */
+  /** Notes on how the text was interpreted. */
   readonly notes: readonly string[];
-  /** A second way to read the text, which the user can choose. */
+  /** Another interpretation of ambiguous text, which the user can choose instead. */
   readonly alternative: { readonly label: string; readonly paste: PastedLogs } | null;
 }
 
 /**
- * `at`: the position of the row that has the focus, from 0. `replacesField`: all of that row's text is selected.
- * Null for text that the field can take as if it were typed.
+ * Applies pasted text to the form, or returns null if the text field should insert the text itself. `at` is the
+ * zero-based index of the focused row, and `replacesField` is true if all of that row's text is selected.
  */
 export function pasteLogs(form: LogEditorForm, at: number, text: string, replacesField: boolean): PastedLogs | null {
   const firstServer = at + 1;
@@ -27,12 +27,12 @@ export function pasteLogs(form: LogEditorForm, at: number, text: string, replace
   if (table.ambiguity === 'indexRow') {
     const withHeader = parseLogTable(text, { firstServer, hasIndexRow: true });
     const other = withHeader.ok ? applyTable(form, withHeader.table) : rejected(form, withHeader.problem);
-    // The first row may be one too many for the form.
+    // A table with one row too many was rejected, but it may fit if its first row is a header.
     const notes = paste.problem === '' ? [...paste.notes, logEditorText.maybeIndexRow(firstServer)] : [];
     return { ...paste, notes, alternative: { label: logEditorText.useAsIndexRow, paste: other } };
   }
   if (table.ambiguity === 'singleLog') {
-    // A field holds one log, so that reading comes first here.
+    // A field holds one log, so prefer that interpretation.
     if (!replacesField || paste.problem !== '') return null;
     const oneLog = applyTable(form, {
       ...table,
@@ -52,7 +52,9 @@ const rejected = (form: LogEditorForm, problem: string): PastedLogs => ({
   alternative: null,
 });
 
-/** Adds servers if the table needs them. Several rows from S1 on are a new table, which starts at its own first index. */
+/**
+ * Fills in the rows, adding servers if needed. A table with several rows that starts at S1 also resets the first index.
+ */
 function applyTable(form: LogEditorForm, table: ParsedLogTable): PastedLogs {
   const { rows, firstServer, notes } = table;
   const lastServer = firstServer + rows.length - 1;
@@ -66,7 +68,10 @@ function applyTable(form: LogEditorForm, table: ParsedLogTable): PastedLogs {
   return { form: { draft: pasted, spare, firstIndex }, problem: '', notes, alternative: null };
 }
 
-/** Drops borders and padding. A text with a problem or a note stays as it is, so that the row can show the message. */
+/**
+ * Removes table borders and padding. Text with a problem or a note is left unchanged, so that its row can show the
+ * message.
+ */
 function tidy(text: string): string {
   const { log, problem, note } = parseLogs([text], { maxEntries: MAX_DRAFT_ENTRIES, firstIndex: 1 })[0]!;
   return problem === '' && note === '' ? formatLog(log) : text;

@@ -46,7 +46,7 @@ export const logEditorText = {
 
   comeAbout: 'Can Raft produce these logs?',
   start: 'Start from here',
-  /** No server has voted in term 0. */
+  /** `voted` is false if every server is in term 0, which has no election. */
   startNote: (voted: boolean) =>
     `The run starts paused. Every server is a follower${voted ? ' and has already voted in its current term' : ''}. Use Undo to return to the previous run.`,
   changeFirst: (ids: readonly number[]) =>
@@ -85,7 +85,7 @@ export const logEditorText = {
     if (winners.length === 0) return 'No server can win an election now';
     return `${winners.length === 1 ? 'Only ' : ''}${serverNames(winners)} can win an election now`;
   },
-  /** Stays visible while the user types. */
+  /** The one-line summary that stays visible on narrow screens while the user types. */
   inShort: (electable: Electability | undefined) => {
     if (electable === undefined) return logEditorText.noAnswer;
     const { winners } = electable;
@@ -122,23 +122,28 @@ export const logEditorText = {
   drawn:
     'An entry is safe if no future leader can overwrite it. A colored base marks an entry that is stored on a majority, and a dashed border marks an entry that is not.',
   noEntries: 'There are no entries yet.',
-  about: (stretch: EntrySafetyRange) => {
-    const { fate, first, last, holders, majority, rivals } = stretch;
+  about: (range: EntrySafetyRange) => {
+    const { fate, first, last, holders, majority, rivals } = range;
     if (fate === 'safe')
-      return `${entries(stretch)}. Every future leader will have ${first === last ? 'this entry' : 'these entries'}.`;
-    const where = `${entries(stretch)}, stored on ${serverNames(holders)}.`;
-    if (fate === 'removed') return `${where} A different entry at index ${stretch.parts} is safe.`;
-    if (!majority) return where;
-    const them = first === last ? 'the entry' : 'the entries';
-    const who =
-      rivals.length === 1 ? `is missing ${them} and has a log that ends` : `are missing ${them} and have logs that end`;
-    return `${where} Those servers are a majority, but ${serverNames(rivals)} ${who} in a later term.`;
+      return `${entries(range)}. Every future leader will have ${first === last ? 'this entry' : 'these entries'}.`;
+    const location = `${entries(range)}, stored on ${serverNames(holders)}.`;
+    if (fate === 'removed') return `${location} A different entry at index ${range.parts} is safe.`;
+    if (!majority) return location;
+    const entryNoun = first === last ? 'the entry' : 'the entries';
+    const rivalClause =
+      rivals.length === 1
+        ? `is missing ${entryNoun} and has a log that ends`
+        : `are missing ${entryNoun} and have logs that end`;
+    return `${location} Those servers are a majority, but ${serverNames(rivals)} ${rivalClause} in a later term.`;
   },
 } as const;
 
-/** The safe entries are a prefix of one log, so they share one line. */
+/**
+ * Returns one range for each line of the analysis. The safe entries are a prefix of one log, so they are merged into
+ * one line.
+ */
 export function analysisLines(stretches: readonly EntrySafetyRange[]): readonly EntrySafetyRange[] {
-  const of = (fate: EntrySafetyStatus) => stretches.filter((stretch) => stretch.fate === fate);
-  const [safe, last] = [of('safe')[0], of('safe').at(-1)];
-  return [...(safe && last ? [{ ...last, first: safe.first }] : []), ...of('open'), ...of('removed')];
+  const withStatus = (fate: EntrySafetyStatus) => stretches.filter((range) => range.fate === fate);
+  const [safe, last] = [withStatus('safe')[0], withStatus('safe').at(-1)];
+  return [...(safe && last ? [{ ...last, first: safe.first }] : []), ...withStatus('open'), ...withStatus('removed')];
 }

@@ -4,13 +4,16 @@ import type { ModelCheckState } from '../../store/model-checker/index.ts';
 import { countsText, startText, modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
-const MOST_BARS = 40;
+const MAX_BARS = 40;
 
-/** A bar for each step, full where all runs of that length are checked; and the counts. */
+/**
+ * Shows the search's statistics and a progress bar for each depth. A bar is full when all runs of that length have been
+ * checked.
+ */
 export function DepthProgress({ search }: { readonly search: ModelCheckState }) {
   const { depth, depthFraction, result } = search.progress;
   const { steps } = search.query.bounds;
-  const bars = result?.kind === 'none' ? depth : steps <= MOST_BARS ? steps : depth + 1;
+  const bars = result?.kind === 'none' ? depth : steps <= MAX_BARS ? steps : depth + 1;
   return (
     <div className={styles.depth}>
       {result?.kind !== 'found' && (
@@ -25,7 +28,7 @@ export function DepthProgress({ search }: { readonly search: ModelCheckState }) 
   );
 }
 
-/** What a search looks at and what it does not: without this a "no" would say too much. */
+/** Lists what a search covers and what it doesn't, so that a "no" isn't mistaken for a proof about all runs. */
 export function Coverage({ search: { query, assumes } }: { readonly search: ModelCheckState }) {
   const lists = {
     [modelCheckerText.covered]: [

@@ -17,20 +17,20 @@ import { SuggestedQueries } from './SuggestedQueries.tsx';
 import { modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
-/** A question about all runs, its bounds, and the answer as a run. */
+/** The model checker's page: a form for the question and its bounds, next to the result. */
 export function ModelCheckerPage() {
-  const ask = useStore((state) => state.modelCheckPreset);
+  const preset = useStore((state) => state.modelCheckPreset);
   useEffect(() => {
-    void queryFormActions.ask(ask);
+    void queryFormActions.ask(preset);
     return () => void queryFormActions.leave();
-  }, [ask]);
+  }, [preset]);
   const { form, shown } = useQueryForm();
   const id = shown.kind === 'answer' ? shown.id : 0;
   const page = useRef<HTMLDivElement>(null);
   const answer = useRef<HTMLElement>(null);
   useEffect(() => {
     if (shown.kind === 'nothing') page.current!.querySelector<HTMLElement>('input:checked')?.focus();
-    else if (shown.kind !== 'waiting') turnTo(answer.current!, page.current!);
+    else if (shown.kind !== 'waiting') revealResult(answer.current!, page.current!);
   }, [shown.kind, id]);
   return (
     <OverlayPage
@@ -51,8 +51,11 @@ export function ModelCheckerPage() {
   );
 }
 
-/** Whoever types in the form goes on there. On a phone the answer stands below it. */
-function turnTo(answer: HTMLElement, page: HTMLElement): void {
+/**
+ * Scrolls to the result and focuses it. A user who is in the form keeps the focus, unless the page had to scroll, as on
+ * a phone.
+ */
+function revealResult(answer: HTMLElement, page: HTMLElement): void {
   answer.scrollTop = 0;
   page.scrollTop = answer.offsetTop;
   if (!document.activeElement?.closest('form') || page.scrollTop > 0) answer.focus({ preventScroll: true });

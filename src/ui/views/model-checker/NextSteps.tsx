@@ -7,7 +7,7 @@ import { RunPicture } from './run/RunPicture.tsx';
 import { modelCheckerText } from './text.ts';
 import styles from './model-checker.module.css';
 
-/** Two steps ahead, by what would be different; and the shortest way to the one that is chosen. */
+/** Lists the changes that can happen within the next two steps, and shows the shortest run to the selected change. */
 export function NextSteps({ start, prospects, chosen }: Extract<ModelCheckOutput, { kind: 'next' }>) {
   return (
     <>
@@ -16,10 +16,10 @@ export function NextSteps({ start, prospects, chosen }: Extract<ModelCheckOutput
       </ResultHeading>
       {chosen && <RunPicture run={chosen.run} isOpen />}
       <div className={styles.groups}>
-        {groups(prospects, ({ about }) => about).map(([about, some]) => (
+        {groups(prospects, ({ about }) => about).map(([about, group]) => (
           <div key={about} role="group" aria-label={modelCheckerText.about[about]}>
             <h3>{modelCheckerText.about[about]}</h3>
-            {some.map((prospect) => (
+            {group.map((prospect) => (
               <Button
                 key={prospect.change}
                 aria-pressed={prospect === chosen?.prospect}

@@ -14,7 +14,7 @@ const MARKS = {
   unfinished: 'M-2.5,-5v10m5,0v-10',
 };
 
-/** The other searches of this visit, a card each. One that runs goes on meanwhile. */
+/** A card for each of the other searches since the page loaded. Unfinished searches keep running in the background. */
 export function PreviousSearches({ except }: { readonly except: number }) {
   const others = useModelCheckResults((state) => state.answers).filter(({ id }) => id !== except);
   if (others.length === 0) return null;
@@ -33,7 +33,7 @@ export function PreviousSearches({ except }: { readonly except: number }) {
 function Card({ answer }: { readonly answer: ModelCheckEntry }) {
   const { query } = answer;
   const { kind, title } = describeOutcome(answer);
-  const [offer] = followUpsFor(answer);
+  const [followUp] = followUpsFor(answer);
   return (
     <li>
       <h4>
@@ -52,7 +52,7 @@ function Card({ answer }: { readonly answer: ModelCheckEntry }) {
       </small>
       <div className={styles.buttons}>
         <Button onClick={() => void queryFormActions.recall(answer)}>{modelCheckerText.show}</Button>
-        {offer && <Button onClick={offer.act}>{offer.label}</Button>}
+        {followUp && <Button onClick={followUp.act}>{followUp.label}</Button>}
       </div>
     </li>
   );

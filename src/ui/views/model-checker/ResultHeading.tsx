@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { SubscriptText } from '../../components/text/SubscriptText.tsx';
 import styles from './model-checker.module.css';
 
-/** What was asked, the answer in large letters, and beside them what can be done now. */
+/** Shows the question (`kicker`) above the answer (`title`), with any action buttons beside them. */
 export function ResultHeading(props: {
   readonly kicker?: string;
   readonly title: string;

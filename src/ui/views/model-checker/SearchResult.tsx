@@ -19,7 +19,7 @@ import styles from './model-checker.module.css';
 const useAnswer = (id: number): ModelCheckEntry | undefined =>
   useModelCheckResults(({ answers }) => answers.find((answer) => answer.id === id));
 
-/** A search while it runs, and how it has ended. */
+/** Shows a search's progress while it runs, and then its result. */
 export function SearchResult({ id }: { readonly id: number }) {
   const answer = useAnswer(id);
   const form = useQueryForm((state) => state.form);
@@ -34,7 +34,7 @@ export function SearchResult({ id }: { readonly id: number }) {
           <RunActions start={start} run={found} title={requestText(query)} />
         ) : (
           <div className={styles.acts}>
-            {/* By place, so that the focus stays where Stop becomes Go on. */}
+            {/* The buttons are keyed by position, so that the focus stays when Stop changes to Continue. */}
             {followUpsFor(answer).map(({ label, act }, i) => (
               <Button key={i} onClick={act}>
                 {label}
@@ -69,7 +69,7 @@ export function SearchResult({ id }: { readonly id: number }) {
   );
 }
 
-/** The ending is said aloud, the counts are not. */
+/** Announces the result to screen readers, but not the changing statistics. */
 export function ResultAnnouncement({ id }: { readonly id: number }) {
   const answer = useAnswer(id);
   const outcome = answer && describeOutcome(answer);

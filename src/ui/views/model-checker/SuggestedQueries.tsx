@@ -21,7 +21,7 @@ const SUGGESTIONS = [
   { label: 'Play “Break it”', act: () => actions.setPage('game') },
 ];
 
-/** Questions that need no form. */
+/** Example questions that start with one click. */
 export const SuggestedQueries = () => (
   <div className={styles.part}>
     <h3>{modelCheckerText.suggestions}</h3>

@@ -1,4 +1,4 @@
-/** What can be done about a search that has found no run. */
+/** The actions offered for a search that has not found a run, such as stopping it or raising its bounds. */
 import { BOUNDS } from '../../../model-checker/bounds.ts';
 import {
   type ModelCheckEntry,
@@ -16,19 +16,19 @@ export interface SearchFollowUp {
 export function followUpsFor(answer: ModelCheckEntry): readonly SearchFollowUp[] {
   const { id, phase, progress, query } = answer;
   const { bounds } = query;
-  const within = (label: string, changes: Partial<ModelCheckBounds>): SearchFollowUp => ({
+  const searchAgainWith = (label: string, changes: Partial<ModelCheckBounds>): SearchFollowUp => ({
     label,
     act: () => void queryFormActions.recall(answer, { ...bounds, ...changes }),
   });
   const raised = (name: keyof ModelCheckBounds, by: number) =>
     Math.max(bounds[name], Math.min(bounds[name] + by, BOUNDS.find((bound) => bound.id === name)!.max));
-  const lower = progress.depth > 0 ? [within(modelCheckerText.lower, { steps: progress.depth })] : [];
+  const lower = progress.depth > 0 ? [searchAgainWith(modelCheckerText.lower, { steps: progress.depth })] : [];
   if (phase === 'searching') return [{ label: modelCheckerText.stop, act: () => modelCheckResults.stop(id) }];
   if (phase === 'stopped')
     return [{ label: modelCheckerText.resume, act: () => modelCheckResults.resume(id) }, ...lower];
-  if (phase === 'released') return [within(modelCheckerText.startOver, {}), ...lower];
+  if (phase === 'released') return [searchAgainWith(modelCheckerText.startOver, {}), ...lower];
   if (progress.result?.kind === 'found') return [];
   if (progress.result?.kind !== 'none') return lower;
-  const raise = within(modelCheckerText.raise, { steps: raised('steps', 2), term: raised('term', 1) });
-  return bounds.flights === 0 ? [raise, within(modelCheckerText.overlap, { flights: 1 })] : [raise];
+  const raise = searchAgainWith(modelCheckerText.raise, { steps: raised('steps', 2), term: raised('term', 1) });
+  return bounds.flights === 0 ? [raise, searchAgainWith(modelCheckerText.overlap, { flights: 1 })] : [raise];
 }

@@ -3,14 +3,14 @@ import { SMALL_CLUSTER_PROBLEM } from '../../../model-checker/index.ts';
 import type { ModelCheckResult, ModelCheckState } from '../../store/model-checker/index.ts';
 import { countsText, describeOutcome } from './text.ts';
 
-const search = (phase: ModelCheckState['phase'], ending: ModelCheckResult | null): ModelCheckState => ({
+const search = (phase: ModelCheckState['phase'], result: ModelCheckResult | null): ModelCheckState => ({
   phase,
   query: {
     start: { kind: 'small' },
     question: SMALL_CLUSTER_PROBLEM.query,
     bounds: { ...SMALL_CLUSTER_PROBLEM.bounds, steps: 12 },
   },
-  progress: { states: 40_671, depth: 8, depthFraction: 0.5, result: ending },
+  progress: { states: 40_671, depth: 8, depthFraction: 0.5, result },
   took: 900,
   found: null,
   assumes: [],
@@ -22,8 +22,8 @@ test.each([
   ['released', null],
   ['failed', null],
   ['ended', { kind: 'unfinished' }],
-] as const)('a search that is %s early says no "no", and names the last step that it has checked', (phase, ending) => {
-  const { title, detail } = describeOutcome(search(phase, ending));
+] as const)('a search that is %s early is inconclusive, and reports the depth that it completed', (phase, result) => {
+  const { title, detail } = describeOutcome(search(phase, result));
   expect(title).toBe('Inconclusive.');
   expect(detail).toContain('all runs of up to 8 steps, but not longer ones');
 });
@@ -37,7 +37,7 @@ test('a "no" says whether longer runs could change it', () => {
   );
 });
 
-test('while it runs: the step, the count and the rate', () => {
+test('a running search reports its depth, its state count and its speed', () => {
   expect(describeOutcome(search('searching', null)).title).toBe('Searching: step 9 of 12');
   expect(countsText(search('searching', null))).toBe('40,671 states in 0.9 s, 45,000 per second');
 });

@@ -11,7 +11,7 @@ import type {
 } from '../../store/model-checker/index.ts';
 
 export const stepCountText = (count: number): string => pluralize(count, 'step', 'steps');
-/** "election restriction (RV-3)". It can follow "the". */
+/** Returns a name such as "election restriction (RV-3)", which can follow "the" in a sentence. */
 export const ruleName = (id: MutantId): string => `${brokenRuleText(id).short} (${brokenRuleText(id).rule})`;
 
 export const modelCheckerText = {
@@ -84,8 +84,8 @@ export interface SearchOutcomeText {
 
 export function describeOutcome({ phase, progress, query, problem, found }: ModelCheckState): SearchOutcomeText {
   const { result, depth } = progress;
-  const most = query.bounds.steps;
-  const step = most === Infinity ? `step ${depth + 1}` : `step ${depth + 1} of ${most}`;
+  const maxSteps = query.bounds.steps;
+  const step = maxSteps === Infinity ? `step ${depth + 1}` : `step ${depth + 1} of ${maxSteps}`;
   const checked =
     depth === 0
       ? 'The model checker had not finished checking the first step.'
@@ -108,7 +108,7 @@ export function describeOutcome({ phase, progress, query, problem, found }: Mode
     case 'none': {
       const detail = result.exhausted
         ? 'The model checker explored every state that is reachable within the bounds. The answer could be different with larger bounds.'
-        : `The model checker explored every run of up to ${stepCountText(most)}. The answer could be different for longer runs.`;
+        : `The model checker explored every run of up to ${stepCountText(maxSteps)}. The answer could be different for longer runs.`;
       return { kind: 'none', title: 'No, not within these bounds.', detail };
     }
     case 'found': {
@@ -126,9 +126,12 @@ export function describeOutcome({ phase, progress, query, problem, found }: Mode
   }
 }
 
-/** "40,671 states in 0.9 s, 45,000 per second". The rate is omitted for searches under a quarter of a second. */
+/**
+ * Returns text such as "40,671 states in 0.9 s, 45,000 per second". The rate is omitted for searches under a quarter of
+ * a second.
+ */
 export function countsText({ progress, took }: ModelCheckState): string {
-  const seen = `${statesText(progress.states)} in ${took < 100 ? 'less than 0.1' : (took / 1000).toFixed(1)} s`;
+  const summary = `${statesText(progress.states)} in ${took < 100 ? 'less than 0.1' : (took / 1000).toFixed(1)} s`;
   const rate = Number(((progress.states / took) * 1000).toPrecision(2));
-  return took < 250 ? seen : `${seen}, ${formatCount(Math.round(rate))} per second`;
+  return took < 250 ? summary : `${summary}, ${formatCount(Math.round(rate))} per second`;
 }

@@ -12,25 +12,30 @@ import { QuestionNotes } from './QuestionNotes.tsx';
 import styles from './NotesWindow.module.css';
 import { notesWindowText } from './text.ts';
 
-/** The window beside the presentation of that name, for which it asks until it is closed. */
+/**
+ * Connects to the named presentation and returns the speaker notes. The window polls the presentation until it is
+ * closed.
+ */
 export function connectNotesWindow(presentation: string): ReactNode {
-  const line = isPresentationName(presentation) ? openPresentationChannel(presentation) : null;
-  if (line === null)
+  const channel = isPresentationName(presentation) ? openPresentationChannel(presentation) : null;
+  if (channel === null)
     return (
       <main>
         <h1>{notesWindowText.title}</h1>
         <p role="alert">{notesWindowText.broken}</p>
       </main>
     );
-  const speaking = createNotesConnection(line, () => performance.now());
-  window.setInterval(speaking.tick, POLL_INTERVAL_MS);
-  window.addEventListener('pagehide', speaking.leave);
-  return <NotesWindow speaking={speaking} />;
+  const connection = createNotesConnection(channel, () => performance.now());
+  window.setInterval(connection.tick, POLL_INTERVAL_MS);
+  window.addEventListener('pagehide', connection.leave);
+  return <NotesWindow speaking={connection} />;
 }
 
-/** What the lecturer sees and the presentation does not: notes, the next step, clocks, the hands; and the presentation's remote control. */
-function NotesWindow({ speaking }: { readonly speaking: NotesConnection }) {
-  const { presentation, note } = useSyncExternalStore(speaking.onChange, speaking.getState);
+/**
+ * The speaker's private view: notes, the next step, clocks and poll counts, plus remote controls for the presentation.
+ */
+function NotesWindow({ speaking: connection }: { readonly speaking: NotesConnection }) {
+  const { presentation, note } = useSyncExternalStore(connection.onChange, connection.getState);
   useEffect(() => {
     document.title = notesWindowText.documentTitle(note?.title ?? '');
   }, [note?.title]);
@@ -40,7 +45,7 @@ function NotesWindow({ speaking }: { readonly speaking: NotesConnection }) {
     if (theme === 'system') delete dataset['theme'];
     else dataset['theme'] = theme;
   }, [theme]);
-  useClicker(speaking);
+  useClicker(connection);
   return (
     <main className={styles.speaker} data-presentation={presentation}>
       {presentation !== 'open' && (
@@ -49,7 +54,7 @@ function NotesWindow({ speaking }: { readonly speaking: NotesConnection }) {
         </p>
       )}
       {note ? (
-        <Notes note={note} speaking={speaking} open={presentation === 'open'} />
+        <Notes note={note} speaking={connection} open={presentation === 'open'} />
       ) : (
         <h1>{notesWindowText.title}</h1>
       )}
@@ -60,12 +65,24 @@ function NotesWindow({ speaking }: { readonly speaking: NotesConnection }) {
 interface Props {
   readonly note: SpeakerNotes;
   readonly speaking: NotesConnection;
-  /** The presentation is there and does what it is asked. */
+  /** Whether the presentation is open and accepts commands. */
   readonly open: boolean;
 }
 
-function Notes({ note, speaking, open }: Props) {
-  const { title, step, of, text, phase, own, teacher, next, nextAsks, question, seen } = note;
+function Notes({ note, speaking: connection, open }: Props) {
+  const {
+    title,
+    step,
+    of: stepCount,
+    text,
+    phase,
+    own: stepNotes,
+    teacher,
+    next,
+    nextAsks: nextQuestion,
+    question,
+    seen: observation,
+  } = note;
   const { headline, support, clock, blank } = note;
   return (
     <>
@@ -73,8 +90,8 @@ function Notes({ note, speaking, open }: Props) {
         <h1>
           <SubscriptText text={title || notesWindowText.title} />
         </h1>
-        <p>{notesWindowText.step(step, of)}</p>
-        <Clocks note={note} speaking={speaking} open={open} />
+        <p>{notesWindowText.step(step, stepCount)}</p>
+        <Clocks note={note} speaking={connection} open={open} />
       </header>
       <div className={styles.columns}>
         <div>
@@ -85,25 +102,25 @@ function Notes({ note, speaking, open }: Props) {
             </p>
             {notesWindowText.phase[phase] !== '' && <p role="status">{notesWindowText.phase[phase]}</p>}
           </section>
-          {own !== '' && (
+          {stepNotes !== '' && (
             <section className={styles.own} aria-label={notesWindowText.notes}>
               <h2>{notesWindowText.notes}</h2>
               <p>
-                <SubscriptText text={own} />
+                <SubscriptText text={stepNotes} />
               </p>
             </section>
           )}
-          {(next !== '' || nextAsks !== '') && (
+          {(next !== '' || nextQuestion !== '') && (
             <section className={styles.next} aria-label={notesWindowText.next}>
               <h2>{notesWindowText.next}</h2>
-              {next !== '' && next !== nextAsks && (
+              {next !== '' && next !== nextQuestion && (
                 <p>
                   <SubscriptText text={next} />
                 </p>
               )}
-              {nextAsks !== '' && (
+              {nextQuestion !== '' && (
                 <p>
-                  <SubscriptText text={notesWindowText.asks(nextAsks)} />
+                  <SubscriptText text={notesWindowText.asks(nextQuestion)} />
                 </p>
               )}
             </section>
@@ -118,7 +135,7 @@ function Notes({ note, speaking, open }: Props) {
           )}
         </div>
         <div>
-          {question && <QuestionNotes {...{ question, seen, phase, speaking, open }} />}
+          {question && <QuestionNotes {...{ question, seen: observation, phase, speaking: connection, open }} />}
           <section className={styles.card} aria-label={notesWindowText.presentation}>
             <h2>{notesWindowText.presentation}</h2>
             <p>
@@ -132,20 +149,20 @@ function Notes({ note, speaking, open }: Props) {
         </div>
       </div>
       <nav className={styles.remote} aria-label={notesWindowText.remote}>
-        <Button unavailable={!open} onClick={() => speaking.sendCommand('previous')}>
+        <Button unavailable={!open} onClick={() => connection.sendCommand('previous')}>
           {phase === 'free' ? notesWindowText.previousKey : notesWindowText.previous}
         </Button>
-        <Button look="primary" unavailable={!open} onClick={() => speaking.sendCommand('next')}>
+        <Button look="primary" unavailable={!open} onClick={() => connection.sendCommand('next')}>
           {phase === 'free'
             ? notesWindowText.nextKey
             : phase === 'ended'
               ? notesWindowText.nextLesson
               : notesWindowText.forward}
         </Button>
-        <Button aria-pressed={blank} unavailable={!open} onClick={() => speaking.sendCommand('blank')}>
+        <Button aria-pressed={blank} unavailable={!open} onClick={() => connection.sendCommand('blank')}>
           {blank ? notesWindowText.show : notesWindowText.hide}
         </Button>
-        <Button unavailable={!open} onClick={() => speaking.sendCommand('code')}>
+        <Button unavailable={!open} onClick={() => connection.sendCommand('code')}>
           {notesWindowText.code}
         </Button>
       </nav>
@@ -153,8 +170,11 @@ function Notes({ note, speaking, open }: Props) {
   );
 }
 
-/** The time of day, and for how long has been spoken: the presentation keeps it, so it outlives this window. */
-function Clocks({ note: { talk }, speaking, open }: Props) {
+/**
+ * The time of day and the talk's elapsed time. The presentation owns the timer, so it keeps running if this window
+ * closes.
+ */
+function Clocks({ note: { talk }, speaking: connection, open }: Props) {
   const now = useNow();
   const { since, before } = talk;
   const next = since === null ? 'start' : 'stop';
@@ -169,18 +189,18 @@ function Clocks({ note: { talk }, speaking, open }: Props) {
       <Button
         look={next === 'start' ? 'primary' : 'plain'}
         unavailable={!open}
-        onClick={() => speaking.sendCommand(next)}
+        onClick={() => connection.sendCommand(next)}
       >
         {notesWindowText[next]}
       </Button>
-      <Button unavailable={!open} onClick={() => speaking.sendCommand('reset')}>
+      <Button unavailable={!open} onClick={() => connection.sendCommand('reset')}>
         {notesWindowText.reset}
       </Button>
     </section>
   );
 }
 
-/** Twice a second, so that no second is skipped. */
+/** Returns the current time. It updates twice a second, so that the display never skips a second. */
 function useNow(): number {
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {
@@ -190,23 +210,23 @@ function useNow(): number {
   return now;
 }
 
-const CLICKS: Readonly<Record<string, 'next' | 'previous' | 'blank'>> = {
+const CLICKER_KEYS: Readonly<Record<string, 'next' | 'previous' | 'blank'>> = {
   PageDown: 'next',
   PageUp: 'previous',
   '.': 'blank',
 };
 
-/** A clicker sends its keys to the window that has the focus: to this one as well as to the presentation. */
-function useClicker(speaking: NotesConnection): void {
+/** A presentation clicker sends its keys to the focused window, so this window forwards them to the presentation. */
+function useClicker(connection: NotesConnection): void {
   useEffect(() => {
-    const press = (event: KeyboardEvent) => {
-      const act = CLICKS[event.key];
-      if (act === undefined || event.repeat || (event.target instanceof Element && event.target.closest('input')))
+    const onKeyDown = (event: KeyboardEvent) => {
+      const command = CLICKER_KEYS[event.key];
+      if (command === undefined || event.repeat || (event.target instanceof Element && event.target.closest('input')))
         return;
       event.preventDefault();
-      speaking.sendCommand(act);
+      connection.sendCommand(command);
     };
-    window.addEventListener('keydown', press);
-    return () => window.removeEventListener('keydown', press);
-  }, [speaking]);
+    window.addEventListener('keydown', onKeyDown);
+    return () => window.removeEventListener('keydown', onKeyDown);
+  }, [connection]);
 }

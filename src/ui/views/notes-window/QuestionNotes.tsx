@@ -10,29 +10,32 @@ import { notesWindowText } from './text.ts';
 interface Props extends Pick<SpeakerNotes, 'phase' | 'seen'> {
   readonly question: NonNullable<SpeakerNotes['question']>;
   readonly speaking: NotesConnection;
-  /** The presentation does what it is asked. */
+  /** Whether the presentation is open and accepts commands. */
   readonly open: boolean;
 }
 
 type Options = Props['question']['options'];
 
-/** As the presentation names them: servers by their own names, other answers by letters. */
+/** Names the options as the presentation does: short answers such as "S1" by their text, and others by letters. */
 const namesOf = (options: Options): readonly string[] => {
   const short = options.every(({ text }) => text.length < 4);
   return options.map(({ text }, i) => (short ? text : notesWindowText.letter(i)));
 };
 
-/** The question with its right answer, which the presentation does not show, and the hands for each; then what was seen. */
+/**
+ * Shows the question with its correct answer, which the class can't see yet, the votes for each option, and the
+ * follow-up question.
+ */
 export function QuestionNotes({ question: { ask, options, hands }, seen, phase, speaking, open }: Props) {
   const names = namesOf(options);
-  const counts = phase === 'asking' && open;
+  const isCounting = phase === 'asking' && open;
   return (
     <section className={styles.card} aria-label={notesWindowText.question}>
       <h2>
         <SubscriptText text={ask} />
       </h2>
-      <List options={options} names={names} hands={counts || sum(hands) === 0 ? null : hands} />
-      {counts && (
+      <OptionList options={options} names={names} hands={isCounting || sum(hands) === 0 ? null : hands} />
+      {isCounting && (
         <>
           <VoteSteppers options={names} hands={hands} onSet={speaking.setHandCount} />
           <p className={styles.row}>
@@ -49,7 +52,7 @@ export function QuestionNotes({ question: { ask, options, hands }, seen, phase, 
           <p>
             <SubscriptText text={seen.ask} />
           </p>
-          <List options={seen.options} names={null} hands={null} />
+          <OptionList options={seen.options} names={null} hands={null} />
         </>
       )}
     </section>
@@ -62,7 +65,7 @@ interface ListProps {
   readonly hands: readonly number[] | null;
 }
 
-function List({ options, names, hands }: ListProps) {
+function OptionList({ options, names, hands }: ListProps) {
   return (
     <ol className={styles.options}>
       {options.map(({ text, right }, i) => (

@@ -1,4 +1,3 @@
-/** Text for the speaker notes window. */
 const pad = (n: number) => String(n).padStart(2, '0');
 
 export const notesWindowText = {
@@ -10,12 +9,12 @@ export const notesWindowText = {
   broken: 'This link does not belong to a presentation. To open the speaker notes, press Shift + N while presenting.',
   presentation: 'On screen',
   blank: 'The screen is blank.',
-  step: (step: number, of: number) =>
-    of === 0 ? 'This run has no steps, so the clicker moves between key events.' : `Step ${step} of ${of}`,
+  step: (step: number, total: number) =>
+    total === 0 ? 'This run has no steps, so the clicker moves between key events.' : `Step ${step} of ${total}`,
   now: 'Current step',
   notes: 'Notes for this step',
   teacher: 'Notes for the whole lesson',
-  asks: (ask: string) => `Question: ${ask}`,
+  asks: (question: string) => `Question: ${question}`,
   next: 'Up next',
   clocks: 'Clocks',
   time: 'Time',
@@ -52,7 +51,7 @@ export const notesWindowText = {
   show: 'Show screen',
   code: 'QR code',
   letter: (option: number) => String.fromCharCode(65 + option),
-  /** 0:05, 12:34, 1:02:03 */
+  /** Formats a duration as 0:05, 12:34 or 1:02:03. */
   elapsed(milliseconds: number): string {
     const seconds = Math.max(0, Math.floor(milliseconds / 1000));
     const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];

@@ -7,10 +7,13 @@ import type { HandoutProps } from './Handout.tsx';
 import styles from './print.module.css';
 import { handoutText } from './text.ts';
 
-/** All that is told, and what is right and why: on a sheet of its own also where both sides are printed. */
+/**
+ * The answer key, with every step and the explanation of each answer. A blank page before it keeps it on a separate
+ * sheet in double-sided printing.
+ */
 export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) {
   const { goal, misconception, correction, teacher } = about;
-  const asked = steps.filter(({ question }) => question !== null);
+  const questionSteps = steps.filter(({ question }) => question !== null);
   const lines = [
     [handoutText.goal, goal],
     [handoutText.misconception, misconception],
@@ -44,7 +47,7 @@ export function AnswerSheet({ title, about, steps, link, opens }: HandoutProps) 
                 </p>
                 {step.question && (
                   <>
-                    <h3>{handoutText.question(asked.indexOf(step) + 1, asked.length)}</h3>
+                    <h3>{handoutText.question(questionSteps.indexOf(step) + 1, questionSteps.length)}</h3>
                     <p>
                       <b>
                         <SubscriptText text={step.question.text} />

@@ -13,10 +13,17 @@ import { PrintedLogs } from './PrintedLogs.tsx';
 import { type HandoutStep, handoutStepsOfLesson, handoutStepsOfScenario } from './sheets.ts';
 import { handoutText } from './text.ts';
 
-const nothing: HandoutSubject = { goal: '', misconception: '', correction: '', teacher: '', minutes: 0, sections: [] };
+const emptySubject: HandoutSubject = {
+  goal: '',
+  misconception: '',
+  correction: '',
+  teacher: '',
+  minutes: 0,
+  sections: [],
+};
 
-/** The printed text, split into the students' sheets and the answer key. */
-function sheets(steps: readonly HandoutStep[], about: HandoutSubject = nothing) {
+/** Renders a handout and returns its text, split into the students' sheets and the answer key. */
+function sheets(steps: readonly HandoutStep[], about: HandoutSubject = emptySubject) {
   const markup = renderToStaticMarkup(
     <Handout
       title="A run"
@@ -34,14 +41,14 @@ function sheets(steps: readonly HandoutStep[], about: HandoutSubject = nothing) 
   return { students: textOf(students), teacher: textOf(teacher), marks: students.includes('<svg') };
 }
 
-const SIGNS: Readonly<Record<string, string>> = { '#x27': "'", quot: '"', lt: '<', gt: '>', amp: '&' };
+const ENTITIES: Readonly<Record<string, string>> = { '#x27': "'", quot: '"', lt: '<', gt: '>', amp: '&' };
 const textOf = (markup: string): string =>
   markup
     .replaceAll(/<sub\b[^>]*>(.*?)<\/sub>/g, '_$1')
     .replaceAll(/<[^>]*>/g, ' ')
-    .replaceAll(/&([^;]+);/g, (_, name: string) => SIGNS[name] ?? '');
+    .replaceAll(/&([^;]+);/g, (_, name: string) => ENTITIES[name] ?? '');
 
-function expectApart(steps: readonly HandoutStep[], about: HandoutSubject): void {
+function expectAnswersOnlyInKey(steps: readonly HandoutStep[], about: HandoutSubject): void {
   const { students, teacher, marks } = sheets(steps, about);
   const first = steps.findIndex(({ question }) => question !== null);
   expect(teacher).toContain(handoutText.answers);
@@ -54,11 +61,11 @@ function expectApart(steps: readonly HandoutStep[], about: HandoutSubject): void
       expect(students).not.toContain(because);
     }
   }
-  const told = steps.slice(0, first + 1).map(({ note }) => note);
-  for (const note of told) expect(students).toContain(note);
+  const earlyNotes = steps.slice(0, first + 1).map(({ note }) => note);
+  for (const note of earlyNotes) expect(students).toContain(note);
   for (const { note } of steps.slice(first + 1)) {
     expect(teacher).toContain(note);
-    if (!told.join(' ').includes(note)) expect(students).not.toContain(note);
+    if (!earlyNotes.join(' ').includes(note)) expect(students).not.toContain(note);
   }
   for (const text of [about.goal, asSentence(about.misconception)]) {
     expect(teacher).toContain(text);
@@ -70,12 +77,12 @@ function expectApart(steps: readonly HandoutStep[], about: HandoutSubject): void
 
 describe('students get the questions, and only the answer key has the answers', () => {
   test.each(LESSONS.map((lesson) => [lesson.id, lesson] as const))('lesson %s', (_, lesson) =>
-    expectApart(handoutStepsOfLesson(lesson), { ...lesson, correction: '' }),
+    expectAnswersOnlyInKey(handoutStepsOfLesson(lesson), { ...lesson, correction: '' }),
   );
 
-  const asking = SCENARIO_LIBRARY.filter(({ text }) => text.includes('"ask"'));
-  test.each(asking.map(({ name, text }) => [name, text] as const))('scenario %s', (_, text) =>
-    expectApart(
+  const scenariosWithQuestions = SCENARIO_LIBRARY.filter(({ text }) => text.includes('"ask"'));
+  test.each(scenariosWithQuestions.map(({ name, text }) => [name, text] as const))('scenario %s', (_, text) =>
+    expectAnswersOnlyInKey(
       handoutStepsOfScenario(runScenario(scenarioOf(text)).story),
       readMetadata(JSON.parse(text) as FileMetadata),
     ),
@@ -84,7 +91,7 @@ describe('students get the questions, and only the answer key has the answers', 
 
 test('a handout without questions has no answer key and prints every step', () => {
   const steps = handoutStepsOfLesson(tour);
-  const { students, teacher } = sheets(steps, { ...nothing, goal: 'See it.' });
+  const { students, teacher } = sheets(steps, { ...emptySubject, goal: 'See it.' });
   expect(teacher).toBe('');
   for (const text of ['See it.', 'S4 is about to win', ...steps.map(({ note }) => note)])
     expect(students).toContain(text);
@@ -104,12 +111,16 @@ test('a compacted log shows its snapshot and stays aligned with the other logs',
       .map((row) =>
         [...row.matchAll(/<td([^>]*)>(.*?)<\/td>/g)].map(([, marks = '', text = '']) => [marks, textOf(text)]),
       );
-  const [one, two] = cells(scene.logs);
-  expect(one![0]).toEqual([' data-snapshot="" colSpan="3"', 'snapshot 1–3']);
-  expect([one!.length, two!.length]).toEqual([5, 7]);
-  // Where it lies before all that has room, it has a column of its own.
-  const [later, other] = cells({ ...scene.logs, first: 5, rows: scene.logs.rows.map((row) => row.slice(4)) });
-  expect(later![0]).toEqual([' data-snapshot="" colSpan="1"', 'snapshot 1–3']);
-  expect(other![0]).toEqual(['', '1–4']);
-  expect([later!.length, other!.length]).toEqual([4, 4]);
+  const [firstRow, secondRow] = cells(scene.logs);
+  expect(firstRow![0]).toEqual([' data-snapshot="" colSpan="3"', 'snapshot 1–3']);
+  expect([firstRow!.length, secondRow!.length]).toEqual([5, 7]);
+  // A snapshot that ends before the first printed index gets a column of its own.
+  const [withSnapshot, withoutSnapshot] = cells({
+    ...scene.logs,
+    first: 5,
+    rows: scene.logs.rows.map((row) => row.slice(4)),
+  });
+  expect(withSnapshot![0]).toEqual([' data-snapshot="" colSpan="1"', 'snapshot 1–3']);
+  expect(withoutSnapshot![0]).toEqual(['', '1–4']);
+  expect([withSnapshot!.length, withoutSnapshot!.length]).toEqual([4, 4]);
 });

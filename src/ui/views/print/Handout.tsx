@@ -10,7 +10,7 @@ import styles from './print.module.css';
 import { type StudentSheet, studentSheetOf, type HandoutStep } from './sheets.ts';
 import { handoutText } from './text.ts';
 
-/** What a handout tells of the scenario or lesson that is open. */
+/** The metadata of the open scenario or lesson that a handout prints. */
 export type HandoutSubject = Pick<
   LibraryCard,
   'goal' | 'misconception' | 'correction' | 'teacher' | 'minutes' | 'sections'
@@ -20,22 +20,25 @@ export interface HandoutProps extends HandoutLink {
   readonly title: string;
   readonly about: HandoutSubject;
   readonly steps: readonly HandoutStep[];
-  /** What is true at the moment that is shown; not printed where something is asked. */
+  /** The headline at the current time. It is omitted from handouts with questions. */
   readonly headline: string;
-  /** As it is now; not printed where something is asked. */
+  /** The current state of the cluster. It is omitted from handouts with questions. */
   readonly cluster: PrintedClusterState;
-  /** The diagram that is on the screen in the place of the cluster; null where there is none. */
+  /** The space-time diagram to print instead of the cluster, or null if the diagram isn't on screen. */
   readonly diagram: SVGSVGElement | null;
-  /** Of the first question, where there is one; null where that moment cannot be had. */
+  /**
+   * The logs at the first question, or the current logs if there are no questions. Null if the logs at the question are
+   * unavailable.
+   */
   readonly logs: PrintedLogsState | null;
 }
 
-/** A sheet for a class; where something is asked, the answers are on another one behind it. */
+/** A printable sheet for students. If it has questions, an answer key follows on a separate sheet. */
 export function Handout(props: HandoutProps) {
   const { title, about, steps } = props;
   const { minutes, sections } = about;
   const sheet = studentSheetOf(steps);
-  const asks = sheet.asked.length > 0;
+  const hasQuestions = sheet.asked.length > 0;
   return (
     <article className={styles.handout}>
       <p className={styles.kind}>
@@ -47,13 +50,17 @@ export function Handout(props: HandoutProps) {
       <h1>
         <SubscriptText text={title} />
       </h1>
-      {asks ? <QuestionSheet {...sheet} logs={props.logs} /> : <ExplanationSheet {...props} told={sheet.told} />}
-      {asks && <AnswerSheet {...props} />}
+      {hasQuestions ? (
+        <QuestionSheet {...sheet} logs={props.logs} />
+      ) : (
+        <ExplanationSheet {...props} told={sheet.told} />
+      )}
+      {hasQuestions && <AnswerSheet {...props} />}
     </article>
   );
 }
 
-/** Without goal, misconception and link: they say or show how it ends. */
+/** Omits the goal, the misconception and the link, because they would reveal the answers. */
 function QuestionSheet({ told, asked, logs }: StudentSheet & Pick<HandoutProps, 'logs'>) {
   return (
     <>
@@ -144,7 +151,7 @@ function StepList({ told }: Pick<StudentSheet, 'told'>) {
   );
 }
 
-/** Lines to write on. */
+/** Blank lines for a handwritten answer. */
 function WritingLines({ title, lines }: { readonly title: string; readonly lines: number }) {
   return (
     <div className={styles.room}>

@@ -3,12 +3,12 @@ import styles from './print.module.css';
 import { handoutText } from './text.ts';
 
 export interface HandoutLink {
-  /** '' where nobody else could open it. */
+  /** The URL, or '' if it would work only on this device. */
   readonly link: string;
   readonly opens: keyof typeof handoutText.opens;
 }
 
-/** The way from the paper back to the run. */
+/** Prints the link to the run, with a QR code. */
 export function HandoutFooter({ link, opens }: HandoutLink) {
   if (link === '') return null;
   const code = encodeQrCode(link);

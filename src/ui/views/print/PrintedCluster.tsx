@@ -5,17 +5,17 @@ import type { ServerState, State } from '../../store/index.ts';
 import styles from './print.module.css';
 import { handoutText } from './text.ts';
 
-/** Pixels of the style sheet: on paper each is as large as it says, so that every letter can be read. */
+/** The size in CSS pixels. The drawing is printed without scaling, so that its text stays legible. */
 const [WIDTH, HEIGHT] = [680, 330];
-const LINE = 18;
-/** More servers than these have no room for words beside them. */
-const MOST = 9;
+const LINE_HEIGHT = 18;
+/** Larger clusters are not printed, because their labels don't fit. */
+const MAX_SERVERS = 9;
 
 export type PrintedClusterState = Pick<State, 'servers' | 'size' | 'network'>;
 
-/** Who leads whom in which term, and between whom the network is whole. */
+/** Draws each server's role and term, and the links that work in both directions. */
 export function PrintedCluster({ servers, size, network }: PrintedClusterState) {
-  if (size > MOST) return null;
+  if (size > MAX_SERVERS) return null;
   const { positions, radius, centre } = layOutRing(size, { left: 0, top: 0, right: WIDTH, bottom: HEIGHT });
   const links = range(1, size + 1).flatMap((from) => range(from + 1, size + 1).map((to) => [from, to] as const));
   return (
@@ -37,7 +37,7 @@ export function PrintedCluster({ servers, size, network }: PrintedClusterState) 
             </text>
             <text x={side * (radius + 9)} y={-3} textAnchor={side < 0 ? 'end' : 'start'}>
               <tspan>{handoutText.role[roleOf(server)]}</tspan>
-              <tspan x={side * (radius + 9)} dy={LINE}>
+              <tspan x={side * (radius + 9)} dy={LINE_HEIGHT}>
                 {handoutText.term(server.currentTerm)}
               </tspan>
             </text>

@@ -13,25 +13,29 @@ import {
 import styles from './print.module.css';
 import { handoutText } from './text.ts';
 
-/** A moment as far as its logs are drawn. */
+/** The parts of the state that are needed to print the logs. */
 export type PrintedLogsState = Pick<State, 'logs' | 'servers' | 'clock' | 'members' | 'run' | 'size'>;
 
-/** So many columns have room for commands, and for terms alone. */
-const WITH_COMMANDS = 11;
-const MOST = 18;
-const LONGEST_COMMAND = 5;
+/** The number of columns that fit with commands, and with only terms. */
+const MAX_COLUMNS_WITH_COMMANDS = 11;
+const MAX_COLUMNS = 18;
+const MAX_COMMAND_LENGTH = 5;
 
-/** The logs as figures of the paper have them: terms and commands, and no word on what is safe. */
+/**
+ * Prints the logs like the paper's figures, with terms and commands. It doesn't mark committed entries, which could
+ * reveal an answer.
+ */
 export function PrintedLogs({ logs, servers, clock, ...others }: PrintedLogsState) {
   if (logs.longest === 0) return null;
-  const columns = lastColumns(logs, MOST);
+  const columns = lastColumns(logs, MAX_COLUMNS);
   const { first } = columns;
   const indexes = columnIndexes(columns);
-  const membersChange = selectHasMembershipChanged(others);
-  // What a snapshot covers may lie before all that has room.
-  const isCut = first > 1 && servers.some((server) => server && server.snapshotIndex > 0);
-  const isWide =
-    indexes.length > WITH_COMMANDS || logs.entries.some((entry) => fullEntryText(entry).length > LONGEST_COMMAND);
+  const showsConfiguration = selectHasMembershipChanged(others);
+  // A snapshot may end before the first printed index, so it needs an extra column.
+  const hasLeadingColumn = first > 1 && servers.some((server) => server && server.snapshotIndex > 0);
+  const hidesCommands =
+    indexes.length > MAX_COLUMNS_WITH_COMMANDS ||
+    logs.entries.some((entry) => fullEntryText(entry).length > MAX_COMMAND_LENGTH);
   return (
     <figure>
       <figcaption>{handoutText.logs(formatClock(clock))}</figcaption>
@@ -39,38 +43,38 @@ export function PrintedLogs({ logs, servers, clock, ...others }: PrintedLogsStat
         <thead>
           <tr>
             <th scope="col">{handoutText.index}</th>
-            {isCut && <th scope="col">…</th>}
+            {hasLeadingColumn && <th scope="col">…</th>}
             {indexes.map((index) => (
               <th key={index} scope="col">
                 {index}
               </th>
             ))}
-            {membersChange && <th scope="col">{handoutText.configuration}</th>}
+            {showsConfiguration && <th scope="col">{handoutText.configuration}</th>}
           </tr>
         </thead>
         <tbody>
           {servers.slice(1).map(({ id, status, snapshotIndex, lastIndex }) => (
             <tr key={id}>
               <th scope="row">{handoutText.server(id, status)}</th>
-              {snapshotIndex > 0 && (isCut || snapshotIndex >= first) ? (
-                <td data-snapshot="" colSpan={countCoveredColumns(columns, snapshotIndex) + (isCut ? 1 : 0)}>
+              {snapshotIndex > 0 && (hasLeadingColumn || snapshotIndex >= first) ? (
+                <td data-snapshot="" colSpan={countCoveredColumns(columns, snapshotIndex) + (hasLeadingColumn ? 1 : 0)}>
                   {handoutText.snapshot(snapshotIndex)}
                 </td>
               ) : (
-                isCut && <td>{lastIndex > 0 && formatUpTo(Math.min(lastIndex, first - 1))}</td>
+                hasLeadingColumn && <td>{lastIndex > 0 && formatUpTo(Math.min(lastIndex, first - 1))}</td>
               )}
               {logRowCells(logOfServer(logs, id, snapshotIndex), columns).map(
                 ({ index, state, entry }) =>
                   state !== 'covered' && (
                     <td key={index} data-entry={entry ? (entry.kind ?? '') : undefined}>
                       <b>{entry?.term}</b>
-                      {!isWide && (
+                      {!hidesCommands && (
                         <span>{entry && <SubscriptText text={fullEntryText(entry) || handoutText.noop} />}</span>
                       )}
                     </td>
                   ),
               )}
-              {membersChange && (
+              {showsConfiguration && (
                 <td>
                   <SubscriptText text={configurationName(others.members, id)} />
                 </td>

@@ -1,12 +1,12 @@
 import styles from './print.module.css';
 
-/** In a tree of its own: the page's style sheets would paint it anew. */
+/** Puts the picture in a shadow root, so that the page's style sheets don't restyle it. */
 export function PrintedPicture({ picture }: { readonly picture: SVGSVGElement }) {
-  const place = (element: HTMLDivElement | null) => {
+  const mount = (element: HTMLDivElement | null) => {
     if (!element) return;
-    const tree = element.shadowRoot ?? element.attachShadow({ mode: 'open' });
+    const root = element.shadowRoot ?? element.attachShadow({ mode: 'open' });
     Object.assign(picture.style, { display: 'block', width: '100%', height: 'auto', maxHeight: 'inherit' });
-    tree.replaceChildren(picture);
+    root.replaceChildren(picture);
   };
-  return <div className={styles.picture} ref={place} />;
+  return <div className={styles.picture} ref={mount} />;
 }

@@ -3,22 +3,22 @@ import type { Run } from '../../../sim/state/types.ts';
 import { scene } from '../../testing/scene.ts';
 import { subjectFromScenarioText, handoutStepsOfRun } from './print-job.tsx';
 
-const nothing = { goal: '', misconception: '', correction: '', teacher: '', minutes: 0, sections: [] };
+const emptySubject = { goal: '', misconception: '', correction: '', teacher: '', minutes: 0, sections: [] };
 
-test('goal and misconception are read from the text, comments or not', () => {
+test('reads the metadata from scenario text, even with comments or curly quotes', () => {
   expect(
     subjectFromScenarioText(
       '{ // a note\n "goal": "See it.", "misconception": "it holds", "minutes": 8, "sections": ["§5.4.2", 7] }',
     ),
-  ).toEqual({ ...nothing, goal: 'See it.', misconception: 'it holds', minutes: 8, sections: ['§5.4.2'] });
-  expect(subjectFromScenarioText('{ “goal”: “See it.” }')).toEqual({ ...nothing, goal: 'See it.' });
+  ).toEqual({ ...emptySubject, goal: 'See it.', misconception: 'it holds', minutes: 8, sections: ['§5.4.2'] });
+  expect(subjectFromScenarioText('{ “goal”: “See it.” }')).toEqual({ ...emptySubject, goal: 'See it.' });
 });
 
-test.each(['', '[]', '{"goal": 7, "sections": "x"}', 'no JSON at all'])('%j tells nothing', (text) => {
-  expect(subjectFromScenarioText(text)).toEqual(nothing);
+test.each(['', '[]', '{"goal": 7, "sections": "x"}', 'no JSON at all'])('returns empty metadata for %j', (text) => {
+  expect(subjectFromScenarioText(text)).toEqual(emptySubject);
 });
 
-test('the steps of a run built by hand are what was done in it, up to the moment that is shown', () => {
+test("a run without a scenario prints the user's actions up to the current time as its steps", () => {
   const run: Run = {
     ...scene.run!,
     commands: [

@@ -1,4 +1,4 @@
-/** The handout's way into the page and out again: it is there for the printer alone. */
+/** Adds the handout to the page for printing, and removes it afterward. It is never visible on screen. */
 import { parse } from 'jsonc-parser';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
@@ -14,34 +14,35 @@ import type { PrintedLogsState } from './PrintedLogs.tsx';
 import { type HandoutStep, handoutStepsOfLesson, handoutStepsOfScenario } from './sheets.ts';
 import { handoutText } from './text.ts';
 
-/** Everything that can be known is gathered first; then the browser's own dialog comes. */
+/** Gathers the handout's data, and then opens the browser's print dialog. */
 export async function printHandout(): Promise<void> {
   const { scenario, lesson } = useStore.getState();
   const [about, link] = await Promise.all([
-    lesson ? aboutLesson(lesson) : scenario ? aboutScenario(scenario) : subjectFromScenarioText(''),
+    lesson ? subjectOfLesson(lesson) : scenario ? subjectOfScenario(scenario) : subjectFromScenarioText(''),
     linkToStart().catch(() => NO_LINK),
   ]);
-  const asked = firstQuestionMoment(useStore.getState());
-  handOut(about, link, asked && (await fetchLogsAt(asked)));
+  const questionMoment = firstQuestionMoment(useStore.getState());
+  renderHandout(about, link, questionMoment && (await fetchLogsAt(questionMoment)));
   window.print();
 }
 
 /**
- * Whoever prints by the browser's own menu gets the handout too. There is no time to ask anybody then: the address
- * follows what is shown while time stands still, and the logs that a question is about are there while it is asked.
+ * Also prints the handout when the user prints from the browser's menu. Returns a function that removes the listener.
+ * The `beforeprint` handler can't wait for the worker. It therefore takes the link from the current URL, and includes a
+ * question's logs only if the run is paused at that question.
  */
 export function prepareBrowserPrint(): () => void {
-  const hand = () => {
-    if (handed) return;
+  const onBeforePrint = () => {
+    if (removeHandout) return;
     const state = useStore.getState();
     const { scenario, lesson, run } = state;
     if (!run) return;
-    const asked = firstQuestionMoment(state);
-    const about = lesson ? aboutLesson(lesson) : subjectFromScenarioText(scenario?.text ?? '');
-    handOut(about, linkAtOnce(state), asked && isAtMoment(state, asked) ? state : null);
+    const questionMoment = firstQuestionMoment(state);
+    const about = lesson ? subjectOfLesson(lesson) : subjectFromScenarioText(scenario?.text ?? '');
+    renderHandout(about, linkFromState(state), questionMoment && isAtMoment(state, questionMoment) ? state : null);
   };
-  window.addEventListener('beforeprint', hand);
-  return () => window.removeEventListener('beforeprint', hand);
+  window.addEventListener('beforeprint', onBeforePrint);
+  return () => window.removeEventListener('beforeprint', onBeforePrint);
 }
 
 const NO_LINK: HandoutLink = { link: '', opens: 'start' };
@@ -54,34 +55,37 @@ async function linkToStart(): Promise<HandoutLink> {
   return link && !link.local ? { link: link.link, opens } : NO_LINK;
 }
 
-/** No moment of a scenario that asks: what is shown now may be the answer. */
-function linkAtOnce({ scenario, lesson }: State): HandoutLink {
+/**
+ * Returns a link without asking the worker. A custom scenario with questions gets no link, because the current point in
+ * the run may reveal an answer.
+ */
+function linkFromState({ scenario, lesson }: State): HandoutLink {
   if (lesson) return lesson.fromScenario ? NO_LINK : linkToLesson(lesson);
-  if (scenario?.name) return forOthers(`#${scenario.name}`, 'start');
-  return scenario?.story.some(({ question }) => question) ? NO_LINK : forOthers(location.hash, 'moment');
+  if (scenario?.name) return shareableLink(`#${scenario.name}`, 'start');
+  return scenario?.story.some(({ question }) => question) ? NO_LINK : shareableLink(location.hash, 'moment');
 }
 
 const linkToLesson = ({ lesson }: OpenLesson): HandoutLink =>
-  forOthers(`#lesson/${lesson.id}/${lesson.steps[0]!.id}`, 'lesson');
+  shareableLink(`#lesson/${lesson.id}/${lesson.steps[0]!.id}`, 'lesson');
 
-function forOthers(hash: string, opens: HandoutLink['opens']): HandoutLink {
+function shareableLink(hash: string, opens: HandoutLink['opens']): HandoutLink {
   const link = actions.getShareBaseUrl() + hash;
   return isLocalUrl(link) ? NO_LINK : { link, opens };
 }
 
-let handed: (() => void) | null = null;
+let removeHandout: (() => void) | null = null;
 
-/** `asked`: the logs that the first question is about. */
-function handOut(about: HandoutSubject, link: HandoutLink, asked: PrintedLogsState | null): void {
-  handed?.();
+/** Renders the handout into the page until printing ends. `questionLogs` holds the logs at the first question. */
+function renderHandout(about: HandoutSubject, link: HandoutLink, questionLogs: PrintedLogsState | null): void {
+  removeHandout?.();
   const state = useStore.getState();
   const { scenario, lesson, size, clock, headline } = state;
   const steps = stepsIn(state);
-  const asks = steps.some(({ question }) => question !== null);
-  const place = document.createElement('div');
-  place.dataset['handout'] = '';
-  document.body.append(place);
-  const root = createRoot(place);
+  const hasQuestions = steps.some(({ question }) => question !== null);
+  const container = document.createElement('div');
+  container.dataset['handout'] = '';
+  document.body.append(container);
+  const root = createRoot(container);
   flushSync(() =>
     root.render(
       <Handout
@@ -91,19 +95,19 @@ function handOut(about: HandoutSubject, link: HandoutLink, asked: PrintedLogsSta
         steps={steps}
         headline={handoutText.picture(formatClock(clock), headline.text)}
         cluster={state}
-        diagram={asks ? null : drawPicture('spaceTime', { patterns: true, caption: null })}
-        logs={asks ? asked : state}
+        diagram={hasQuestions ? null : drawPicture('spaceTime', { patterns: true, caption: null })}
+        logs={hasQuestions ? questionLogs : state}
       />,
     ),
   );
-  handed = () => {
-    handed = null;
-    window.removeEventListener('afterprint', takeAway);
+  removeHandout = () => {
+    removeHandout = null;
+    window.removeEventListener('afterprint', onAfterPrint);
     root.unmount();
-    place.remove();
+    container.remove();
   };
-  const takeAway = () => handed?.();
-  window.addEventListener('afterprint', takeAway);
+  const onAfterPrint = () => removeHandout?.();
+  window.addEventListener('afterprint', onAfterPrint);
 }
 
 function stepsIn({ lesson, scenario, run, clock }: State): readonly HandoutStep[] {
@@ -111,39 +115,39 @@ function stepsIn({ lesson, scenario, run, clock }: State): readonly HandoutStep[
   return handoutStepsOfScenario(scenario?.story ?? (run ? handoutStepsOfRun(run, clock) : []));
 }
 
-const aboutLesson = ({ lesson }: OpenLesson): HandoutSubject => ({ ...lesson, correction: '' });
+const subjectOfLesson = ({ lesson }: OpenLesson): HandoutSubject => ({ ...lesson, correction: '' });
 
-/** From the library where it is one of those. */
-async function aboutScenario({ name, text }: OpenScenario): Promise<HandoutSubject> {
+/** Returns a scenario's metadata from the library if the scenario is listed there, and otherwise from its text. */
+async function subjectOfScenario({ name, text }: OpenScenario): Promise<HandoutSubject> {
   if (name === '') return subjectFromScenarioText(text);
   const library = await actions.fetchLibrary().catch(() => null);
   return library?.cards.find((card) => card.name === name) ?? subjectFromScenarioText(text);
 }
 
-/** What a scenario's own text tells of it, at once; nothing where it has none. */
+/** Reads the metadata from a scenario's text synchronously. Missing or invalid fields get empty values. */
 export function subjectFromScenarioText(text: string): HandoutSubject {
   const file = text === '' ? null : (parse(toPlainText(text)) as unknown);
   const fields = typeof file === 'object' && file !== null ? (file as Readonly<Record<string, unknown>>) : {};
-  const line = (name: string) => (typeof fields[name] === 'string' ? fields[name] : '');
+  const stringField = (name: string) => (typeof fields[name] === 'string' ? fields[name] : '');
   const { minutes, sections } = fields;
   return {
-    goal: line('goal'),
-    misconception: line('misconception'),
-    correction: line('correction'),
-    teacher: line('teacher'),
+    goal: stringField('goal'),
+    misconception: stringField('misconception'),
+    correction: stringField('correction'),
+    teacher: stringField('teacher'),
     minutes: typeof minutes === 'number' ? minutes : 0,
     sections: Array.isArray(sections) ? sections.filter((section) => typeof section === 'string') : [],
   };
 }
 
-/** What was done up to a moment of a run that no scenario tells. */
+/** Turns the commands up to `until` into steps, for a run that has no scenario. */
 export function handoutStepsOfRun(run: Run, until: Micros): OpenScenario['story'] {
   return run.commands
     .filter(({ at }) => at <= until)
-    .map((act, index) => ({
+    .map((command, index) => ({
       index,
-      moment: { events: act.after, now: act.at },
-      note: `${actionName(act)}.`,
+      moment: { events: command.after, now: command.at },
+      note: `${actionName(command)}.`,
       question: null,
     }));
 }

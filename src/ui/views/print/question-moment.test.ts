@@ -17,19 +17,19 @@ const scenario: OpenScenario = {
   ],
 };
 
-test('the first question of a scenario has its moment, wherever the page stands', () => {
+test("finds the time of a scenario's first question, regardless of the current time", () => {
   expect(firstQuestionMoment({ ...scene, scenario })).toEqual(asked);
   expect(firstQuestionMoment({ ...scene, scenario, events: 3, clock: 0 })).toEqual(asked);
   expect(firstQuestionMoment(scene)).toBeNull();
 });
 
-test('in another future than the one that is told there is no such moment', () => {
+test('returns null if the run has branched off or ends before the question', () => {
   const run = { ...scene.run!, commands: [{ at: 500_000, after: 9, name: 'crash', args: { server: 1 } } as const] };
   expect(firstQuestionMoment({ ...scene, scenario, run })).toBeNull();
   expect(firstQuestionMoment({ ...scene, scenario, end: { events: 80, now: 1_000_000 } })).toBeNull();
 });
 
-test('a lesson is held at its first question until that is answered', () => {
+test("finds a lesson's first question only until it is answered", () => {
   const lesson = LESSONS.find(({ id }) => id === 'losing-a-leader')!;
   const at = (step: number, phase: OpenLesson['position']['phase']): State => ({
     ...scene,

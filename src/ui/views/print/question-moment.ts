@@ -1,4 +1,4 @@
-/** The logs that the first question is about, as they are when it is asked. */
+/** Fetches the logs as they are when the first question is asked. */
 import { runNameOfStep } from '../../../content/lessons/player.ts';
 import {
   actions,
@@ -11,17 +11,19 @@ import {
 } from '../../store/index.ts';
 import type { PrintedLogsState } from './PrintedLogs.tsx';
 
-/** When the first question is asked; null where the page cannot go there, or another future is shown. */
+/**
+ * Returns the point at which the first question is asked, or null if that point is unreachable or on another branch.
+ */
 export function firstQuestionMoment(state: State): Moment | null {
   const { lesson, scenario, end, hold } = state;
-  if (lesson) return isToCome(lesson) ? hold : null;
+  if (lesson) return isFirstQuestionAhead(lesson) ? hold : null;
   const step = scenario?.story.find(({ question }) => question !== null);
-  const most = Math.min(end.events, countEventsSharedWithScenario(state));
-  return step && step.moment.events <= most && isStepOnBranch(state, step) ? step.moment : null;
+  const sharedEvents = Math.min(end.events, countEventsSharedWithScenario(state));
+  return step && step.moment.events <= sharedEvents && isStepOnBranch(state, step) ? step.moment : null;
 }
 
-/** Whether what is held back begins with the first question of the lesson. */
-function isToCome({ lesson, position: { step, phase } }: OpenLesson): boolean {
+/** Whether the lesson's first question is still ahead, so that the run is held at that question. */
+function isFirstQuestionAhead({ lesson, position: { step, phase } }: OpenLesson): boolean {
   const first = lesson.steps.findIndex(({ question }) => question !== undefined);
   return (
     step <= first &&
@@ -33,24 +35,24 @@ function isToCome({ lesson, position: { step, phase } }: OpenLesson): boolean {
 export const isAtMoment = ({ events, clock }: Pick<State, 'events' | 'clock'>, moment: Moment): boolean =>
   events === moment.events && clock === moment.now;
 
-/** Goes there, looks, and comes back. */
+/** Seeks to `moment`, captures the state, and seeks back. Returns null if the seek fails. */
 export async function fetchLogsAt(moment: Moment): Promise<PrintedLogsState | null> {
   const before = useStore.getState();
   if (isAtMoment(before, moment)) return before;
   await goTo(moment);
-  const there = useStore.getState();
+  const stateAtMoment = useStore.getState();
   await goTo({ events: before.events, now: before.clock });
   if (before.playing) actions.play();
-  return isAtMoment(there, moment) ? there : null;
+  return isAtMoment(stateAtMoment, moment) ? stateAtMoment : null;
 }
 
-/** Resolves once the page shows another moment, or nothing answers any more. */
+/** Seeks to `moment`. Resolves when the seek finishes or the worker stops responding. */
 function goTo(moment: Moment): Promise<void> {
   const { jumps } = useStore.getState();
   return new Promise((resolve) => {
-    const leave = useStore.subscribe((state) => {
+    const unsubscribe = useStore.subscribe((state) => {
       if (state.jumps === jumps && state.phase === 'ready') return;
-      leave();
+      unsubscribe();
       resolve();
     });
     actions.seekMoment(moment);

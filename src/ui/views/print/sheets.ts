@@ -1,4 +1,4 @@
-/** What stands on which sheet: students are told and asked, and only the teacher's sheet says what is right and why. */
+/** Splits a lesson or a scenario into the students' sheet, which has the questions, and the answer key. */
 import type { ScenarioAnswer } from '../../../formats/scenario/types.ts';
 import type { Lesson, LessonStep, AnswerPrompt, LessonQuestion } from '../../../content/lessons/types.ts';
 import { gradeOption, optionText, type WrongAnswerFeedback } from '../../../formats/multiple-choice.ts';
@@ -10,7 +10,7 @@ import { proseToPlainText } from '../../components/text/Prose.tsx';
 import { handoutText } from './text.ts';
 
 export interface HandoutStep {
-  /** '' in a lesson, which has no times. */
+  /** Empty for lessons, whose steps have no times. */
   readonly time: string;
   readonly note: string;
   readonly question: HandoutQuestion | null;
@@ -18,23 +18,23 @@ export interface HandoutStep {
 
 export interface HandoutQuestion {
   readonly text: string;
-  /** Empty where the answer is written down. */
+  /** Empty for a question with a written answer. */
   readonly options: readonly string[];
   readonly answers: readonly ScenarioAnswer[];
 }
 
-/** Nothing in it says what is right. */
+/** The content for students, which must not reveal any answer. */
 export interface StudentSheet {
-  /** Up to the first question: what comes after it would answer it. */
+  /** The notes up to the first question. Later notes would reveal its answer. */
   readonly told: readonly Pick<HandoutStep, 'time' | 'note'>[];
   readonly asked: readonly Pick<HandoutQuestion, 'text' | 'options'>[];
 }
 
 export function studentSheetOf(steps: readonly HandoutStep[]): StudentSheet {
   const first = steps.findIndex(({ question }) => question !== null);
-  const seen = first === -1 ? steps : steps.slice(0, first + 1);
+  const visibleSteps = first === -1 ? steps : steps.slice(0, first + 1);
   return {
-    told: seen.filter(({ note }) => note !== '').map(({ time, note }) => ({ time, note })),
+    told: visibleSteps.filter(({ note }) => note !== '').map(({ time, note }) => ({ time, note })),
     asked: steps.flatMap(({ question }) => (question ? [{ text: question.text, options: question.options }] : [])),
   };
 }
@@ -65,7 +65,7 @@ function toHandoutQuestion({ text, prompt, because }: LessonQuestion): HandoutQu
     because: proseToPlainText(answer.because),
   }));
   return {
-    // Nothing can be clicked on paper.
+    // Replace "Click" and "Select", which make no sense on paper.
     text: proseToPlainText(text).replaceAll(/\b(?:Click|Select)\b/g, 'Name'),
     options: prompt.kind === 'choice' ? answers.map(({ text }) => text) : [],
     answers,
@@ -76,17 +76,17 @@ function answersOf(prompt: AnswerPrompt, because: string): readonly ScenarioAnsw
   if (prompt.kind === 'choice')
     return prompt.answers.map((option) => {
       const { wrong } = gradeOption(option);
-      return { text: optionText(option), ...(wrong === null ? { right: true, because } : mistaken(wrong)) };
+      return { text: optionText(option), ...(wrong === null ? { right: true, because } : wrongAnswer(wrong)) };
     });
-  const foreseen = 'wrong' in prompt ? (prompt.wrong ?? []) : [];
+  const expectedMistakes = 'wrong' in prompt ? (prompt.wrong ?? []) : [];
   return [
     { text: correctAnswerText(prompt), right: true, because },
-    ...foreseen.map(({ answer, ...wrong }) => ({ text: textOf(prompt, answer), ...mistaken(wrong) })),
-    { text: handoutText.otherwise, ...mistaken(prompt.otherwise) },
+    ...expectedMistakes.map(({ answer, ...wrong }) => ({ text: textOf(prompt, answer), ...wrongAnswer(wrong) })),
+    { text: handoutText.otherwise, ...wrongAnswer(prompt.otherwise) },
   ];
 }
 
-const mistaken = (wrong: WrongAnswerFeedback) => ({ right: false, because: feedbackText(wrong) });
+const wrongAnswer = (wrong: WrongAnswerFeedback) => ({ right: false, because: feedbackText(wrong) });
 
 function textOf(prompt: AnswerPrompt, answer: string | number | readonly number[]): string {
   if (prompt.kind === 'server') return questionText.servers([answer].flat().map(Number));

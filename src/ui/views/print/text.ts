@@ -1,4 +1,3 @@
-/** Text for the printed handout. */
 import { pluralize, formatUpTo } from '../../../narration/index.ts';
 
 export const handoutText = {
@@ -28,14 +27,14 @@ export const handoutText = {
   term: (term: number) => `term ${term}`,
   steps: 'Step by step',
   at: (clock: string) => `${clock} s`,
-  question: (n: number, of: number) => (of === 1 ? 'Question' : `Question ${n} of ${of}`),
-  /** Before the second question. */
+  question: (n: number, total: number) => (total === 1 ? 'Question' : `Question ${n} of ${total}`),
+  /** Printed before the second question. */
   runContinues: 'The simulation now continues. Answer each remaining question when the simulation reaches it.',
   answer: 'Answer',
   why: 'Explanation',
   otherwise: 'Any other answer.',
   notes: 'Notes',
-  /** The only text on its page. */
+  /** The only text on the page before the answer key. */
   between: 'This page is intentionally blank, so that the answer key is not printed on the back of a student sheet.',
   answers: 'Answer key',
   opens: {

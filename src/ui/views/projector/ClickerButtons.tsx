@@ -7,7 +7,7 @@ import styles from './projector.module.css';
 import { useNextLesson } from './use-next-lesson.ts';
 import { projectorText } from './text.ts';
 
-/** What a clicker does, for whoever has none. */
+/** Back and next buttons, for presenting without a clicker. */
 export function ClickerButtons() {
   const open = useStore(selectLesson);
   return (
@@ -20,7 +20,7 @@ export function ClickerButtons() {
   );
 }
 
-/** A pointer leaves the focus where it is: the next Enter reveals. */
+/** Keeps a click from moving the focus, so that Enter still reveals the answer. */
 const keepFocus = (event: { preventDefault(): void }) => event.preventDefault();
 
 function Next({ unavailable = false, children }: { readonly unavailable?: boolean; readonly children: ReactNode }) {
@@ -55,15 +55,18 @@ function NextLesson({ open }: { readonly open: OpenLesson }) {
   return <Next unavailable={isLast}>{isLast ? projectorText.next.end : projectorText.next.lesson}</Next>;
 }
 
-/** Milliseconds: between two ways the run stands for a moment, and nobody has stopped it. */
-const STANDS = 400;
+/**
+ * Playback pauses briefly between the steps of a lesson. Only a pause longer than this many milliseconds counts as
+ * stopped.
+ */
+const STOPPED_DELAY_MS = 400;
 
-/** Somebody has stopped the run. */
+/** Whether playback has been stopped, ignoring brief pauses. */
 function useStopped(): boolean {
   const playing = useStore((state) => state.playing);
   const [stopped, setStopped] = useState(!playing);
   useEffect(() => {
-    const timer = window.setTimeout(() => setStopped(!playing), playing ? 0 : STANDS);
+    const timer = window.setTimeout(() => setStopped(!playing), playing ? 0 : STOPPED_DELAY_MS);
     return () => clearTimeout(timer);
   }, [playing]);
   return stopped;

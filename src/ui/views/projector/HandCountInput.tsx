@@ -5,27 +5,30 @@ import { projectorText } from './text.ts';
 import { actions } from '../../store/index.ts';
 import styles from './question.module.css';
 
-const DIGITS = 3;
+const MAX_DIGITS = 3;
 
-/** The hands of one answer after the other, as a number. The class does not see it: it is hidden like a password. */
+/**
+ * Asks for the vote count of each option in turn. The input is masked like a password, so that the class can't see the
+ * counts.
+ */
 export function HandCountInput({ choices }: { readonly choices: readonly AnswerOption[] }) {
   const field = useRef<HTMLInputElement>(null);
   const [option, setOption] = useState(0);
   const [digits, setDigits] = useState('');
   useEffect(() => {
-    const before = document.activeElement;
+    const previousFocus = document.activeElement;
     field.current?.focus();
-    // The next Enter reveals: it must find the focus where it was.
-    return () => (before instanceof HTMLElement ? before.focus() : undefined);
+    // Restore the focus afterward, so that Enter reveals the answer.
+    return () => (previousFocus instanceof HTMLElement ? previousFocus.focus() : undefined);
   }, []);
   const name = areShortChoices(choices) ? choices[option]!.text : projectorText.letter(option);
 
-  const press = (event: KeyboardEvent) => {
+  const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'Enter' && event.key !== 'Escape') return;
     event.preventDefault();
     event.stopPropagation();
     if (event.key === 'Escape') return actions.setTypingHands(false);
-    // Nothing typed leaves the answer as it was counted.
+    // An empty field keeps the option's current count.
     if (digits !== '') actions.enterHandCount(option, Number(digits));
     setDigits('');
     if (option + 1 < choices.length) setOption(option + 1);
@@ -39,9 +42,9 @@ export function HandCountInput({ choices }: { readonly choices: readonly AnswerO
         value={digits}
         inputMode="numeric"
         autoComplete="off"
-        maxLength={DIGITS}
+        maxLength={MAX_DIGITS}
         onChange={({ target }) => setDigits(target.value.replace(/\D/g, ''))}
-        onKeyDown={press}
+        onKeyDown={onKeyDown}
       />
       <small>{projectorText.typedThen}</small>
     </label>

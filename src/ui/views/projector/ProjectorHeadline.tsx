@@ -12,12 +12,15 @@ import { toggleProjectorLogs } from './logs-visibility.ts';
 import styles from './projector.module.css';
 import { projectorText } from './text.ts';
 
-/** A line of the headline holds so many letters; more stand below it. */
-const LINE = 72;
+/** The number of characters that fit on the headline's second line. A longer caption appears below the headline. */
+const MAX_LINE_LENGTH = 72;
 
-const isLong = (text: string): boolean => text.length > LINE;
+const isLong = (text: string): boolean => text.length > MAX_LINE_LENGTH;
 
-/** '' where nothing is said, or the question's own place says it. A note of a scenario tells what is true at its end. */
+/**
+ * Returns the lesson step's text, or '' if there is none or the question panel shows it. A scenario's note is hidden
+ * until playback reaches its step, because it describes the state at that step.
+ */
 function selectCaption({ lesson }: State): string {
   if (lesson === null || (lesson.fromScenario && lesson.position.phase === 'going')) return '';
   const step = currentLessonStep(lesson);
@@ -27,19 +30,21 @@ function selectCaption({ lesson }: State): string {
     : step.text;
 }
 
-/** What is true now, and below it what there is to see; the code of this moment at the right. */
+/**
+ * The headline during a presentation: the cluster's status and a caption, with the presenter's buttons on the right.
+ */
 export function ProjectorHeadline({ onNotes }: { readonly onNotes: () => void }) {
   const { term, text, support, broken } = useStore(useShallow(spoilerFreeHeadline));
   const unsafe = useStore((state) => state.unsafe);
   const caption = useStore(selectCaption);
   const hasEntries = useStore((state) => state.logs.longest > 0);
-  const off = unsafe.length > 0 && !broken ? brokenRulesSummary(unsafe) : '';
-  const told = caption !== '' && !isLong(caption) ? caption : off || support;
+  const disabledRules = unsafe.length > 0 && !broken ? brokenRulesSummary(unsafe) : '';
+  const secondLine = caption !== '' && !isLong(caption) ? caption : disabledRules || support;
   return (
     <header className={cx(headline.headline, styles.headline)} data-broken={broken || undefined}>
-      <HeadlineText term={term} text={text} support={told} />
+      <HeadlineText term={term} text={text} support={secondLine} />
       <nav className={styles.nav} aria-label={projectorText.presentation}>
-        {/* For whoever stands at the machine: seen while the pointer moves. */}
+        {/* These buttons are for the presenter, and fade out when the pointer is idle. */}
         <span className={styles.passing}>
           {hasEntries && (
             <Button look="headline" onClick={toggleProjectorLogs}>
@@ -54,7 +59,7 @@ export function ProjectorHeadline({ onNotes }: { readonly onNotes: () => void })
           </Button>
         </span>
         <Button look="headline" aria-label={projectorText.showCode} onClick={() => actions.openDialog('qrCode')}>
-          <CodeGlyph />
+          <QrCodeIcon />
           <kbd className={styles.key}>A</kbd>
         </Button>
         <ClickerButtons />
@@ -63,8 +68,8 @@ export function ProjectorHeadline({ onNotes }: { readonly onNotes: () => void })
   );
 }
 
-/** Three finders and some modules: a code as one remembers it. */
-function CodeGlyph() {
+/** A QR code icon. */
+function QrCodeIcon() {
   return (
     <svg
       width="16"
@@ -81,7 +86,7 @@ function CodeGlyph() {
   );
 }
 
-/** The step of a lesson, where it is too long for the line of the headline. */
+/** Shows the lesson step's text when it is too long for the headline. */
 export function ProjectorCaption() {
   const text = useStore(selectCaption);
   if (!isLong(text)) return null;

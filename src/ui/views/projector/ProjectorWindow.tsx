@@ -5,22 +5,26 @@ import { actions, useStore } from '../../store/index.ts';
 import styles from './projector.module.css';
 import { projectorText } from './text.ts';
 
-/** The presentation is drawn as high as this and then enlarged: nothing has a second set of sizes. */
+/** The presentation is laid out at this height and then scaled up, so that the views need only one set of sizes. */
 const HEIGHT = 540;
-/** Narrower than this the stage would be that of a phone. */
-const LEAST_WIDTH = 640;
+/** Below this width, the cluster view would switch to its phone layout. */
+const MIN_WIDTH = 640;
 
-/** How many times as large as on a desk: twice at 1920 x 1080. Never smaller. */
-const enlargement = (): string =>
-  String(Math.max(1, Math.min(window.innerHeight / HEIGHT, window.innerWidth / LEAST_WIDTH)));
+/** Returns the scale factor, which is 2 at 1920 x 1080 and never less than 1. */
+const getScale = (): string =>
+  String(Math.max(1, Math.min(window.innerHeight / HEIGHT, window.innerWidth / MIN_WIDTH)));
 
-/** The window in front of a class: what it shows is enlarged, and over it lie the ring that points and the blank screen. */
+/** The presentation's container. It scales up its content, and overlays the pointer ring and the blank screen. */
 export function ProjectorWindow({ className, style, children, ...others }: HTMLAttributes<HTMLDivElement>) {
-  const by = useWindowValue(enlargement, '1');
+  const scale = useWindowValue(getScale, '1');
   return (
-    <div className={cx(styles.window, className)} style={{ ...style, '--enlarged': by } as CSSProperties} {...others}>
-      {/* What moves lies on layers of its own, which are drawn for one size: another size is another presentation. */}
-      <div key={by} className={styles.enlarged}>
+    <div
+      className={cx(styles.window, className)}
+      style={{ ...style, '--enlarged': scale } as CSSProperties}
+      {...others}
+    >
+      {/* Animated layers are rasterized at one scale, so remount the content when the scale changes. */}
+      <div key={scale} className={styles.enlarged}>
         {children}
       </div>
       <LaserRing />
@@ -29,34 +33,34 @@ export function ProjectorWindow({ className, style, children, ...others }: HTMLA
   );
 }
 
-/** Where the pointer was last, for a ring that is asked for while it rests. */
-let last = { x: window.innerWidth / 2, y: window.innerHeight / 2 };
-window.addEventListener('pointermove', ({ clientX: x, clientY: y }) => (last = { x, y }), { passive: true });
+/** The pointer's last position, so that the ring can appear there before the pointer moves again. */
+let lastPointer = { x: window.innerWidth / 2, y: window.innerHeight / 2 };
+window.addEventListener('pointermove', ({ clientX: x, clientY: y }) => (lastPointer = { x, y }), { passive: true });
 
-/** A hollow ring that hides nothing: it follows the pointer until a click puts it down. */
+/** A hollow ring for pointing at things. It follows the pointer until a click fixes it in place. */
 function LaserRing() {
   const pointer = useStore((state) => state.pointer);
   const ring = useRef<HTMLDivElement>(null);
   const shown = pointer !== null;
   useEffect(() => {
-    const place = ({ x, y }: { readonly x: number; readonly y: number }) => {
+    const moveRingTo = ({ x, y }: { readonly x: number; readonly y: number }) => {
       if (ring.current) ring.current.style.transform = `translate(${x}px, ${y}px)`;
     };
-    if (shown) place(last);
+    if (shown) moveRingTo(lastPointer);
     if (pointer !== 'follows') return undefined;
-    const move = ({ clientX: x, clientY: y }: PointerEvent) => place({ x, y });
-    // This click puts the ring down, and means nothing to what lies under it.
-    const spend = (event: Event) => {
+    const move = ({ clientX: x, clientY: y }: PointerEvent) => moveRingTo({ x, y });
+    // The click only fixes the ring in place, so keep it from reaching the element underneath.
+    const consume = (event: Event) => {
       event.preventDefault();
       event.stopImmediatePropagation();
       if (event.type === 'click') actions.setPointer('held');
     };
-    const spent = ['pointerdown', 'pointerup', 'click', 'dblclick'];
+    const consumedEvents = ['pointerdown', 'pointerup', 'click', 'dblclick'];
     window.addEventListener('pointermove', move, { passive: true });
-    for (const type of spent) window.addEventListener(type, spend, { capture: true });
+    for (const type of consumedEvents) window.addEventListener(type, consume, { capture: true });
     return () => {
       window.removeEventListener('pointermove', move);
-      for (const type of spent) window.removeEventListener(type, spend, { capture: true });
+      for (const type of consumedEvents) window.removeEventListener(type, consume, { capture: true });
     };
   }, [pointer, shown]);
   if (!shown) return null;
@@ -69,7 +73,7 @@ function LaserRing() {
 
 const MODIFIERS: readonly string[] = ['Shift', 'Control', 'Alt', 'Meta', 'AltGraph', 'CapsLock'];
 
-/** Nothing but black: any key or click shows the presentation again, and does nothing else. */
+/** A black screen. Any key or click dismisses it and has no other effect. */
 function Blank() {
   const blank = useStore((state) => state.blank);
   useEffect(() => {
@@ -80,10 +84,10 @@ function Blank() {
       event.stopImmediatePropagation();
       if (event.type === 'keydown' || event.type === 'click') actions.setBlank(false);
     };
-    const kinds = ['keydown', 'pointerdown', 'click'];
-    for (const kind of kinds) window.addEventListener(kind, show, { capture: true });
+    const eventTypes = ['keydown', 'pointerdown', 'click'];
+    for (const eventType of eventTypes) window.addEventListener(eventType, show, { capture: true });
     return () => {
-      for (const kind of kinds) window.removeEventListener(kind, show, { capture: true });
+      for (const eventType of eventTypes) window.removeEventListener(eventType, show, { capture: true });
     };
   }, [blank]);
   return (

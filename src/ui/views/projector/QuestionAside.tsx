@@ -14,7 +14,7 @@ import styles from './question.module.css';
 import { HandCountInput } from './HandCountInput.tsx';
 import { projectorText } from './text.ts';
 
-/** A question beside the stage: its answers, then what came of them. */
+/** The panel next to the cluster view that shows a question's options, and later the results of the poll. */
 export function QuestionAside() {
   const lesson = useStore(selectLesson);
   const question = lesson && currentLessonStep(lesson).question;
@@ -29,19 +29,19 @@ export function QuestionAside() {
   );
 }
 
-/** Whoever has clicked a server of the picture has the focus there: Enter is for the class all the same. */
+/** Makes Enter reveal the answer even when a click has moved the focus to a server in the cluster view. */
 function useEnterToReveal(asking: boolean): void {
   useEffect(() => {
     if (!asking) return undefined;
-    const listen = (event: KeyboardEvent) => {
+    const onKeyDown = (event: KeyboardEvent) => {
       const isPlain = event.key === 'Enter' && !event.shiftKey && !event.ctrlKey && !event.altKey && !event.metaKey;
       if (!isPlain || !(event.target instanceof Element && event.target.closest('[data-thing]'))) return;
       event.preventDefault();
       event.stopImmediatePropagation();
       actions.revealAnswer();
     };
-    window.addEventListener('keydown', listen, { capture: true });
-    return () => window.removeEventListener('keydown', listen, { capture: true });
+    window.addEventListener('keydown', onKeyDown, { capture: true });
+    return () => window.removeEventListener('keydown', onKeyDown, { capture: true });
   }, [asking]);
 }
 
@@ -50,17 +50,17 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
   const { position, handCounts } = lesson;
   const { text } = currentLessonStep(lesson);
   const choices = pollChoicesFor(question.prompt, size);
-  // Of a question that somebody has sent the answer is not known here.
+  // A question from a shared link has no correct answer to reveal.
   const revealed = !question.ungraded && (position.phase === 'explaining' || position.phase === 'ended');
-  // Whether the outcome is known or not, nobody sees more of the hands than how many there are.
-  const counted: readonly number[] = position.answer?.kind === 'hands' ? position.answer.hands : handCounts;
-  const missed = mostPopularWrongChoice(choices, counted);
-  const feedback = missed && gradeOption(missed).wrong;
-  // A note of a scenario tells what is true at its end.
-  const isTold = position.phase === 'asking' || (position.phase === 'going' && !lesson.fromScenario);
+  // Until the answer is revealed, the class sees only the total of these counts.
+  const votes: readonly number[] = position.answer?.kind === 'hands' ? position.answer.hands : handCounts;
+  const commonMistake = mostPopularWrongChoice(choices, votes);
+  const feedback = commonMistake && gradeOption(commonMistake).wrong;
+  // A scenario's note describes the state at its step, so hide the note until playback gets there.
+  const showsStepText = position.phase === 'asking' || (position.phase === 'going' && !lesson.fromScenario);
   return (
     <>
-      {isTold && text !== '' && text !== question.text && (
+      {showsStepText && text !== '' && text !== question.text && (
         <p>
           <Prose text={text} plain />
         </p>
@@ -78,7 +78,7 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
         <Observation question={question} />
       ) : revealed ? (
         <>
-          {choices.length > 0 && <Revealed choices={choices} hands={counted} />}
+          {choices.length > 0 && <PollResults choices={choices} hands={votes} />}
           {choices.length === 0 && (
             <p className={styles.answer}>
               {projectorText.answer}:{' '}
@@ -90,25 +90,28 @@ function OpenQuestion({ lesson, question }: { readonly lesson: OpenLesson; reado
           <p className={styles.because}>
             <Prose text={question.because} plain />
           </p>
-          {missed && feedback && (feedback.misconception !== '' || feedback.because !== '') && (
+          {commonMistake && feedback && (feedback.misconception !== '' || feedback.because !== '') && (
             <p>
-              <Prose text={`${projectorText.mostCommonMistake(optionText(missed))} ${feedbackText(feedback)}`} plain />
+              <Prose
+                text={`${projectorText.mostCommonMistake(optionText(commonMistake))} ${feedbackText(feedback)}`}
+                plain
+              />
             </p>
           )}
         </>
       ) : (
-        // On the way to the question there is nothing yet to raise a hand for.
-        <Counting
+        // Hide the options until playback reaches the question.
+        <VoteButtons
           choices={position.phase === 'going' ? [] : choices}
           open={position.phase === 'asking'}
-          total={sum(counted)}
+          total={sum(votes)}
         />
       )}
     </>
   );
 }
 
-/** What the class is asked once it has seen it; the clicker goes on by itself. */
+/** Asks the class what happened. No answer is entered: the presenter just continues. */
 function Observation({ question }: { readonly question: LessonQuestion }) {
   const options = question.observation?.answers ?? [];
   return (
@@ -129,15 +132,18 @@ function Observation({ question }: { readonly question: LessonQuestion }) {
   );
 }
 
-interface CountingProps {
+interface VoteButtonsProps {
   readonly choices: readonly AnswerOption[];
-  /** Hands are still counted; else the run goes on to what decides. */
+  /** Whether votes are still being counted. It is false during playback. */
   readonly open: boolean;
   readonly total: number;
 }
 
-/** The answers as large buttons: one press, one hand. How many chose which nobody sees before it is revealed. */
-function Counting({ choices, open, total }: CountingProps) {
+/**
+ * Shows the options as large buttons that each add one vote. The count for each option stays hidden until the answer is
+ * revealed.
+ */
+function VoteButtons({ choices, open, total }: VoteButtonsProps) {
   const short = areShortChoices(choices);
   const typing = useStore((state) => state.typingHands);
   return (
@@ -150,7 +156,7 @@ function Counting({ choices, open, total }: CountingProps) {
               type="button"
               aria-label={projectorText.name(open, short ? '' : projectorText.letter(i), optionText({ text, detail }))}
               aria-disabled={!open || undefined}
-              // A pointer leaves the focus where it is: the next Enter reveals.
+              // Keep a click from moving the focus, so that Enter still reveals the answer.
               onMouseDown={(event) => event.preventDefault()}
               onClick={() => open && actions.countHand(i)}
             >
@@ -183,7 +189,7 @@ function Counting({ choices, open, total }: CountingProps) {
                 −1
               </Button>
             )}
-            {/* The sum after the first answer would be its count. */}
+            {/* Hide the total during typing, because it would reveal the first option's count. */}
             {choices.length > 0 && !typing && (
               <span role="status">{total === 0 ? projectorText.howToCount : projectorText.total(total)}</span>
             )}
@@ -202,15 +208,17 @@ function revealedText(choices: readonly AnswerOption[], index: number): string {
   return choices.some((other) => other !== choice && other.text === choice.text) ? optionText(choice) : choice.text;
 }
 
-/** How many chose what, and what was right: told by a tick and a word, not by colour alone. */
-function Revealed({
+/**
+ * A bar chart of the votes. The correct answer has a check mark and a label, so that it isn't identified only by color.
+ */
+function PollResults({
   choices,
   hands,
 }: {
   readonly choices: readonly AnswerOption[];
   readonly hands: readonly number[];
 }) {
-  const most = max(hands) ?? 0;
+  const maxCount = max(hands) ?? 0;
   const short = areShortChoices(choices);
   return (
     <ul className={styles.histogram} aria-label={projectorText.chart}>
@@ -229,10 +237,10 @@ function Revealed({
               <Prose text={revealedText(choices, i)} plain />
               {right && <b> ✓ {projectorText.right}</b>}
             </span>
-            {most > 0 && <i style={{ width: `${(100 * (hands[i] ?? 0)) / most}%` }} />}
+            {maxCount > 0 && <i style={{ width: `${(100 * (hands[i] ?? 0)) / maxCount}%` }} />}
           </span>
           <b className={styles.amount} aria-hidden="true">
-            {most === 0 ? '' : (hands[i] ?? 0)}
+            {maxCount === 0 ? '' : (hands[i] ?? 0)}
           </b>
         </li>
       ))}

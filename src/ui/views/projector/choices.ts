@@ -1,17 +1,20 @@
-/** How the answers of a class are shown. */
+/** Helpers for the options of a class poll. */
 import type { AnswerOption } from '../../../formats/multiple-choice.ts';
 
-/** Names of servers and numbers need no letters beside them. */
+/** Whether all options are server names or numbers, which need no letter labels. */
 export const areShortChoices = (choices: readonly AnswerOption[]): boolean =>
   choices.every(({ text }) => /^S?\d+$/.test(text));
 
-/** Which answer a digit is a hand for: the server or the number of that name, else the one that stands there; or -1. */
+/**
+ * Returns the index of the option that a digit key votes for, or -1. The digit names a server or a number for short
+ * options, and a position otherwise.
+ */
 export function choiceOfDigit(choices: readonly AnswerOption[], digit: string): number {
   if (areShortChoices(choices)) return choices.findIndex(({ text }) => text === digit || text === `S${digit}`);
   return Number(digit) <= choices.length ? Number(digit) - 1 : -1;
 }
 
-/** Of the wrong choices the one with the most hands, if anybody raised one. */
+/** Returns the wrong option with the most votes, or null if no wrong option has any. */
 export function mostPopularWrongChoice(
   choices: readonly AnswerOption[],
   hands: readonly number[],

@@ -3,7 +3,7 @@ import type { LessonPhase } from '../../../content/lessons/player.ts';
 import type { OpenLesson } from '../../store/index.ts';
 import { nextProjectorAction } from './next-action.ts';
 
-const at = (phase: LessonPhase, step = 0) =>
+const lessonAt = (phase: LessonPhase, step = 0) =>
   ({ lesson: { steps: [{}, {}] }, position: { step, phase } }) as unknown as OpenLesson;
 
 test.each<[LessonPhase, string]>([
@@ -13,16 +13,20 @@ test.each<[LessonPhase, string]>([
   ['asking', 'Reveal'],
   ['observing', 'Continue'],
   ['explaining', 'Next step'],
-])('in a lesson that is %s the next press is called: %s', (phase, does) =>
-  expect(nextProjectorAction(at(phase), false)).toMatchObject({ does, plays: phase === 'going', waits: false }),
+])('in the %s phase, the next button is labeled "%s"', (phase, label) =>
+  expect(nextProjectorAction(lessonAt(phase), false)).toMatchObject({
+    does: label,
+    plays: phase === 'going',
+    waits: false,
+  }),
 );
 
-test('after the last step there is none, and without a lesson there are events', () => {
-  expect(nextProjectorAction(at('explaining', 1), false).does).toBe('Finish');
+test('the label is "Finish" on the last step, and "Next event" outside of lessons', () => {
+  expect(nextProjectorAction(lessonAt('explaining', 1), false).does).toBe('Finish');
   expect(nextProjectorAction(null, false).does).toBe('Next event');
 });
 
-test('what decides a question is watched; a press goes on with it only where it was stopped', () => {
-  expect(nextProjectorAction(at('watching'), false)).toEqual({ does: 'Watch', plays: true, waits: true });
-  expect(nextProjectorAction(at('watching'), true)).toEqual({ does: 'Continue', plays: true, waits: false });
+test("while a question's outcome plays, the next button is disabled unless playback was stopped", () => {
+  expect(nextProjectorAction(lessonAt('watching'), false)).toEqual({ does: 'Watch', plays: true, waits: true });
+  expect(nextProjectorAction(lessonAt('watching'), true)).toEqual({ does: 'Continue', plays: true, waits: false });
 });

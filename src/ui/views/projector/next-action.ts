@@ -1,36 +1,38 @@
-/** What the next press of a clicker does, in two words: as `store/presentation/clicker.ts` does it. */
+/** Describes what the next press of a clicker will do. Keep this in sync with `store/presentation/clicker.ts`. */
 import type { OpenLesson } from '../../store/index.ts';
 import { projectorText } from './text.ts';
 
-interface Next {
+interface NextAction {
   readonly does: string;
-  /** The run is on its way. */
+  /** Whether the lesson is in a playback phase. */
   readonly plays: boolean;
-  /** A press does nothing: what decides a question is watched. */
+  /** Whether a press is ignored, because the class should watch the question's outcome. */
   readonly waits: boolean;
 }
 
-/** `stopped`: somebody has stopped the run. */
-export function nextProjectorAction(open: OpenLesson | null, stopped: boolean): Next {
-  const rests = (does: string): Next => ({ does, plays: false, waits: false });
-  if (open === null) return rests(projectorText.next.event);
+/** `stopped` is true if the presenter has stopped playback. */
+export function nextProjectorAction(open: OpenLesson | null, stopped: boolean): NextAction {
+  const whilePaused = (label: string): NextAction => ({ does: label, plays: false, waits: false });
+  if (open === null) return whilePaused(projectorText.next.event);
   const { lesson, position } = open;
   switch (position.phase) {
     case 'reading':
     case 'explaining':
-      return rests(position.step === lesson.steps.length - 1 ? projectorText.next.finish : projectorText.next.step);
+      return whilePaused(
+        position.step === lesson.steps.length - 1 ? projectorText.next.finish : projectorText.next.step,
+      );
     case 'doing':
-      return rests(projectorText.next.skipTask);
+      return whilePaused(projectorText.next.skipTask);
     case 'asking':
-      return rests(projectorText.reveal);
+      return whilePaused(projectorText.reveal);
     case 'observing':
-      return rests(projectorText.continue);
+      return whilePaused(projectorText.continue);
     case 'going':
       return { does: projectorText.next.skipAhead, plays: true, waits: false };
     case 'watching':
     case 'replaying':
       return { does: stopped ? projectorText.next.playOn : projectorText.next.watch, plays: true, waits: !stopped };
     case 'ended':
-      return rests(projectorText.next.lesson);
+      return whilePaused(projectorText.next.lesson);
   }
 }

@@ -1,4 +1,4 @@
-/** What lies over the picture for a time. */
+/** Elements that are drawn on top of the presentation. */
 import { Button, IconButton, icons } from '../../kit/controls/index.ts';
 import { formatClock } from '../../../narration/index.ts';
 import { actions, useStore } from '../../store/index.ts';
@@ -10,12 +10,12 @@ import question from './question.module.css';
 import { useNextLesson } from './use-next-lesson.ts';
 import { projectorText } from './text.ts';
 
-/** The time of the now-line, above the heads of the timeline's rows. */
+/** The current simulated time, shown above the timeline's row labels. */
 export function ProjectorClock() {
   return <p className={styles.clock}>{useStore(({ clock }) => `${formatClock(clock)} s`)}</p>;
 }
 
-/** The reason, over the picture's right side; the picture goes on beside it. */
+/** The Why? panel. It covers the right side of the presentation, and playback continues next to it. */
 export function ProjectorExplanationPanel() {
   if (!useStore((state) => state.projectorWhy)) return null;
   return (
@@ -31,13 +31,13 @@ export function ProjectorExplanationPanel() {
   );
 }
 
-/** After the last step, over the picture: what comes next, and how it is opened. */
+/** The card at the end of a lesson, which introduces the next lesson. */
 export function ProjectorEnding() {
   const open = useStore(selectLesson);
-  return open?.position.phase === 'ended' ? <Card id={open.lesson.id} title={open.lesson.title} /> : null;
+  return open?.position.phase === 'ended' ? <EndingCard id={open.lesson.id} title={open.lesson.title} /> : null;
 }
 
-function Card({ id, title }: { readonly id: string; readonly title: string }) {
+function EndingCard({ id, title }: { readonly id: string; readonly title: string }) {
   const { next, plan } = useNextLesson(id) ?? {};
   return (
     <section className={styles.ending} aria-label={projectorText.ending.end} role="status">

@@ -1,6 +1,9 @@
 import { currentLessonStep } from '../../components/question/lesson-selectors.ts';
 import type { State } from '../../store/index.ts';
 
-/** There is a question before the class, the way to it, or what came of it: the pictures keep their places all the while. */
+/**
+ * Whether the current lesson step has a question. This holds in all phases of the step, so that the layout doesn't
+ * shift between them.
+ */
 export const selectShowsQuestion = ({ lesson }: State): boolean =>
   lesson !== null && currentLessonStep(lesson).question !== undefined;

@@ -1,128 +1,136 @@
-/** The screen in front of a class: full, awake, without a pointer that rests, and not left by accident. */
+/**
+ * Hooks for presenting: full screen, a wake lock, hiding the idle pointer, and a guard against leaving by accident.
+ */
 import { useEffect, useState } from 'react';
 
-interface Locking {
+interface KeyboardLock {
   lock?(keys: readonly string[]): Promise<void>;
   unlock?(): void;
 }
 
-/** Milliseconds in which a window that opens may take the screen away. */
-const OPENING = 3000;
-let opensUntil = 0;
+/** For this many milliseconds after a second window opens, losing full screen is attributed to that window. */
+const WINDOW_OPENING_MS = 3000;
+let windowOpeningUntil = 0;
 
-/** A second window is about to open: browsers end the full screen for it, and nobody has asked to leave. */
+/**
+ * Call this before opening a second window. Browsers exit full screen when one opens, which must not end the
+ * presentation.
+ */
 export function expectSecondWindow(): void {
-  opensUntil = performance.now() + OPENING;
+  windowOpeningUntil = performance.now() + WINDOW_OPENING_MS;
 }
 
 /**
- * Fills the screen where the browser allows it; else the window is the presentation. The browser's own Esc ends it without
- * telling the page which key it was, so `onEnd` is asked what that leaves. Taken away by another window, it comes back
- * with the next key or click: browsers want one.
+ * Enters full screen if the browser allows it. The browser exits full screen on Escape without sending a key event, so
+ * `onEnd` is called instead. If a second window ends full screen, it is restored on the next key or click, because
+ * browsers require a user gesture.
  */
 export function useFullScreen(onEnd: () => void): void {
   useEffect(() => {
-    const { keyboard } = navigator as Navigator & { readonly keyboard?: Locking };
+    const { keyboard } = navigator as Navigator & { readonly keyboard?: KeyboardLock };
     const page = document.documentElement;
-    let ours = false;
-    let taken = false;
-    const fill = () =>
+    let isFullScreen = false;
+    let lostToOtherWindow = false;
+    const enterFullScreen = () =>
       page
         .requestFullscreen({ navigationUI: 'hide' })
-        // Then Esc is the page's own: it closes what lies on top first.
+        // With the keyboard lock, the page receives Escape and can close an open dialog first.
         .then(() => keyboard?.lock?.(['Escape']))
         .catch(() => undefined);
-    const changed = () => {
-      if (document.fullscreenElement === page) ours = true;
-      else if (ours) {
-        ours = false;
-        taken = performance.now() < opensUntil;
-        if (!taken) onEnd();
+    const onFullScreenChange = () => {
+      if (document.fullscreenElement === page) isFullScreen = true;
+      else if (isFullScreen) {
+        isFullScreen = false;
+        lostToOtherWindow = performance.now() < windowOpeningUntil;
+        if (!lostToOtherWindow) onEnd();
       }
     };
-    const again = () => {
-      if (!taken) return;
-      taken = false;
-      void fill();
+    const restore = () => {
+      if (!lostToOtherWindow) return;
+      lostToOtherWindow = false;
+      void enterFullScreen();
     };
-    document.addEventListener('fullscreenchange', changed);
-    window.addEventListener('keydown', again);
-    window.addEventListener('pointerdown', again);
-    if (document.fullscreenElement === null && document.fullscreenEnabled) void fill();
+    document.addEventListener('fullscreenchange', onFullScreenChange);
+    window.addEventListener('keydown', restore);
+    window.addEventListener('pointerdown', restore);
+    if (document.fullscreenElement === null && document.fullscreenEnabled) void enterFullScreen();
     return () => {
-      document.removeEventListener('fullscreenchange', changed);
-      window.removeEventListener('keydown', again);
-      window.removeEventListener('pointerdown', again);
+      document.removeEventListener('fullscreenchange', onFullScreenChange);
+      window.removeEventListener('keydown', restore);
+      window.removeEventListener('pointerdown', restore);
       keyboard?.unlock?.();
       if (document.fullscreenElement === page) void document.exitFullscreen().catch(() => undefined);
     };
   }, [onEnd]);
 }
 
-/** Keeps the screen awake where the browser can; it lets go whenever the page is hidden, and is asked again. */
+/**
+ * Keeps the screen awake if the browser supports it. The browser releases the lock whenever the page is hidden, so it
+ * is requested again.
+ */
 export function useWakeLock(): void {
   useEffect(() => {
     let lock: WakeLockSentinel | null = null;
-    let over = false;
-    const ask = async () => {
+    let isUnmounted = false;
+    const requestLock = async () => {
       if (document.hidden || !('wakeLock' in navigator)) return;
       try {
-        const given = await navigator.wakeLock.request('screen');
-        if (over) void given.release();
-        else lock = given;
+        const sentinel = await navigator.wakeLock.request('screen');
+        if (isUnmounted) void sentinel.release();
+        else lock = sentinel;
       } catch {
-        // Not served securely, or the battery is low: the screen goes dark as it would anyway.
+        // The request fails without HTTPS or on a low battery. The screen then sleeps as usual.
       }
     };
-    void ask();
-    document.addEventListener('visibilitychange', ask);
+    void requestLock();
+    document.addEventListener('visibilitychange', requestLock);
     return () => {
-      over = true;
-      document.removeEventListener('visibilitychange', ask);
+      isUnmounted = true;
+      document.removeEventListener('visibilitychange', requestLock);
       void lock?.release();
     };
   }, []);
 }
 
-/** Milliseconds for which the pointer is seen after it has moved. */
-const SEEN = 2500;
+/** The pointer stays visible for this many milliseconds after it moves. */
+const POINTER_IDLE_MS = 2500;
 
-/** True while the pointer rests: nobody sees it then. */
+/** Whether the pointer is idle and should be hidden. */
 export function useIdlePointer(): boolean {
   const [idle, setIdle] = useState(true);
   useEffect(() => {
     let timer = 0;
-    const moved = () => {
+    const onActivity = () => {
       setIdle(false);
       clearTimeout(timer);
-      timer = window.setTimeout(() => setIdle(true), SEEN);
+      timer = window.setTimeout(() => setIdle(true), POINTER_IDLE_MS);
     };
-    // A finger touches without having moved.
-    const signs = ['pointermove', 'pointerdown', 'focusin'];
-    for (const sign of signs) window.addEventListener(sign, moved, { passive: true });
+    // A touch or a focus change also counts as activity, even without pointer movement.
+    const activityEvents = ['pointermove', 'pointerdown', 'focusin'];
+    for (const type of activityEvents) window.addEventListener(type, onActivity, { passive: true });
     return () => {
       clearTimeout(timer);
-      for (const sign of signs) window.removeEventListener(sign, moved);
+      for (const type of activityEvents) window.removeEventListener(type, onActivity);
     };
   }, []);
   return idle;
 }
 
 /**
- * In front of a class nothing leaves by accident: closing and reloading ask first, and Back (of a mouse, a clicker, a
- * swipe) leads nowhere. What it would have opened is not opened: it is gone forward again before anybody hears of it.
+ * Prevents leaving a presentation by accident. Closing or reloading the page asks for confirmation. A Back navigation,
+ * from a mouse, a clicker or a swipe, is reversed before other listeners can react to it.
  */
 export function useLeaveGuard(): void {
   useEffect(() => {
-    const ask = (event: Event) => event.preventDefault();
+    const confirmLeave = (event: Event) => event.preventDefault();
     const goForward = (event: Event) => {
       event.stopImmediatePropagation();
       window.history.forward();
     };
-    window.addEventListener('beforeunload', ask);
+    window.addEventListener('beforeunload', confirmLeave);
     window.addEventListener('hashchange', goForward, { capture: true });
     return () => {
-      window.removeEventListener('beforeunload', ask);
+      window.removeEventListener('beforeunload', confirmLeave);
       window.removeEventListener('hashchange', goForward, { capture: true });
     };
   }, []);

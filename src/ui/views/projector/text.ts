@@ -1,4 +1,3 @@
-/** Text for the presentation's controls and messages. */
 import { pluralize } from '../../../narration/index.ts';
 import { questionText } from '../../components/question/text.ts';
 
@@ -6,7 +5,7 @@ export const projectorText = {
   presentation: 'Presentation',
   showCode: 'Show QR code',
   back: 'Back',
-  /** The label of the next button, by what it does. */
+  /** The labels of the next button, by action. */
   next: {
     event: 'Next event',
     step: 'Next step',
@@ -27,8 +26,8 @@ export const projectorText = {
   aside: 'Question for the class',
   options: 'Answers',
   /** The accessible name of an answer's button in a poll. */
-  name: (counts: boolean, letter: string, text: string) =>
-    `${letter === '' ? '' : `${letter}: `}${text}${counts ? '. Add one vote.' : ''}`,
+  name: (isCounting: boolean, letter: string, text: string) =>
+    `${letter === '' ? '' : `${letter}: `}${text}${isCounting ? '. Add one vote.' : ''}`,
   howToCount: 'Click an answer once for each raised hand.',
   type: 'Type counts',
   typed: (answer: string) => `Votes for ${answer}`,
@@ -55,6 +54,6 @@ export const projectorText = {
     open: 'Start lesson',
     how: 'You can also press Page Down.',
     last: 'That was the last lesson.',
-    inPlan: (at: number, of: number) => `lesson ${at} of ${of} in the lesson plan`,
+    inPlan: (at: number, total: number) => `lesson ${at} of ${total} in the lesson plan`,
   },
 } as const;

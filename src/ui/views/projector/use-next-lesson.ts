@@ -2,9 +2,9 @@ import { type NextLesson, findNextLesson } from '../../../content/lessons/next-l
 import { useStore } from '../../store/index.ts';
 import { useSyllabus } from '../../components/question/use-syllabus.ts';
 
-/** What comes after a lesson; undefined until it is known. */
+/** Returns the lesson that follows `id`, or undefined until the syllabus has loaded. */
 export function useNextLesson(id: string): NextLesson | undefined {
   const syllabus = useSyllabus();
-  const followed = useStore(({ progress }) => progress.plan ?? '');
-  return syllabus && findNextLesson(syllabus, id, followed);
+  const planId = useStore(({ progress }) => progress.plan ?? '');
+  return syllabus && findNextLesson(syllabus, id, planId);
 }

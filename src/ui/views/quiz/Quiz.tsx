@@ -33,49 +33,54 @@ async function fetchContent(): Promise<Content> {
 
 const toLessons = () => actions.setPage('lessons');
 
-/** Every question by its topic, none of them asked yet. */
+/** The sidebar id for the overview of all questions. */
 const ALL = 'all';
 
-/** Questions apart from lessons, and what was answered so far; over the run. */
+/** The quiz page, with review questions and the user's results. */
 export function Quiz() {
-  const [content, again] = useLoaded(fetchContent);
+  const [content, retry] = useLoaded(fetchContent);
   const wanted = useStore((state) => state.quizPreset);
   useEffect(dismissReturnNotice, []);
-  const others = (
+  const lessonsButton = (
     <Button look="headline" className={page.roomy} onClick={toLessons}>
       {quizText.lessons}
     </Button>
   );
   return (
-    <OverlayPage title={quizText.title} sentence={quizText.sentence} navigation={others}>
+    <OverlayPage title={quizText.title} sentence={quizText.sentence} navigation={lessonsButton}>
       {content ? (
         <Questions key={wanted ? `${wanted.item}/${wanted.form}` : ''} {...content} wanted={wanted} />
       ) : (
         <PageLoadStatus
           text={content === null ? quizText.failed : quizText.loading}
           failed={content === null}
-          onAgain={again}
+          onAgain={retry}
         />
       )}
     </OverlayPage>
   );
 }
 
-/** Where the reader stands who comes to the page. */
-function begin({ syllabus, due }: Content, wanted: State['quizPreset']): QuizViewState {
-  const before = takeSavedQuizView();
-  if (before) return before;
-  const place = wanted ? positionOfQuestion(quizSections(syllabus, due), wanted.item, wanted.form) : null;
-  const first = place ?? (due.length > 0 ? { section: DUE_SECTION_ID, at: 0 } : null);
+/**
+ * Returns the initial view: the one saved before showing an example run, a requested question, the first due question,
+ * or otherwise the overview.
+ */
+function initialView({ syllabus, due }: Content, wanted: State['quizPreset']): QuizViewState {
+  const saved = takeSavedQuizView();
+  if (saved) return saved;
+  const requested = wanted ? positionOfQuestion(quizSections(syllabus, due), wanted.item, wanted.form) : null;
+  const first = requested ?? (due.length > 0 ? { section: DUE_SECTION_ID, at: 0 } : null);
   return { due, visits: first ? [{ ...first, given: -1 }] : [] };
 }
 
-/** What to ask at the left, one question, and what was answered at the right. */
+/**
+ * Lays out the topics on the left, the current question in the middle, and the question list and results on the right.
+ */
 function Questions({ wanted, ...content }: Content & { readonly wanted: State['quizPreset'] }) {
   const { syllabus } = content;
   const progress = useStore((state) => state.progress);
-  const [standing, setStanding] = useState(() => begin(content, wanted));
-  const { due, visits } = standing;
+  const [view, setView] = useState(() => initialView(content, wanted));
+  const { due, visits } = view;
   const sections = useMemo(() => quizSections(syllabus, due), [syllabus, due]);
   const visit = visits.at(-1);
   const section = sections.find(({ id }) => id === visit?.section);
@@ -83,11 +88,11 @@ function Questions({ wanted, ...content }: Content & { readonly wanted: State['q
   const next = nextQuestionAfter(sections, visit ?? { section: ALL, at: -1 }, progress);
 
   const go = ({ section: to, at }: QuizPosition) =>
-    setStanding({ due, visits: [...visits, { section: to, at, given: -1 }] });
+    setView({ due, visits: [...visits, { section: to, at, given: -1 }] });
   const choose = (id: string) => {
-    const chosen = sections.find((one) => one.id === id);
+    const chosen = sections.find((candidate) => candidate.id === id);
     if (chosen) go(firstQuestionOf(chosen, progress));
-    else setStanding({ due, visits: [] });
+    else setView({ due, visits: [] });
   };
   return (
     <div className={cx(page.shelves, styles.quiz)}>
@@ -106,12 +111,12 @@ function Questions({ wanted, ...content }: Content & { readonly wanted: State['q
             }
             next={quizText.next[next.how](sections.find(({ id }) => id === next.section)!.title)}
             onAnswer={(given) => {
-              setStanding({ due, visits: [...visits.slice(0, -1), { ...visit, given }] });
+              setView({ due, visits: [...visits.slice(0, -1), { ...visit, given }] });
               actions.answerQuiz(question, given);
             }}
             onNext={() => go(next)}
-            onPrevious={visits.length > 1 ? () => setStanding({ due, visits: visits.slice(0, -1) }) : null}
-            onProof={() => void openProofRun(question, standing)}
+            onPrevious={visits.length > 1 ? () => setView({ due, visits: visits.slice(0, -1) }) : null}
+            onProof={() => void openProofRun(question, view)}
           />
         ) : (
           <div className={styles.topics}>
@@ -149,7 +154,7 @@ interface SidebarProps {
   readonly onChoose: (section: string) => void;
 }
 
-/** What is due, all questions at a glance, and the topics. */
+/** Lists the questions that are due, the overview, and the topics. */
 function QuizSidebar({ sections, chosen, onChoose }: SidebarProps) {
   const row = (id: string, title: string, count: number) => (
     <SidebarRow

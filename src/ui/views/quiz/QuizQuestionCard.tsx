@@ -18,38 +18,41 @@ import styles from './Quiz.module.css';
 
 interface Props {
   readonly question: DueQuizItem;
-  /** "Question 2 of 6". */
+  /** The question's position, such as "Question 2 of 6". */
   readonly place: string;
-  /** The option that was locked in; -1 before. */
+  /** The index of the submitted option, or -1 before submission. */
   readonly given: number;
-  /** What is said below it; '' for nothing. */
+  /** A note to show below the buttons, or ''. */
   readonly note: string;
-  /** What comes next, as a button says it. */
+  /** The label of the button that goes to the next question. */
   readonly next: string;
   readonly onAnswer: (option: number) => void;
   readonly onNext: () => void;
-  /** Null at the first one. */
+  /** Null for the first question. */
   readonly onPrevious: (() => void) | null;
   readonly onProof: () => void;
 }
 
-/** One question: choose, lock in, and see what lies behind the answer. Digits choose, Enter locks in and goes on. */
+/**
+ * Shows one question, and its explanation after submission. Digit keys choose an option, and Enter submits or
+ * continues.
+ */
 export function QuizQuestionCard({ question, place, given, note, next, onAnswer, onNext, onPrevious, onProof }: Props) {
   const [chosen, setChosen] = useState(-1);
-  const isLocked = given >= 0;
+  const isSubmitted = given >= 0;
   const heading = useRef<HTMLHeadingElement>(null);
   const { text, answers } = question.asked;
   useEffect(() => heading.current?.focus(), []);
 
-  const lockIn = () => {
+  const submit = () => {
     if (chosen >= 0) onAnswer(chosen);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.altKey || event.ctrlKey || event.metaKey || event.repeat) return;
     const digit = Number(event.key);
     const onButton = event.target instanceof HTMLButtonElement;
-    if (!isLocked && digit >= 1 && digit <= answers.length) setChosen(digit - 1);
-    else if (event.key === 'Enter' && !onButton) (isLocked ? onNext : lockIn)();
+    if (!isSubmitted && digit >= 1 && digit <= answers.length) setChosen(digit - 1);
+    else if (event.key === 'Enter' && !onButton) (isSubmitted ? onNext : submit)();
     else return;
     event.preventDefault();
   };
@@ -59,13 +62,13 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
       <h2 ref={heading} id="question" tabIndex={-1}>
         <Prose text={text} plain />
       </h2>
-      {isLocked ? (
+      {isSubmitted ? (
         <Answered asked={question.asked} chosen={given} />
       ) : (
         <OptionCards options={answers} chosen={chosen} onChoose={setChosen} />
       )}
       <div className={styles.acts}>
-        {isLocked ? (
+        {isSubmitted ? (
           <>
             <Button look="primary" onClick={onNext}>
               {next}
@@ -77,7 +80,7 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
           </>
         ) : (
           <>
-            <Button look="primary" unavailable={chosen < 0} aria-describedby="to-do" onClick={lockIn}>
+            <Button look="primary" unavailable={chosen < 0} aria-describedby="to-do" onClick={submit}>
               {quizText.submit}
             </Button>
             <Button onClick={onNext}>{next}</Button>
@@ -85,8 +88,8 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
         )}
         {onPrevious && <Button onClick={onPrevious}>{quizText.previous}</Button>}
       </div>
-      {/* Below the buttons, and always there: nothing moves when an answer is chosen. */}
-      {!isLocked && (
+      {/* This hint is below the buttons and present until submission, so that nothing moves when an option is chosen. */}
+      {!isSubmitted && (
         <p id="to-do" className={styles.small}>
           {chosen < 0 ? quizText.chooseFirst : quizText.thenSubmit}
         </p>
@@ -96,13 +99,15 @@ export function QuizQuestionCard({ question, place, given, note, next, onAnswer,
   );
 }
 
-/** What was answered beside what is so, what lies behind a wrong answer, and why the right one is right. */
+/**
+ * Shows the user's answer, the misconception behind it if it is wrong, and the correct answer with its explanation.
+ */
 function Answered({ asked, chosen }: { readonly asked: MultipleChoiceQuestion; readonly chosen: number }) {
   const verdict = useRef<HTMLDivElement>(null);
   const given = asked.answers[chosen]!;
   const { wrong } = gradeOption(given);
   const right = correctOptions(asked).map(optionText);
-  // The options, one of which had the focus, are gone; what took their place is what is to be read.
+  // The option that had the focus is gone, so move the focus to the explanation.
   useEffect(() => verdict.current?.focus(), []);
   return (
     <div ref={verdict} className={styles.verdict} tabIndex={-1}>

@@ -10,13 +10,13 @@ import styles from './Quiz.module.css';
 interface ListProps {
   readonly title: string;
   readonly asked: readonly DueQuizItem[];
-  /** Of the one that is asked; none without it. */
+  /** The index of the current question, or undefined in the overview. */
   readonly place?: number | undefined;
   readonly progress: LessonProgress;
   readonly onGo: (place: number) => void;
 }
 
-/** The questions to choose from, with how often each was answered rightly: one tab stop, arrows between them. */
+/** Lists questions with the user's record on each. The list has one tab stop, and the arrow keys move within it. */
 export function QuestionList({ title, asked, place, progress, onGo }: ListProps) {
   const heading = useId();
   return (
@@ -36,7 +36,7 @@ export function QuestionList({ title, asked, place, progress, onGo }: ListProps)
                 <span>
                   <Prose text={question.asked.text} plain />
                 </span>
-                {/* Said of each of all questions it would be all that one reads. */}
+                {/* The overview omits "Not answered yet", because repeating it for every question would be noise. */}
                 {of > 0 ? (
                   <small>{quizText.times(right, of)}</small>
                 ) : (
@@ -53,19 +53,19 @@ export function QuestionList({ title, asked, place, progress, onGo }: ListProps)
 
 async function exportResults(): Promise<void> {
   const table = await actions.fetchResultsCsv();
-  // Spreadsheets take a file without a mark for another encoding.
+  // Without a byte order mark, spreadsheets guess the wrong encoding.
   saveFile(new Blob(['\uFEFF', table], { type: 'text/csv;charset=utf-8' }), quizText.fileName);
 }
 
-/** All that is kept of the reader, to take along and to erase. */
+/** Summarizes the user's stored results, with buttons to export or delete them. */
 export function QuizResults(props: { readonly items: readonly string[]; readonly progress: LessonProgress }) {
   const { items, progress } = props;
-  const [isAsked, setAsked] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const { quiz, lessons } = tallyAnswers(items, progress);
-  const begun = Object.keys(progress.lessons).length;
-  const isEmpty = begun === 0 && progress.answers.length === 0;
+  const startedLessons = Object.keys(progress.lessons).length;
+  const isEmpty = startedLessons === 0 && progress.answers.length === 0;
   const erase = () => {
-    setAsked(false);
+    setConfirming(false);
     actions.eraseProgress();
   };
   return (
@@ -77,16 +77,16 @@ export function QuizResults(props: { readonly items: readonly string[]; readonly
       {!isEmpty && (
         <div className={styles.acts}>
           <Button onClick={() => void exportResults()}>{quizText.export}</Button>
-          {!isAsked && <Button onClick={() => setAsked(true)}>{quizText.erase}</Button>}
+          {!isConfirming && <Button onClick={() => setConfirming(true)}>{quizText.erase}</Button>}
         </div>
       )}
-      {isAsked && (
+      {isConfirming && (
         <div role="group" aria-labelledby="erase-what" className={styles.erase}>
-          <p id="erase-what">{quizText.eraseWhat(begun, progress.answers.length)}</p>
+          <p id="erase-what">{quizText.eraseWhat(startedLessons, progress.answers.length)}</p>
           <Button look="danger" onClick={erase}>
             {quizText.eraseNow}
           </Button>
-          <Button autoFocus onClick={() => setAsked(false)}>
+          <Button autoFocus onClick={() => setConfirming(false)}>
             {quizText.cancel}
           </Button>
         </div>

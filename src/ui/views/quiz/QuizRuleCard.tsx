@@ -8,11 +8,11 @@ import styles from './Quiz.module.css';
 
 const close = () => actions.openRule('');
 
-/** The rule whose id was pressed in an explanation, in one sentence, with its section. */
+/** Summarizes the rule whose id the user clicked in an explanation. */
 export function QuizRuleCard() {
   const id = useStore((state) => state.selectedRule);
   const rule = ruleText(id);
-  // One that is open in the panel of the run was not asked for here.
+  // Close any rule that was already open in the side panel, because the user didn't ask for it here.
   useEffect(close, []);
   return (
     <div role="status">

@@ -1,45 +1,48 @@
-/** The run that proves an answer, with what to look at there, and the way back to the question. */
+/** Opens the example run that demonstrates a quiz answer, with a caption and a button that returns to the question. */
 import { PROOF_CAPTIONS } from '../../../content/quiz/proof-captions.ts';
 import { actions, type DueQuizItem, useStore } from '../../store/index.ts';
 import type { QuizPosition } from './sections.ts';
 import { quizText } from './text.ts';
 
-/** A question that was asked, and the option that was locked in; -1 before. */
+/** A question that the user has visited. `given` is the submitted option, or -1 before submission. */
 export interface QuizVisit extends QuizPosition {
   readonly given: number;
 }
 
-/** What the reader has before him. */
+/** The state of the quiz page, which is saved while an example run is shown. */
 export interface QuizViewState {
-  /** As it was when the page was opened: an answer does not take its question away. */
+  /**
+   * The questions that were due when the page opened. The list is fixed, so that answering a question doesn't remove
+   * it.
+   */
   readonly due: readonly DueQuizItem[];
-  /** One after the other; the last one stands. None: all questions are there to choose from. */
+  /** The visited questions in order, ending with the current one. Empty for the overview of all questions. */
   readonly visits: readonly QuizVisit[];
 }
 
-let left: QuizViewState | null = null;
+let savedView: QuizViewState | null = null;
 
-export async function openProofRun({ item }: DueQuizItem, standing: QuizViewState): Promise<void> {
+export async function openProofRun({ item }: DueQuizItem, view: QuizViewState): Promise<void> {
   await actions.openQuizProof(item.id);
-  // Where it cannot be opened the page stays, and the reason is said.
+  // If the run failed to open, the quiz stays open and the action has already reported the error.
   if (useStore.getState().page !== 'run') return;
   actions.setPhoneView('stage');
   actions.setPanelTab('why');
   const run = () => {
-    left = standing;
+    savedView = view;
     actions.setPage('quiz');
   };
   actions.showNotice(PROOF_CAPTIONS[item.id]!, { label: quizText.wayBack, run });
 }
 
-/** For whoever comes back from such a run, once. */
+/** Returns the view that was saved for returning from an example run, and clears it. */
 export function takeSavedQuizView(): QuizViewState | null {
-  const standing = left;
-  left = null;
-  return standing;
+  const view = savedView;
+  savedView = null;
+  return view;
 }
 
-/** Whoever is at the questions has found the way back. */
+/** Dismisses the notice with the Back button, which is not needed once the quiz is open again. */
 export function dismissReturnNotice(): void {
   const { notices } = useStore.getState();
   for (const { id, button } of notices) if (button?.label === quizText.wayBack) actions.dismissNotice(id);

@@ -36,7 +36,7 @@ const answered = (...answers: LessonProgress['answers']): LessonProgress => ({ l
 const due = (id: string, form: number): DueQuizItem => ({ item: item(id), form, asked: item(id).variants[form]! });
 const sections = quizSections(syllabus, []);
 
-describe('questions', () => {
+describe('quiz sections', () => {
   const asked = (due: readonly DueQuizItem[]) =>
     quizSections(syllabus, due).map(({ id, asked }) => [id, asked.map(({ asked }) => asked.text).join(', ')]);
   const topics = [
@@ -44,49 +44,50 @@ describe('questions', () => {
     ['safety', 'q05 one, q05 two'],
     ['other', 'q18 one, q18 two'],
   ];
-  test('are all there for everybody, by topic, each in all its guises', () => expect(asked([])).toEqual(topics));
-  test('that are due come first', () => expect(asked([due('q05', 1)])).toEqual([['due', 'q05 two'], ...topics]));
-  test('are found in the guise that is looked for', () => {
+  test('list every variant of every question, by topic', () => expect(asked([])).toEqual(topics));
+  test('start with the questions that are due', () =>
+    expect(asked([due('q05', 1)])).toEqual([['due', 'q05 two'], ...topics]));
+  test('can be searched for a specific variant of a question', () => {
     expect(positionOfQuestion(sections, 'q02', 1)).toEqual({ section: 'elections', at: 3 });
     expect(positionOfQuestion(sections, 'q99', 0)).toBeNull();
   });
 });
 
-describe('after a question comes', () => {
+describe('the next question', () => {
   const first = [answer('q01/1', false), answer('q02/1', true)];
   const elections = [...first, answer('q01/2', true), answer('q02/2', false)];
   const after = (at: number, progress: LessonProgress, section = 'elections') => {
-    const { how, ...place } = nextQuestionAfter(sections, { section, at }, progress);
-    return `${how}: ${place.section} ${place.at}`;
+    const { how, ...position } = nextQuestionAfter(sections, { section, at }, progress);
+    return `${how}: ${position.section} ${position.at}`;
   };
-  test('what was not seen, round the topic', () => {
+  test('is an unanswered question of the same topic, wrapping around at its end', () => {
     expect(after(1, answered(...first))).toBe('new: elections 2');
     expect(after(3, answered(...first))).toBe('new: elections 2');
   });
-  test('then what was not right the last time, but not at once again', () => {
+  test('is a missed question once the topic has no new ones, but never the one just asked', () => {
     expect(after(3, answered(...elections))).toBe('wrong: elections 0');
     expect(after(0, answered(...elections))).toBe('wrong: elections 3');
   });
-  test('then another topic, with what was wrong in mind', () => {
-    const mended = [...elections, answer('q01/1', true)];
-    expect(after(3, answered(...mended))).toBe('topic: safety 0');
-    const further = [...mended, answer('q05/1', true), answer('q05/2', true)];
+  test('is in the next topic once the topic is finished, and earlier missed questions come back later', () => {
+    const corrected = [...elections, answer('q01/1', true)];
+    expect(after(3, answered(...corrected))).toBe('topic: safety 0');
+    const further = [...corrected, answer('q05/1', true), answer('q05/2', true)];
     expect(after(1, answered(...further), 'safety')).toBe('wrong: elections 3');
   });
-  test('always one more, for as long as anybody likes', () => {
-    let place: QuizPosition = firstQuestionOf(sections[0]!, answered());
+  test('always exists, because the quiz cycles through all questions', () => {
+    let position: QuizPosition = firstQuestionOf(sections[0]!, answered());
     let progress = answered();
     const seen: string[] = [];
     for (let i = 0; i < 24; i++) {
-      const { item, form } = sections.find(({ id }) => id === place.section)!.asked[place.at]!;
+      const { item, form } = sections.find(({ id }) => id === position.section)!.asked[position.at]!;
       seen.push(`${item.id}/${form + 1}`);
       progress = answered(...progress.answers, answer(seen.at(-1)!, true));
-      place = nextQuestionAfter(sections, place, progress);
+      position = nextQuestionAfter(sections, position, progress);
     }
     expect(new Set(seen.slice(0, 8)).size).toBe(8);
     expect(seen.slice(8, 16)).toEqual(seen.slice(0, 8));
   });
-  test('the next one that is due, and then a topic', () => {
+  test("is the next due question, and after the last of those, the first topic's question", () => {
     const withDue = quizSections(syllabus, [due('q05', 1), due('q01', 0)]);
     expect(nextQuestionAfter(withDue, { section: 'due', at: 0 }, answered())).toMatchObject({ section: 'due', at: 1 });
     expect(nextQuestionAfter(withDue, { section: 'due', at: 1 }, answered())).toMatchObject({
@@ -96,12 +97,12 @@ describe('after a question comes', () => {
   });
 });
 
-test('a topic begins with what is new in it, though another one has wrong answers', () => {
+test('a topic starts at its first unanswered question, even if another topic has missed questions', () => {
   const progress = answered(answer('q05/1', false), answer('q01/1', true));
   expect(firstQuestionOf(sections[0]!, progress)).toMatchObject({ section: 'elections', at: 1 });
 });
 
-test('answers are counted by question, and those of lessons apart', () => {
+test('answers are counted for each variant, and lesson predictions are counted separately', () => {
   const progress = answered(
     answer('votes/a', true),
     answer('q01/1', false),

@@ -1,4 +1,4 @@
-/** Which questions there are to choose from, how they were answered so far, and which one comes next. */
+/** Groups the quiz questions into sections, counts the user's answers, and picks the next question. */
 import { quizVariantKey } from '../../../content/quiz/review-schedule.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
 import type { DueQuizItem, GivenAnswer, LessonProgress, Syllabus } from '../../store/index.ts';
@@ -10,7 +10,7 @@ export interface QuizSection {
   readonly asked: readonly DueQuizItem[];
 }
 
-/** Where a question stands: in which section, and which of its questions, from 0. */
+/** A question's section, and its zero-based index in that section. */
 export interface QuizPosition {
   readonly section: string;
   readonly at: number;
@@ -19,7 +19,7 @@ export interface QuizPosition {
 export const DUE_SECTION_ID = 'due';
 const OTHER = 'other';
 
-/** What is due, if anything is, then all questions by topic: nobody has to earn them. */
+/** Returns the due questions, if any, followed by all questions by topic. No question needs to be unlocked first. */
 export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly DueQuizItem[]): readonly QuizSection[] {
   const partOf = ({ id }: QuizItem): string => lessons.find((lesson) => lesson.quiz.includes(id))?.part ?? OTHER;
   const topics = [...parts, { id: OTHER, title: quizText.other }].map(({ id, title }) => ({
@@ -30,28 +30,31 @@ export function quizSections({ parts, lessons, quiz }: Syllabus, due: readonly D
   return [{ id: DUE_SECTION_ID, title: quizText.due, asked: due }, ...topics].filter(({ asked }) => asked.length > 0);
 }
 
-/** Each guise is a question of its own; those of one item stand far from each other. */
+/** Lists each variant as a separate question, ordered so that the variants of one item are far apart. */
 function variantsOf(items: readonly QuizItem[]): readonly DueQuizItem[] {
   const all = items.flatMap((item) => item.variants.map((asked, form): DueQuizItem => ({ item, form, asked })));
   return all.sort((a, b) => a.form - b.form);
 }
 
-/** Of a question in this guise, from 0 on. */
+/** Finds a variant of a quiz item in the topic sections. `form` is the variant's zero-based index. */
 export function positionOfQuestion(sections: readonly QuizSection[], item: string, form: number): QuizPosition | null {
-  const is = (one: DueQuizItem) => one.item.id === item && one.form === form;
-  const section = sections.find(({ id, asked }) => id !== DUE_SECTION_ID && asked.some(is));
-  return section ? { section: section.id, at: section.asked.findIndex(is) } : null;
+  const matches = (question: DueQuizItem) => question.item.id === item && question.form === form;
+  const section = sections.find(({ id, asked }) => id !== DUE_SECTION_ID && asked.some(matches));
+  return section ? { section: section.id, at: section.asked.findIndex(matches) } : null;
 }
 
-/** In the order in which they are offered. */
-const OFFERS = ['new', 'wrong', 'topic', 'again'] as const;
+/** The kinds of next question, in order of priority. */
+const PRIORITIES = ['new', 'wrong', 'topic', 'again'] as const;
 
 export interface NextQuizQuestion extends QuizPosition {
-  /** Not answered yet; not right the last time; the first of another topic; all were right, and they begin again. */
-  readonly how: (typeof OFFERS)[number];
+  /**
+   * `new` is unanswered, `wrong` was missed last time, `topic` is unanswered and in another topic, and `again` was
+   * already answered correctly.
+   */
+  readonly how: (typeof PRIORITIES)[number];
 }
 
-/** After this one there always is another. `at` -1: the first of its section. */
+/** Returns the question to ask next, which always exists. Pass -1 as `at` to get a section's first question. */
 export function nextQuestionAfter(
   sections: readonly QuizSection[],
   { section, at }: QuizPosition,
@@ -60,23 +63,27 @@ export function nextQuestionAfter(
   const due = sections.find(({ id }) => id === DUE_SECTION_ID);
   if (section === DUE_SECTION_ID && due && at + 1 < due.asked.length) return { section, at: at + 1, how: 'new' };
   const topics = sections.filter(({ id }) => id !== DUE_SECTION_ID);
-  const here = topics.findIndex(({ id }) => id === section);
-  const others = [...topics.slice(here + 1), ...topics.slice(0, Math.max(0, here))];
-  const offered = (topic: QuizSection) =>
+  const topicIndex = topics.findIndex(({ id }) => id === section);
+  const others = [...topics.slice(topicIndex + 1), ...topics.slice(0, Math.max(0, topicIndex))];
+  const candidatesIn = (topic: QuizSection) =>
     topic.asked.map((question, i) => {
-      const last = answers.findLastIndex(isTo(question));
+      const last = answers.findLastIndex(isAnswerTo(question));
       const unseen = topic.id === section ? 'new' : 'topic';
       const how: NextQuizQuestion['how'] = last < 0 ? unseen : answers[last]!.right ? 'again' : 'wrong';
       return { section: topic.id, at: i, how, last };
     });
-  const own = here < 0 ? [] : offered(topics[here]!);
-  const all = [...own.slice(at + 1), ...own.slice(0, Math.max(0, at)), ...others.flatMap(offered)];
-  // Of those that were answered, the one that was answered longest ago.
-  all.sort((a, b) => OFFERS.indexOf(a.how) - OFFERS.indexOf(b.how) || a.last - b.last);
+  const currentTopic = topicIndex < 0 ? [] : candidatesIn(topics[topicIndex]!);
+  const all = [
+    ...currentTopic.slice(at + 1),
+    ...currentTopic.slice(0, Math.max(0, at)),
+    ...others.flatMap(candidatesIn),
+  ];
+  // Among answered questions, prefer the one that was answered longest ago.
+  all.sort((a, b) => PRIORITIES.indexOf(a.how) - PRIORITIES.indexOf(b.how) || a.last - b.last);
   return all[0]!;
 }
 
-/** Where a section begins for whoever comes to it: with what is new there, then with what was not right. */
+/** Returns the question that a section starts with: an unanswered one if possible, and then a missed one. */
 export const firstQuestionOf = (section: QuizSection, progress: LessonProgress): QuizPosition =>
   nextQuestionAfter([section], { section: section.id, at: -1 }, progress);
 
@@ -85,8 +92,11 @@ export interface AnswerTally {
   readonly of: number;
 }
 
-/** An answer's question is "q07/2" for the second form of an item, else "lesson/step". */
-const isTo =
+/**
+ * Matches the answers to a variant. An answer's `question` is a key such as "q07/2" for a quiz variant, or
+ * "lesson/step" for a prediction.
+ */
+const isAnswerTo =
   ({ item, form }: DueQuizItem) =>
   ({ question }: GivenAnswer): boolean =>
     question === quizVariantKey(item.id, form);
@@ -97,7 +107,7 @@ const count = (answers: readonly GivenAnswer[]): AnswerTally => ({
 });
 
 export const tallyForQuestion = (question: DueQuizItem, { answers }: LessonProgress): AnswerTally =>
-  count(answers.filter(isTo(question)));
+  count(answers.filter(isAnswerTo(question)));
 
 export function tallyAnswers(
   items: readonly string[],

@@ -1,4 +1,3 @@
-/** Text for the quiz page. */
 import { pluralize } from '../../../narration/index.ts';
 
 const questions = (n: number) => pluralize(n, 'question', 'questions');
@@ -18,7 +17,7 @@ export const quizText = {
   sectionName: (title: string, n: number) => `${title}, ${questions(n)}`,
   all: 'All questions',
 
-  place: (n: number, of: number) => `Question ${n} of ${of}`,
+  place: (n: number, total: number) => `Question ${n} of ${total}`,
   submit: 'Submit answer',
   chooseFirst: 'Choose an answer first.',
   thenSubmit: 'Submit your answer to see whether it is correct.',
@@ -32,7 +31,7 @@ export const quizText = {
   previous: 'Previous',
   correctAnswer: 'Correct answer',
   proof: 'Show an example run',
-  /** The button beside the caption of an example run. */
+  /** The label of the button that returns from an example run to the quiz. */
   wayBack: 'Back',
   closeRule: 'Close rule',
   dueDone: 'You have finished this review. After a few more lessons, you will get new questions on the same material.',
@@ -40,12 +39,18 @@ export const quizText = {
   results: 'Your results',
   list: 'Questions in this section',
   notYet: 'Not answered yet',
-  times: (right: number, of: number) =>
-    of === 1 ? (right === 1 ? 'Answered correctly' : 'Answered incorrectly') : `${right} of ${of} attempts correct`,
-  predictions: (right: number, of: number) =>
-    of === 0 ? 'You have not made any predictions in lessons yet.' : `Lesson predictions: ${right} of ${of} correct.`,
-  answered: (right: number, of: number) =>
-    of === 0 ? 'You have not answered any quiz questions yet.' : `Quiz questions: ${right} of ${of} correct.`,
+  times: (right: number, total: number) =>
+    total === 1
+      ? right === 1
+        ? 'Answered correctly'
+        : 'Answered incorrectly'
+      : `${right} of ${total} attempts correct`,
+  predictions: (right: number, total: number) =>
+    total === 0
+      ? 'You have not made any predictions in lessons yet.'
+      : `Lesson predictions: ${right} of ${total} correct.`,
+  answered: (right: number, total: number) =>
+    total === 0 ? 'You have not answered any quiz questions yet.' : `Quiz questions: ${right} of ${total} correct.`,
   kept: 'Your results are stored only on this device.',
   export: 'Export as CSV',
   fileName: 'raftarium-results.csv',

@@ -16,8 +16,8 @@ import {
 import { scenarioStripText } from './text.ts';
 
 /**
- * Above the stage: what runs, and what there is to see now. What there is to choose from at a question stands below and
- * covers nothing of what is asked about.
+ * The strip above the cluster view that shows the scenario's title and the current step's note. A question's options go
+ * below the strip, so that they don't cover the cluster.
  */
 export function ScenarioStrip() {
   const story = useScenarioStory();
@@ -45,18 +45,18 @@ export function ScenarioStrip() {
   );
 }
 
-/** The same on a phone, in the sheet below the timeline. */
+/** The phone version of `ScenarioStrip`, shown below the timeline. */
 export function ScenarioSheet() {
   const story = useScenarioStory();
   const answers = useAnswerToggle(story);
-  const tells = story.steps.length > 0;
+  const hasSteps = story.steps.length > 0;
   return (
     <section className={styles.sheet} aria-label={scenarioStripText.region} onKeyDown={answers.onKeyDown}>
       <div className={styles.head}>
         <Title />
-        {tells && <StoryButtons {...story} />}
+        {hasSteps && <StoryButtons {...story} />}
       </div>
-      {tells && <StoryText {...story} />}
+      {hasSteps && <StoryText {...story} />}
       <Answers {...answers} />
       <AnswerButton {...answers} />
       <DisabledRuleChip />
@@ -66,10 +66,10 @@ export function ScenarioSheet() {
   );
 }
 
-/** What runs here: "Figure 8", "Scenario 8 · 5 servers". */
+/** The scenario's title, above a line such as "Scenario 8 · 5 servers". */
 function Title() {
   const { scenario, size } = useStoreFields('scenario', 'size');
-  const number = useNumber(scenario?.name ?? '');
+  const number = useScenarioNumber(scenario?.name ?? '');
   return (
     <div className={styles.title}>
       <b>
@@ -80,8 +80,8 @@ function Title() {
   );
 }
 
-/** Of a scenario in the library; 0 for one that is not in it, and until that is known. */
-function useNumber(name: string): number {
+/** Returns a scenario's number in the library, or 0 if the scenario isn't listed or the library hasn't loaded. */
+function useScenarioNumber(name: string): number {
   const [cards, setCards] = useState<ScenarioLibrary['cards']>([]);
   useEffect(() => {
     if (name !== '')
@@ -93,7 +93,10 @@ function useNumber(name: string): number {
   return cards.find((card) => card.name === name)?.number ?? 0;
 }
 
-/** What there is to see at this step, and what is asked; on a branch of the reader's own, the way back. */
+/**
+ * Shows the step's note and question. If the user has branched off, it shows a button that returns to the scenario
+ * instead.
+ */
 function StoryText({ step, steps, left, replayed }: ScenarioStoryPosition) {
   if (left)
     return (
@@ -116,7 +119,7 @@ function StoryText({ step, steps, left, replayed }: ScenarioStoryPosition) {
   );
 }
 
-/** "3 of 9", one back, one on. */
+/** The step counter, and the buttons for the previous and next steps. */
 function StoryButtons({ steps, at }: ScenarioStoryPosition) {
   const before = steps[at - 1];
   const after = steps[at + 1];
@@ -140,40 +143,43 @@ function StoryButtons({ steps, at }: ScenarioStoryPosition) {
   );
 }
 
-/** Says a step's note when the reader has stepped or jumped to it; while time goes on the narration has the word. */
+/**
+ * Announces a step's note when the user steps or jumps to it. During playback, the event narration is announced
+ * instead.
+ */
 function Announcement({ step, left }: ScenarioStoryPosition) {
   const { playing } = useStoreFields('playing');
-  const said = playing || left || !step ? '' : [step.note, step.question?.text].filter(Boolean).join(' ');
+  const announcement = playing || left || !step ? '' : [step.note, step.question?.text].filter(Boolean).join(' ');
   return (
     <p role="status" className="visually-hidden">
-      {said}
+      {announcement}
     </p>
   );
 }
 
-type Answering = ReturnType<typeof useAnswerToggle>;
+type AnswerToggle = ReturnType<typeof useAnswerToggle>;
 
-/** Whether the question that stands is answered on the page; the next question is not. */
+/** Tracks whether the current question's answer is shown. The next question starts with its answer hidden. */
 function useAnswerToggle({ step, left }: ScenarioStoryPosition) {
   const id = useId();
-  const [answered, setAnswered] = useState<number | null>(null);
+  const [revealedStep, setRevealedStep] = useState<number | null>(null);
   const question = left ? null : (step?.question ?? null);
-  const shown = question !== null && step?.index === answered;
+  const shown = question !== null && step?.index === revealedStep;
   return {
     id,
     question,
     shown,
-    onToggle: () => setAnswered(shown || !step ? null : step.index),
-    /** Escape hides the answer first. */
+    onToggle: () => setRevealedStep(shown || !step ? null : step.index),
+    /** Escape hides the answer, and takes priority over the global shortcut. */
     onKeyDown: (event: KeyboardEvent) => {
       if (event.key !== 'Escape' || !shown) return;
       event.stopPropagation();
-      setAnswered(null);
+      setRevealedStep(null);
     },
   };
 }
 
-function AnswerButton({ id, question, shown, onToggle }: Answering) {
+function AnswerButton({ id, question, shown, onToggle }: AnswerToggle) {
   if (!question) return null;
   return (
     <Button className={styles.answering} aria-expanded={shown} aria-controls={id} onClick={onToggle}>
@@ -182,8 +188,8 @@ function AnswerButton({ id, question, shown, onToggle }: Answering) {
   );
 }
 
-/** What there is to choose from, for a count of hands; which of it is right, and why, once that is asked for. */
-function Answers({ id, question, shown }: Answering) {
+/** Lists the question's options for a show of hands. Once the answer is shown, it marks and explains each option. */
+function Answers({ id, question, shown }: AnswerToggle) {
   if (!question) return null;
   return (
     <ol

@@ -1,4 +1,3 @@
-/** Text for the strip that narrates the open scenario. */
 import { pluralize } from '../../../narration/index.ts';
 import { questionText } from '../../components/question/text.ts';
 
@@ -6,10 +5,10 @@ export const scenarioStripText = {
   region: 'Scenario',
   facts: (number: number, servers: number) =>
     [number > 0 ? `Scenario ${number}` : '', pluralize(servers, 'server', 'servers')].filter(Boolean).join(' · '),
-  /** "3 of 9": the position among the steps that have a note or a question. */
-  count: (at: number, of: number) => `${Math.max(0, at)} of ${of}`,
-  countName: (at: number, of: number) => (at === 0 ? `Before step 1 of ${of}` : `Step ${at} of ${of}`),
-  notYet: (of: number) => `This scenario has ${pluralize(of, 'step', 'steps')}.`,
+  /** The position among the steps that have a note or a question, such as "3 of 9". */
+  count: (at: number, total: number) => `${Math.max(0, at)} of ${total}`,
+  countName: (at: number, total: number) => (at === 0 ? `Before step 1 of ${total}` : `Step ${at} of ${total}`),
+  notYet: (total: number) => `This scenario has ${pluralize(total, 'step', 'steps')}.`,
   /** Precedes a note when the run is replayed with different rules than the note was written for. */
   replayed: 'You are replaying this scenario with different rules. Original note:',
   left: 'You have branched off from the scenario.',

@@ -17,11 +17,11 @@ const fetchContent = async () => {
   return { syllabus, library };
 };
 
-/** In pixels: a result with the line between groups, and all around them. On a phone sentences take more lines. */
+/** The height of one result, and of the rest of the dialog, in pixels. On a phone, results wrap onto more lines. */
 const SIZES = { wide: { row: 52, around: 270 }, narrow: { row: 84, around: 420 } };
-const FEWEST = 5;
+const MIN_ROWS = 5;
 
-/** Lessons, scenarios, questions, rules and actions by any word of the textbook. */
+/** Searches the lessons, scenarios, quiz questions, rules and actions, using the glossary for synonyms. */
 export function SearchDialog({
   acts,
   onClose,
@@ -29,11 +29,11 @@ export function SearchDialog({
   readonly acts: readonly SearchableAction[];
   readonly onClose: () => void;
 }) {
-  const [content, again] = useLoaded(fetchContent);
+  const [content, retry] = useLoaded(fetchContent);
   const [text, setText] = useState('');
-  /** Of this kind everything is shown, and nothing else. */
-  const [only, setOnly] = useState<SearchEntryKind | null>(null);
-  const [at, setAt] = useState(-1);
+  /** If set, the dialog shows all results of this kind and no others. */
+  const [expandedKind, setExpandedKind] = useState<SearchEntryKind | null>(null);
+  const [activeIndex, setActiveIndex] = useState(-1);
   const field = useRef<HTMLInputElement>(null);
   const list = useId();
 
@@ -44,11 +44,11 @@ export function SearchDialog({
   const typed = text.trim();
   const results = useMemo(() => (find && typed !== '' ? find(typed) : null), [find, typed]);
   const { row, around } = SIZES[useNarrow() ? 'narrow' : 'wide'];
-  const room = Math.max(FEWEST, Math.floor((window.innerHeight - around) / row));
-  const groups = results ? optionsForResults(results, room, only) : topicOptions(GLOSSARY);
+  const maxRows = Math.max(MIN_ROWS, Math.floor((window.innerHeight - around) / row));
+  const groups = results ? optionsForResults(results, maxRows, expandedKind) : topicOptions(GLOSSARY);
   const choices = groups.flatMap((group) => group.choices);
   const idOf = (choice: SearchOption) => `${list}-${choices.indexOf(choice)}`;
-  const active = choices[at];
+  const active = choices[activeIndex];
 
   useEffect(() => field.current?.focus(), []);
   const activeId = active && idOf(active);
@@ -58,8 +58,8 @@ export function SearchDialog({
 
   const search = (next: string) => {
     setText(next);
-    setOnly(null);
-    setAt(next.trim() === '' ? -1 : 0);
+    setExpandedKind(null);
+    setActiveIndex(next.trim() === '' ? -1 : 0);
   };
   const choose = (choice: SearchOption) => {
     if (choice.kind === 'word') search(choice.word);
@@ -71,19 +71,19 @@ export function SearchDialog({
       }
       choice.hit.entry.open();
     } else {
-      setOnly(choice.only);
-      setAt(0);
+      setExpandedKind(choice.only);
+      setActiveIndex(0);
     }
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return;
     const last = choices.length - 1;
-    if (event.key === 'ArrowDown') setAt(at >= last ? 0 : at + 1);
-    else if (event.key === 'ArrowUp') setAt(at <= 0 ? last : at - 1);
+    if (event.key === 'ArrowDown') setActiveIndex(activeIndex >= last ? 0 : activeIndex + 1);
+    else if (event.key === 'ArrowUp') setActiveIndex(activeIndex <= 0 ? last : activeIndex - 1);
     else if (event.key === 'Enter' && active) choose(active);
-    else if (event.key === 'Escape' && only) {
-      setOnly(null);
-      setAt(0);
+    else if (event.key === 'Escape' && expandedKind) {
+      setExpandedKind(null);
+      setActiveIndex(0);
     } else return;
     event.preventDefault();
   };
@@ -119,7 +119,7 @@ export function SearchDialog({
         <PageLoadStatus
           text={content === null ? searchText.failed : searchText.loading}
           failed={content === null}
-          onAgain={again}
+          onAgain={retry}
         />
       )}
     </Dialog>

@@ -7,12 +7,12 @@ import { type SearchHit, type SearchResults, rowsPerGroup } from './results.ts';
 import { searchText } from './text.ts';
 import styles from './SearchDialog.module.css';
 
-/** What the arrows go through and Enter takes. */
+/** An item in the list, which the arrow keys select and Enter activates. */
 export type SearchOption =
   | { readonly kind: 'hit'; readonly hit: SearchHit }
-  /** To be looked for instead. */
+  /** A suggested search term. */
   | { readonly kind: 'word'; readonly word: string }
-  /** Everything of this kind; null: of all kinds again. */
+  /** Shows all results of the kind `only`, or returns to all kinds if that is null. */
   | { readonly kind: 'more'; readonly only: SearchEntryKind | null; readonly label: string };
 
 export interface SearchOptionGroup {
@@ -20,24 +20,24 @@ export interface SearchOptionGroup {
   readonly choices: readonly SearchOption[];
 }
 
-const word = (one: string): SearchOption => ({ kind: 'word', word: one });
+const word = (term: string): SearchOption => ({ kind: 'word', word: term });
 
-/** Before anything is typed. */
+/** The glossary topics, which are shown before the user types anything. */
 export const topicOptions = (concepts: readonly GlossarySection[]): readonly SearchOptionGroup[] =>
   concepts.map(({ title, entries }) => ({ title, choices: entries.map(({ name }) => word(name)) }));
 
-/** @param room for so many results; `only`: all of this kind, however many */
+/** Builds the list from at most `maxRows` results. If `only` is set, it lists all results of that kind instead. */
 export function optionsForResults(
   { groups, topic, near }: SearchResults,
-  room: number,
+  maxRows: number,
   only: SearchEntryKind | null,
 ): readonly SearchOptionGroup[] {
   if (groups.length === 0 && !topic)
     return [{ title: searchText.near, choices: (near.length > 0 ? near : searchText.examples).map(word) }];
-  const shares = rowsPerGroup(groups, room);
+  const rowCounts = rowsPerGroup(groups, maxRows);
   return groups.flatMap(({ kind, hits }, i) => {
     if (only !== null && only !== kind) return [];
-    const shown = only ? hits : hits.slice(0, shares[i]);
+    const shown = only ? hits : hits.slice(0, rowCounts[i]);
     const label = only ? searchText.everything : searchText.all(hits.length);
     const more: SearchOption = { kind: 'more', only: only ? null : kind, label };
     const choices = shown.map((hit): SearchOption => ({ kind: 'hit', hit }));
@@ -56,12 +56,15 @@ interface Props {
   readonly onChoose: (choice: SearchOption) => void;
 }
 
-/** The focus stays in the field, which names the active one. */
-export function SearchOptions({ id, groups, ...choosing }: Props) {
+/**
+ * The list of results. The focus stays in the search field, which refers to the active option with
+ * `aria-activedescendant`.
+ */
+export function SearchOptions({ id, groups, ...groupProps }: Props) {
   return (
     <div id={id} role="listbox" aria-label={searchText.results} className={styles.list}>
       {groups.map((group) => (
-        <Group key={group.title} group={group} {...choosing} />
+        <Group key={group.title} group={group} {...groupProps} />
       ))}
     </div>
   );
@@ -86,7 +89,7 @@ function Group({
       onClick={() => onChoose(choice)}
     >
       {choice.kind === 'hit' ? (
-        <Found hit={choice.hit} terms={terms} />
+        <Hit hit={choice.hit} terms={terms} />
       ) : choice.kind === 'word' ? (
         choice.word
       ) : (
@@ -108,8 +111,8 @@ function Group({
   );
 }
 
-/** Its title, and the line that says why it is here. */
-function Found({ hit: { entry, why, topic }, terms }: { readonly hit: SearchHit; readonly terms: readonly string[] }) {
+/** A result's title, and the line that shows why it matched. */
+function Hit({ hit: { entry, why, topic }, terms }: { readonly hit: SearchHit; readonly terms: readonly string[] }) {
   return (
     <>
       <span className={styles.head}>

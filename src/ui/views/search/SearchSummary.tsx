@@ -3,7 +3,10 @@ import type { SearchResults } from './results.ts';
 import { searchText } from './text.ts';
 import styles from './SearchDialog.module.css';
 
-/** What can be said before anything is opened: what the word means, where to read on, and how much was found. */
+/**
+ * The text above the results: any spelling correction, the glossary definition with its citation, and the number of
+ * results.
+ */
 export function SearchSummary({ typed, results }: { readonly typed: string; readonly results: SearchResults | null }) {
   if (results === null) return <div role="status" />;
   const { topic, instead, isPartly, groups } = results;

@@ -1,4 +1,4 @@
-/** All that can be found, each with the texts it is found by and with what opens it. */
+/** Builds the search index. Each entry has the texts to match, and a function that opens it. */
 import type { Lesson } from '../../../content/lessons/types.ts';
 import type { QuizItem } from '../../../content/quiz/types.ts';
 import { rulesByBox } from '../../../narration/index.ts';
@@ -10,24 +10,26 @@ export type SearchEntryKind = 'lesson' | 'scenario' | 'question' | 'rule' | 'act
 
 export interface SearchEntry {
   readonly kind: SearchEntryKind;
-  /** As topics name it: "lesson/figure-8/counts". */
+  /** The id that glossary entries link to, such as "lesson/figure-8/counts". */
   readonly id: string;
   readonly title: string;
-  /** Beside the title: which step, which key. */
+  /** Secondary text next to the title, such as a step number or a shortcut key. */
   readonly aside: string;
-  /** Sentences that it is found by; the first says what it is. */
+  /** The sentences to search. The first one describes the entry. */
   readonly texts: readonly string[];
-  /** One of these is enough at first sight. */
+  /**
+   * The id of the lesson or quiz item that the entry belongs to. One result for each id is listed before any repeats.
+   */
   readonly of: string;
   readonly open: () => void;
 }
 
-/** Something that can be done; whoever puts the page together knows what there is. */
+/** An action that the search can run. The `app` layer supplies the list. */
 export interface SearchableAction {
   readonly id: string;
   readonly title: string;
   readonly help: string;
-  /** As it stands on a keyboard; '' where there is none. */
+  /** The shortcut key as displayed, or '' if there is none. */
   readonly key: string;
   readonly run: () => void;
 }
@@ -36,14 +38,16 @@ interface Content {
   readonly syllabus: Syllabus;
   readonly library: ScenarioLibrary;
   readonly acts: readonly SearchableAction[];
-  /** What comes after the step where its reader stands is not told before. */
+  /** The open lesson. Its steps after the current one are not indexed, to avoid spoilers. */
   readonly lesson: OpenLesson | null;
 }
 
 export const buildSearchEntries = ({ syllabus, library, acts, lesson }: Content): readonly SearchEntry[] => [
-  ...syllabus.lessons.flatMap((one) => ofLesson(one, lesson?.lesson.id === one.id ? lesson.position.step : Infinity)),
-  ...library.cards.map(ofScenario),
-  ...syllabus.quiz.flatMap(ofQuestion),
+  ...syllabus.lessons.flatMap((candidate) =>
+    lessonEntries(candidate, lesson?.lesson.id === candidate.id ? lesson.position.step : Infinity),
+  ),
+  ...library.cards.map(scenarioEntry),
+  ...syllabus.quiz.flatMap(questionEntries),
   ...rulesByBox().flatMap(({ box, rules }) =>
     rules.map(({ id, line, section }): SearchEntry => {
       const open = () => {
@@ -71,12 +75,12 @@ export const buildSearchEntries = ({ syllabus, library, acts, lesson }: Content)
 ];
 
 /*
- * What many wrongly think of it is left out, in lessons, scenarios and questions: a line of a list that says it would be
- * read as true.
+ * Misconceptions are not indexed for lessons, scenarios or questions, because a reader would take one as true in a list
+ * of results.
  */
 
-/** The lesson, and each of its steps up to this one. */
-function ofLesson({ id, title, goal, minutes, sections, steps }: Lesson, upTo: number): readonly SearchEntry[] {
+/** Returns entries for the lesson and for its steps up to index `upTo`. */
+function lessonEntries({ id, title, goal, minutes, sections, steps }: Lesson, upTo: number): readonly SearchEntry[] {
   const lesson: SearchEntry = {
     kind: 'lesson',
     id: `lesson/${id}`,
@@ -86,7 +90,7 @@ function ofLesson({ id, title, goal, minutes, sections, steps }: Lesson, upTo: n
     of: id,
     open: () => void actions.openLesson(id),
   };
-  const ofSteps = steps.slice(0, upTo + 1).map((step, i): SearchEntry => ({
+  const stepEntries = steps.slice(0, upTo + 1).map((step, i): SearchEntry => ({
     kind: 'lesson',
     id: `lesson/${id}/${step.id}`,
     title,
@@ -95,10 +99,10 @@ function ofLesson({ id, title, goal, minutes, sections, steps }: Lesson, upTo: n
     of: id,
     open: () => void actions.openLesson(id, step.id),
   }));
-  return [lesson, ...ofSteps];
+  return [lesson, ...stepEntries];
 }
 
-const ofScenario = ({ name, title, goal, minutes, correction, sections, rules }: LibraryCard): SearchEntry => ({
+const scenarioEntry = ({ name, title, goal, minutes, correction, sections, rules }: LibraryCard): SearchEntry => ({
   kind: 'scenario',
   id: `scenario/${name}`,
   title,
@@ -108,8 +112,8 @@ const ofScenario = ({ name, title, goal, minutes, correction, sections, rules }:
   open: () => void actions.openScenario(name, { playing: true }),
 });
 
-/** Every guise in which it is asked. */
-const ofQuestion = ({ id, variants }: QuizItem): readonly SearchEntry[] =>
+/** Returns an entry for each variant of a quiz question. */
+const questionEntries = ({ id, variants }: QuizItem): readonly SearchEntry[] =>
   variants.map(({ text }, form) => ({
     kind: 'question',
     id: form === 0 ? `question/${id}` : `question/${id}/${form + 1}`,

@@ -1,17 +1,21 @@
-/** What an exam asks of logs: who can win with them, and which entries are safe. One page answers that for any logs. */
+/**
+ * Recognizes exam questions about logs, such as which server can win or which entries are safe. The log editor answers
+ * those.
+ */
 import { containsAllTerms } from '../../components/page/text-search.ts';
 
-/** "1 1 2" or "1, 1, 2": the terms of a log. */
+/** Matches the terms of a log, such as "1 1 2" or "1, 1, 2". */
 const LOG = /\b\d{1,2}(?:[\s,|]+\d{1,2}){2}/;
 
-/** Whoever types fewer words looks for a topic. */
-const FEWEST = 5;
-/** All words of one of these. */
-const ASKED = [
+/** A query with fewer words is treated as a topic, not as a question. */
+const MIN_WORDS = 5;
+/** A query matches if it contains all the words of one of these phrases. */
+const QUESTION_PHRASES = [
   ...['who win', 'who elected', 'who become leader', 'which become leader'],
   ...['log win', 'log elected', 'log leader', 'log committed', 'log safe', 'log lost', 'log overwritten'],
 ];
 
 export const isQuestionAboutLogs = (typed: string): boolean =>
   LOG.test(typed) ||
-  (typed.split(/\s+/).length >= FEWEST && ASKED.some((words) => containsAllTerms([typed], words.split(' '))));
+  (typed.split(/\s+/).length >= MIN_WORDS &&
+    QUESTION_PHRASES.some((words) => containsAllTerms([typed], words.split(' '))));

@@ -15,35 +15,35 @@ beforeAll(async () => {
   find = createSearch(buildSearchEntries({ syllabus, library: await loadLibrary(), acts, lesson: null }), GLOSSARY);
 });
 
-/** As they stand in the dialog, of whatever kind. */
+/** Returns the ids of the results in the order in which the dialog lists them. */
 const shownFor = (typed: string): readonly string[] =>
   optionsForResults(find(typed), 12, null).flatMap(({ choices }) =>
     choices.flatMap((choice) => (choice.kind === 'hit' ? choice.hit.entry.id : [])),
   );
 
-describe('a question of an exam', () => {
+describe('an exam question', () => {
   test.each([
     'Three servers have the logs 1 1 2, 1 1 1 and 1 1 2 3. Who can win the next election?',
     'S1: 1,1,4 S2: 1,1,2 S3: 1,1',
     'who can win the next election',
     'Which of these servers could become leader?',
     'Which entries of these logs are guaranteed to be committed?',
-  ])('about logs leads to Set the logs: %s', (typed) => expect(shownFor(typed).slice(0, 3)).toContain('act/setLogs'));
+  ])('about logs finds the log editor: %s', (typed) => expect(shownFor(typed).slice(0, 3)).toContain('act/setLogs'));
 
   test.each([
     ['How many servers can fail in a cluster of seven?', 'lesson/sizes'],
     ['Explain why a leader may not commit entries from previous terms by counting replicas.', 'lesson/figure-8-rule'],
-  ])('leads to what has the most of its words: %s', (typed, id) => {
+  ])('finds the entries that match most of its keywords: %s', (typed, id) => {
     expect(find(typed).isPartly).toBe(true);
     expect(shownFor(typed)).toContain(id);
     expect(shownFor(typed)).not.toContain('act/setLogs');
   });
 });
 
-test('marks around a word make no difference', () =>
+test('ignores quotes and punctuation around words', () =>
   expect(shownFor('“Buying a sixth”?')).toEqual(shownFor('buying a sixth')));
 
-test('common words lead nowhere', () => {
+test('does not match on stop words', () => {
   expect(find('pizza with the cheese')).toMatchObject({ groups: [], near: [], isPartly: false });
   expect(find('pizza and snapshots').topic?.name).toBe('Snapshot');
 });

@@ -1,37 +1,37 @@
-/** What somebody meant to type: words that stand nowhere are read as the nearest that does. */
+/** Spelling correction: replaces an unknown word with the closest word in the index. */
 import { containsAllTerms } from '../../components/page/text-search.ts';
 import { editDistance } from '../../../formats/scenario/values/suggestions.ts';
 
-/** So many are offered where nothing was found. */
-const OFFERED = 3;
+/** The maximum number of suggestions when there are no results. */
+const MAX_SUGGESTIONS = 3;
 
 export interface Speller {
-  /** The word itself where it is known, or where none is near. */
+  /** Returns the closest known word, or the term itself if it is known or nothing is close. */
   corrected(term: string): string;
-  /** Names that are nearest to what was typed; none where all are far. */
+  /** Returns the names closest to the query, or an empty list if none is close. */
   near(typed: string): readonly string[];
 }
 
-/** @param names what may be offered; of two words as near, one of these is meant */
+/** `names` are the terms that may be suggested. `texts` supply the known words, and earlier texts win ties. */
 export function createSpeller(names: readonly string[], texts: readonly string[]): Speller {
-  const said = [...new Set(texts)].join('\n');
-  const known = [...new Set(said.toLowerCase().match(/\p{L}{3,}/gu))];
+  const corpus = [...new Set(texts)].join('\n');
+  const known = [...new Set(corpus.toLowerCase().match(/\p{L}{3,}/gu))];
   const distance = (a: string, b: string) => editDistance(a.toLowerCase(), b.toLowerCase());
-  const nearestOf = (words: readonly string[], typed: string, most: number) =>
+  const nearestOf = (words: readonly string[], typed: string, maxDistance: number) =>
     words
-      .filter((word) => Math.abs(word.length - typed.length) <= most)
+      .filter((word) => Math.abs(word.length - typed.length) <= maxDistance)
       .map((word) => ({ word, far: distance(typed, word) }))
-      .filter(({ far }) => far <= most)
+      .filter(({ far }) => far <= maxDistance)
       .sort((a, b) => a.far - b.far)
       .map(({ word }) => word);
   return {
     corrected(term) {
-      if (!/^\p{L}{4,40}$/u.test(term) || containsAllTerms([said], [term])) return term;
+      if (!/^\p{L}{4,40}$/u.test(term) || containsAllTerms([corpus], [term])) return term;
       return nearestOf(known, term, term.length < 8 ? 1 : 2)[0] ?? term;
     },
     near(typed) {
       const near = nearestOf(names, typed.slice(0, 40), Math.max(1, Math.floor(typed.length / 3)));
-      return [...new Set(near)].slice(0, OFFERED);
+      return [...new Set(near)].slice(0, MAX_SUGGESTIONS);
     },
   };
 }

@@ -1,4 +1,3 @@
-/** Text for the search dialog. */
 import { formatList, pluralize } from '../../../narration/index.ts';
 
 export const searchText = {
@@ -14,11 +13,12 @@ export const searchText = {
     setLogs: 'Enter the logs from an exam question and see which servers can win the next election.',
   } as Readonly<Record<string, string>>,
   minutes: (n: number) => `${n} min`,
-  step: (n: number, of: number) => `Step ${n} of ${of}`,
+  step: (n: number, total: number) => `Step ${n} of ${total}`,
   all: (n: number) => `Show all ${n}`,
   everything: 'Back to all results',
   found: (n: number) => pluralize(n, 'result', 'results'),
-  instead: (typed: string, instead: string) => `No results for “${typed}”. Showing results for “${instead}” instead.`,
+  instead: (typed: string, corrected: string) =>
+    `No results for “${typed}”. Showing results for “${corrected}” instead.`,
   partly: 'No result contains all of your search terms. Showing the closest matches.',
   nothing: (typed: string) => `No results for “${typed}”.`,
   near: 'Suggestions',
@@ -28,10 +28,10 @@ export const searchText = {
   readIn: (section: string) => {
     const [paper = '', dissertation] = section.split(/(?:^|, )diss\. /);
     const part = dissertation?.replace(/^§(\d+)$/, 'chapter $1');
-    const places = [
+    const sources = [
       paper && `${formatList(paper.split(', '), 'and')} of the Raft paper`,
       part && `${part} of Ongaro’s dissertation`,
     ];
-    return `See ${places.filter(Boolean).join(', or ')}.`;
+    return `See ${sources.filter(Boolean).join(', or ')}.`;
   },
 } as const;

@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { embedUrl, embedCode, markdownLink } from './EmbedSection.tsx';
 
-test('an embed is the same address, asked for as an embed', () => {
+test('the embed URL adds the embed parameter and keeps the rest of the link', () => {
   expect(embedUrl('https://example.org/raft/#1abc')).toBe('https://example.org/raft/?embed#1abc');
   expect(embedUrl('https://example.org/')).toBe('https://example.org/?embed');
   expect(embedUrl('https://example.org/?theme=dark#1abc')).toBe('https://example.org/?theme=dark&embed#1abc');
   expect(embedUrl('https://example.org/#figure-8?at=1.288.2')).toBe('https://example.org/?embed#figure-8?at=1.288.2');
 });
 
-test('the frame names itself, has a size and loads when it is scrolled to', () => {
+test('the iframe has a title and a size, and loads lazily', () => {
   const code = embedCode('https://example.org/#1abc', 'Raft: a leader is cut off');
   expect(code).toBe(
     '<iframe src="https://example.org/?embed#1abc"\n' +
@@ -17,14 +17,14 @@ test('the frame names itself, has a size and loads when it is scrolled to', () =
   );
 });
 
-test('a title with quotes and brackets stays a title', () => {
+test("escapes quotes and angle brackets in the iframe's attributes", () => {
   const code = embedCode('https://example.org/#a?b=1&c="', `"><script>alert('x')</script>\n&`);
   expect(code.match(/<\/?\w+/g)).toEqual(['<iframe', '</iframe']);
   expect(code).toContain('title="&quot;&gt;&lt;script&gt;alert(&#39;x&#39;)&lt;/script&gt; &amp;"');
   expect(code).toContain('src="https://example.org/?embed#a?b=1&amp;c=&quot;"');
 });
 
-test('a Markdown link cannot be left by its title or its target', () => {
+test('escapes the title and the URL of a Markdown link', () => {
   expect(markdownLink('https://example.org/#1abc', 'Raft: a leader is cut off')).toBe(
     '[Raft: a leader is cut off](https://example.org/#1abc)',
   );

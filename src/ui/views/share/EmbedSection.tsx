@@ -11,14 +11,14 @@ const kinds = {
 } as const;
 type Kind = keyof typeof kinds;
 
-/** For somebody else's page: what is copied last is what the box shows. */
+/** Offers the run as an iframe or a Markdown link. The text box shows the format that was copied last. */
 export function EmbedSection({ link, title }: { readonly link: string; readonly title: string }) {
   const id = useId();
   const box = useRef<HTMLTextAreaElement>(null);
   const [shown, setShown] = useState<Kind>('embed');
-  const { copied: outcome, of, copy } = useCopy(box);
+  const { copied: outcome, of: copiedText, copy } = useCopy(box);
   const text = (kind: Kind) => (link === '' ? '' : kinds[kind].text(link, title));
-  const copied = of === text(shown) ? outcome : 'no';
+  const copied = copiedText === text(shown) ? outcome : 'no';
   return (
     <div className={styles.part}>
       <label htmlFor={id}>{shareText.embed}</label>
@@ -52,20 +52,19 @@ export function EmbedSection({ link, title }: { readonly link: string; readonly 
   );
 }
 
-// What is pasted into other people's pages: nothing in it may break out of its place.
+// The functions below produce code for other people's pages, so they must escape every value.
 
-/** Room for stage, logs and transport of an embed (design §2). */
+/** The default size fits the cluster view, the logs and the playback controls. */
 const WIDTH = 720;
 const HEIGHT = 420;
 
-/** The address of the same run as a compact picture. */
+/** Returns the URL that shows the same run in the compact embed layout. */
 export function embedUrl(link: string): string {
   const at = link.indexOf('#');
   const [page, hash] = at < 0 ? [link, ''] : [link.slice(0, at), link.slice(at)];
   return `${page}${page.includes('?') ? '&' : '?'}embed${hash}`;
 }
 
-/** An `iframe` for a page of HTML. */
 export function embedCode(link: string, title: string): string {
   return [
     `<iframe src="${escapeHtml(embedUrl(link))}"`,
@@ -74,10 +73,12 @@ export function embedCode(link: string, title: string): string {
   ].join('\n');
 }
 
-/** A link for a text in Markdown. */
 export function markdownLink(link: string, title: string): string {
   const label = title.replace(/\s+/g, ' ').replace(/[\\[\]`*_<>!]/g, '\\$&');
-  const target = link.replace(/[()<>\s\\]/g, (letter) => `%${letter.charCodeAt(0).toString(16).padStart(2, '0')}`);
+  const target = link.replace(
+    /[()<>\s\\]/g,
+    (character) => `%${character.charCodeAt(0).toString(16).padStart(2, '0')}`,
+  );
   return `[${label}](${target})`;
 }
 
@@ -90,5 +91,5 @@ const ENTITIES: Readonly<Record<string, string>> = {
 };
 
 function escapeHtml(text: string): string {
-  return text.replace(/[&<>"']/g, (letter) => ENTITIES[letter]!).replace(/\s+/g, ' ');
+  return text.replace(/[&<>"']/g, (character) => ENTITIES[character]!).replace(/\s+/g, ' ');
 }

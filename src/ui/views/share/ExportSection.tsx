@@ -10,11 +10,11 @@ import { runTitle } from '../../components/sharing/run-title.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
 
-/** The run as files: pictures of what is on the screen, the run itself, and all that happened in it. */
+/** Buttons that save the run as an image, a scenario, an event table, a trace, a client history or a handout. */
 export function ExportSection() {
   const [offered] = useState(availableSubjects);
-  const [motif, setMotif] = useState<ExportSubject>(offered.at(-1) ?? 'all');
-  const { said, busy, act } = useSaving();
+  const [subject, setSubject] = useState<ExportSubject>(offered.at(-1) ?? 'all');
+  const { said: status, busy, act: startSave } = useSaving();
   const hasHistory = useStore((state) => state.clients.length > 0);
   return (
     <div className={styles.part}>
@@ -24,25 +24,25 @@ export function ExportSection() {
           label={shareText.picture}
           className={styles.motifs}
           choices={offered.map((value) => ({ value, label: shareText.exportSubjects[value] }))}
-          value={motif}
-          onChange={setMotif}
+          value={subject}
+          onChange={setSubject}
         />
       )}
       <div className={styles.files} aria-busy={busy}>
         {offered.length > 0 && (
           <>
-            <Button onClick={act(() => saveImage(motif, 'png'))}>{shareText.png}</Button>
-            <Button onClick={act(() => saveImage(motif, 'svg'))}>{shareText.svg}</Button>
+            <Button onClick={startSave(() => saveImage(subject, 'png'))}>{shareText.png}</Button>
+            <Button onClick={startSave(() => saveImage(subject, 'svg'))}>{shareText.svg}</Button>
           </>
         )}
-        <Button onClick={act(saveScenario)}>{shareText.scenario}</Button>
-        <Button onClick={act(saveTable)}>{shareText.table}</Button>
-        <Button onClick={act(saveTrace)}>{shareText.trace}</Button>
-        {hasHistory && <Button onClick={act(saveHistory)}>{shareText.history}</Button>}
-        <Button onClick={act(handout)}>{shareText.handout}</Button>
+        <Button onClick={startSave(saveScenario)}>{shareText.scenario}</Button>
+        <Button onClick={startSave(saveTable)}>{shareText.table}</Button>
+        <Button onClick={startSave(saveTrace)}>{shareText.trace}</Button>
+        {hasHistory && <Button onClick={startSave(saveHistory)}>{shareText.history}</Button>}
+        <Button onClick={startSave(handout)}>{shareText.handout}</Button>
       </div>
       <p role="status" className={styles.note}>
-        {said}
+        {status}
       </p>
       <div className={styles.line}>
         <SaveAsScenario />
@@ -51,50 +51,50 @@ export function ExportSection() {
   );
 }
 
-/** The way out where a link would not reach anybody: the run as a file. */
+/** Offers the run as a file when its link is too long to share. */
 export function DownloadFallback() {
-  const { said, act } = useSaving();
+  const { said: status, act: startSave } = useSaving();
   return (
     <div className={styles.line}>
-      <Button onClick={act(saveScenario)}>{shareText.scenario}</Button>
+      <Button onClick={startSave(saveScenario)}>{shareText.scenario}</Button>
       <p role="status" className={styles.note}>
-        {said}
+        {status}
       </p>
     </div>
   );
 }
 
-/** Saves one file after the other, and tells what came of the last. */
+/** Runs one save at a time, and reports the result of the latest one. */
 function useSaving() {
-  const [said, setSaid] = useState('');
+  const [status, setStatus] = useState('');
   const [busy, setBusy] = useState(false);
-  const act = (save: () => Promise<string>) => () => {
+  const startSave = (save: () => Promise<string>) => () => {
     if (busy) return;
     setBusy(true);
-    setSaid('');
+    setStatus('');
     save()
       .then(
-        (name) => setSaid(name && shareText.saved(name)),
-        (error: Error) => setSaid(error.message),
+        (name) => setStatus(name && shareText.saved(name)),
+        (error: Error) => setStatus(error.message),
       )
       .finally(() => setBusy(false));
   };
-  return { said, busy, act };
+  return { said: status, busy, act: startSave };
 }
 
-// Each of these answers with the name of its file, or throws a sentence that says why there is none.
+// Each save function below resolves with the file's name, or throws an error with a message for the user.
 
-function saveImage(motif: ExportSubject, kind: 'png' | 'svg'): Promise<string> {
+function saveImage(subject: ExportSubject, kind: 'png' | 'svg'): Promise<string> {
   const draw = async () => {
     const { headline, clock, scenario } = useStore.getState();
     const link = await actions.fetchLink('moment');
     const { term, text, support } = headline;
-    const address = link && !link.local ? link.link : '';
+    const url = link && !link.local ? link.link : '';
     const time = shareText.pictureTime(scenario?.title ?? '', formatClock(clock));
-    const picture = drawPicture(motif, { caption: { term, text, support, link: address, time } });
+    const picture = drawPicture(subject, { caption: { term, text, support, link: url, time } });
     return picture && [await (kind === 'svg' ? svgFile(picture) : pngFile(picture))];
   };
-  return save(kind, draw, motif);
+  return save(kind, draw, subject);
 }
 
 const saveScenario = (): Promise<string> =>
@@ -106,7 +106,7 @@ const saveTable = (): Promise<string> =>
     return table === null ? null : [table];
   });
 
-/** Piece by piece: a long run has more lines than one answer should hold. */
+/** Fetches the trace in chunks, because a long run's trace is too large for one worker reply. */
 const saveTrace = (): Promise<string> =>
   save('ndjson', async () => {
     const pieces: string[] = [];
@@ -119,7 +119,7 @@ const saveTrace = (): Promise<string> =>
     return pieces;
   });
 
-/** Up to the present, so that `raftarium history` gives the verdict that the page shows. */
+/** Saves the history up to the current time, so that `raftarium history` gives the verdict that the page shows. */
 const saveHistory = (): Promise<string> =>
   save('jsonl', async () => {
     const text = await actions.fetchHistoryFile();
@@ -136,20 +136,20 @@ const TYPES = {
 } as const;
 
 async function save(
-  ending: keyof typeof TYPES,
+  extension: keyof typeof TYPES,
   make: () => Promise<BlobPart[] | null>,
-  motif?: ExportSubject,
+  subject?: ExportSubject,
 ): Promise<string> {
-  const name = exportFileName(useStore.getState(), ending, motif);
+  const name = exportFileName(useStore.getState(), extension, subject);
   const content = await make().catch((error: unknown) => {
     throw new Error(shareText.notSaved(name, error instanceof Error ? error.message : ''));
   });
   if (!content) throw new Error(shareText.notSaved(name, shareText.nothing));
-  saveFile(new Blob(content, { type: TYPES[ending] }), name);
+  saveFile(new Blob(content, { type: TYPES[extension] }), name);
   return name;
 }
 
-/** Rarely wanted, so it is loaded then; it says nothing of its own, the browser's dialog does. */
+/** Loads the printing code on demand. Returns no file name, because the browser's print dialog gives the feedback. */
 async function handout(): Promise<string> {
   const { printHandout } = await import('../print/print-job.tsx');
   await printHandout();

@@ -10,7 +10,7 @@ import { linkTargetsIn } from './link-targets.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
 
-/** Where it opens, which changes the link; and the link. */
+/** The choice of where the link opens, and the link itself with a button to copy it. */
 export function LinkSection(props: {
   readonly opensAt: LinkStart;
   readonly onOpensAt: (opensAt: LinkStart) => void;
@@ -21,10 +21,10 @@ export function LinkSection(props: {
   const { link, waits } = linked;
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
-  const { copied: outcome, of, copy } = useCopy(field);
+  const { copied: outcome, of: copiedText, copy } = useCopy(field);
   const text = link?.link ?? '';
-  // Another link is not the one that was copied.
-  const copied = of === text ? outcome : 'no';
+  // Show "Copied" only as long as the link hasn't changed.
+  const copied = copiedText === text ? outcome : 'no';
   return (
     <>
       <div className={styles.part}>
@@ -47,8 +47,8 @@ export function LinkSection(props: {
           <Button look="primary" ref={markInitialFocus} unavailable={text === ''} onClick={() => void copy(text)}>
             {copied === 'yes' ? shareText.copied : shareText.copyLink}
           </Button>
-          {canSend() && (
-            <Button unavailable={text === ''} onClick={() => void send(text, title)}>
+          {canShare() && (
+            <Button unavailable={text === ''} onClick={() => void share(text, title)}>
               {shareText.send}
             </Button>
           )}
@@ -63,25 +63,28 @@ export function LinkSection(props: {
   );
 }
 
-/** What a link can open. */
+/** Selects the point at which a link opens the run. */
 export function LinkTargetPicker(props: {
   readonly opensAt: LinkStart;
   readonly onOpensAt: (opensAt: LinkStart) => void;
 }) {
   const clock = formatClock(useStore((state) => state.clock));
-  const places = useStore(linkTargetsIn);
+  const targets = useStore(linkTargetsIn);
   return (
     <ToggleGroup
       label={shareText.opensAt}
       className={styles.places}
-      choices={places.map((value) => ({ value, label: shareText.places[value](clock) }))}
+      choices={targets.map((value) => ({ value, label: shareText.places[value](clock) }))}
       value={props.opensAt}
       onChange={props.onOpensAt}
     />
   );
 }
 
-/** Where others find this page: part of the link, the code and the embed, and not always where it is for its reader. */
+/**
+ * Edits the base URL of links, QR codes and embeds. Other people may reach the site at a different URL than the user
+ * does.
+ */
 export function BaseUrlSection({
   link,
   onChanged,
@@ -91,34 +94,34 @@ export function BaseUrlSection({
 }) {
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
-  /** Null while it stands as it is. */
+  /** Null unless the URL is being edited. */
   const [draft, setDraft] = useState<string | null>(null);
   const [problem, setProblem] = useState('');
-  const edits = draft !== null;
+  const isEditing = draft !== null;
   useEffect(() => {
-    if (edits) field.current?.select();
-  }, [edits]);
-  const keep = () => {
-    const wrong = actions.setShareBaseUrl((draft ?? '').trim());
-    setProblem(wrong);
-    if (wrong !== '') return field.current?.focus();
+    if (isEditing) field.current?.select();
+  }, [isEditing]);
+  const save = () => {
+    const error = actions.setShareBaseUrl((draft ?? '').trim());
+    setProblem(error);
+    if (error !== '') return field.current?.focus();
     setDraft(null);
     onChanged();
   };
   const page = link ? link.link.slice(0, link.link.indexOf('#')) : actions.getShareBaseUrl();
   const onDisk = link?.link.startsWith('file:');
-  const warning = link?.local && !edits ? (onDisk ? shareText.file : shareText.local(link.link)) : '';
+  const warning = link?.local && !isEditing ? (onDisk ? shareText.file : shareText.local(link.link)) : '';
   return (
     <form
       className={styles.part}
       onSubmit={(event) => {
         event.preventDefault();
-        if (edits) keep();
+        if (isEditing) save();
         else setDraft(actions.getShareBaseUrl() || page);
       }}
       onKeyDown={(event) => {
-        if (event.key !== 'Escape' || !edits) return;
-        // It ends the change, not the dialog around it.
+        if (event.key !== 'Escape' || !isEditing) return;
+        // Escape should cancel only the edit, not close the surrounding dialog.
         event.preventDefault();
         setDraft(null);
         setProblem('');
@@ -133,7 +136,7 @@ export function BaseUrlSection({
           inputMode="url"
           autoComplete="url"
           spellCheck={false}
-          readOnly={!edits}
+          readOnly={!isEditing}
           value={draft ?? page}
           aria-invalid={problem !== ''}
           aria-describedby={`${id}-note`}
@@ -142,7 +145,7 @@ export function BaseUrlSection({
             setProblem('');
           }}
         />
-        <Button type="submit">{edits ? shareText.save : shareText.change}</Button>
+        <Button type="submit">{isEditing ? shareText.save : shareText.change}</Button>
       </div>
       <p
         id={`${id}-note`}
@@ -150,13 +153,13 @@ export function BaseUrlSection({
         data-problem={problem !== '' || warning !== '' || undefined}
         role={problem ? 'alert' : undefined}
       >
-        {problem || warning || (edits ? shareText.baseUrlHelp : shareText.baseUrlNote)}
+        {problem || warning || (isEditing ? shareText.baseUrlHelp : shareText.baseUrlNote)}
       </p>
     </form>
   );
 }
 
-/** What became of a copy: aloud, and for the eye where a hand is needed. */
+/** Announces the result of copying. The message is visible only if the user must copy manually. */
 export function CopyFeedback({ copied }: { readonly copied: ReturnType<typeof useCopy>['copied'] }) {
   return (
     <p role="status" className={copied === 'refused' ? styles.press : 'visually-hidden'}>
@@ -165,9 +168,9 @@ export function CopyFeedback({ copied }: { readonly copied: ReturnType<typeof us
   );
 }
 
-const canSend = (): boolean => typeof navigator !== 'undefined' && 'share' in navigator;
+const canShare = (): boolean => typeof navigator !== 'undefined' && 'share' in navigator;
 
-/** The system's own way; who closes it has changed their mind, and nothing is wrong. */
-async function send(url: string, title: string): Promise<void> {
+/** Opens the system's share sheet. Canceling the sheet rejects the promise, which is not an error. */
+async function share(url: string, title: string): Promise<void> {
   await navigator.share({ title, url }).catch(() => undefined);
 }

@@ -11,14 +11,14 @@ import { useCloseOnClicker } from './use-close-on-clicker.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
 
-/** The link for those who have a phone in their hand. */
+/** The link as a QR code, with a button that shows the code full screen. */
 export function QrCodeSection({ link, opensAt }: { readonly link: string; readonly opensAt: LinkStart }) {
   const code = useMemo(() => (link === '' ? null : encodeQrCode(link)), [link]);
   const unavailable = code === null;
-  // With the picture and not after it: the button says that the key is there.
+  // A layout effect makes the shortcut work as soon as the button that advertises it is painted.
   useLayoutEffect(() => {
     if (unavailable) return;
-    // While the dialog is open the letter is its own, but in a field, where it is written.
+    // While the dialog is open, the A key shows the large code, except in a text field.
     const onKeyDown = (event: KeyboardEvent) => {
       const { target, key, ctrlKey, metaKey, altKey } = event;
       if (key.toLowerCase() !== 'a' || ctrlKey || metaKey || altKey) return;
@@ -26,7 +26,7 @@ export function QrCodeSection({ link, opensAt }: { readonly link: string; readon
       event.preventDefault();
       showLarge(opensAt);
     };
-    // On its way down: a dialog lets no key out.
+    // Listen in the capture phase, because the dialog stops key events from bubbling.
     document.addEventListener('keydown', onKeyDown, true);
     return () => document.removeEventListener('keydown', onKeyDown, true);
   }, [unavailable, opensAt]);
@@ -51,11 +51,13 @@ function showLarge(opensAt: LinkStart): void {
   actions.openDialog('qrCode');
 }
 
-/** The code for a whole room: as high as 70 % of the screen, the address below it, and what it opens. */
+/** Shows the QR code large enough to scan from across a room, with the URL and a description of what it opens. */
 export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const [opensAt, setOpensAt] = useState(() => projectedTarget(useStore.getState()));
-  const [setsAddress, setSetsAddress] = useState(false);
-  const asks = useStore((state) => linkTargetsIn(state).some((place) => place === 'step' || place === 'question'));
+  const [editsBaseUrl, setEditsBaseUrl] = useState(false);
+  const hasQuestionTarget = useStore((state) =>
+    linkTargetsIn(state).some((target) => target === 'step' || target === 'question'),
+  );
   const { link, waits, renew } = useShareLink(opensAt);
   const title = useStore((state) => state.scenario?.title ?? '');
   const clock = formatClock(useStore((state) => state.clock));
@@ -63,7 +65,7 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
   const onDisk = text.startsWith('file:');
   const code = useMemo(() => (text === '' || onDisk ? null : encodeQrCode(text)), [text, onDisk]);
   const close = useCallback(() => {
-    // Opened by its key it is of what comes first again.
+    // Reset the target, so that opening this dialog with its shortcut shows the default link.
     setProjectedTarget(null);
     onClose();
   }, [onClose]);
@@ -87,29 +89,29 @@ export function QrCodeDialog({ onClose }: { readonly onClose: () => void }) {
       </div>
       <div className={styles.opens}>
         <p>{shareText.codeOpens[opensAt](clock)}</p>
-        {asks && <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} />}
+        {hasQuestionTarget && <LinkTargetPicker opensAt={opensAt} onOpensAt={setOpensAt} />}
         <Button onClick={() => actions.openDialog('share')}>{shareText.toShare}</Button>
       </div>
       <p className={styles.readable} data-length={text.length > 60 ? 'long' : 'short'}>
         {text}
       </p>
-      {link?.local && !onDisk && !setsAddress && (
+      {link?.local && !onDisk && !editsBaseUrl && (
         <div className={styles.opens}>
           <p className={styles.note} data-problem>
             {shareText.local(text)}
           </p>
-          <Button onClick={() => setSetsAddress(true)}>{shareText.setBaseUrl}</Button>
+          <Button onClick={() => setEditsBaseUrl(true)}>{shareText.setBaseUrl}</Button>
         </div>
       )}
-      {setsAddress && <BaseUrlSection link={link} onChanged={renew} />}
+      {editsBaseUrl && <BaseUrlSection link={link} onChanged={renew} />}
       {code && code.version > QR_MAX_READABLE_VERSION && <p className={styles.note}>{shareText.dense}</p>}
     </Dialog>
   );
 }
 
 /**
- * Dark on light in every theme: many phones read no other. Each module is a whole number of pixels, as torn ones are
- * not read; what is left over of the place widens the quiet zone.
+ * Draws the code dark on light in every theme, because many phones can't scan an inverted code. For reliable scanning,
+ * each module (one square of the code) is a whole number of pixels, and leftover space widens the margin.
  */
 function QrPicture({ code }: { readonly code: QrCode }) {
   return (

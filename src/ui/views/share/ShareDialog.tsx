@@ -11,7 +11,7 @@ import { linkTargetsIn } from './link-targets.ts';
 import { shareText } from './text.ts';
 import styles from './share.module.css';
 
-/** The run for others: as a link, a code, a frame in their page, or a file (design §7, Share). */
+/** Shares the run as a link, a QR code, an embed or a file. */
 export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const [opensAt, setOpensAt] = useState<LinkStart>(() => linkTargetsIn(useStore.getState())[0]!);
   const linked = useShareLink(opensAt);
@@ -20,18 +20,18 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const size = useStore((state) => state.size);
   const text = linked.link?.link ?? '';
   const name = opensAt === 'blank' ? clusterTitle(size) : title;
-  // Nobody else's phone or page reaches a file on this disk.
-  const reaches = !actions.getShareBaseUrl().startsWith('file:');
+  // QR codes and embeds are useless for a file: URL, because other devices can't open it.
+  const isShareable = !actions.getShareBaseUrl().startsWith('file:');
   return (
     <Dialog title={shareText.title} closeLabel={shareText.close} onClose={onClose} className={styles.dialog}>
       <div className={styles.columns}>
         <div>
           <LinkSection opensAt={opensAt} onOpensAt={setOpensAt} linked={linked} title={name} />
           <BaseUrlSection link={linked.link} onChanged={linked.renew} />
-          {reaches && <EmbedSection link={text} title={name} />}
+          {isShareable && <EmbedSection link={text} title={name} />}
         </div>
         <div>
-          {reaches && <QrCodeSection link={text} opensAt={opensAt} />}
+          {isShareable && <QrCodeSection link={text} opensAt={opensAt} />}
           <ExportSection />
         </div>
       </div>
@@ -42,19 +42,19 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** The hash of the state that is shown; '' while it is not known. */
+/** Returns the hash of the current state, or '' until it is known. */
 function useDigest(): string {
   const [digest, setDigest] = useState('');
   const moment = usePausedMoment();
   useEffect(() => {
     if (moment === '') return;
-    let wanted = true;
+    let isCurrent = true;
     actions.fetchStateHash().then(
-      (hash) => wanted && setDigest(hash ?? ''),
+      (hash) => isCurrent && setDigest(hash ?? ''),
       () => undefined,
     );
     return () => {
-      wanted = false;
+      isCurrent = false;
     };
   }, [moment]);
   return digest;

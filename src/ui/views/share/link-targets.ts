@@ -1,27 +1,30 @@
-/** What a link can open, and which one the large code is of. */
+/** Decides which targets a link can open, and which target the large QR code shows. */
 import { hasShareableQuestion, type LinkStart, countUserCommands, type State } from '../../store/index.ts';
 
-const IN_LESSON: readonly LinkStart[] = ['step', 'moment'];
-const AT_QUESTION: readonly LinkStart[] = ['moment', 'question', 'start', 'blank'];
-const ELSEWHERE: readonly LinkStart[] = ['moment', 'start', 'blank'];
-/** Whoever is asked a question of one's own answers for themselves. */
-const ASKED_FIRST: readonly LinkStart[] = ['question', 'moment', 'start', 'blank'];
+const LESSON_TARGETS: readonly LinkStart[] = ['step', 'moment'];
+const QUESTION_TARGETS: readonly LinkStart[] = ['moment', 'question', 'start', 'blank'];
+const DEFAULT_TARGETS: readonly LinkStart[] = ['moment', 'start', 'blank'];
+/** For a question that the user wrote, the default link opens the question unanswered. */
+const QUESTION_FIRST_TARGETS: readonly LinkStart[] = ['question', 'moment', 'start', 'blank'];
 
-/** Of a lesson its step comes first: whoever opens that answers for themselves. */
-export function linkTargetsIn(shown: State): readonly LinkStart[] {
-  const { lesson, scenario, run } = shown;
-  if (lesson !== null && !lesson.fromScenario) return IN_LESSON;
-  if (!hasShareableQuestion(shown)) return ELSEWHERE;
-  // The link to the question would leave out what a student has done since.
+/**
+ * Returns the possible targets of a link, with the default first. In a lesson the default is the step, so that
+ * recipients can answer for themselves.
+ */
+export function linkTargetsIn(state: State): readonly LinkStart[] {
+  const { lesson, scenario, run } = state;
+  if (lesson !== null && !lesson.fromScenario) return LESSON_TARGETS;
+  if (!hasShareableQuestion(state)) return DEFAULT_TARGETS;
+  // A link to the question would omit the actions that a student has taken since.
   const hasActed = countUserCommands(scenario?.acts ?? [], run?.commands ?? []) > 0;
-  return lesson === null && (scenario?.name !== '' || hasActed) ? AT_QUESTION : ASKED_FIRST;
+  return lesson === null && (scenario?.name !== '' || hasActed) ? QUESTION_TARGETS : QUESTION_FIRST_TARGETS;
 }
 
-/** From the dialog that asks for the large code to the one that shows it. Null: what comes first. */
-let asked: LinkStart | null = null;
+/** Passes the chosen target from the share dialog to the QR code dialog. Null selects the default target. */
+let requestedTarget: LinkStart | null = null;
 
 export function setProjectedTarget(next: LinkStart | null): void {
-  asked = next;
+  requestedTarget = next;
 }
 
-export const projectedTarget = (shown: State): LinkStart => asked ?? linkTargetsIn(shown)[0]!;
+export const projectedTarget = (state: State): LinkStart => requestedTarget ?? linkTargetsIn(state)[0]!;

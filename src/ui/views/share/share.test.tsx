@@ -11,9 +11,9 @@ import { linkTargetsIn, projectedTarget } from './link-targets.ts';
 import { runTitle } from '../../components/sharing/run-title.ts';
 import { shareText } from './text.ts';
 
-const nothing = () => undefined;
+const noop = () => undefined;
 const linkOf = (length: number) => `https://example.org/#1${'aB3_'.repeat(length)}`.slice(0, length);
-const shared = (link: string, changes: Partial<ShareLink> = {}): ShareLink => ({
+const shareLink = (link: string, changes: Partial<ShareLink> = {}): ShareLink => ({
   link,
   hash: link.slice(link.indexOf('#')),
   commands: 14,
@@ -23,24 +23,30 @@ const shared = (link: string, changes: Partial<ShareLink> = {}): ShareLink => ({
   local: false,
   ...changes,
 });
-const linkPart = (link: ShareLink | null, waits = false) =>
-  renderView(<LinkSection opensAt="moment" onOpensAt={nothing} linked={{ link, waits, renew: nothing }} title="" />);
+const renderLinkSection = (link: ShareLink | null, waits = false) =>
+  renderView(<LinkSection opensAt="moment" onOpensAt={noop} linked={{ link, waits, renew: noop }} title="" />);
 
-test('what is in the link is counted', () => {
-  expect(linkPart(shared(linkOf(412)))).toHaveTextContent('5 servers, 14 actions, 412 characters).');
-  expect(linkPart(shared(linkOf(412), { commands: 1, branches: 2 }))).toHaveTextContent('1 action, 2 other branches');
-  expect(linkPart(shared('https://example.org/#figure-8?at=1.288'))).toHaveTextContent('a built-in scenario');
-  expect(linkPart(shared('https://example.org/#cluster?seed=1'))).toHaveTextContent('The link opens a new cluster');
+test('describes what the link contains', () => {
+  expect(renderLinkSection(shareLink(linkOf(412)))).toHaveTextContent('5 servers, 14 actions, 412 characters).');
+  expect(renderLinkSection(shareLink(linkOf(412), { commands: 1, branches: 2 }))).toHaveTextContent(
+    '1 action, 2 other branches',
+  );
+  expect(renderLinkSection(shareLink('https://example.org/#figure-8?at=1.288'))).toHaveTextContent(
+    'a built-in scenario',
+  );
+  expect(renderLinkSection(shareLink('https://example.org/#cluster?seed=1'))).toHaveTextContent(
+    'The link opens a new cluster',
+  );
 });
 
-test('of a lesson its step comes first, and the bare moment second', () => {
+test('in a lesson, the link opens the step by default and can also open the current time', () => {
   const position = { phase: 'reading', step: 0 };
   const open = { fromScenario: false, position, lesson: { steps: [{ text: '' }] } } as unknown as OpenLesson;
-  const shown = (lesson: OpenLesson | null) => ({ ...scene, lesson });
-  expect(linkTargetsIn(shown(open))).toEqual(['step', 'moment']);
-  expect(linkTargetsIn(shown({ ...open, fromScenario: true }))).not.toContain('step');
-  expect(projectedTarget(shown(open))).toBe('step');
-  expect(projectedTarget(shown(null))).toBe('moment');
+  const stateWith = (lesson: OpenLesson | null) => ({ ...scene, lesson });
+  expect(linkTargetsIn(stateWith(open))).toEqual(['step', 'moment']);
+  expect(linkTargetsIn(stateWith({ ...open, fromScenario: true }))).not.toContain('step');
+  expect(projectedTarget(stateWith(open))).toBe('step');
+  expect(projectedTarget(stateWith(null))).toBe('moment');
 });
 
 test('after a student acts at a question, the default link includes those actions', async () => {
@@ -52,21 +58,21 @@ test('after a student acts at a question, the default link includes those action
   expect(linkTargetsIn(state()).slice(0, 2)).toEqual(['moment', 'question']);
 });
 
-test('where a link reaches nobody the file is offered', () => {
+test('offers the scenario file when the link is too long', () => {
   const fileButton = () => screen.queryByRole('button', { name: shareText.scenario });
-  linkPart(shared(linkOf(412)));
+  renderLinkSection(shareLink(linkOf(412)));
   expect(fileButton()).toBeNull();
-  expect(linkPart(shared(linkOf(9120), { tooLong: true }))).toHaveTextContent('9,120 characters');
+  expect(renderLinkSection(shareLink(linkOf(9120), { tooLong: true }))).toHaveTextContent('9,120 characters');
   expect(fileButton()).toBeVisible();
 });
 
-test('there is nothing to copy while there is no link', () => {
-  expect(linkPart(null, true)).toHaveTextContent(shareText.making);
-  expect(linkPart(null)).toHaveTextContent(shareText.noLink);
+test('disables copying while there is no link', () => {
+  expect(renderLinkSection(null, true)).toHaveTextContent(shareText.making);
+  expect(renderLinkSection(null)).toHaveTextContent(shareText.noLink);
   expect(screen.getByRole('button', { name: 'Copy link' })).toHaveAttribute('aria-disabled', 'true');
 });
 
-test('a code that is too dense says so, and one that is impossible says what to do', () => {
+test('warns about a dense QR code, and suggests a file if the link is too long for a code', () => {
   const part = (length: number) => renderView(<QrCodeSection link={linkOf(length)} opensAt="moment" />);
   expect(part(300)).not.toHaveTextContent(shareText.dense);
   expect(part(900)).toHaveTextContent(shareText.dense);
@@ -74,13 +80,13 @@ test('a code that is too dense says so, and one that is impossible says what to 
   expect(part(3000).querySelector('path')).toBeNull();
 });
 
-test('a title with markup stays text in the embed code', () => {
+test('escapes markup in the title of the embed code', () => {
   const view = renderView(<EmbedSection link={linkOf(60)} title={'</textarea><img src=x>'} />);
   expect(screen.getByRole<HTMLTextAreaElement>('textbox').value).toContain('&lt;img src=x');
   expect(view.querySelector('img')).toBeNull();
 });
 
-test('a run is called after its scenario or its cluster, never after a moment of it', () => {
+test("a run's title is its scenario's title, or otherwise its cluster size", () => {
   const scenario = { name: '', title: 'Figure 8', story: [], acts: [], text: '' };
   expect(runTitle({ scenario: null, size: 5 })).toBe('Raft: 5 servers');
   expect(runTitle({ scenario, size: 5 })).toBe('Figure 8');

@@ -4,7 +4,7 @@ import type { LinkStart, ShareLink } from '../../store/index.ts';
 import type { ExportSubject } from '../../components/image-export/regions.ts';
 import { manualCopyHint } from '../../hooks/use-copy.ts';
 
-const counted = (n: number, one: string, many: string) => `${formatCount(n)} ${n === 1 ? one : many}`;
+const countText = (n: number, one: string, many: string) => `${formatCount(n)} ${n === 1 ? one : many}`;
 const hostOf = (link: string): string => new URL(link).hostname.replace(/^\[|\]$/g, '');
 
 const NO_UPLOAD = 'Nothing is uploaded, and no account is needed.';
@@ -31,26 +31,26 @@ export const shareText = {
   noLink: 'There is no run yet.',
   /** Describes what the link contains. */
   inLink: ({ link, hash, servers, commands, branches, tooLong }: ShareLink, opensAt: LinkStart) => {
-    const length = counted(link.length, 'character', 'characters');
+    const length = countText(link.length, 'character', 'characters');
     if (tooLong)
       return `This link has ${length}, which is too long for some chat apps. Send the scenario file instead.`;
     if (opensAt === 'question')
       return `Students’ answers stay on their own devices. The link (${length}) does not contain the correct answer or the rest of the run.`;
     if (opensAt === 'step') return `The link opens a lesson step (${length}). ${NO_UPLOAD}`;
     const named = !hash.startsWith('#1');
-    const what = [
-      counted(servers, 'server', 'servers'),
-      ...(named ? [] : [counted(commands, 'action', 'actions')]),
-      ...(branches > 0 ? [counted(branches, 'other branch', 'other branches')] : []),
+    const contents = [
+      countText(servers, 'server', 'servers'),
+      ...(named ? [] : [countText(commands, 'action', 'actions')]),
+      ...(branches > 0 ? [countText(branches, 'other branch', 'other branches')] : []),
       length,
     ].join(', ');
-    const whole =
+    const summary =
       opensAt === 'blank' || /^#cluster(\?|$)/.test(hash)
         ? 'The link opens a new cluster'
         : named
           ? 'The link opens a built-in scenario'
           : 'The link contains the entire run';
-    return `${whole} (${what}). ${NO_UPLOAD}`;
+    return `${summary} (${contents}). ${NO_UPLOAD}`;
   },
 
   baseUrl: 'Base URL',
@@ -100,7 +100,7 @@ export const shareText = {
   trace: 'Trace (NDJSON)',
   handout: 'Print a handout',
   saved: (name: string) => `Saved ${name}.`,
-  notSaved: (name: string, why: string) => `Could not create ${name}. ${why}`,
+  notSaved: (name: string, reason: string) => `Could not create ${name}. ${reason}`,
   nothing: 'The run is no longer available.',
   pictureTime: (title: string, clock: string) => `${title === '' ? '' : `${title} · `}${clock} s of simulated time`,
 

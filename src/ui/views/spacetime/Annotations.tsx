@@ -30,22 +30,22 @@ import { spaceTimeText } from './text.ts';
 interface AnnotationsProps extends AnnotatedLayerProps {
   readonly told: readonly PlacedStroke[];
   readonly others: readonly PlacedStroke[];
-  /** Times at the edges. */
+  /** The times at the left and right edges of the viewport. */
   readonly seenFrom: Micros;
   readonly seenTo: Micros;
 }
 
-/** More glyphs than this are a heap. */
-const MOST_GLYPHS = 40;
+/** More message glyphs than this would clutter the diagram. */
+const MAX_GLYPHS = 40;
 
-/** What is read: glyphs in the middle of messages, words beside them and beside events, the ring of the selection. */
+/** Draws the glyphs on messages, the labels of messages and events, and the ring around the selected event. */
 export const Annotations = memo(function Annotations(props: AnnotationsProps) {
   const { story, ids, layout, compact } = props;
   const size = compact ? 13 : 15;
   const { glyphs, ignored, texts, taken } = useMemo(() => arrange(props, size), [props, size]);
   const event = story?.event;
   const ring =
-    event && (ids.includes(event.server) || isClients(event)) ? diagramPointOf(props, dotOf(props, event)) : null;
+    event && (ids.includes(event.server) || isClientEvent(event)) ? diagramPointOf(props, dotOf(props, event)) : null;
   return (
     <g>
       <LifelineCommitFlags {...props} taken={taken} />
@@ -86,7 +86,10 @@ interface Text {
   readonly strong: boolean;
 }
 
-/** The story comes first, then what happened, then messages by how much they tell. */
+/**
+ * Places glyphs and labels without overlaps. The selected event's causal chain has priority, then other events, then
+ * other messages by importance.
+ */
 function arrange(props: AnnotationsProps, size: number) {
   const { told, others, story, ids, layout, base, scale, seenFrom, seenTo, at, viewAs, compact, bare, firstWrite } =
     props;
@@ -100,13 +103,13 @@ function arrange(props: AnnotationsProps, size: number) {
   };
   const clientY = clientLineY(layout, ids.length);
   const inView = ({ a, b }: PlacedStroke) => b.x > frame.left && a.x < frame.right;
-  const where = (server: number, time: Micros): Point => ({
+  const pointAt = (server: number, time: Micros): Point => ({
     x: (time - base) * scale,
     y: ids.includes(server) ? diagramRowY(ids.indexOf(server), row) : -14,
   });
   const taken: Box[] = bulletsOf(props).map((point) => boxAround(point, bullet));
-  const silent = [...told, ...others].filter((one) => one.stroke.ignored && inView(one) && one.b.x <= now);
-  const ignored = silent.map(({ b }) => b);
+  const ignoredRequests = [...told, ...others].filter((item) => item.stroke.ignored && inView(item) && item.b.x <= now);
+  const ignored = ignoredRequests.map(({ b }) => b);
   taken.push(...ignored.map((point) => boxAround(point, bullet * 0.45)));
 
   const walls: Box[] = ids.map((_, i) => ({
@@ -116,85 +119,85 @@ function arrange(props: AnnotationsProps, size: number) {
   }));
   if (firstWrite !== null) walls.push({ ...frame, top: clientY - 4, bottom: clientY + 22 });
   if (layout.clients.length > 0) walls.push({ ...frame, top: row * ids.length, bottom: layout.height });
-  // Terms at the left edge, and where the now-line says what is dotted.
+  // Reserve space for the term bullets at the left edge, the partition labels, and the note next to the playhead.
   for (let i = 0; i < ids.length; i++) taken.push(boxAround({ x: frame.left + 17, y: diagramRowY(i, row) }, bullet));
   for (const { y } of props.bands)
     taken.push({ left: frame.left, right: frame.left + 190, top: y - 24, bottom: y - 4 });
 
   if (!compact) taken.push({ left: now + 10, right: now + 210, top: -6, bottom: 36 });
 
-  const level = { rise: layout.leader / 2, slope: 0 as const };
+  const horizontal = { rise: layout.leader / 2, slope: 0 as const };
   const rows = story
     ? [...story.events.values()].sort((a, b) => Number(b === story.event) - Number(a === story.event))
     : [];
   const events = rows
-    .filter((one) => one.at >= seenFrom && one.at <= seenTo)
-    .map((one) => ({
-      key: `event ${one.id}`,
-      strong: one.id === story?.event?.id,
-      text: plainText(sentenceOf(one).headline),
-      at: isClients(one) ? diagramPointOf(props, dotOf(props, one)) : where(one.server, one.at),
-      reach: one.id === story?.event?.id ? bullet * 1.8 : bullet,
-      ...level,
+    .filter((item) => item.at >= seenFrom && item.at <= seenTo)
+    .map((item) => ({
+      key: `event ${item.id}`,
+      strong: item.id === story?.event?.id,
+      text: plainText(sentenceOf(item).headline),
+      at: isClientEvent(item) ? diagramPointOf(props, dotOf(props, item)) : pointAt(item.server, item.at),
+      reach: item.id === story?.event?.id ? bullet * 1.8 : bullet,
+      ...horizontal,
     }));
   const gaps = transferGaps(props.diagram.marks, (server) => props.diagram.lives.get(server) ?? []);
-  const named = new Set(rows.map(({ id }) => id));
-  const happened = props.diagram.marks
-    .filter((mark) => mark.at >= seenFrom && mark.at <= Math.min(seenTo, at) && !named.has(mark.event))
-    // What the client writes stands on its own row.
-    .filter((mark) => mark.kind !== 'client' && !isChoice(mark) && (viewAs === 0 || rowOf(mark) === viewAs))
+  const labeledEvents = new Set(rows.map(({ id }) => id));
+  const markLabels = props.diagram.marks
+    .filter((mark) => mark.at >= seenFrom && mark.at <= Math.min(seenTo, at) && !labeledEvents.has(mark.event))
+    // Client writes are labeled on the client's own row.
+    .filter((mark) => mark.kind !== 'client' && !isManualStep(mark) && (viewAs === 0 || rowOf(mark) === viewAs))
     .map((mark) => ({
       key: `mark ${mark.event} ${mark.kind}`,
       strong: false,
       text: markLabel(mark, gaps.get(mark.event)),
-      at: where(rowOf(mark), mark.at),
+      at: pointAt(rowOf(mark), mark.at),
       reach: bullet,
-      ...level,
+      ...horizontal,
     }));
-  if (story?.event && !isClients(story.event))
-    taken.push(boxAround(where(story.event.server, story.event.at), bullet * 1.7));
+  if (story?.event && !isClientEvent(story.event))
+    taken.push(boxAround(pointAt(story.event.server, story.event.at), bullet * 1.7));
 
   const texts: Text[] = [];
-  const say = (things: readonly (LabelRequest & { readonly key: string; readonly strong: boolean })[]) =>
-    placeDiagramLabels(things, { size, taken, walls, frame }).forEach((spot, i) => {
-      const { key, text, strong } = things[i]!;
+  const placeLabels = (requests: readonly (LabelRequest & { readonly key: string; readonly strong: boolean })[]) =>
+    placeDiagramLabels(requests, { size, taken, walls, frame }).forEach((spot, i) => {
+      const { key, text, strong } = requests[i]!;
       if (spot && text !== '') texts.push({ key, text, spot, strong });
     });
-  const nearest = (a: PlacedStroke, b: PlacedStroke) =>
+  const byPriority = (a: PlacedStroke, b: PlacedStroke) =>
     labelPriorityOf(a.stroke) - labelPriorityOf(b.stroke) || Math.abs(a.b.x - now) - Math.abs(b.b.x - now);
   const rest = others.filter(
-    (one) => one.look !== 'lost' && inView(one) && !(story && isHeartbeatTraffic(one.stroke.kind)),
+    (item) => item.look !== 'lost' && inView(item) && !(story && isHeartbeatTraffic(item.stroke.kind)),
   );
-  const few = rest.length <= MOST_GLYPHS ? rest : rest.filter(({ stroke }) => !isHeartbeatTraffic(stroke.kind));
+  const candidates = rest.length <= MAX_GLYPHS ? rest : rest.filter(({ stroke }) => !isHeartbeatTraffic(stroke.kind));
 
-  const first = placeGlyphs([...told].filter(inView).sort(nearest), now, unit, taken);
-  say(events);
-  say(labelsOf(first, unit));
+  const chainGlyphs = placeGlyphs([...told].filter(inView).sort(byPriority), now, unit, taken);
+  placeLabels(events);
+  placeLabels(labelsOf(chainGlyphs, unit));
   if (!bare) {
-    say(happened);
-    say(
-      silent.map(({ stroke, b }) => ({
+    placeLabels(markLabels);
+    placeLabels(
+      ignoredRequests.map(({ stroke, b }) => ({
         key: `ignored ${stroke.id}`,
         text: spaceTimeText.noAnswer,
         at: b,
         reach: 6,
         strong: false,
-        ...level,
+        ...horizontal,
       })),
     );
   }
-  const second = placeGlyphs([...few].sort(nearest).slice(0, MOST_GLYPHS), now, unit, taken);
-  if (!bare) say(labelsOf(second, unit));
-  return { glyphs: [...second, ...first], ignored, texts, taken };
+  const otherGlyphs = placeGlyphs([...candidates].sort(byPriority).slice(0, MAX_GLYPHS), now, unit, taken);
+  if (!bare) placeLabels(labelsOf(otherGlyphs, unit));
+  return { glyphs: [...otherGlyphs, ...chainGlyphs], ignored, texts, taken };
 }
 
-/** Routine is named once a round, whatever else as often as there is room. */
+/** Returns label requests for the glyphs. A round of heartbeats gets only one label. */
 function labelsOf(glyphs: readonly PlacedGlyph[], unit: number) {
-  const said = new Set<string>();
+  const labeledRounds = new Set<string>();
   return glyphs.flatMap(({ placed: { stroke, a, b }, at, isNow }) => {
     const round = `${stroke.kind} ${stroke.from} ${stroke.sentAt}`;
-    if (isHeartbeatTraffic(stroke.kind) && said.has(round)) return [];
-    said.add(round);
+    if (isHeartbeatTraffic(stroke.kind) && labeledRounds.has(round)) return [];
+    labeledRounds.add(round);
     const slope = b.y > a.y ? (1 as const) : (-1 as const);
     return [
       {
@@ -210,34 +213,36 @@ function labelsOf(glyphs: readonly PlacedGlyph[], unit: number) {
   });
 }
 
-/** Not about the network, which is no more at a server. */
-const isClients = ({ server, happenings }: EventRow): boolean =>
+/** Whether an event belongs to a client. Network events also have no server, so the id isn't enough. */
+const isClientEvent = ({ server, happenings }: EventRow): boolean =>
   server === CLIENT_ROW_ID && happenings.some(({ what }) => what.startsWith('client'));
 
-/** What the reader chose of what could happen next is told by what happened. */
-const isChoice = ({ name, args }: TimelineMark): boolean => 'message' in args || name === 'completeWrite';
+/** Whether a mark is a step of the manual clock. Such a step needs no label, because its effect has one. */
+const isManualStep = ({ name, args }: TimelineMark): boolean => 'message' in args || name === 'completeWrite';
 
-/** A command about a server is told at its row, one about the network above all. */
+/**
+ * Returns the row for a mark's label: its server's row, or 0 for a network command, which is labeled above all rows.
+ */
 const rowOf = ({ server, args }: TimelineMark): number => {
-  const named = args['server'];
-  return server || (typeof named === 'number' ? named : 0);
+  const labeledEvents = args['server'];
+  return server || (typeof labeledEvents === 'number' ? labeledEvents : 0);
 };
 
-/** Where bullets stand: a new term begins there, or somebody asks first. */
+/** Returns the positions of the bullets that mark a new term or a pre-vote. */
 function bulletsOf({ diagram, ids, layout, base, scale }: AnnotationsProps): readonly Point[] {
   const rowY = (server: number) => (ids.includes(server) ? diagramRowY(ids.indexOf(server), layout.row) : undefined);
-  const asks = preVoteSigns(diagram.strokes, (at) => (at - base) * scale, rowY);
+  const preVotes = preVoteSigns(diagram.strokes, (at) => (at - base) * scale, rowY);
   const terms = ids.flatMap((id, i) => {
-    const life = diagram.lives.get(id) ?? [];
-    return life.flatMap((piece, j) =>
-      j > 0 && life[j - 1]!.term !== piece.term && piece.status !== 'down'
+    const pieces = diagram.lives.get(id) ?? [];
+    return pieces.flatMap((piece, j) =>
+      j > 0 && pieces[j - 1]!.term !== piece.term && piece.status !== 'down'
         ? [{ x: (piece.at - base) * scale, y: diagramRowY(i, layout.row) }]
         : [],
     );
   });
-  return [...asks, ...terms];
+  return [...preVotes, ...terms];
 }
 
-/** The dot of an event knows at which client it happened. */
+/** Prefers the event's dot in the diagram, because only the dot records which client it belongs to. */
 const dotOf = ({ diagram }: AnnotationsProps, row: EventRow) =>
   diagram.dots.find(({ event }) => event === row.id) ?? row;

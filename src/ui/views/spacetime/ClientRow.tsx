@@ -8,23 +8,29 @@ import type { DiagramLayerProps } from './diagram.ts';
 import styles from './SpaceTime.module.css';
 import { spaceTimeText } from './text.ts';
 
-/** When a lone writer first writes on this branch; null: never, or the clients have rows of bars. */
+/**
+ * Selects the time of the first write on this branch. It is null if there is no write, or if the clients are drawn as
+ * operation bars instead.
+ */
 export const selectFirstWrite = ({ run, verdict }: State): Micros | null =>
   verdict.clients > 0 ? null : (run?.commands.find(({ name }) => name === 'write')?.at ?? null);
 
-const SIZE = 13.5;
-/** Between the words of one moment and the next. */
+const FONT_SIZE = 13.5;
+/** The minimum space between one label and the next event, in pixels. */
 const GAP = 14;
 
 interface ClientRowProps extends DiagramLayerProps {
-  /** Nothing is said. */
+  /** Whether to omit the labels. */
   readonly bare: boolean;
 }
 
-/** Where the client asked or heard something, and what it knew from then on: hollow as long as no answer says that it is done. */
+/**
+ * Draws a dot for each client event, labeled with what the client knows afterward. A dot is hollow until a response
+ * confirms the write.
+ */
 export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
   const { diagram, ids, layout, base, scale, viewAs, bare } = props;
-  const known = diagram.dots.flatMap(({ event, at, client }) =>
+  const clientEvents = diagram.dots.flatMap(({ event, at, client }) =>
     client ? [{ event, x: (at - base) * scale, client }] : [],
   );
   return (
@@ -33,12 +39,12 @@ export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
       transform={`translate(0 ${clientLineY(layout, ids.length)})`}
       data-unknown={viewAs > 0 || undefined}
     >
-      {known.map(({ event, x, client }, i) => (
+      {clientEvents.map(({ event, x, client }, i) => (
         <g key={event} transform={`translate(${x} 0)`}>
           <circle r="5" data-state={client.state} />
           {!bare && viewAs === 0 && (
-            <text x="9" y="18" fontSize={SIZE} data-judges="">
-              {firstThatFits(clientStatusLine(client), (known[i + 1]?.x ?? Infinity) - x - GAP, SIZE)}
+            <text x="9" y="18" fontSize={FONT_SIZE} data-judges="">
+              {firstThatFits(clientStatusLine(client), (clientEvents[i + 1]?.x ?? Infinity) - x - GAP, FONT_SIZE)}
             </text>
           )}
         </g>
@@ -47,7 +53,7 @@ export const ClientRow = memo(function ClientRow(props: ClientRowProps) {
   );
 });
 
-/** The client in the gutter. */
+/** The client's label to the left of its row. */
 export function ClientRowLabel({ layout }: { readonly layout: DiagramLayout }) {
   const name = useStore(selectClientName);
   const selected = useStore((state) => state.selection.kind === 'client');

@@ -20,50 +20,58 @@ import { spaceTimeText } from './text.ts';
 
 interface Props {
   readonly diagram: SpaceTimeData;
-  /** Of servers, and `CLIENT_ROW_ID` when it has a row. */
+  /** The server ids, plus `CLIENT_ROW_ID` if the client has a row. */
   readonly ids: readonly number[];
   readonly layout: DiagramLayout;
-  /** The sides of a partition cannot be hatched. */
+  /**
+   * Whether to label each row with its side of a partition, because the sides can't be separated by a hatched band.
+   */
   readonly letters: boolean;
-  /** Tells where the focus is, to be drawn. */
+  /** Reports the focused event, so that the plot can draw a focus ring. */
   readonly onRing: (ring: DiagramEvent | null) => void;
 }
 
-/** More events in a row than this are not walked one by one: the telling ones are. */
-const MOST_CELLS = 150;
-/** While time goes on nobody walks far. */
-const MOST_WHILE_PLAYING = 24;
-/** Of so many events on either side of the focus the sentence is fetched before it is needed. */
-const AHEAD = 3;
-/** A cell's row is its server, its column its event; this one is the server itself, at the head of its row. */
-const HEAD = -1;
+/** If a row has more events than this, only its key events get cells. */
+const MAX_CELLS = 150;
+/** The limit during playback is lower, because the cells change too quickly to navigate. */
+const MAX_CELLS_WHILE_PLAYING = 24;
+/** Descriptions are prefetched for this many events on each side of the focus. */
+const PREFETCH_COUNT = 3;
+/** The column of a row's header. Every other cell uses its event id as its column. */
+const HEADER_COLUMN = -1;
 
 const byEvent = bisector((dot: TimelineEvent) => dot.event);
 
 /**
- * Names and focus of the diagram: a grid with one tab stop, a row for each server with a cell for each event in view.
- * Left and right go by event, up and down to the event of the next row that is nearest in time.
+ * The keyboard and screen reader interface of the diagram: a grid with one tab stop, a row for each server, and a cell
+ * for each visible event. Left and right move by event. Up and down move to the adjacent row's event that is nearest in
+ * time.
  */
 export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters, onRing }: Props) {
   const selected = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
-  const most = useStore((state) => state.playing) ? MOST_WHILE_PLAYING : MOST_CELLS;
-  const rows = useMemo(() => cellsOf(diagram.dots, ids, most), [diagram, ids, most]);
+  const maxCells = useStore((state) => state.playing) ? MAX_CELLS_WHILE_PLAYING : MAX_CELLS;
+  const rows = useMemo(() => cellsOf(diagram.dots, ids, maxCells), [diagram, ids, maxCells]);
   const { focused, gridProps, cellProps, ...roving } = useSparseRovingGrid(
     (wanted) => nearestCell(wanted, rows, ids),
-    ({ key }, from) => press(key, from, rows, ids),
+    ({ key }, from) => handleKey(key, from, rows, ids),
   );
-  const here = roving.at;
-  const cells = rows.get(here.row) ?? [];
-  const place = byEvent.left(cells, here.column);
-  const near =
-    here.column === HEAD ? [] : range(place - AHEAD, place + AHEAD + 1).flatMap((i) => cells[i]?.event ?? []);
-  const known = useEventRows(focused ? near : []);
+  const focusedCell = roving.at;
+  const cells = rows.get(focusedCell.row) ?? [];
+  const index = byEvent.left(cells, focusedCell.column);
+  const nearbyEvents =
+    focusedCell.column === HEADER_COLUMN
+      ? []
+      : range(index - PREFETCH_COUNT, index + PREFETCH_COUNT + 1).flatMap((i) => cells[i]?.event ?? []);
+  const eventRows = useEventRows(focused ? nearbyEvents : []);
 
-  const at = cells[place]?.event === here.column ? cells[place]!.at : null;
-  useEffect(() => onRing(focused && at !== null ? { server: here.row, at } : null), [focused, at, here.row, onRing]);
+  const at = cells[index]?.event === focusedCell.column ? cells[index]!.at : null;
+  useEffect(
+    () => onRing(focused && at !== null ? { server: focusedCell.row, at } : null),
+    [focused, at, focusedCell.row, onRing],
+  );
 
   const name = (dot: TimelineEvent): string => {
-    const row = known.get(dot.event);
+    const row = eventRows.get(dot.event);
     return row
       ? spaceTimeText.told(plainText(spokenSentence(sentenceOf(row))), row.at)
       : spaceTimeText.event(dot.event, dot.server, dot.at);
@@ -87,12 +95,12 @@ export const EventGrid = memo(function EventGrid({ diagram, ids, layout, letters
             role="rowheader"
             className={lines.rowHead}
             onClick={() => actions.select(selectionOf(id))}
-            {...cellProps(id, HEAD)}
+            {...cellProps(id, HEADER_COLUMN)}
           >
             {id === CLIENT_ROW_ID ? (
               <ClientRowLabel layout={layout} />
             ) : (
-              <Head id={id} layout={layout} letters={letters} />
+              <ServerHeader id={id} layout={layout} letters={letters} />
             )}
           </span>
           {(rows.get(id) ?? []).map((dot) => (
@@ -118,23 +126,27 @@ const selectionOf = (row: number): Selection =>
 
 type Rows = ReadonlyMap<number, readonly TimelineEvent[]>;
 
-function cellsOf(dots: readonly TimelineEvent[], ids: readonly number[], most: number): Rows {
-  const few = (own: readonly TimelineEvent[]) => (own.length <= most ? own : own.filter(isKeyEvent).slice(-most));
-  return new Map(ids.map((id) => [id, few(dots.filter(({ server }) => server === id))]));
+function cellsOf(dots: readonly TimelineEvent[], ids: readonly number[], maxCells: number): Rows {
+  const limit = (events: readonly TimelineEvent[]) =>
+    events.length <= maxCells ? events : events.filter(isKeyEvent).slice(-maxCells);
+  return new Map(ids.map((id) => [id, limit(dots.filter(({ server }) => server === id))]));
 }
 
-/** What has gone from view gives the focus to the event that is nearest, or to its row's head. */
+/** Finds the cell to focus when the focused event has scrolled out of view: the nearest event, or the row's header. */
 function nearestCell({ row: server, column }: RovingCell, rows: Rows, ids: readonly number[]): RovingCell {
   const row = rows.has(server) ? server : (ids[0] ?? 1);
   const cells = rows.get(row) ?? [];
-  if (column === HEAD || cells.length === 0) return { row, column: HEAD };
+  if (column === HEADER_COLUMN || cells.length === 0) return { row, column: HEADER_COLUMN };
   return { row, column: cells[Math.min(cells.length - 1, byEvent.left(cells, column))]!.event };
 }
 
-/** Where a key leads; true when it did all there is to do, false when it is none of the grid's. */
-function press(key: string, { row, column }: RovingCell, rows: Rows, ids: readonly number[]): boolean | RovingCell {
+/**
+ * Handles a key. Returns the cell to move to, true if the key was handled without moving, or false if the grid doesn't
+ * use the key.
+ */
+function handleKey(key: string, { row, column }: RovingCell, rows: Rows, ids: readonly number[]): boolean | RovingCell {
   const cells = rows.get(row) ?? [];
-  const place = column === HEAD ? -1 : byEvent.left(cells, column);
+  const index = column === HEADER_COLUMN ? -1 : byEvent.left(cells, column);
   const to = (dot: TimelineEvent): RovingCell => {
     bringIntoView(dot.at);
     return { row: dot.server, column: dot.event };
@@ -143,28 +155,28 @@ function press(key: string, { row, column }: RovingCell, rows: Rows, ids: readon
     case 'ArrowRight':
     case 'ArrowLeft': {
       const by = key === 'ArrowRight' ? 1 : -1;
-      const next = cells[place + by];
+      const next = cells[index + by];
       if (next) return to(next);
-      if (place === 0 && by < 0 && windowRange(visibleWindow()).from <= 0) return { row, column: HEAD };
-      // What lies beyond is fetched, and the next press goes on.
-      if (place >= 0) panBy(0.5 * by * visibleWindow().span);
+      if (index === 0 && by < 0 && windowRange(visibleWindow()).from <= 0) return { row, column: HEADER_COLUMN };
+      // At the edge of the viewport, pan to load more events. The next key press moves to them.
+      if (index >= 0) panBy(0.5 * by * visibleWindow().span);
       return true;
     }
     case 'ArrowUp':
     case 'ArrowDown': {
       const server = ids[ids.indexOf(row) + (key === 'ArrowDown' ? 1 : -1)];
       if (server === undefined) return true;
-      const at = cells[place]?.at;
+      const at = cells[index]?.at;
       const nearest = at === undefined ? undefined : least(rows.get(server) ?? [], (dot) => Math.abs(dot.at - at));
-      return nearest ? to(nearest) : { row: server, column: HEAD };
+      return nearest ? to(nearest) : { row: server, column: HEADER_COLUMN };
     }
     case 'Home':
-      return { row, column: HEAD };
+      return { row, column: HEADER_COLUMN };
     case 'End':
       return cells.length === 0 || to(cells.at(-1)!);
     case ' ':
     case 'Enter':
-      if (column === HEAD) actions.select(selectionOf(row));
+      if (column === HEADER_COLUMN) actions.select(selectionOf(row));
       else {
         holdWindow();
         actions.seekEvent(column);
@@ -175,8 +187,8 @@ function press(key: string, { row, column }: RovingCell, rows: Rows, ids: readon
   }
 }
 
-/** The server of a row as it is now: its role's outline with its id inside, its side before it. */
-const Head = memo(function Head(props: { id: number; layout: DiagramLayout; letters: boolean }) {
+/** A row's header: the server's id inside the shape of its current role, preceded by its side of a partition. */
+const ServerHeader = memo(function ServerHeader(props: { id: number; layout: DiagramLayout; letters: boolean }) {
   const { id, layout, letters } = props;
   const { role, standing, status, term, letter, selected, unknown } = useRowHeader(id);
   const { token, gutter, row } = layout;

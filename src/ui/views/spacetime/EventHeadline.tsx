@@ -7,7 +7,7 @@ import { spaceTimeText } from './text.ts';
 
 const selectTerm = (server: number) => (state: State) => state.servers[server]?.currentTerm ?? state.headline.term;
 
-/** The selected event in the largest type; `otherwise` until it is known. */
+/** Shows the selected event in the headline, or `otherwise` until the event has loaded. */
 export function EventHeadline({ event, otherwise }: { readonly event: number; readonly otherwise: ReactNode }) {
   const row = useEventRow(event);
   const term = useStore(useMemo(() => selectTerm(row?.server ?? 0), [row]));

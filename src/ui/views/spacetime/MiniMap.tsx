@@ -19,39 +19,39 @@ interface Props {
   readonly ids: readonly number[];
   readonly gutter: number;
   readonly width: number;
-  /** Of the window. */
+  /** The duration that the viewport shows. */
   readonly span: Micros;
 }
 
-/** All rows together are at most so high. */
-const HEIGHT = 66;
-const MOST_ROW = 13;
-/** A frame narrower than this could not be taken hold of. */
-const LEAST_FRAME = 10;
+/** The maximum height of all rows together, in pixels. */
+const MAX_HEIGHT = 66;
+const MAX_ROW_HEIGHT = 13;
+/** A narrower frame would be too hard to drag. */
+const MIN_FRAME_WIDTH = 10;
 
-/** The whole run small, with the window as a frame to be dragged; for those who listen it is a slider through time. */
+/** A thumbnail of the whole run, with the viewport as a draggable frame. Screen readers see it as a time slider. */
 export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props) {
   const end = useStore((state) => Math.max(state.end.now, state.clock, 1));
   const clock = useStore((state) => state.clock);
   const place = spaceTimeText.place(formatClock(clock), formatClock(end));
-  // Room for what is ahead.
+  // Leave some space to the right of the run's end.
   const scale = (width * 0.86) / end;
-  const row = Math.min(MOST_ROW, HEIGHT / Math.max(1, ids.length));
-  const wide = Math.max(LEAST_FRAME, Math.min(width, span * scale));
-  const most = width - wide;
+  const row = Math.min(MAX_ROW_HEIGHT, MAX_HEIGHT / Math.max(1, ids.length));
+  const frameWidth = Math.max(MIN_FRAME_WIDTH, Math.min(width, span * scale));
+  const maxFrameX = width - frameWidth;
   const places = useCallback(
     () => ({
-      frame: tenths(Math.max(-4, Math.min(most, windowRange(visibleWindow()).from * scale))),
-      now: tenths(live.playhead * scale),
+      frame: roundToTenth(Math.max(-4, Math.min(maxFrameX, windowRange(visibleWindow()).from * scale))),
+      now: roundToTenth(live.playhead * scale),
     }),
-    [scale, most],
+    [scale, maxFrameX],
   );
   useEffect(() => useDiagramViewport.subscribe(wakeAnimationLoop), []);
-  // A drag from the frame slides the window; elsewhere the window first jumps there.
-  const onDrag = (x: number, before: number | null) => {
+  // Dragging pans the viewport. A drag that starts outside the frame first centers the viewport there.
+  const onDrag = (x: number, previousX: number | null) => {
     const { from, to } = windowRange(visibleWindow());
     const at = x / scale;
-    if (before !== null) panBy((x - before) / scale);
+    if (previousX !== null) panBy((x - previousX) / scale);
     else if (at < from || at > to) panBy(at - (from + to) / 2);
   };
   return (
@@ -67,7 +67,7 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
       </span>
       <OverviewSlider
         label={spaceTimeText.wholeRun}
-        frameWidth={wide}
+        frameWidth={frameWidth}
         {...{ clock, end, place, width, places, onDrag }}
       >
         <RunThumbnail ids={ids} width={width} row={row} top={7} until={end} scale={scale} />
@@ -76,29 +76,29 @@ export const MiniMap = memo(function MiniMap({ ids, gutter, width, span }: Props
   );
 });
 
-const tenths = (x: number) => Math.round(x * 10) / 10;
+const roundToTenth = (x: number) => Math.round(x * 10) / 10;
 
-interface SmallRunProps {
+interface RunThumbnailProps {
   readonly ids: readonly number[];
   readonly width: number;
   readonly row: number;
-  /** Pixels above the first row, and below the last. */
+  /** The padding above the first row and below the last, in pixels. */
   readonly top: number;
-  /** So far it is known. */
+  /** The end of the simulated part of the run. */
   readonly until: Micros;
   /** Pixels per microsecond. */
   readonly scale: number;
 }
 
-/** With more messages than this none is drawn: they would be a grey veil. */
-const MOST_STROKES = 400;
+/** With more messages than this, none are drawn, because they would blur together. */
+const MAX_STROKES = 400;
 
-/** All that is known of the run in rows of a few pixels: who was what, what was sent, what was cut. */
-export const RunThumbnail = memo(function SmallRun({ ids, width, row, top, until, scale }: SmallRunProps) {
-  const timeline = useWholeRunTimeline(MOST_STROKES);
+/** Draws the whole run in rows a few pixels high, with roles, messages and partitions. */
+export const RunThumbnail = memo(function SmallRun({ ids, width, row, top, until, scale }: RunThumbnailProps) {
+  const timeline = useWholeRunTimeline(MAX_STROKES);
   const diagram = useMemo(() => diagramOf(timeline ? [{ ...timeline, to: until }] : []), [timeline, until]);
-  const place = { diagram, ids, row, base: 0, scale };
-  const { bands, placed } = useStrokePlacement({ ...place, fold: false, tick: row * 0.3, next: null });
+  const placement = { diagram, ids, row, base: 0, scale };
+  const { bands, placed } = useStrokePlacement({ ...placement, fold: false, tick: row * 0.3, next: null });
   return (
     <svg width={width} height={row * ids.length + 2 * top} aria-hidden="true">
       <g transform={`translate(0 ${top})`}>
@@ -109,13 +109,21 @@ export const RunThumbnail = memo(function SmallRun({ ids, width, row, top, until
         <g className={styles.strokes}>
           <MessageStrokes strokes={placed.strokes} look="plain" ahead={false} />
         </g>
-        <Lifelines diagram={diagram} ids={ids} layout={small(row)} base={0} scale={scale} until={until} viewAs={0} />
+        <Lifelines
+          diagram={diagram}
+          ids={ids}
+          layout={thumbnailLayout(row)}
+          base={0}
+          scale={scale}
+          until={until}
+          viewAs={0}
+        />
       </g>
     </svg>
   );
 });
 
-const small = (row: number): LifelineLayout => ({
+const thumbnailLayout = (row: number): LifelineLayout => ({
   row,
   leader: row * 0.4,
   candidate: row * 0.32,

@@ -16,7 +16,7 @@ import { isInChain, highlightedChainOf } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
 
 const IDS = [1, 2, 3, 4, 5];
-const life = { at: 0, role: 'follower', term: 3, status: 'up' } as const;
+const follower = { at: 0, role: 'follower', term: 3, status: 'up' } as const;
 const stroke = (changes: Partial<TimelineMessage>): TimelineMessage => ({
   id: 5,
   from: 4,
@@ -73,11 +73,11 @@ const tile = (from: number, to: number): TimelineData => ({
   from: from * MS,
   to: to * MS,
   tracks: [
-    { server: 1, pieces: [{ ...life, role: 'leader' }] },
-    { server: 2, pieces: [life] },
-    { server: 3, pieces: [life, { ...life, at: 1283 * MS, term: 4 }] },
-    { server: 4, pieces: [life, { at: 1270 * MS, role: 'candidate', term: 4, status: 'up' }] },
-    { server: 5, pieces: [life] },
+    { server: 1, pieces: [{ ...follower, role: 'leader' }] },
+    { server: 2, pieces: [follower] },
+    { server: 3, pieces: [follower, { ...follower, at: 1283 * MS, term: 4 }] },
+    { server: 4, pieces: [follower, { at: 1270 * MS, role: 'candidate', term: 4, status: 'up' }] },
+    { server: 5, pieces: [follower] },
   ],
   marks: [{ at: 1270 * MS, event: 133, server: 4, kind: 'timeout', name: '', args: {} }],
   messages,
@@ -152,43 +152,43 @@ const count = (text: string, part: RegExp) => text.match(part)?.length ?? 0;
 
 beforeEach(() => showScene());
 
-describe('tiles side by side', () => {
-  test('tell each message, event, mark and cut once', () => {
+describe('merging adjacent tiles', () => {
+  test('keeps one copy of each message, event, mark and partition', () => {
     expect(diagram.strokes).toHaveLength(4);
     expect(diagram.dots.map(({ event }) => event)).toEqual([133, 140]);
     expect([diagram.marks.length, diagram.cuts.length]).toEqual([1, 1]);
   });
 
-  test('are one life for each server', () => {
+  test("joins each server's role history into one lifeline", () => {
     expect(diagram.lives.get(4)?.map(({ role }) => role)).toEqual(['follower', 'candidate']);
     expect(diagram).toMatchObject({ from: 1250 * MS, to: 1290 * MS });
   });
 });
 
-describe('the story of an event', () => {
-  test('is its causes, its effects, and what is under way from it', () => {
+describe('the causal chain', () => {
+  test('of an event contains its causes, its effects and the messages that it sent', () => {
     expect([...story.events.keys()]).toEqual([133, 140]);
-    expect(messages.map((one) => isInChain(story, one))).toEqual([true, true, false, false]);
+    expect(messages.map((message) => isInChain(story, message))).toEqual([true, true, false, false]);
   });
 
-  test('of a message is that message with what led to it', () => {
-    const about = highlightedChainOf(explanation, { kind: 'message', message: 9 })!;
-    expect([...about.inFlight]).toEqual([9]);
+  test('of a message contains that message', () => {
+    const messageChain = highlightedChainOf(explanation, { kind: 'message', message: 9 })!;
+    expect([...messageChain.inFlight]).toEqual([9]);
   });
 
-  test('is none where nothing answers', () =>
+  test('is null if the explanation has no event', () =>
     expect(highlightedChainOf({ ...explanation, event: null }, { kind: 'none' })).toBeNull());
 });
 
-describe('the picture', () => {
-  test('draws the leader as a bar, the candidate as a dashed one, the others as lines', () => {
+describe('the plot', () => {
+  test('draws the leader as a bar, a candidate as a dashed bar, and followers as lines', () => {
     const html = plot();
     expect(html).toMatch(/class="[^"]*leader/);
     expect(html).toMatch(/class="[^"]*candidate/);
     expect(count(html, /class="[^"]*follower/g)).toBeGreaterThanOrEqual(5);
   });
 
-  test('names messages, what happened, and the cut', () => {
+  test('labels messages, events and the partition', () => {
     const html = plot();
     for (const text of [
       'RequestVote',
@@ -201,7 +201,7 @@ describe('the picture', () => {
       expect(html).toContain(text);
   });
 
-  test('of a selected event has ring and words, and all that is not of its story is faint', () => {
+  test('rings and labels the selected event, and dims everything outside its causal chain', () => {
     const html = plot({ story });
     expect(html).toContain('S3 votes for S4');
     expect(html).toMatch(/class="[^"]*ring/);
@@ -210,7 +210,7 @@ describe('the picture', () => {
     expect(plot()).not.toContain('data-of="faint"');
   });
 
-  test('through the eyes of S3 dims the others, and messages that have not come to it', () => {
+  test("from S3's perspective, dims the other servers and the messages that S3 has not received", () => {
     const html = plot({ viewAs: 3 });
     expect(html).toMatch(/data-of="unknown"[^>]*><g data-term="3"/);
     expect(html).toMatch(/data-of="plain"[^>]*><g data-term="4"/);
@@ -219,13 +219,13 @@ describe('the picture', () => {
     expect(html).toContain('data-unknown="true"');
   });
 
-  test('says that what lies ahead is known when it is', () => {
+  test('explains the faded part when the run is already recorded past the current time', () => {
     showScene({ end: { events: 900, now: 3000 * MS } });
     expect(plot()).toContain(spaceTimeText.known[0]);
   });
 });
 
-describe('the row of the client', () => {
+describe("the client's row", () => {
   const at = (ms: number, state: ClientStatus['state'], event: number): TimelineEvent => ({
     event,
     at: ms * MS,
@@ -237,20 +237,20 @@ describe('the row of the client', () => {
     { ...tile(1250, 1290), events: [at(1252, 'asks', 141), at(1262, 'sentOn', 142), at(1280, 'unknown', 143)] },
   ]);
 
-  test('says after each of its events what it knows, as far as there is room', () => {
+  test('labels each event with what the client knows, and shortens labels that do not fit', () => {
     const html = plot({ diagram: written, firstWrite: 1252 * MS });
     for (const text of ['sent x=8 to S2', 'redirected to S2', 'unknown: x=8']) expect(html).toContain(`>${text}<`);
     expect(plot({ diagram: written, firstWrite: 1252 * MS, scale: 0.007 })).toContain('>to S2<');
     expect(plot()).not.toContain('data-state');
   });
 
-  test('has its name and its events in the grid, and what it knows now', () => {
+  test("appears in the grid with the client's status and events", () => {
     const html = renderToStaticMarkup(
       <EventGrid diagram={written} ids={[...IDS, CLIENT_ROW_ID]} layout={layout} letters={false} onRing={() => {}} />,
     );
     expect(html).toContain('Client, sent q=1 to S1, no response yet.');
     expect(html).toContain('Event 143 at the client, 1.280 s.');
-    // The walk begins at the first server.
+    // The initial tab stop is the first server's header.
     expect(html).toMatch(/data-cell="1:-1" tabindex="0"/);
   });
 });
@@ -259,31 +259,31 @@ describe('the grid', () => {
   const html = () =>
     renderToStaticMarkup(<EventGrid diagram={diagram} ids={IDS} layout={layout} letters={false} onRing={() => {}} />);
 
-  test('is one tab stop with a row for each server and a cell for each of its events', () => {
+  test('has one tab stop, a row for each server and a cell for each event', () => {
     expect(count(html(), /tabindex="0"/g)).toBe(1);
     expect(count(html(), /role="row"/g)).toBe(5);
     expect(count(html(), /role="gridcell"/g)).toBe(2);
   });
 
-  test('says what a server is, and where an event happened', () => {
+  test("describes each server's role and each event's location", () => {
     expect(html()).toContain('S4, candidate, term 4.');
     expect(html()).toContain('Event 140 at S3, 1.283 s.');
   });
 
-  test('tells the selected event', () => {
+  test('marks the selected event', () => {
     showScene({ selection: { kind: 'event', event: 140 } });
     expect(count(html(), /aria-selected="true"/g)).toBe(1);
   });
 });
 
-test('causes can be fitted when there are some', () => {
+test('"Zoom to causes" is enabled only when an event is selected', () => {
   const html = () => renderToStaticMarkup(<SpaceTimeToolbar headline={false} />);
   expect(html()).toContain('aria-disabled="true"');
   showScene({ selection: { kind: 'event', event: 140 } });
   expect(html()).not.toContain('aria-disabled="true"');
 });
 
-test('the whole view renders before any history has come', () => {
+test('the view renders before any history has loaded', () => {
   const html = renderToStaticMarkup(<SpaceTime />);
   for (const text of [spaceTimeText.diagram, spaceTimeText.back, spaceTimeText.wholeRun]) expect(html).toContain(text);
 });

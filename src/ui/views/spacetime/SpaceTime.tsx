@@ -25,43 +25,46 @@ import { leftEdge } from '../../geometry/time-axis/scale.ts';
 import { useCausalChain } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
 
-/** Where the diagram stands on a desk of 1440 x 900: what is drawn before the box has been measured. */
-const UNMEASURED = { width: 1020, height: 640 };
+/** The diagram's size in a 1440 x 900 window, which is used until the container has been measured. */
+const DEFAULT_SIZE = { width: 1020, height: 640 };
 
-/** The window of the timeline is so many times as wide. */
-const CLOSER = 7;
-/** About twenty choices of the manual clock; who wants it closer zooms. */
-const CLOSEST_SPAN = 20_000;
-/** Below this width type and gutter are small. */
-const COMPACT = 600;
+/** By default, the diagram is zoomed in this many times more than the timeline. */
+const ZOOM_OVER_TIMELINE = 7;
+/**
+ * The shortest default span, in microseconds. It fits about twenty steps of the manual clock, and the user can zoom in
+ * further.
+ */
+const MIN_DEFAULT_SPAN = 20_000;
+/** Below this width, the diagram uses smaller text and a narrower gutter. */
+const COMPACT_WIDTH = 600;
 const MARGIN = 20;
-/** With more messages than this in view routine is folded, however far apart it is. */
-const MOST_UNFOLDED = 700;
-/** Under the manual clock each choice takes so long. */
-const STEP = 1000;
-/** A click within so many pixels means the event, or the message. */
-const NEAR = 14;
+/** With more messages than this in view, heartbeats are always collapsed. */
+const MAX_UNCOLLAPSED_MESSAGES = 700;
+/** Each step of the manual clock takes this many microseconds. */
+const MANUAL_STEP = 1000;
+/** A click within this many pixels of an event or a message selects it. */
+const HIT_RADIUS = 14;
 
 /**
- * Servers as lifelines, messages as strokes between sending and arrival (design §4.5). `bare`: within somebody else's
- * page, without tools and map, and with no words but those of what is selected.
+ * The space-time diagram, which draws servers as lifelines and messages as slanted lines between them. `bare` is for
+ * embeds: it omits the toolbar, the minimap, and all labels except those of the selection.
  */
 export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly bare?: boolean }) {
   const scroller = useRef<HTMLDivElement>(null);
-  const { width: whole, height } = useSize(scroller, UNMEASURED);
+  const { width: totalWidth, height } = useSize(scroller, DEFAULT_SIZE);
   const size = useStore((state) => state.size);
   const viewAs = useStore((state) => state.viewAs);
   const manual = useStore((state) => state.manual);
-  const compact = bare || whole < COMPACT;
+  const compact = bare || totalWidth < COMPACT_WIDTH;
   const ids = useMemo(() => range(1, size + 1), [size]);
   const firstWrite = useStore(selectFirstWrite);
   const hasClient = firstWrite !== null;
   const rows = useMemo(() => (hasClient ? [...ids, CLIENT_ROW_ID] : ids), [ids, hasClient]);
   const clients = useVisibleClients(useStore((state) => clientRowCount(height, state.verdict.clients)));
   const layout = useMemo(() => diagramLayout(size, height - 8, compact, clients), [size, height, compact, clients]);
-  const width = Math.max(120, whole - layout.gutter - (compact ? 8 : MARGIN));
+  const width = Math.max(120, totalWidth - layout.gutter - (compact ? 8 : MARGIN));
 
-  const automatic = Math.max(CLOSEST_SPAN, WINDOW_STEPS[useAutomaticStep()]! / CLOSER);
+  const automatic = Math.max(MIN_DEFAULT_SPAN, WINDOW_STEPS[useAutomaticStep()]! / ZOOM_OVER_TIMELINE);
   useEffect(() => setAutomaticSpan(automatic), [automatic]);
   const { window: fixed, span, collapsed } = useDiagramViewport();
   useFollowPlayhead();
@@ -75,8 +78,8 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
   const base = stripOrigin(diagram.from, tile);
 
   const story = useCausalChain();
-  const fold = collapsed || diagram.strokes.length > MOST_UNFOLDED;
-  const [row, next] = [layout.row, manual ? at + STEP : null];
+  const fold = collapsed || diagram.strokes.length > MAX_UNCOLLAPSED_MESSAGES;
+  const [row, next] = [layout.row, manual ? at + MANUAL_STEP : null];
   const clientY = useCallback(
     (client: number) => (hasClient || layout.clients.length > 0 ? clientMessageY(layout, size, client) : undefined),
     [hasClient, layout, size],
@@ -96,17 +99,17 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
   const letters = sides.length > 0 && !bands.some(({ until }) => until === Infinity);
   const [focusRing, setFocusRing] = useState<DiagramEvent | null>(null);
 
-  /** What lies under the pointer: an event on its row, else a message, else a server's life. */
-  const under = ({ x, y }: Point) => {
+  /** Finds what is under the pointer: an event, otherwise a message, otherwise a lifeline. */
+  const hitTest = ({ x, y }: Point) => {
     const left = leftEdge(fixedOrigin ?? at, axis) - base;
     const point = { x: x + left * scale, y: y - layout.header };
     const server = rows[Math.min(size, Math.floor(point.y / layout.row))] ?? -1;
     const time = base + point.x / scale;
     const { y: middle } = diagramPointOf({ ids, layout, base, scale }, { server, at: time });
-    const onRow = Math.abs(point.y - middle) < Math.max(NEAR, layout.row * 0.2);
-    const near = diagram.dots.filter((dot) => dot.server === server && Math.abs(dot.at - time) * scale < NEAR);
+    const onRow = Math.abs(point.y - middle) < Math.max(HIT_RADIUS, layout.row * 0.2);
+    const near = diagram.dots.filter((dot) => dot.server === server && Math.abs(dot.at - time) * scale < HIT_RADIUS);
     const event = onRow ? near.sort((a, b) => Math.abs(a.at - time) - Math.abs(b.at - time))[0]?.event : undefined;
-    const message = event === undefined ? placedStrokeAt(placed.strokes, point, NEAR)?.stroke : undefined;
+    const message = event === undefined ? placedStrokeAt(placed.strokes, point, HIT_RADIUS)?.stroke : undefined;
     const arrival = message && message.end !== 'flying' ? message.endedBy : undefined;
     return { event: event ?? arrival, message, server, onRow, time };
   };
@@ -114,7 +117,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
     gutter: layout.gutter,
     width,
     onClick: (point) => {
-      const { event, message, server, onRow } = under(point);
+      const { event, message, server, onRow } = hitTest(point);
       if (event !== undefined) actions.select({ kind: 'event', event });
       else if (message) actions.select({ kind: 'message', message: message.id });
       else if (onRow && server === CLIENT_ROW_ID) actions.select({ kind: 'client', client: 1 });
@@ -122,7 +125,7 @@ export const SpaceTime = memo(function SpaceTime({ bare = false }: { readonly ba
       else actions.select({ kind: 'none' });
     },
     onDoubleClick: (point) => {
-      const { event, message, time } = under(point);
+      const { event, message, time } = hitTest(point);
       holdWindow();
       if (event !== undefined) actions.seekEvent(event);
       else if (!message) actions.seek(Math.max(0, Math.round(time)));

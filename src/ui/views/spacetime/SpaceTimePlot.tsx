@@ -29,10 +29,12 @@ export interface SpaceTimePlotProps extends AnnotatedLayerProps {
   readonly focusRing: DiagramEvent | null;
 }
 
-/** Pixels for the words behind the now-line. */
-const NOTE_ROOM = 220;
+/** The width in pixels of the note to the right of the playhead. */
+const NOTE_WIDTH = 220;
 
-/** The moving picture right of the servers; pointers alone look at it, the grid carries names and focus. */
+/**
+ * The scrolling plot to the right of the row headers. It is hidden from screen readers, which use `EventGrid` instead.
+ */
 export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotProps) {
   const { placed, axis, fixedOrigin, focusRing } = props;
   const { width } = axis;
@@ -41,28 +43,31 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
   const { ground, past, pastStrip, future, futureStrip, whole, line } = useStrips(props);
   const end = useStore((state) => state.end.now);
   const behind = useStore((state) => !state.playing && state.events < state.end.events);
-  const { told, others, faint } = useMemo(() => sorted(placed.strokes, story, viewAs, at), [placed, story, viewAs, at]);
+  const { told, others, faint } = useMemo(
+    () => groupStrokes(placed.strokes, story, viewAs, at),
+    [placed, story, viewAs, at],
+  );
 
-  const places = { ids, layout, base, scale };
-  const drawing = { ...places, diagram, viewAs };
-  const telling = { ...drawing, bands, story, at, compact, bare, firstWrite };
+  const coordinates = { ids, layout, base, scale };
+  const drawing = { ...coordinates, diagram, viewAs };
+  const annotationProps = { ...drawing, bands, story, at, compact, bare, firstWrite };
   const clientY = firstWrite === null ? null : clientLineY(layout, ids.length);
-  const focus = focusRing && diagramPointOf(places, focusRing);
+  const focus = focusRing && diagramPointOf(coordinates, focusRing);
   const [seenFrom, seenTo] = [leftEdge(fixedOrigin ?? at, axis), rightEdge(fixedOrigin ?? at, axis)];
-  // Nothing steps back for a story that is out of sight.
-  const seen = story !== null && isInView(story, told, seenFrom, seenTo);
-  const saidOfCuts = viewAs === 0 && !bare ? bands : NO_BANDS;
-  // Beyond the known there is room for what slides into view until the next look.
+  // Dim the other messages only if the causal chain is in view.
+  const isChainVisible = story !== null && isInView(story, told, seenFrom, seenTo);
+  const labeledBands = viewAs === 0 && !bare ? bands : NO_BANDS;
+  // Draw past the end of the data, to cover the area that scrolls into view before the next refresh.
   const drawnTo = Math.max(diagram.to, seenTo + (seenTo - seenFrom));
   const bandLayer = (
     <g transform={`translate(${(diagram.from - base) * scale} 0)`} data-unknown={viewAs > 0 || undefined}>
       <PartitionBands bands={bands} from={diagram.from} to={drawnTo} scale={scale} row={row} />
     </g>
   );
-  const below = (ahead: boolean) => (
+  const strokeLayers = (ahead: boolean) => (
     <>
       <MessageStrokes strokes={faint} look="unknown" ahead={ahead} />
-      <MessageStrokes strokes={others} look={seen ? 'faint' : 'plain'} ahead={ahead} />
+      <MessageStrokes strokes={others} look={isChainVisible ? 'faint' : 'plain'} ahead={ahead} />
       <MessageStrokes strokes={told} look="told" ahead={ahead} />
     </>
   );
@@ -74,7 +79,7 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
       <div className={styles.clip} ref={past}>
         <SlidingStrip moving={pastStrip} top={header}>
           {bandLayer}
-          {below(false)}
+          {strokeLayers(false)}
           <Lifelines {...drawing} until={drawnTo} />
           {firstWrite !== null && (
             <path
@@ -93,19 +98,19 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
               <Lifelines {...drawing} until={Math.min(end, drawnTo)} />
             </g>
           )}
-          {below(true)}
+          {strokeLayers(true)}
         </SlidingStrip>
       </div>
       <SlidingStrip moving={whole} top={header}>
-        <CausalChainHalo {...places} told={told} story={story} />
-        <ElectionTimerLines {...places} story={story} at={at} />
+        <CausalChainHalo {...coordinates} told={told} story={story} />
+        <ElectionTimerLines {...coordinates} story={story} at={at} />
         <LifelineMarks {...drawing} />
         {clientY !== null && <ClientRow {...drawing} bare={bare} />}
         <PartitionLabels
-          bands={saidOfCuts.filter((band) => band.at > seenFrom)}
+          bands={labeledBands.filter((band) => band.at > seenFrom)}
           x={(band) => (band.at - base) * scale}
         />
-        <Annotations {...telling} told={told} others={others} seenFrom={seenFrom} seenTo={seenTo} />
+        <Annotations {...annotationProps} told={told} others={others} seenFrom={seenFrom} seenTo={seenTo} />
         {focus && <circle className={styles.focus} cx={focus.x} cy={focus.y} r={layout.bullet * 1.3} />}
       </SlidingStrip>
       <div ref={line} className={styles.line}>
@@ -116,13 +121,13 @@ export const SpaceTimePlot = memo(function SpaceTimePlot(props: SpaceTimePlotPro
           width={width}
           behind={behind}
           compact={compact}
-          room={(seenTo - at) * scale > NOTE_ROOM}
+          room={(seenTo - at) * scale > NOTE_WIDTH}
         />
       </div>
       <svg className={lines.still} width={1} height={layout.height}>
         <g transform={`translate(0 ${header})`}>
           <PartitionLabels
-            bands={saidOfCuts.filter(({ at: cut, until }) => cut <= seenFrom && until > seenFrom)}
+            bands={labeledBands.filter(({ at: cut, until }) => cut <= seenFrom && until > seenFrom)}
             x={() => 0}
           />
         </g>
@@ -136,7 +141,7 @@ const STRIPS = ['ground', 'past', 'pastStrip', 'future', 'futureStrip', 'whole',
 
 /** Moves the strips, and clips the past and the future at the playhead. */
 function useStrips({ base, axis, fixedOrigin }: SpaceTimePlotProps) {
-  const places = useCallback(() => {
+  const getOffsets = useCallback(() => {
     const now = live.playhead;
     const shift = Math.round(xOfTime(base, fixedOrigin ?? now, axis));
     const line = Math.round((now - base) * axis.scale) + shift;
@@ -145,12 +150,12 @@ function useStrips({ base, axis, fixedOrigin }: SpaceTimePlotProps) {
     const [future, futureStrip] = showRightOf(edge, shift);
     return { ground: shift, past, pastStrip, future, futureStrip, whole: shift, line };
   }, [base, axis, fixedOrigin]);
-  return useTranslateX(STRIPS, places);
+  return useTranslateX(STRIPS, getOffsets);
 }
 
 const NO_BANDS: readonly TimelineBand[] = [];
 
-/** Where a cut begins, or at the left edge as long as it lasts. */
+/** Labels each partition at its start, or at the left edge if it started earlier. */
 function PartitionLabels({
   bands,
   x,
@@ -170,16 +175,16 @@ interface NowLineProps extends Pick<SpaceTimePlotProps, 'layout' | 'ids' | 'comp
   readonly width: number;
   readonly clientY: number | null;
   readonly behind: boolean;
-  /** There is room for words behind the line. */
+  /** Whether the note fits to the right of the playhead. */
   readonly room: boolean;
 }
 
-/** The present, the rows ahead of it, and what they mean. */
+/** Draws the playhead, the dotted rows after it, and a note that explains them. */
 function NowLine({ layout, ids, clientY, width, behind, compact, room }: NowLineProps) {
   const { header, row, height } = layout;
   const clock = useStore((state) => formatClock(state.clock));
   const manual = useStore((state) => state.manual);
-  const wide = compact ? 44 : Math.max(120, 9 * clock.length + 62);
+  const flagWidth = compact ? 44 : Math.max(120, 9 * clock.length + 62);
   return (
     <svg width="1" height={height}>
       {ids.map((id, i) => (
@@ -187,8 +192,8 @@ function NowLine({ layout, ids, clientY, width, behind, compact, room }: NowLine
       ))}
       {clientY !== null && <path className={lines.dotted} d={`M0,${header + clientY}H${width}`} />}
       <path className={styles.now} d={`M0,${compact ? 4 : 20}V${height + 6}`} />
-      <rect className={styles.flag} x="-2" y={compact ? 0 : 6} width={wide} height={compact ? 20 : 26} rx="3" />
-      <text className={styles.flagText} x={wide / 2 - 2} y={compact ? 14 : 24} fontSize={compact ? 13 : 15}>
+      <rect className={styles.flag} x="-2" y={compact ? 0 : 6} width={flagWidth} height={compact ? 20 : 26} rx="3" />
+      <text className={styles.flagText} x={flagWidth / 2 - 2} y={compact ? 14 : 24} fontSize={compact ? 13 : 15}>
         {compact ? spaceTimeText.now('').replace(/ +s$/, '') : spaceTimeText.now(clock)}
       </text>
       {!compact && room && (
@@ -204,16 +209,19 @@ function NowLine({ layout, ids, clientY, width, behind, compact, room }: NowLine
   );
 }
 
-/** Whether anything of a story lies from `from` to `to`. */
+/** Whether any event or message of the causal chain lies between `from` and `to`. */
 function isInView({ events }: HighlightedChain, told: readonly PlacedStroke[], from: Micros, to: Micros): boolean {
-  const isThere = ({ at }: { readonly at: Micros }) => at >= from && at <= to;
+  const isInRange = ({ at }: { readonly at: Micros }) => at >= from && at <= to;
   return (
-    [...events.values()].some(isThere) || told.some(({ stroke: { sentAt, endAt } }) => sentAt <= to && endAt >= from)
+    [...events.values()].some(isInRange) || told.some(({ stroke: { sentAt, endAt } }) => sentAt <= to && endAt >= from)
   );
 }
 
-/** told: of the story; faint: what the server through whose eyes we look cannot know of; others: all else. */
-function sorted(strokes: readonly PlacedStroke[], story: HighlightedChain | null, viewAs: number, at: Micros) {
+/**
+ * Groups the messages into those in the causal chain, those that the `viewAs` server can't know about (`faint`), and
+ * the others.
+ */
+function groupStrokes(strokes: readonly PlacedStroke[], story: HighlightedChain | null, viewAs: number, at: Micros) {
   const told: PlacedStroke[] = [];
   const others: PlacedStroke[] = [];
   const faint: PlacedStroke[] = [];

@@ -4,15 +4,15 @@ import { fitTo, followNow, toggleHeartbeatsCollapsed, useDiagramViewport } from 
 import { chainQueryFor } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
 
-const selectPanned = (look: { readonly window: unknown }) => look.window !== null;
-const selectCollapsed = (look: { readonly collapsed: boolean }) => look.collapsed;
+const selectPanned = (viewport: { readonly window: unknown }) => viewport.window !== null;
+const selectCollapsed = (viewport: { readonly collapsed: boolean }) => viewport.collapsed;
 
-/** How the diagram is looked at; on the headline where it has room, else above the diagram. */
+/** The diagram's view controls. They are in the headline if it has room, and above the diagram otherwise. */
 export function SpaceTimeToolbar({ headline }: { readonly headline: boolean }) {
   const selection = useStore((state) => state.selection);
   const collapsed = useDiagramViewport(selectCollapsed);
   const look = headline ? 'headline' : 'plain';
-  const question = chainQueryFor(selection);
+  const query = chainQueryFor(selection);
   return (
     <>
       <BackToNow look={look} />
@@ -21,9 +21,9 @@ export function SpaceTimeToolbar({ headline }: { readonly headline: boolean }) {
       </Button>
       <Button
         look={look}
-        unavailable={question === null}
-        tip={question === null ? spaceTimeText.nothingToFit : ''}
-        onClick={() => question && void fitCauses(question)}
+        unavailable={query === null}
+        tip={query === null ? spaceTimeText.nothingToFit : ''}
+        onClick={() => query && void fitCauses(query)}
       >
         {spaceTimeText.fit}
       </Button>
@@ -34,7 +34,7 @@ export function SpaceTimeToolbar({ headline }: { readonly headline: boolean }) {
   );
 }
 
-/** The way back for who has slid the window away. */
+/** Returns to the playhead. The button appears only after the user has panned away. */
 export function BackToNow({ look }: { readonly look: 'headline' | 'plain' }) {
   return (
     useDiagramViewport(selectPanned) && (
@@ -45,9 +45,9 @@ export function BackToNow({ look }: { readonly look: 'headline' | 'plain' }) {
   );
 }
 
-/** From the first cause to the last effect. */
-async function fitCauses(question: NonNullable<ReturnType<typeof chainQueryFor>>): Promise<void> {
-  const explanation = await actions.fetchExplanation(question);
+/** Zooms to the range from the first cause to the last effect. */
+async function fitCauses(query: NonNullable<ReturnType<typeof chainQueryFor>>): Promise<void> {
+  const explanation = await actions.fetchExplanation(query);
   if (!explanation) return;
   const { causes, event, effects, inFlight } = explanation;
   const times = [

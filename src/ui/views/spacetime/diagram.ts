@@ -1,4 +1,4 @@
-/** What is known of the stretch in view, as one diagram: whole lives, each message once, each event once. */
+/** The data for the visible time range, merged from several tiles so that each message and event appears once. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Point } from '../../geometry/plane.ts';
 import { CLIENT_ROW_ID, clientMessageY, type DiagramLayout, diagramRowY } from '../../geometry/spacetime/rows.ts';
@@ -29,27 +29,27 @@ import type { HighlightedChain } from './use-causal-chain.ts';
 export interface SpaceTimeData {
   readonly from: Micros;
   readonly to: Micros;
-  /** By server id. */
+  /** Each server's history of roles, by server id. */
   readonly lives: ReadonlyMap<number, readonly RolePiece[]>;
   readonly strokes: readonly TimelineMessage[];
   readonly marks: readonly TimelineMark[];
   readonly cuts: readonly LinkCutInterval[];
-  /** In the order of time. */
+  /** The events, in chronological order. */
   readonly dots: readonly TimelineEvent[];
   readonly messagesOmitted: boolean;
   readonly eventsOmitted: boolean;
 }
 
-/** Where things stand on the diagram. */
+/** The values that map servers and times to positions in the diagram. */
 export interface DiagramCoordinates {
   readonly ids: readonly number[];
   readonly layout: DiagramLayout;
-  /** Time at x = 0. */
+  /** The time at x = 0. */
   readonly base: Micros;
   /** Pixels per microsecond. */
   readonly scale: number;
 }
-/** Where on its server's row, or on the client's, something stands that happened then. */
+/** Returns the position of an event on its server's or its client's row. */
 export const diagramPointOf = (
   { ids, layout, base, scale }: DiagramCoordinates,
   { server, at, atClient = 0 }: DiagramEvent,
@@ -61,7 +61,7 @@ export const diagramPointOf = (
       : diagramRowY(ids.indexOf(server), layout.row),
 });
 export interface DiagramEvent {
-  /** Or `CLIENT_ROW_ID`. */
+  /** A server id, or `CLIENT_ROW_ID`. */
   readonly server: number;
   readonly atClient?: number;
   readonly at: Micros;
@@ -69,19 +69,19 @@ export interface DiagramEvent {
 
 export interface DiagramLayerProps extends DiagramCoordinates {
   readonly diagram: SpaceTimeData;
-  /** The server through whose eyes we look; 0 = nobody's. */
+  /** The server whose perspective is shown, or 0 for the global view. */
   readonly viewAs: number;
 }
-/** A diagram with what is said of it. */
+/** The props for layers that draw labels. */
 export interface AnnotatedLayerProps extends DiagramLayerProps {
   readonly bands: readonly TimelineBand[];
   readonly story: HighlightedChain | null;
-  /** The present, when the diagram was made. */
+  /** The current time when the data was fetched. */
   readonly at: Micros;
   readonly compact: boolean;
-  /** A lone writer has a row from then on; null: it has none. */
+  /** The time from which the single client has a row, or null if it has none. */
   readonly firstWrite: Micros | null;
-  /** Nothing is said of cuts and of what is not selected. */
+  /** Whether to omit all labels except those of the selection, as embeds do. */
   readonly bare: boolean;
 }
 
@@ -111,52 +111,55 @@ export function diagramOf(timelines: readonly TimelineData[]): SpaceTimeData {
   };
 }
 
-/** Stretches of history one after the other, and the time at which they were looked at. */
-interface Shown {
+/** The fetched tiles in chronological order, and the current time when they were fetched. */
+interface FetchedTiles {
   readonly tiles: readonly TimelineTile[];
   readonly at: Micros;
 }
 
-/** Per tile; the diagram is about four tiles wide. */
-const MOST_STROKES = 600;
-const MOST_DOTS = 600;
-const NOTHING: Shown = { tiles: [], at: 0 };
+/** These limits apply to each tile. The diagram is about four tiles wide. */
+const MAX_STROKES = 600;
+const MAX_DOTS = 600;
+const NO_TILES: FetchedTiles = { tiles: [], at: 0 };
 
 const isSameMoment = (a: State, b: State) =>
   a.events === b.events && a.clock === b.clock && a.end.events === b.end.events && a.end.now === b.end.now;
-const fetchTile = (from: Micros, to: Micros) => actions.fetchTimeline(from, to, MOST_STROKES, MOST_DOTS);
+const fetchTile = (from: Micros, to: Micros) => actions.fetchTimeline(from, to, MAX_STROKES, MAX_DOTS);
 
-/** The diagram of the window, `at` the present; `tile` is the length of the stretches that it is put together of. */
+/**
+ * Fetches the data for the viewport and keeps it up to date. `at` is the current time, and `tile` is the duration of
+ * one tile.
+ */
 export function useDiagram(): { readonly diagram: SpaceTimeData; readonly tile: Micros; readonly at: Micros } {
   const epoch = useStore((state) => state.epoch);
-  const [{ tiles, at }, setShown] = useState(NOTHING);
-  const last = useRef(NOTHING);
+  const [{ tiles, at }, setShown] = useState(NO_TILES);
+  const last = useRef(NO_TILES);
 
   useEffect(() => {
     const cache = new TileCache(fetchTile, true);
-    const ask = async (stopped: () => boolean) => {
+    const refresh = async (stopped: () => boolean) => {
       const { clock, end } = useStore.getState();
       await cache.refresh(diagramTiling(visibleWindow()), Math.max(clock, end.now), stopped);
       if (stopped()) return;
       const next = { tiles: cache.tiles(diagramTiling(visibleWindow()), false), at: useStore.getState().clock };
       const before = last.current;
       const equal = areSameTiles(next.tiles, before.tiles);
-      // A zoom whose own tiles have not come keeps the picture of the old ones.
+      // After a zoom, keep the old tiles until the new ones arrive.
       if ((equal && next.at === before.at) || (next.tiles.length === 0 && before.tiles.length > 0)) return;
       last.current = equal ? { ...next, tiles: before.tiles } : next;
       setShown(last.current);
     };
-    const pace = () => {
+    const getInterval = () => {
       const { playing, speed } = useStore.getState();
       return playing ? refreshIntervalAt(speed) : 0;
     };
-    const stop = keepRefreshing(ask, pace, (onChange) => [
+    const stop = keepRefreshing(refresh, getInterval, (onChange) => [
       useStore.subscribe((state, before) => !isSameMoment(state, before) && onChange()),
       useDiagramViewport.subscribe(onChange),
     ]);
     return () => {
       stop();
-      last.current = NOTHING;
+      last.current = NO_TILES;
     };
   }, [epoch]);
 
@@ -168,11 +171,11 @@ interface PlacingInput extends Omit<StrokePlacementInput, 'strokes' | 'rowY' | '
   readonly diagram: SpaceTimeData;
   readonly ids: readonly number[];
   readonly row: number;
-  /** y of a client's row; without one its messages are not drawn. */
+  /** Returns the y position of a client's row. Messages of a client without a row are not drawn. */
   readonly clientY?: (client: number) => number | undefined;
 }
 
-/** Where cuts, messages and folded heartbeats lie between rows. */
+/** Computes the positions of partitions, messages and collapsed heartbeats. */
 export function useStrokePlacement({ diagram, ids, row, clientY, base, scale, fold, tick, next }: PlacingInput) {
   const bands = useMemo(() => partitionBandsOf(diagram.cuts, ids, row), [diagram, ids, row]);
   const placed = useMemo(() => {

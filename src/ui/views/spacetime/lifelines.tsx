@@ -16,17 +16,17 @@ import styles from './SpaceTime.module.css';
 import { useEventRows } from './use-causal-chain.ts';
 import { spaceTimeText } from './text.ts';
 
-/** Steps back where we look through the eyes of another server. */
-const unknown = (id: number, viewAs: number) => ({ 'data-unknown': (viewAs > 0 && viewAs !== id) || undefined });
+/** Returns the attribute that dims a server's row when the view shows another server's perspective. */
+const dimIfUnknown = (id: number, viewAs: number) => ({ 'data-unknown': (viewAs > 0 && viewAs !== id) || undefined });
 
 export type LifelineLayout = Pick<DiagramLayout, 'row' | 'leader' | 'candidate' | 'follower'>;
 interface LifelinesProps extends Omit<DiagramLayerProps, 'layout'> {
   readonly layout: LifelineLayout;
-  /** What is known last goes on until then. */
+  /** The last known state of each server is drawn up to this time. */
   readonly until: Micros;
 }
 
-/** The lives of the servers. */
+/** Draws each server's roles over time. */
 export const Lifelines = memo(function Lifelines(props: LifelinesProps) {
   const { diagram, ids, layout, base, scale, until, viewAs } = props;
   const { from, lives } = diagram;
@@ -34,7 +34,7 @@ export const Lifelines = memo(function Lifelines(props: LifelinesProps) {
   return (
     <g className={styles.lives} transform={`translate(${(from - base) * scale} 0)`}>
       {ids.map((id, i) => (
-        <g key={id} {...unknown(id, viewAs)}>
+        <g key={id} {...dimIfUnknown(id, viewAs)}>
           {layOutRow(lives.get(id) ?? [], { from, to: until, scale }).bars.map((bar, j) => (
             <Lifeline key={j} bar={bar} y={diagramRowY(i, layout.row)} heights={heights} />
           ))}
@@ -44,7 +44,7 @@ export const Lifelines = memo(function Lifelines(props: LifelinesProps) {
   );
 });
 
-/** What stands on the lives: new terms and faults, who asks first, and snapshots. */
+/** Draws the marks on the lifelines: new terms, faults, pre-votes and snapshots. */
 export const LifelineMarks = memo(function LifelineMarks({
   diagram,
   ids,
@@ -56,15 +56,15 @@ export const LifelineMarks = memo(function LifelineMarks({
   const { from, to, lives, marks, strokes } = diagram;
   const { bullet, row } = layout;
   const x = (at: Micros) => (at - base) * scale;
-  const packed = marks.filter(isSnapshot);
+  const snapshots = marks.filter(isSnapshot);
   return ids.map((id, i) => (
-    <g key={id} {...unknown(id, viewAs)}>
+    <g key={id} {...dimIfUnknown(id, viewAs)}>
       <PreVoteMarks
         asks={preVoteSigns(strokes, x, (server) => (server === id ? diagramRowY(i, row) : undefined))}
         radius={bullet}
       />
       <CompactionMarks
-        packs={packed
+        packs={snapshots
           .filter(({ server }) => server === id)
           .map(({ at }) => ({ x: x(at), y: diagramRowY(i, row), term: pieceAt(lives.get(id) ?? [], at)?.term ?? 0 }))}
         unit={bullet * 0.8}
@@ -81,16 +81,16 @@ export const LifelineMarks = memo(function LifelineMarks({
   ));
 });
 
-/** More flags than this would be a fence. */
-const MOST_FLAGS = 24;
+/** With more commit flags than this, the flags get no labels. */
+const MAX_LABELED_FLAGS = 24;
 const FLAG_SIZE = 13;
 
 interface CommitsProps extends DiagramLayerProps {
-  /** Glyphs and words that tell more. */
+  /** The areas occupied by glyphs and labels that have priority. */
   readonly taken: readonly Box[];
 }
 
-/** A flag where a server learnt that entries are committed, with the index while there is room. */
+/** Draws a flag wherever a server advanced its commitIndex, labeled with the index if there is room. */
 export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   diagram,
   ids,
@@ -101,9 +101,9 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
   taken,
 }: CommitsProps) {
   const commits = diagram.dots.filter((dot) => isCommitEvent(dot) && ids.includes(dot.server));
-  const named = commits.length <= MOST_FLAGS ? commits : [];
-  const rows = useEventRows(named.map(({ event }) => event));
-  // Clear of the bar of a leader, across the line of a follower.
+  const labeled = commits.length <= MAX_LABELED_FLAGS ? commits : [];
+  const rows = useEventRows(labeled.map(({ event }) => event));
+  // The flag starts at the edge of a leader's bar, so that it stays visible for every role.
   const top = layout.leader / 2 - 4;
   const baseline = top + 16;
   const placed = commits.map(({ event, server, at }) => {
@@ -119,7 +119,7 @@ export const LifelineCommitFlags = memo(function LifelineCommitFlags({
         key={event}
         className={styles.commit}
         transform={`translate(${x} ${diagramRowY(ids.indexOf(server), layout.row)})`}
-        {...unknown(server, viewAs)}
+        {...dimIfUnknown(server, viewAs)}
       >
         <path d={`M0,${top}v${layout.row * 0.14}`} />
         {clear[i] && layout.row >= 40 && (viewAs === 0 || viewAs === server) && (
@@ -138,29 +138,29 @@ function committedTo({ happenings }: EventRow): number {
   return 0;
 }
 
-/** The bullets at the left edge stand this far inside, long numbers further. */
-const INSIDE = 21;
+/** The distance in pixels from the left edge to the term bullets. Wider bullets move further right. */
+const EDGE_INSET = 21;
 
-/** The term of each row where it comes into view at the time `left`, unless another bullet stands there. */
+/** Shows each row's term at the left edge, which is at time `left`, unless another bullet is nearby. */
 export const EdgeTerms = memo(function EdgeTerms(props: Omit<DiagramLayerProps, 'base'> & { readonly left: Micros }) {
   const { diagram, ids, layout, left, scale, viewAs } = props;
   const { bullet, header, height, row } = layout;
-  const edge = left + INSIDE / scale;
+  const edge = left + EDGE_INSET / scale;
   return (
-    <svg className={lines.still} width={INSIDE * 4} height={height}>
+    <svg className={lines.still} width={EDGE_INSET * 4} height={height}>
       {ids.map((id, i) => {
-        const life = diagram.lives.get(id) ?? [];
-        const piece = pieceAt(life, edge);
-        const next = pieceAfter(life, edge);
+        const pieces = diagram.lives.get(id) ?? [];
+        const piece = pieceAt(pieces, edge);
+        const next = pieceAfter(pieces, edge);
         const crowded = next && (next.at - edge) * scale < 2.2 * bullet;
-        const isOwn = piece && (edge - piece.at) * scale < 2.2 * bullet;
-        if (!piece || piece.status === 'down' || crowded || isOwn) return null;
+        const startsNearby = piece && (edge - piece.at) * scale < 2.2 * bullet;
+        if (!piece || piece.status === 'down' || crowded || startsNearby) return null;
         return (
-          <g key={id} {...unknown(id, viewAs)}>
+          <g key={id} {...dimIfUnknown(id, viewAs)}>
             <TermBulletShape
               term={piece.term}
               radius={bullet}
-              x={Math.max(INSIDE, termBulletHalfWidth(piece.term, bullet))}
+              x={Math.max(EDGE_INSET, termBulletHalfWidth(piece.term, bullet))}
               y={header + diagramRowY(i, row)}
             />
           </g>

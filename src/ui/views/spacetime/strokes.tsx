@@ -13,13 +13,16 @@ import { spaceTimeText } from './text.ts';
 
 interface StrokesProps {
   readonly strokes: readonly PlacedStroke[];
-  /** faint: of another story than the one that is told; unknown: to the server through whose eyes we look. */
+  /**
+   * `chain` is in the selected causal chain, `faint` is outside it, and `unknown` is invisible from the chosen server's
+   * perspective.
+   */
   readonly look: 'plain' | 'faint' | 'unknown' | 'told';
-  /** Ahead of now all are dotted. */
+  /** Whether this layer is to the right of the playhead, where all messages are dotted. */
   readonly ahead: boolean;
 }
 
-/** Messages, and where they were lost. */
+/** Draws messages, with a cross where a message was lost. */
 export const MessageStrokes = memo(function MessageStrokes({ strokes, look, ahead }: StrokesProps) {
   const paths = useMemo(() => strokePaths(strokes), [strokes]);
   const crosses = useMemo(() => strokeCrosses(strokes), [strokes]);
@@ -31,17 +34,19 @@ export const MessageStrokes = memo(function MessageStrokes({ strokes, look, ahea
   );
 });
 
-/** The highlight of a story: around its messages, and around events that no message of it leads to. */
+/** Highlights the causal chain's messages, and any of its events that those messages don't touch. */
 export const CausalChainHalo = memo(function CausalChainHalo(
   props: DiagramCoordinates & { told: readonly PlacedStroke[]; story: HighlightedChain | null },
 ) {
   const { told, story, ids, layout } = props;
-  const met = new Set(told.flatMap(({ stroke }) => [stroke.sentBy, stroke.endedBy]));
-  const alone = [...(story?.events.values() ?? [])].filter(({ id, server }) => !met.has(id) && ids.includes(server));
+  const touched = new Set(told.flatMap(({ stroke }) => [stroke.sentBy, stroke.endedBy]));
+  const isolatedEvents = [...(story?.events.values() ?? [])].filter(
+    ({ id, server }) => !touched.has(id) && ids.includes(server),
+  );
   return (
     <>
       <path className={styles.halo} strokeWidth={layout.unit * 1.25} d={segmentsPath(told)} />
-      {alone.map((event) => {
+      {isolatedEvents.map((event) => {
         const { x, y } = diagramPointOf(props, event);
         return <circle key={event.id} className={styles.haloDot} cx={x} cy={y} r={layout.bullet * 0.8} />;
       })}
@@ -58,15 +63,18 @@ interface Timer {
 
 const selectServer = (state: State) => (state.selection.kind === 'server' ? state.selection.server : 0);
 
-/** Election timers of whom the reader looks at: from where it was set to where it runs out, a line below the life. */
+/**
+ * Draws election timers below the lifelines, from when each was set to when it expires. It covers the selected server
+ * and the causal chain.
+ */
 export const ElectionTimerLines = memo(function ElectionTimerLines(
   props: DiagramCoordinates & { readonly story: HighlightedChain | null; readonly at: Micros },
 ) {
   const { ids, layout, base, scale, story, at } = props;
   const chosen = useStore(selectServer) || (story?.event?.server ?? 0);
-  const running = useRunning(chosen, at);
+  const running = useRunningTimer(chosen, at);
   const timers = useMemo(
-    () => [...(story ? [...story.events.values()].flatMap(ranOut) : []), ...(running ? [running] : [])],
+    () => [...(story ? [...story.events.values()].flatMap(expiredTimers) : []), ...(running ? [running] : [])],
     [story, running],
   );
   return timers
@@ -94,8 +102,8 @@ export const ElectionTimerLines = memo(function ElectionTimerLines(
     });
 });
 
-/** The timer whose end the event was. */
-function ranOut({ happenings, server, at }: EventRow): readonly Timer[] {
+/** Returns the election timer that expired in this event, if any. */
+function expiredTimers({ happenings, server, at }: EventRow): readonly Timer[] {
   return happenings.flatMap((happening) =>
     happening.what === 'startsElection' && happening.waited > 0
       ? [{ server, setAt: at - happening.waited, endsAt: at, ran: true }]
@@ -103,14 +111,15 @@ function ranOut({ happenings, server, at }: EventRow): readonly Timer[] {
   );
 }
 
-/** The one that runs now. */
-function useRunning(server: number, at: Micros): Timer | null {
+/** Returns a server's running election timer, or null if it has none. */
+function useRunningTimer(server: number, at: Micros): Timer | null {
   const [timer, setTimer] = useState<Timer | null>(null);
   useEffect(() => {
     const frame = requestAnimationFrame(() => {
       const [setAt, endsAt] = [live.timers[2 * (server - 1)], live.timers[2 * (server - 1) + 1]];
-      const runs = setAt !== undefined && endsAt !== undefined && Number.isFinite(setAt) && Number.isFinite(endsAt);
-      setTimer(runs ? { server, setAt, endsAt, ran: false } : null);
+      const isRunning =
+        setAt !== undefined && endsAt !== undefined && Number.isFinite(setAt) && Number.isFinite(endsAt);
+      setTimer(isRunning ? { server, setAt, endsAt, ran: false } : null);
     });
     return () => cancelAnimationFrame(frame);
   }, [server, at]);

@@ -1,4 +1,4 @@
-/** Of what is selected: what brought it about and what came of it, as the diagram marks it. */
+/** The causes and effects of the selection, which the diagram highlights. */
 import { useEffect, useMemo, useState } from 'react';
 import type { EventRow } from '../../../history/describe/types.ts';
 import {
@@ -13,22 +13,22 @@ import { whyQueryFor } from '../../components/why-query.ts';
 import { useWorkerQuery } from '../../hooks/use-worker-query.ts';
 
 export interface HighlightedChain {
-  /** The event in question; null for a message that flies, which is marked alone. */
+  /** The selected event, or the event that explains a selected message. */
   readonly event: EventRow | null;
-  /** Causes and effects, with the event itself. */
+  /** The causes, the effects and the event itself, by event id. */
   readonly events: ReadonlyMap<number, EventRow>;
-  /** Messages that it waits for. */
+  /** The ids of the chain's messages that are still in flight. */
   readonly inFlight: ReadonlySet<number>;
 }
 
 export function useCausalChain(): HighlightedChain | null {
   const selection = useStore((state) => state.selection);
-  const question = useMemo(() => chainQueryFor(selection), [selection]);
-  const explanation = useWorkerQuery(actions.fetchExplanation, question);
+  const query = useMemo(() => chainQueryFor(selection), [selection]);
+  const explanation = useWorkerQuery(actions.fetchExplanation, query);
   return useMemo(() => (explanation ? highlightedChainOf(explanation, selection) : null), [explanation, selection]);
 }
 
-/** A server is no event: its story would be that of its role, which the diagram shows anyway. */
+/** A selected server gets no chain, because the diagram already shows how it got its role. */
 export const chainQueryFor = (selection: Selection): ExplanationQuery | null =>
   selection.kind === 'server' ? null : whyQueryFor(selection);
 
@@ -40,36 +40,36 @@ export function highlightedChainOf(explanation: Explanation, selection: Selectio
   return { event, events: new Map(rows.map((row) => [row.id, row])), inFlight: new Set(flying) };
 }
 
-/** Whether a message is part of the story: it led from one of its events to another, or is still under way from it. */
+/** Whether a message is in the chain: it connects two of the chain's events, or is one of its messages in flight. */
 export const isInChain = ({ events, inFlight }: HighlightedChain, { id, sentBy, endedBy }: TimelineMessage): boolean =>
   inFlight.has(id) || (events.has(sentBy) && events.has(endedBy));
 
-/** Rows asked for at once, and kept. */
-const MOST = 24;
-const KEPT = 400;
+/** The maximum numbers of events to fetch in one batch and to keep cached. */
+const MAX_BATCH = 24;
+const MAX_CACHED = 400;
 
-/** The rows of some events, as far as they have come. */
+/** Fetches the details of some events, and returns those that have loaded so far. */
 export function useEventRows(events: readonly number[]): ReadonlyMap<number, EventRow> {
   const epoch = useStore((state) => state.epoch);
-  const [known, setKnown] = useState({ epoch, rows: NO_ROWS });
-  const rows = known.epoch === epoch ? known.rows : NO_ROWS;
+  const [cache, setCache] = useState({ epoch, rows: NO_ROWS });
+  const rows = cache.epoch === epoch ? cache.rows : NO_ROWS;
   const missing = events
     .filter((event) => !rows.has(event))
-    .slice(0, MOST)
+    .slice(0, MAX_BATCH)
     .join(' ');
   useEffect(() => {
     if (missing === '') return undefined;
-    let wanted = true;
-    void Promise.all(missing.split(' ').map((event) => actions.fetchEvent(Number(event)))).then((answers) => {
-      const found = answers.filter((row) => row !== null);
-      if (wanted && found.length > 0)
-        setKnown((before) => {
-          const old = before.epoch === epoch ? [...before.rows].slice(-KEPT) : [];
+    let isCurrent = true;
+    void Promise.all(missing.split(' ').map((event) => actions.fetchEvent(Number(event)))).then((replies) => {
+      const found = replies.filter((row) => row !== null);
+      if (isCurrent && found.length > 0)
+        setCache((before) => {
+          const old = before.epoch === epoch ? [...before.rows].slice(-MAX_CACHED) : [];
           return { epoch, rows: new Map([...old, ...found.map((row) => [row.id, row] as const)]) };
         });
     });
     return () => {
-      wanted = false;
+      isCurrent = false;
     };
   }, [missing, epoch]);
   return rows;

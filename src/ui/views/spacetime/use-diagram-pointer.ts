@@ -8,7 +8,7 @@ import { timeAt } from '../../geometry/time-axis/scale.ts';
 import { panBy, visibleWindow, zoomBy } from '../../store/viewports/space-time.ts';
 
 interface DiagramPointerOptions {
-  /** Pixels to the left of the plot. */
+  /** The width of the margin to the left of the plot, in pixels. */
   readonly gutter: number;
   /** The width of the plot. */
   readonly width: number;
@@ -17,11 +17,11 @@ interface DiagramPointerOptions {
 }
 
 /** A pointer that moves this many pixels is a drag, not a click. */
-const SLACK = 5;
+const DRAG_THRESHOLD = 5;
 /** Fingers that are closer than this don't give a usable zoom factor. */
 const MIN_PINCH = 8;
 /** The wheel delta that doubles the span. */
-const DOUBLING = 320;
+const WHEEL_PER_DOUBLING = 320;
 
 export function useDiagramPointer(scroller: RefObject<HTMLElement | null>, options: DiagramPointerOptions) {
   const { gutter, width, onClick, onDoubleClick } = options;
@@ -33,13 +33,13 @@ export function useDiagramPointer(scroller: RefObject<HTMLElement | null>, optio
 
   useAxisWheel(scroller, {
     gutter,
-    onZoom: (delta, x) => zoom(2 ** (delta / DOUBLING), x),
+    onZoom: (delta, x) => zoom(2 ** (delta / WHEEL_PER_DOUBLING), x),
     onPan: pan,
     scrollsRows: ({ deltaX, deltaY }) => Math.abs(deltaY) > Math.abs(deltaX) && canScroll(scroller.current),
   });
   const { handlers, positionOf, hasMoved } = useAxisPointer({
     gutter,
-    startsDrag: (across) => across >= SLACK,
+    startsDrag: (across) => across >= DRAG_THRESHOLD,
     onDrag: (x, previousX) => pan(previousX - x),
     onPinch({ before, after, middle }) {
       if (before > MIN_PINCH && after > MIN_PINCH) zoom(before / after, middle);

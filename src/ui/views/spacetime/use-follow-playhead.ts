@@ -4,7 +4,7 @@ import { windowRange } from '../../geometry/spacetime/window.ts';
 import { useStore } from '../../store/index.ts';
 import { followNow, useDiagramViewport } from '../../store/viewports/space-time.ts';
 
-/** Play goes on with the present in view; a step or a jump out of view takes the window along. */
+/** Starting playback returns the viewport to the playhead. A step or a jump out of view moves the viewport there. */
 export function useFollowPlayhead(): void {
   useEffect(
     () =>

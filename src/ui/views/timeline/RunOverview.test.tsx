@@ -7,7 +7,7 @@ import { renderView } from '../../testing/render-view.ts';
 import { RunOverview } from './RunOverview.tsx';
 import { timelineText } from '../../components/timeline/text.ts';
 
-test('the whole run is a slider through what is known, in words', () => {
+test('the overview is a slider whose text gives the current time and the end of the run', () => {
   renderView(<RunOverview layout={rowLayout(5, 'desktop')} time={timelineScale(DEFAULT_WINDOW_STEP, 904)} />, {
     end: { events: 300, now: 3_204_000 },
   });
@@ -17,6 +17,6 @@ test('the whole run is a slider through what is known, in words', () => {
 test.each([
   [4, 4, '1.288 s of 3.204 s, S4 is the leader of term 4'],
   [0, 2, '1.288 s of 3.204 s, no leader, term 2'],
-])('with S%i leading in term %i it reads “%s”', (leader, term, text) =>
+])("with leader id %i in term %i, the slider's text is “%s”", (leader, term, text) =>
   expect(timelineText.place(1_288_000, 3_204_000, leader, term)).toBe(text),
 );

@@ -27,14 +27,14 @@ interface Props {
   readonly time: TimelineScale;
 }
 
-/** By hand a run takes a millisecond for each choice. */
+/** The minimum span under the manual clock, in microseconds. Each step takes only one millisecond. */
 const MANUAL_CLOCK_SPAN = 12_000;
 const selectSpan = ({ end, clock, manual }: State) =>
   overviewSpan(Math.max(end.now, clock), manual ? MANUAL_CLOCK_SPAN : undefined);
 
 /**
- * The whole run under the timeline: terms as bands, who led, elections, faults, writes, commits, violations, bookmarks, and what of
- * it the timeline shows as a frame. It is the page's slider through time.
+ * An overview of the whole run below the timeline, which is also the page's time slider. It shows terms, leaders,
+ * elections, faults, writes, commits, violations and bookmarks, with a frame around the timeline's viewport.
  */
 export const RunOverview = memo(function RunOverview({ layout, time }: Props) {
   const height = layout.overview;
@@ -58,36 +58,38 @@ export const RunOverview = memo(function RunOverview({ layout, time }: Props) {
         {layout.screen !== 'phone' && timelineText.wholeRun}
       </span>
       <OverviewSlider {...slider} {...{ width, frameWidth, places, onDrag }} coverable>
-        <Line timeline={timeline} scale={scale} width={width} height={height} />
+        <OverviewPlot timeline={timeline} scale={scale} width={width} height={height} />
       </OverviewSlider>
     </section>
   );
 });
 
-/** Says who led where it stands. */
+/** Returns the slider's props, including text that names the leader at the current time. */
 function useSlider(timeline: TimelineData | null) {
   const clock = useStore((state) => state.clock);
   const end = useStore((state) => state.end.now);
-  const leads = useMemo(() => (timeline ? leaderPieces(timeline.tracks) : []), [timeline]);
-  const piece = pieceAt(leads, clock) as (typeof leads)[number] | undefined;
+  const leaders = useMemo(() => (timeline ? leaderPieces(timeline.tracks) : []), [timeline]);
+  const piece = pieceAt(leaders, clock) as (typeof leaders)[number] | undefined;
   const place = timelineText.place(clock, end, piece?.server ?? 0, piece?.term ?? 0);
   return { label: timelineText.time, clock, end, place };
 }
 
-/** A drag that begins in the frame moves the window, unless it holds all there is; any other goes to that time. */
+/**
+ * A drag that starts inside the frame pans the timeline, unless the frame covers most of the run. Any other drag seeks.
+ */
 function useDrag(time: TimelineScale, scale: number, frameWidth: number) {
-  const pans = useRef(false);
-  return (x: number, before: number | null) => {
-    if (before === null) {
+  const isPanning = useRef(false);
+  return (x: number, previousX: number | null) => {
+    if (previousX === null) {
       const from = getLeftEdgeTime(time) * scale;
-      pans.current = x >= from && x <= from + frameWidth && frameWidth < time.width * 0.8;
+      isPanning.current = x >= from && x <= from + frameWidth && frameWidth < time.width * 0.8;
     }
-    if (!pans.current) actions.seek(Math.max(0, Math.min(useStore.getState().end.now, x / scale)));
-    else if (before !== null) panTimeline(((x - before) / scale) * time.scale, time);
+    if (!isPanning.current) actions.seek(Math.max(0, Math.min(useStore.getState().end.now, x / scale)));
+    else if (previousX !== null) panTimeline(((x - previousX) / scale) * time.scale, time);
   };
 }
 
-const Line = memo(function Line(props: {
+const OverviewPlot = memo(function OverviewPlot(props: {
   timeline: TimelineData | null;
   scale: number;
   width: number;
@@ -95,7 +97,7 @@ const Line = memo(function Line(props: {
 }) {
   const { timeline, scale, width, height } = props;
   const bookmarks = useBranchBookmarks();
-  const { bands, marks } = useMemo(() => pictureOf(timeline, scale), [timeline, scale]);
+  const { bands, marks } = useMemo(() => layOutOverview(timeline, scale), [timeline, scale]);
   const middle = height / 2;
   const half = Math.min(5, height / 4);
   return (
@@ -122,7 +124,7 @@ const Line = memo(function Line(props: {
   );
 });
 
-function pictureOf(timeline: TimelineData | null, scale: number) {
+function layOutOverview(timeline: TimelineData | null, scale: number) {
   if (!timeline) return { bands: [], marks: [] };
   const commits = timeline.commits.map(({ at }) => ({ at, kind: 'commit' as const }));
   const marks = timeline.marks.flatMap((mark) => {
@@ -137,7 +139,7 @@ function pictureOf(timeline: TimelineData | null, scale: number) {
 
 const KINDS = { timeout: 'election', leader: 'election', client: 'write', violation: 'violation' } as const;
 
-/** Null for snapshots that servers take by themselves: they are many, and change nothing. */
+/** Returns null for automatic snapshots, which are frequent and don't affect the run's outcome. */
 function kindOf({ kind, name, args }: TimelineMark): OverviewMarkKind | null {
   if (kind === 'snapshot') return null;
   if (kind === 'command') return isFault(name, args) ? 'fault' : 'act';

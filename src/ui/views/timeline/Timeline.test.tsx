@@ -97,28 +97,28 @@ const rows = { layout: rowLayout(5, 'desktop'), ids: IDS, hidden: 0, above: 0, p
 beforeEach(() => showScene());
 
 describe('a tile', () => {
-  test('draws a line for a follower, bars for leader and candidate, a gap for who is down', () => {
+  test('draws a line for a follower, bars for a leader and a candidate, and a gap for a crashed server', () => {
     const html = renderToStaticMarkup(<TileLines {...props} />);
     expect(html).toContain('data-look="light"');
     expect(html).toContain('data-look="lost"');
-    // The leader's bar and the candidate's.
+    // One bar is the leader's, and the other is the candidate's.
     expect(html.match(/<rect/g)).toHaveLength(2);
     expect(html.match(/data-term="4"/g)).toHaveLength(2);
   });
 
-  test('has a bullet where a term begins, a cross where a server crashed and where a message ended', () => {
+  test('draws a bullet for a new term, and crosses for a crash and a lost message', () => {
     const html = renderToStaticMarkup(<TileMarks {...props} />);
     expect(html.match(/>4<\/text>/g)).toHaveLength(1);
     expect(html).not.toContain('>3</text>');
     expect(html.match(/<path/g)!.length).toBe(2);
   });
 
-  test('shows beyond now only what is under way', () => {
+  test('draws only messages in flight after the current time', () => {
     expect(renderToStaticMarkup(<TilePendingArrivals {...props} />).match(/<path/g)).toHaveLength(1);
   });
 });
 
-test('the header names faults and key events, but not on a phone', () => {
+test('the header labels faults and key events, except on a phone', () => {
   const header = { tiles: [tile], bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195 };
   const html = renderToStaticMarkup(<TimelineHeader {...header} flag={null} silent={false} />);
   expect(html).toContain('Partition');
@@ -126,7 +126,7 @@ test('the header names faults and key events, but not on a phone', () => {
   expect(renderToStaticMarkup(<TimelineHeader {...header} flag={null} silent />)).not.toContain('Partition');
 });
 
-test('what was done says to whom, and what it covers', () => {
+test("an action's label names its target or its range", () => {
   const label = (name: CommandName, args: TimelineMark['args']) =>
     markLabel({ at: 0, event: 0, server: 1, kind: 'command', name, args });
   expect(label('partition', { sides: [[1, 2], [3]] })).toBe('S3 isolated');
@@ -136,7 +136,7 @@ test('what was done says to whom, and what it covers', () => {
   expect(label('setOption', { option: 'preVote', state: 'on' })).toBe('PreVote on');
 });
 
-test('only what breaks something is drawn in danger', () => {
+test('only faults are drawn in the danger color', () => {
   const header = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
   const drawn = (name: CommandName) => {
     const marks = [{ at: 1104 * MS, event: 50, server: 0, kind: 'command', name, args: { sides: [[1, 2]] } } as const];
@@ -148,14 +148,14 @@ test('only what breaks something is drawn in danger', () => {
   for (const name of ['deliver', 'restart', 'healAll', 'setClock'] as const) expect(drawn(name)).toContain('_own_');
 });
 
-test('where acts crowd, the crash among them keeps its size, its words and its line', () => {
+test('among many closely spaced actions, a crash keeps its label and its guide line', () => {
   const at = (i: number) => (1104 + 2 * i) * MS;
-  const acts = Array.from(
+  const deliveries = Array.from(
     { length: 14 },
     (_, i) => ({ at: at(i), event: i, server: 0, kind: 'command', name: 'deliver' }) as const,
   );
-  const marks = acts.map((act) =>
-    act.event === 7 ? ({ ...act, name: 'crash', args: { server: 2 } } as const) : { ...act, args: {} },
+  const marks = deliveries.map((mark) =>
+    mark.event === 7 ? ({ ...mark, name: 'crash', args: { server: 2 } } as const) : { ...mark, args: {} },
   );
   const header = { bookmarks: [], scale: props.scale, base: timeline.from, height: 26, rowsHeight: 195, flag: null };
   const text = renderToStaticMarkup(
@@ -166,7 +166,7 @@ test('where acts crowd, the crash among them keeps its size, its words and its l
   expect(text).toContain('S2 crashes');
 });
 
-test('commits are flags under the leader, with the index where there is room', () => {
+test('commits are drawn as flags below the leader, with the index if there is room', () => {
   const drawn = { tiles: [tile], base: timeline.from, scale: props.scale, ids: IDS };
   const html = renderToStaticMarkup(<TimelineCommitFlags {...drawn} row={39} />);
   expect(html.match(/M[\d.]+,/g)).toHaveLength(3);
@@ -178,7 +178,7 @@ describe('the grid', () => {
   const html = () =>
     renderToStaticMarkup(<TimelineGrid rows={rows} tiles={[tile]} letters={false} onRing={() => {}} />);
 
-  test('says each piece as a sentence', () => {
+  test('describes each role, mark and commit in a sentence', () => {
     expect(html()).toContain('S4, candidate in term 4, starting at 1.270 s.');
     expect(html()).toContain('S2, down, starting at 1.150 s.');
     expect(html()).toContain('Partition at 1.104 s.');
@@ -186,13 +186,13 @@ describe('the grid', () => {
     expect(html()).toContain('S1, leader, term 3, side A.');
   });
 
-  test('is one tab stop with a row for the marks and one for each server', () => {
+  test('has one tab stop, a row for the marks and a row for each server', () => {
     expect(html().match(/tabindex="0"/g)).toHaveLength(1);
     expect(html().match(/role="row"/g)).toHaveLength(6);
   });
 });
 
-test('the whole timeline renders before any history has come', () => {
+test('the timeline renders before any history has loaded', () => {
   const html = renderToStaticMarkup(<Timeline />);
   expect(html).toContain(timelineText.now);
   expect(html).toContain(timelineText.widen);
@@ -205,6 +205,6 @@ test.each([
   ['healLink', { a: 2, b: 7 }, 'S2–S7 healed'],
   ['write', { op: 'set', key: 'x', value: '8', target: 0 }, 'x=8'],
   ['write', { op: 'delete', key: 'x', value: '', target: 0 }, 'del x'],
-] as const)('%s reads %s above the timeline', (name, args, label) =>
+] as const)('the %s command with %s has a short label', (name, args, label) =>
   expect(markLabel({ at: 0, event: 0, server: 0, kind: 'command', name, args })).toBe(label),
 );

@@ -38,16 +38,19 @@ import { RunOverview } from './RunOverview.tsx';
 import lines from '../../components/timeline/shapes.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 
-/** Room right of the future, so that nothing touches the logs. */
+/** The margin to the right of the plot, which separates it from the logs. */
 const MARGIN = 20;
-/** In a presentation the timeline may be narrow beside the logs and a question: its flag stays whole. */
-const FLAG = 66;
-/** Below this width less time is shown, so that strokes stay apart. */
-const NARROW = 480;
-/** Width on the main screen, until it is measured. */
-const USUAL_WIDTH = 1020;
+/**
+ * In a presentation, the timeline can be narrow. This many pixels are reserved so that the playhead's flag isn't
+ * clipped.
+ */
+const FLAG_WIDTH = 66;
+/** Below this width, the timeline shows a shorter time span, so that messages don't overlap. */
+const NARROW_WIDTH = 480;
+/** The width that is assumed until the timeline has been measured. */
+const DEFAULT_WIDTH = 1020;
 
-/** History as a timetable: a row for each server, time to the right, messages between the rows (design §4.5). */
+/** The timeline has a row for each server, with time running to the right and messages drawn between the rows. */
 export const Timeline = memo(function Timeline() {
   const screen = useScreen();
   if (screen !== 'low') return screen === 'short' ? <LeaderStrip /> : <FullTimeline />;
@@ -66,28 +69,28 @@ function FullTimeline() {
   const rows = useServerRows(screen);
   const { layout, ids } = rows;
   const element = useRef<HTMLElement>(null);
-  const width = useWidth(element, USUAL_WIDTH);
+  const width = useWidth(element, DEFAULT_WIDTH);
   const zoom = useTimelineViewport(selectZoom);
   const margin = screen === 'phone' ? 12 : MARGIN;
   const plotWidth = Math.max(120, width - layout.gutter - margin);
-  const automatic = useAutomaticStep() - (plotWidth < NARROW ? 1 : 0);
+  const automatic = useAutomaticStep() - (plotWidth < NARROW_WIDTH ? 1 : 0);
   const step = clampStep(automatic + zoom);
-  const ahead = screen === 'presentation' ? FLAG : 0;
+  const ahead = screen === 'presentation' ? FLAG_WIDTH : 0;
   const time = useMemo(() => timelineScale(step, plotWidth, ahead), [step, plotWidth, ahead]);
   const zoomBy = (by: number, x: number) => {
     const next = clampStep(step + by);
     zoomTimeline(next - automatic, x, time, timelineScale(next, plotWidth, ahead));
   };
-  const latest = useRef(zoomBy);
+  const latestZoomBy = useRef(zoomBy);
   useEffect(() => {
-    latest.current = zoomBy;
+    latestZoomBy.current = zoomBy;
   });
-  const onZoom = useCallback((by: number, x: number) => latest.current(by, x), []);
-  // Twice on the same place leads there and back.
+  const onZoom = useCallback((by: number, x: number) => latestZoomBy.current(by, x), []);
+  // A double click zooms in to one heartbeat round, and a second double click zooms back out.
   const onRound = useCallback(
     (x: number) => {
       const round = heartbeatWindowStep(useStore.getState().network.dials.heartbeatInterval);
-      latest.current(step > round ? round - step : automatic - step, x);
+      latestZoomBy.current(step > round ? round - step : automatic - step, x);
     },
     [step, automatic],
   );
@@ -103,19 +106,20 @@ function FullTimeline() {
   const foldable = useCanFoldTimeline();
 
   const away = useTimelineViewport(selectAway);
-  const several = useStore((state) => state.branches.length > 1) && branchesHeight(2, screen) > 0;
+  const showsBranches = useStore((state) => state.branches.length > 1) && branchesHeight(2, screen) > 0;
   const [focusRing, setFocusRing] = useState<TimelineRing | null>(null);
   const selected = useSelectedRing(tiles, ids, chain);
   const rings = useMemo(() => [selected, focusRing].filter((ring) => ring !== null), [selected, focusRing]);
 
-  // Hatching says it all where the sides are neighbours; else each row carries the letter of its side.
+  // A hatched band can show a partition only if each side's rows are adjacent. Otherwise, each row shows the letter of
+  // its side.
   const sides = useStore((state) => state.network.sides);
   const letters =
     sides.length > 0 && partitionBandsOf([{ at: 0, until: Infinity, sides }], ids, layout.row).length === 0;
 
   return (
     <div className={styles.dock} data-picture="timeline">
-      {several && <BranchStrip layout={layout} time={time} />}
+      {showsBranches && <BranchStrip layout={layout} time={time} />}
       <section
         ref={element}
         className={styles.timeline}
@@ -125,9 +129,9 @@ function FullTimeline() {
         {...dragging}
       >
         <svg className={lines.still} aria-hidden="true" width="100%" height={layout.height}>
-          {range(1, layout.visible).map((place) => {
-            const y = layout.header + place * layout.row;
-            return <line key={place} className={styles.rules} x1={margin} x2="100%" y1={y} y2={y} />;
+          {range(1, layout.visible).map((rowIndex) => {
+            const y = layout.header + rowIndex * layout.row;
+            return <line key={rowIndex} className={styles.rules} x1={margin} x2="100%" y1={y} y2={y} />;
           })}
         </svg>
         <TimelinePlot
@@ -191,8 +195,8 @@ function Clients({ layout, time }: { readonly layout: RowLayout; readonly time: 
   const { clients, clientRow, header, visible, row, gutter } = layout;
   const left = useCallback(() => leftEdge(getTimelineOrigin(time), time), [time]);
   if (clients === 0) return null;
-  const place = { top: header + visible * row, gutter, width: time.width };
-  return <ClientRows rows={clients} row={clientRow} {...place} scale={time.scale} left={left} />;
+  const placement = { top: header + visible * row, gutter, width: time.width };
+  return <ClientRows rows={clients} row={clientRow} {...placement} scale={time.scale} left={left} />;
 }
 
 function ZoomButton(props: { label: string; sign: string; off: boolean; onClick: () => void }) {
@@ -210,7 +214,7 @@ function ZoomButton(props: { label: string; sign: string; off: boolean; onClick:
   );
 }
 
-/** The ring around the selected event, when its moment and server are known. */
+/** Returns the ring around the selected event, or null until the event's time and server are known. */
 function useSelectedRing(
   tiles: readonly TimelineTile[],
   ids: readonly number[],
@@ -224,7 +228,7 @@ function useSelectedRing(
     const row = feed.find(({ id }) => id === selection.event);
     const mark = [...marksOf(tiles), ...commitsOf(tiles)].find(({ event }) => event === selection.event);
     const found = row ?? mark ?? chain?.find(({ id }) => id === selection.event);
-    // What a client hears has no mark above the rows: its bar gets the ring.
+    // A client's event has no mark in the header, so its operation bar gets the ring instead.
     if (hasBars && !mark && found?.server === 0) return null;
     return found ? { key: 'selected', row: ids.indexOf(found.server), at: found.at } : null;
   }, [selection, feed, tiles, ids, chain, hasBars]);
@@ -234,21 +238,21 @@ const selectLeader = (state: State) => leaderOf(state)?.id ?? 0;
 const selectTerm = (state: State) =>
   state.servers[selectLeader(state)]?.currentTerm ?? max(state.servers, (server) => server?.currentTerm) ?? 0;
 
-/** The row of leaders stands where a server's row would. */
-const ANYONE = 0;
+/** The placeholder server id for the single row that shows all leaders. */
+const LEADERS_ROW_ID = 0;
 
-/** The timeline of short and low pages, one strip: the term and who led it. */
+/** The timeline for short screens: a single row that shows the terms and their leaders. */
 export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { readonly screen?: 'short' | 'low' }) {
   const { layout } = useServerRows(screen);
   const element = useRef<HTMLElement>(null);
   const width = useWidth(element, 800);
-  const step = useAutomaticStep() - (layout.clients > 0 && width < NARROW ? 1 : 0);
+  const step = useAutomaticStep() - (layout.clients > 0 && width < NARROW_WIDTH ? 1 : 0);
   const time = useMemo(() => timelineScale(step, Math.max(120, width - layout.gutter - 12)), [step, width, layout]);
   const tiles = useTiles(time);
   const merged = useMemo(() => tiles.map(onlyLeaders), [tiles]);
   const leader = useStore(selectLeader);
   const term = useStore(selectTerm);
-  const rows = useMemo(() => ({ layout, ids: [ANYONE], hidden: 0, above: 0, pinned: 0 }), [layout]);
+  const rows = useMemo(() => ({ layout, ids: [LEADERS_ROW_ID], hidden: 0, above: 0, pinned: 0 }), [layout]);
   return (
     <section
       ref={element}
@@ -261,23 +265,15 @@ export const LeaderStrip = memo(function LeaderStrip({ screen = 'short' }: { rea
         <TermBullet term={term} size={20} />
         {leader === 0 ? timelineText.noLeader : timelineText.leader(leader)}
       </div>
-      <TimelinePlot
-        rows={rows}
-        time={time}
-        tiles={merged}
-        rings={NO_RINGS}
-        chain={null}
-        onZoom={nothing}
-        onRound={nothing}
-      />
+      <TimelinePlot rows={rows} time={time} tiles={merged} rings={NO_RINGS} chain={null} onZoom={noop} onRound={noop} />
       <Clients layout={layout} time={time} />
     </section>
   );
 });
 
 const NO_RINGS: readonly never[] = [];
-/** So low a strip does not zoom. */
-const nothing = () => undefined;
+/** The single-row timeline doesn't zoom. */
+const noop = () => undefined;
 
 function onlyLeaders(tile: TimelineTile): TimelineTile {
   const pieces = leaderPieces(tile.timeline.tracks);
@@ -285,7 +281,7 @@ function onlyLeaders(tile: TimelineTile): TimelineTile {
     ...tile,
     timeline: {
       ...tile.timeline,
-      tracks: [{ server: ANYONE, pieces }],
+      tracks: [{ server: LEADERS_ROW_ID, pieces }],
       messages: [],
       partitions: [],
       configurations: [],

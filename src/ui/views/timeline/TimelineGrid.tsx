@@ -11,30 +11,33 @@ import { type TimelineRing, useBranchBookmarks } from './overlays.tsx';
 import lines from '../../components/timeline/shapes.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 
-/** So many commits of a server are walked one by one; while time goes on nobody walks far. */
-const MOST_COMMITS = 150;
-const MOST_WHILE_PLAYING = 12;
+/**
+ * The maximum number of commit cells in a row. The limit is lower during playback, when the cells change too quickly to
+ * navigate.
+ */
+const MAX_COMMITS = 150;
+const MAX_COMMITS_WHILE_PLAYING = 12;
 
 interface Props {
   readonly rows: ServerRows;
   readonly tiles: readonly TimelineTile[];
   readonly letters: boolean;
-  /** Tells where the focus is, to be drawn on the strip. */
+  /** Reports the focused cell, so that the plot can draw a focus ring. */
   readonly onRing: (ring: TimelineRing | null) => void;
 }
 
 /**
- * Names and focus for the timeline. Its row heads are seen; the cells, one for each piece of a row in view and for each
- * commit, are not: what they mean is drawn on the moving strip, and so is the focus ring. The first row holds the marks
- * of the header.
+ * The keyboard and screen reader interface of the timeline. The row headers are visible. The cells, one for each role
+ * period and each commit in view, are invisible, because the plot draws them and their focus ring. The first row
+ * contains the header's marks.
  */
 export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters, onRing }: Props) {
   const { layout, ids } = rows;
   const bookmarks = useBranchBookmarks();
-  const most = useStore((state) => state.playing) ? MOST_WHILE_PLAYING : MOST_COMMITS;
+  const maxCommits = useStore((state) => state.playing) ? MAX_COMMITS_WHILE_PLAYING : MAX_COMMITS;
   const cells = useMemo(
-    () => [headerCells(tiles, bookmarks), ...ids.map((id) => serverCells(tiles, id, most))],
-    [tiles, ids, bookmarks, most],
+    () => [headerCells(tiles, bookmarks), ...ids.map((id) => serverCells(tiles, id, maxCommits))],
+    [tiles, ids, bookmarks, maxCommits],
   );
 
   const choose = ({ row, column }: RovingCell) => {
@@ -46,13 +49,13 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters, o
   const { at, focused, gridProps, cellProps } = useRovingGrid(
     ids.length + 1,
     (row) => 1 + (cells[row]?.length ?? 0),
-    (event, here) => {
+    (event, current) => {
       if (event.key === 'Enter' || event.key === ' ') {
-        choose(here);
+        choose(current);
         return true;
       }
-      if (event.key === 'ArrowDown' && here.row === ids.length && rows.above < rows.hidden) scrollRows(1, rows);
-      else if (event.key === 'ArrowUp' && here.row === rows.pinned + 1 && rows.above > 0) scrollRows(-1, rows);
+      if (event.key === 'ArrowDown' && current.row === ids.length && rows.above < rows.hidden) scrollRows(1, rows);
+      else if (event.key === 'ArrowUp' && current.row === rows.pinned + 1 && rows.above > 0) scrollRows(-1, rows);
       else return false;
       return true;
     },
@@ -63,7 +66,7 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters, o
   const ringText = JSON.stringify(ring);
   useEffect(() => onRing(JSON.parse(ringText) as TimelineRing | null), [ringText, onRing]);
 
-  const named = (row: number) =>
+  const renderCells = (row: number) =>
     cells[row]?.map(({ key, name }, i) => (
       <span key={key} role="gridcell" className="visually-hidden" {...cellProps(row, i + 1)}>
         {name}
@@ -87,7 +90,7 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters, o
             </span>
           )}
         </span>
-        {named(0)}
+        {renderCells(0)}
       </div>
       {ids.map((id, i) => (
         <div key={id} role="row" className={lines.row} style={{ height: layout.row }}>
@@ -99,24 +102,24 @@ export const TimelineGrid = memo(function TimelineGrid({ rows, tiles, letters, o
           >
             <RowHeader id={id} small={layout.row < 30 || ids.length > 5} letters={letters} />
           </span>
-          {named(i + 1)}
+          {renderCells(i + 1)}
         </div>
       ))}
     </div>
   );
 });
 
-/** The cells of the timeline's grid: what each is called, where it lies, and what it leads to. */
+/** A cell of the grid, with its accessible name, its time, and the action that activates it. */
 interface GridCell {
   readonly key: string;
   readonly name: string;
   readonly at: Micros;
-  /** Of what lasts: where it ends. */
+  /** The end time, for a cell that covers a period. */
   readonly until?: Micros;
   readonly act: () => void;
 }
 
-/** Above the rows: marks, then the reader's own. */
+/** Returns the cells of the first row: the marks, followed by the user's bookmarks. */
 const headerCells = (tiles: readonly TimelineTile[], bookmarks: readonly Bookmark[]): readonly GridCell[] => [
   ...marksOf(tiles).map((mark, i) => ({
     key: `mark ${i}`,
@@ -132,11 +135,11 @@ const headerCells = (tiles: readonly TimelineTile[], bookmarks: readonly Bookmar
   })),
 ];
 
-/** One server's life, and in the order of time what it committed: the newest `most` of it. */
-function serverCells(tiles: readonly TimelineTile[], id: number, most: number): readonly GridCell[] {
+/** Returns a server's role periods and its latest `maxCommits` commits, in chronological order. */
+function serverCells(tiles: readonly TimelineTile[], id: number, maxCommits: number): readonly GridCell[] {
   const [from, to] = [tiles[0]?.from ?? 0, tiles.at(-1)?.to ?? 0];
   const pieces = rowPieces(tiles, id);
-  const life = pieces.map(({ role, status, term, at }, i) => ({
+  const periods = pieces.map(({ role, status, term, at }, i) => ({
     key: `piece ${at}`,
     name: timelineText.piece(id, role, status, term, at),
     at: Math.max(at, from),
@@ -148,12 +151,12 @@ function serverCells(tiles: readonly TimelineTile[], id: number, most: number): 
   }));
   const commits = commitsOf(tiles)
     .filter(({ server }) => server === id)
-    .slice(-most)
+    .slice(-maxCommits)
     .map(({ event, index, at }) => ({
       key: `commit ${event}`,
       name: timelineText.commit(id, index, at),
       at,
       act: () => actions.seekEvent(event),
     }));
-  return sort<GridCell>([...life, ...commits], (a, b) => a.at - b.at);
+  return sort<GridCell>([...periods, ...commits], (a, b) => a.at - b.at);
 }

@@ -48,23 +48,26 @@ interface Props {
   readonly time: TimelineScale;
   readonly tiles: readonly TimelineTile[];
   readonly rings: readonly TimelineRing[];
-  /** The story of the selected event; all other strokes step back for it. */
+  /** The selected event's causal chain. All other messages are dimmed. */
   readonly chain: readonly EventRow[] | null;
-  /** By one step, about x. */
+  /** Zooms by one step around `x`. */
   readonly onZoom: (by: 1 | -1, x: number) => void;
-  /** To the round at x. */
+  /** Zooms to the heartbeat round at `x`, or back out. */
   readonly onRound: (x: number) => void;
 }
 
-/** The bullets at the left edge stand this far inside. */
-const EDGE = 16;
+/** The distance in pixels from the left edge to the term bullets. */
+const EDGE_INSET = 16;
 
-/** The present while time stands still; NaN while it goes on. */
-const selectStill = ({ playing, clock }: State) => (playing ? NaN : clock);
-/** A mark nearer than this to the now-line would lie under its flag. */
-const NEAR = 10;
+/** Selects the current time while paused, and NaN during playback. */
+const selectPausedTime = ({ playing, clock }: State) => (playing ? NaN : clock);
+/** A mark within this many pixels of the playhead would be covered by the playhead's flag. */
+const FLAG_CLEARANCE = 10;
 
-/** The moving picture right of the row heads. Pointers only: the grid of the timeline carries names and focus. */
+/**
+ * The scrolling plot to the right of the row headers. It is hidden from screen readers, which use `TimelineGrid`
+ * instead.
+ */
 export const TimelinePlot = memo(function TimelinePlot({
   rows: { layout, ids },
   time,
@@ -87,20 +90,21 @@ export const TimelinePlot = memo(function TimelinePlot({
   const pieces = useMemo(() => ids.map((id) => rowPieces(tiles, id)), [tiles, ids]);
   const bookmarks = useBranchBookmarks();
 
-  // Read outside of rendering's inputs on purpose: `edgePassed` renders anew when it matters.
-  const edge = getLeftEdgeTime(time) + EDGE / scale;
-  const edgePieces = pieces.map((own) => pieceAt(own, edge));
+  // This deliberately reads a value that isn't React state. `edgePassed` triggers a render when a term at the edge
+  // changes.
+  const edge = getLeftEdgeTime(time) + EDGE_INSET / scale;
+  const edgePieces = pieces.map((serverPieces) => pieceAt(serverPieces, edge));
   const edgeTerms = edgePieces.map((piece) => (piece && piece.status !== 'down' ? piece.term : -1));
   const changedAt = max(edgePieces, (piece) => piece?.at) ?? -Infinity;
-  const nextChange = min(pieces, (own) => pieceAfter(own, edge)?.at) ?? Infinity;
-  // Nothing steps back for a story that is out of sight.
-  const [seenFrom, seenTo] = [edge - EDGE / scale, edge + (width - EDGE) / scale];
-  const tells = chain?.some(({ at }) => at >= seenFrom && at <= seenTo) ?? false;
-  const places = useMemo(
-    () => placesOf(base, time, { from: changedAt, until: nextChange, passed: edgePassed }),
+  const nextChange = min(pieces, (serverPieces) => pieceAfter(serverPieces, edge)?.at) ?? Infinity;
+  // Dim the other messages only if the causal chain is in view.
+  const [seenFrom, seenTo] = [edge - EDGE_INSET / scale, edge + (width - EDGE_INSET) / scale];
+  const isChainVisible = chain?.some(({ at }) => at >= seenFrom && at <= seenTo) ?? false;
+  const getOffsets = useMemo(
+    () => createOffsetGetter(base, time, { from: changedAt, until: nextChange, passed: edgePassed }),
     [base, time, changedAt, nextChange],
   );
-  const strips = useTranslateX(STRIPS, places);
+  const strips = useTranslateX(STRIPS, getOffsets);
   const pointer = useTimelinePointer(
     time,
     ({ x, y }) => seekToClicked({ at: getTimeAtX(x, time), y: y - header, tiles, ids, row, scale, bookmarks }),
@@ -110,19 +114,23 @@ export const TimelinePlot = memo(function TimelinePlot({
   const x = (at: Micros) => (at - base) * scale;
   const strip = { tiles, base, scale, ids, row };
   const placed = (tile: TimelineTile) => ({ tile, scale, x: x(tile.from), ids, row });
-  const still = useStore(selectStill);
-  // Through one server's eyes the rows of the others stay behind their veil.
-  const justSeen = useStore((state) => state.viewAs !== 0) ? [] : tiles;
-  const until = Number.isNaN(still) ? Infinity : still;
+  const pausedTime = useStore(selectPausedTime);
+  // From one server's perspective, the other rows are dimmed, so don't draw marks on top of them.
+  const overlayTiles = useStore((state) => state.viewAs !== 0) ? [] : tiles;
+  const until = Number.isNaN(pausedTime) ? Infinity : pausedTime;
   const yields = useMemo(
     () =>
-      [...marksOf(tiles), ...configurationSpansOf(tiles)].some(({ at }) => at <= still && at > still - NEAR / scale),
-    [tiles, still, scale],
+      [...marksOf(tiles), ...configurationSpansOf(tiles)].some(
+        ({ at }) => at <= pausedTime && at > pausedTime - FLAG_CLEARANCE / scale,
+      ),
+    [tiles, pausedTime, scale],
   );
   const flag = useMemo(() => {
-    const nowX = (still - base) * scale;
-    return Number.isNaN(still) ? null : { from: nowX - 2, to: nowX + nowFlagOffset(yields) + nowFlagWidth(layout) };
-  }, [still, base, scale, layout, yields]);
+    const nowX = (pausedTime - base) * scale;
+    return Number.isNaN(pausedTime)
+      ? null
+      : { from: nowX - 2, to: nowX + nowFlagOffset(yields) + nowFlagWidth(layout) };
+  }, [pausedTime, base, scale, layout, yields]);
   const ruler = axis >= 20 && <TimeTicks base={base} from={from} to={to} scale={scale} y={bottom} />;
   const hatching = (
     <g transform={`translate(${x(from)} 0)`}>
@@ -139,7 +147,7 @@ export const TimelinePlot = memo(function TimelinePlot({
       aria-hidden="true"
     >
       <div className={styles.part} ref={strips.known} style={layer}>
-        <SlidingStrip moving={strips.knownStrip} dim={tells}>
+        <SlidingStrip moving={strips.knownStrip} dim={isChainVisible}>
           {ruler}
           <ForkLine base={base} scale={scale} height={bottom} />
           {header > 0 && (
@@ -186,7 +194,7 @@ export const TimelinePlot = memo(function TimelinePlot({
           </g>
         </SlidingStrip>
       </div>
-      {/* Words go out of sight as a whole: half a number would be another number. */}
+      {/* Fade out labels at the edges, because a clipped number would read as a different number. */}
       {header > 0 && <i className={styles.leaving} style={{ top: 0, height: header }} />}
       {axis >= 20 && (
         <>
@@ -197,11 +205,16 @@ export const TimelinePlot = memo(function TimelinePlot({
       <EdgeTermBullets layout={layout} edgeTerms={edgeTerms} />
       <DimmedRows layout={layout} ids={ids} width={width} />
       <NowLine layout={layout} box={strips.nowLine} yields={yields} />
-      <div className={styles.part} ref={strips.just} data-just="" style={{ left: 0, width: JUST.before + JUST.after }}>
+      <div
+        className={styles.part}
+        ref={strips.just}
+        data-just=""
+        style={{ left: 0, width: OVERLAY_RANGE.before + OVERLAY_RANGE.after }}
+      >
         <SlidingStrip moving={strips.justStrip}>
           {header > 0 && <HeaderMarks tiles={tiles} base={base} scale={scale} height={header} until={until} />}
           <g transform={`translate(0 ${header})`}>
-            {justSeen.map((tile) => (
+            {overlayTiles.map((tile) => (
               <TileMarks key={tile.index} {...placed(tile)} until={(until - tile.from) * scale + 0.5} />
             ))}
             <TimelineRings rings={rings} base={base} scale={scale} row={row} />
@@ -213,38 +226,42 @@ export const TimelinePlot = memo(function TimelinePlot({
 });
 
 /**
- * What is known, up to the end, and beyond it what is under way: each is a frame that shows a part of its strip. `ahead` lies
- * over what is known but ahead of the present; `just` over the now-line: what has just happened, whole.
+ * The elements that move on every frame. `known` clips the recorded history, `beyond` clips the messages in flight
+ * after it, and `just` redraws the latest marks on top of the playhead. Each of those contains a strip that slides.
+ * `ahead` dims the recorded history after the current time.
  */
 const STRIPS = ['known', 'knownStrip', 'beyond', 'beyondStrip', 'ahead', 'nowLine', 'just', 'justStrip'] as const;
 
-/** Pixels about the now-line in which marks are drawn over it. */
-const JUST = { before: 32, after: 18 };
+/** The range of pixels around the playhead in which marks are drawn on top of it. */
+const OVERLAY_RANGE = { before: 32, after: 18 };
 
-/** Where the strips stand now. `edge` is told once when the left edge leaves the stretch from `edge.from` to `edge.until`. */
-function placesOf(
+/**
+ * Returns a function that computes the x offset of each moving element. It calls `edge.passed` once, when the left edge
+ * leaves the range from `edge.from` to `edge.until`.
+ */
+function createOffsetGetter(
   base: Micros,
   time: TimelineScale,
   edge: { readonly from: Micros; readonly until: Micros; readonly passed: () => void },
 ): () => Readonly<Record<(typeof STRIPS)[number], number>> {
   const { width, scale } = time;
-  let told = false;
+  let notified = false;
   return () => {
     const origin = getTimelineOrigin(time);
-    const left = leftEdge(origin, time) + EDGE / scale;
-    if (!told && (left >= edge.until || left < edge.from)) {
-      told = true;
+    const left = leftEdge(origin, time) + EDGE_INSET / scale;
+    if (!notified && (left >= edge.until || left < edge.from)) {
+      notified = true;
       edge.passed();
     }
     const { now, end } = getTimelineRunExtent();
     const baseX = Math.round(xOfTime(base, origin, time));
     const nowX = Math.round(xOfTime(now, origin, time));
-    // The frame of what is known ends there, or beyond the edge of the plot.
+    // Clip the recorded history at its end, or just outside the plot.
     const endX = Math.min(width + 1, end === now ? nowX : Math.round(xOfTime(end, origin, time)));
     const [known, knownStrip] = showLeftOf(endX, baseX, width);
     const [beyond, beyondStrip] = showRightOf(endX, baseX);
-    const [just, justStrip] = showRightOf(nowX - JUST.before, baseX);
-    // Out of sight where nothing lies ahead.
+    const [just, justStrip] = showRightOf(nowX - OVERLAY_RANGE.before, baseX);
+    // Move the dimming overlay out of view if the playhead is at the end of the run.
     const ahead = endX > nowX ? nowX : width + 1;
     return { known, knownStrip, beyond, beyondStrip, ahead, nowLine: nowX, just, justStrip };
   };

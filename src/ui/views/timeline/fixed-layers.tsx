@@ -7,7 +7,7 @@ import lines from '../../components/timeline/shapes.module.css';
 import styles from '../../components/timeline/Timeline.module.css';
 import { timelineText } from '../../components/timeline/text.ts';
 
-/** What stands still over the moving strips: the term of each row at the left edge; -1 where it has none. */
+/** Shows each row's term at the left edge, on top of the scrolling plot. A term of -1 means no bullet. */
 export const EdgeTermBullets = memo(function EdgeTermBullets({
   layout,
   edgeTerms,
@@ -35,7 +35,7 @@ export const EdgeTermBullets = memo(function EdgeTermBullets({
   );
 });
 
-/** Through the eyes of one server: the other rows step back, for it cannot know them. */
+/** When the view shows one server's perspective, dims the other servers' rows. */
 export const DimmedRows = memo(function DimmedRows(props: {
   layout: RowLayout;
   ids: readonly number[];
@@ -55,7 +55,7 @@ export const DimmedRows = memo(function DimmedRows(props: {
   );
 });
 
-/** The rows of what has not happened yet. */
+/** Draws dotted rows for the time that has not been simulated yet. */
 export const FutureRows = memo(function FutureRows({ layout, width }: { layout: RowLayout; width: number }) {
   const { row, header, visible, height } = layout;
   return (
@@ -70,31 +70,31 @@ export const FutureRows = memo(function FutureRows({ layout, width }: { layout: 
 interface Props {
   readonly layout: RowLayout;
   readonly box: RefCallback<HTMLElement>;
-  /** A mark stands at the present: the flag stands aside. */
+  /** Whether a mark is at the playhead, so that the flag must move aside. */
   readonly yields: boolean;
 }
 
-/** Room for a mark between the line and its flag. */
-const ASIDE = 13;
-/** How far right of the present the flag begins. */
-export const nowFlagOffset = (yields: boolean): number => (yields ? ASIDE - 2 : -2);
+/** The gap between the playhead and its flag that leaves room for a mark. */
+const FLAG_GAP = 13;
+/** Returns the x offset of the flag from the playhead. */
+export const nowFlagOffset = (yields: boolean): number => (yields ? FLAG_GAP - 2 : -2);
 export const nowFlagWidth = ({ screen }: RowLayout): number => (screen === 'phone' ? 44 : 52);
 
-/** The present: a line down the rows with a flag; x = 0 is the present. */
+/** Draws the playhead at x = 0, as a vertical line with a flag. */
 export function NowLine({ layout, box, yields }: Props) {
   const { header, screen, axis, height } = layout;
   const bottom = header + allRowsHeight(layout) + (axis > 0 ? 6 : 0);
-  const aside = yields ? ASIDE : 0;
+  const gap = yields ? FLAG_GAP : 0;
   const [x, width] = [nowFlagOffset(yields), nowFlagWidth(layout)];
-  const [y, high] = screen === 'phone' ? [0, 19] : [1, 22];
+  const [y, flagHeight] = screen === 'phone' ? [0, 19] : [1, 22];
   return (
     <div ref={box} className={styles.nowLine}>
       <svg width="1" height={height}>
-        <path className={styles.now} d={aside > 0 ? `M${aside},2H0V${bottom}` : `M0,4V${bottom}`} />
+        <path className={styles.now} d={gap > 0 ? `M${gap},2H0V${bottom}` : `M0,4V${bottom}`} />
         {header > 0 && (
           <>
-            <rect className={styles.flag} x={x} y={y} width={width} height={high} rx="3" />
-            <text className={styles.flagText} x={x + width / 2} y={y + high / 2 + 4.5} textAnchor="middle">
+            <rect className={styles.flag} x={x} y={y} width={width} height={flagHeight} rx="3" />
+            <text className={styles.flagText} x={x + width / 2} y={y + flagHeight / 2 + 4.5} textAnchor="middle">
               {timelineText.now}
             </text>
           </>

@@ -1,4 +1,6 @@
-/** What is drawn on the strip over its tiles: commits, the story of what is selected, rings and the fork. */
+/**
+ * Layers that are drawn on top of the timeline's tiles: commits, the selection's causal chain, rings and the fork line.
+ */
 import { memo, useMemo } from 'react';
 import { termColorSlot } from '../../kit/term-colors.ts';
 import { chooseLabeledFlags } from '../../geometry/timeline/commit-flags.ts';
@@ -15,19 +17,19 @@ import styles from '../../components/timeline/Timeline.module.css';
 
 export interface TimelineLayerProps {
   readonly tiles: readonly TimelineTile[];
-  /** Time at x = 0. */
+  /** The time at x = 0. */
   readonly base: Micros;
   readonly scale: number;
   readonly ids: readonly number[];
   readonly row: number;
 }
 
-const FLAG = 6;
-const SIZE = 13;
-/** Lower rows have no room for words below a leader's bar. */
-const LEAST_ROW = 36;
+const FLAG_HEIGHT = 6;
+const FONT_SIZE = 13;
+/** Shorter rows have no room for labels below a leader's bar. */
+const MIN_LABELED_ROW = 36;
 
-/** Under a leader's bar: where it committed, and up to which index while there is room. */
+/** Draws a flag below the leader's bar wherever it advanced commitIndex, labeled with the index if there is room. */
 export const TimelineCommitFlags = memo(function TimelineCommitFlags({
   tiles,
   base,
@@ -40,18 +42,18 @@ export const TimelineCommitFlags = memo(function TimelineCommitFlags({
       const y = timelineRowY(ids, row, server);
       return y === undefined ? [] : [{ event, server, index, x: (at - base) * scale, y: y + leaderBarHalfHeight(row) }];
     });
-    const widest = Math.max(0, ...flags.map(({ index }) => textWidth(`${index}`, SIZE)));
-    const told = row < LEAST_ROW ? new Set<number>() : chooseLabeledFlags(flags, widest + 12);
+    const widest = Math.max(0, ...flags.map(({ index }) => textWidth(`${index}`, FONT_SIZE)));
+    const labeled = row < MIN_LABELED_ROW ? new Set<number>() : chooseLabeledFlags(flags, widest + 12);
     return {
-      lines: segmentsPath(flags.map(({ x, y }) => ({ a: { x, y }, b: { x, y: y + FLAG } }))),
-      words: flags.filter((_, i) => told.has(i)),
+      lines: segmentsPath(flags.map(({ x, y }) => ({ a: { x, y }, b: { x, y: y + FLAG_HEIGHT } }))),
+      words: flags.filter((_, i) => labeled.has(i)),
     };
   }, [tiles, base, scale, ids, row]);
   return (
     <g className={styles.commits}>
       <path d={lines} />
       {words.map(({ event, x, y, index }) => (
-        <text key={event} x={x + 4} y={y + FLAG + 5}>
+        <text key={event} x={x + 4} y={y + FLAG_HEIGHT + 5}>
           {index}
         </text>
       ))}
@@ -59,7 +61,7 @@ export const TimelineCommitFlags = memo(function TimelineCommitFlags({
   );
 });
 
-/** A ring around a moment of a row (`until` absent) or around a stretch of it; row -1 is the header. */
+/** A ring around a point in a row, or around a period if `until` is set. Row -1 is the header. */
 export interface TimelineRing {
   readonly key: string;
   readonly row: number;
@@ -71,7 +73,7 @@ interface RingsProps extends Pick<TimelineLayerProps, 'base' | 'scale' | 'row'> 
   readonly rings: readonly TimelineRing[];
 }
 
-/** Focus and selection, drawn on the moving strip. */
+/** Draws the focus and selection rings. */
 export const TimelineRings = memo(function TimelineRings({ rings, base, scale, row }: RingsProps) {
   return rings.map((ring) => {
     const x = (ring.at - base) * scale;
@@ -92,15 +94,18 @@ export const TimelineRings = memo(function TimelineRings({ rings, base, scale, r
   });
 });
 
-/** Where the two branches that are compared part; -1 when none are, or neither forks from the other. */
+/**
+ * Selects the time at which the two compared branches diverge, or -1 if there is no comparison or neither is the
+ * other's parent.
+ */
 const selectFork = ({ branch, branches, comparedBranch }: State): Micros => {
   if (comparedBranch === 0) return -1;
-  const [shown, other] = [branch, comparedBranch].map((id) => branches.find((it) => it.id === id));
+  const [shown, other] = [branch, comparedBranch].map((id) => branches.find((item) => item.id === id));
   if (shown?.parent === comparedBranch) return shown.fork.now;
   return other?.parent === branch ? other.fork.now : -1;
 };
 
-/** Down through the rows from the fork above them; x = 0 lies at `base`. */
+/** Draws a vertical line where the compared branches diverge. `base` is the time at x = 0. */
 export const ForkLine = memo(function ForkLine(props: { base: Micros; scale: number; height: number }) {
   const { base, scale, height } = props;
   const fork = useStore(selectFork);
@@ -108,7 +113,7 @@ export const ForkLine = memo(function ForkLine(props: { base: Micros; scale: num
   return <path className={styles.forkLine} d={`M${(fork - base) * scale},0V${height}`} />;
 });
 
-/** The story of the selected event: its causes and effects with a halo, and the messages between them in full. */
+/** Highlights the selected event's causes and effects, and the messages that connect them. */
 export const CausalChainOverlay = memo(function CausalChainOverlay(
   props: TimelineLayerProps & { readonly chain: readonly EventRow[] },
 ) {
@@ -121,9 +126,9 @@ export const CausalChainOverlay = memo(function CausalChainOverlay(
           sentAt >= tile.from && sentAt < tile.to && events.has(sentBy) && (endedBy < 0 || events.has(endedBy)),
       ),
     );
-    // From the base on, as everything else of the strip.
-    const stretch = { from: base, to: tiles.at(-1)?.to ?? 0, scale };
-    return layOutTileStrokes(strokes, stretch, (server) => timelineRowY(ids, row, server)).paths;
+    // Positions are relative to `base`, like everything else in the strip.
+    const range = { from: base, to: tiles.at(-1)?.to ?? 0, scale };
+    return layOutTileStrokes(strokes, range, (server) => timelineRowY(ids, row, server)).paths;
   }, [chain, tiles, base, scale, ids, row]);
   return (
     <>
@@ -143,20 +148,20 @@ export const CausalChainOverlay = memo(function CausalChainOverlay(
   );
 });
 
-/** The causes and the effects of the selected event; null when none is selected or its story is not known yet. */
+/** Returns the causes and effects of the selected event, or null if no event is selected or they haven't loaded. */
 export function useSelectedEventChain(): readonly EventRow[] | null {
   const event = useStore((state) => (state.selection.kind === 'event' ? state.selection.event : -1));
-  const question = useMemo((): ExplanationQuery | null => (event < 0 ? null : { about: 'event', event }), [event]);
-  const explanation = useWorkerQuery(actions.fetchExplanation, question);
+  const query = useMemo((): ExplanationQuery | null => (event < 0 ? null : { about: 'event', event }), [event]);
+  const explanation = useWorkerQuery(actions.fetchExplanation, query);
   return useMemo(
     () => (explanation ? [...explanation.causes.map(({ row }) => row), ...explanation.effects] : null),
     [explanation],
   );
 }
 
-/** The reader's own marks in the branch that is shown. */
+/** Returns the user's bookmarks on the current branch. */
 export function useBranchBookmarks(): readonly Bookmark[] {
   const all = useStore((state) => state.bookmarks);
   const branch = useStore((state) => state.branch);
-  return useMemo(() => all.filter((it) => it.branch === branch), [all, branch]);
+  return useMemo(() => all.filter((item) => item.branch === branch), [all, branch]);
 }

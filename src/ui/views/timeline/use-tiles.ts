@@ -6,14 +6,14 @@ import { keepRefreshing, refreshIntervalAt } from '../../components/timeline/ref
 import { getTimelineOrigin, useTimelineViewport } from '../../store/viewports/timeline.ts';
 import { areSameTiles, drawableTiles, type TimelineTile, TileCache } from '../../components/timeline/tiles.ts';
 
-/** Of a manual clock, in microseconds. */
-const STEP = 1000;
+/** Each step of the manual clock takes this many microseconds. */
+const MANUAL_STEP = 1000;
 /** A tile with more messages than this is drawn without them. */
-const MOST_STROKES = 1000;
+const MAX_STROKES = 1000;
 
 const isSameMoment = (a: State, b: State) => a.events === b.events && a.clock === b.clock && a.end === b.end;
 
-/** The tiles of the window, fresh a few times a second. */
+/** Returns the tiles for the viewport, and refreshes them a few times a second. */
 export function useTiles(time: TimelineScale): readonly TimelineTile[] {
   const epoch = useStore((state) => state.epoch);
   const [tiles, setTiles] = useState<readonly TimelineTile[]>([]);
@@ -27,16 +27,16 @@ export function useTiles(time: TimelineScale): readonly TimelineTile[] {
       shown.current = next;
       setTiles(next);
     };
-    const ask = async (stopped: () => boolean) => {
+    const refresh = async (stopped: () => boolean) => {
       const { clock, end } = useStore.getState();
       const origin = getTimelineOrigin(time);
-      // A frame may be ahead of what is drawn: its tile is wanted before the picture comes to it.
-      const wanted = useTimelineViewport.getState().away ? origin : Math.max(origin, clock);
-      await cache.refresh(timelineTiling(wanted, time), end.now, stopped);
+      // The store's clock may be ahead of the animation, so fetch the tile before the playhead reaches it.
+      const target = useTimelineViewport.getState().away ? origin : Math.max(origin, clock);
+      await cache.refresh(timelineTiling(target, time), end.now, stopped);
       if (!stopped()) show();
     };
-    const pace = () => refreshIntervalAt(useStore.getState().speed);
-    return keepRefreshing(ask, pace, (onChange) => {
+    const getInterval = () => refreshIntervalAt(useStore.getState().speed);
+    return keepRefreshing(refresh, getInterval, (onChange) => {
       const changed = () => {
         show();
         onChange();
@@ -51,12 +51,12 @@ export function useTiles(time: TimelineScale): readonly TimelineTile[] {
   return useMemo(() => drawableTiles(tiles, time.tile), [tiles, time]);
 }
 
-/** On a manual clock a message may arrive with the next choice, whenever that is: a millisecond from the end. */
+/** Under the manual clock, a message has no arrival time, so it is drawn as arriving in the next step. */
 async function fetchTile(from: Micros, to: Micros): Promise<TimelineData> {
-  const timeline = await actions.fetchTimeline(from, to, MOST_STROKES);
+  const timeline = await actions.fetchTimeline(from, to, MAX_STROKES);
   const { manual, end } = useStore.getState();
   if (!manual) return timeline;
-  const endAt = end.now + STEP;
-  const waits = (stroke: TimelineMessage) => stroke.end === 'flying' && !Number.isFinite(stroke.endAt);
-  return { ...timeline, messages: timeline.messages.map((stroke) => (waits(stroke) ? { ...stroke, endAt } : stroke)) };
+  const endAt = end.now + MANUAL_STEP;
+  const isHeld = (stroke: TimelineMessage) => stroke.end === 'flying' && !Number.isFinite(stroke.endAt);
+  return { ...timeline, messages: timeline.messages.map((stroke) => (isHeld(stroke) ? { ...stroke, endAt } : stroke)) };
 }

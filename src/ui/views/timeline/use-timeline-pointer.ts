@@ -1,4 +1,4 @@
-/** What a pointer, the wheel and fingers mean on the timeline. */
+/** Handles mouse, wheel and touch input on the timeline. */
 import { least } from 'd3';
 import { type PointerEvent, type RefObject, useRef } from 'react';
 import { timelineStrokeAt } from '../../geometry/timeline/hit-testing.ts';
@@ -15,9 +15,9 @@ import { type AxisWheelActions, useAxisWheel } from '../../components/time-axis/
 import type { TimelineLayerProps } from './overlays.tsx';
 
 /** A pointer that moves this many pixels is a drag, not a click. */
-const SLACK = 4;
+const DRAG_THRESHOLD = 4;
 /** A pinch zooms by one step when the distance between the fingers has changed by this factor. */
-const PINCH = 1.5;
+const PINCH_RATIO = 1.5;
 
 type ZoomByStep = (by: 1 | -1, x: number) => void;
 
@@ -27,14 +27,14 @@ export function useTimelinePointer(time: TimelineScale, onTap: (point: Point) =>
   /** The distance between the fingers at the start of the pinch, or at its latest zoom step. */
   const pinchStart = useRef<number | null>(null);
   return useAxisPointer({
-    startsDrag: (across, down) => across >= SLACK && across >= down,
+    startsDrag: (across, down) => across >= DRAG_THRESHOLD && across >= down,
     onPress() {
       drag.current = null;
       pinchStart.current = null;
     },
     onDragStart(x) {
       const at = timeAt(x, getTimelineOrigin(time), time);
-      drag.current = at < 0 || at > getTimelineRunExtent().end + SLACK / time.scale ? 'pan' : 'scrub';
+      drag.current = at < 0 || at > getTimelineRunExtent().end + DRAG_THRESHOLD / time.scale ? 'pan' : 'scrub';
     },
     onDrag(x, previousX) {
       if (drag.current === 'pan') panTimeline(previousX - x, time);
@@ -43,7 +43,7 @@ export function useTimelinePointer(time: TimelineScale, onTap: (point: Point) =>
     onPinch({ before, after, x }) {
       pinchStart.current ??= before;
       const ratio = after / Math.max(1, pinchStart.current);
-      if (ratio < PINCH && ratio > 1 / PINCH) return;
+      if (ratio < PINCH_RATIO && ratio > 1 / PINCH_RATIO) return;
       pinchStart.current = after;
       onZoom(ratio > 1 ? -1 : 1, x);
     },
@@ -51,35 +51,36 @@ export function useTimelinePointer(time: TimelineScale, onTap: (point: Point) =>
   }).handlers;
 }
 
-/** A click within so many pixels of a mark means the mark. */
-const NEAR = 12;
+/** A click within this many pixels of a mark counts as a click on the mark. */
+const HIT_RADIUS = 12;
 
 interface Clicked extends Omit<TimelineLayerProps, 'base'> {
   readonly at: Micros;
-  /** Below the top of the first row; negative in the header. */
+  /** The distance from the top of the first row. It is negative in the header. */
   readonly y: number;
   readonly bookmarks: readonly Bookmark[];
 }
 
-/** Everything on the timeline leads to its moment, and is selected when it has a name. */
+/** Seeks to the bookmark, mark, commit or message that was clicked, or otherwise to the clicked time. */
 export function seekToClicked({ at, y, tiles, ids, row, scale, bookmarks }: Clicked): void {
-  const away = (time: Micros) => Math.abs(time - at) * scale;
-  const nearest = <T>(things: readonly T[], timeOf: (thing: T) => Micros): T | undefined =>
+  const distanceTo = (time: Micros) => Math.abs(time - at) * scale;
+  const nearest = <T>(items: readonly T[], timeOf: (item: T) => Micros): T | undefined =>
     least(
-      things.filter((thing) => away(timeOf(thing)) < NEAR),
-      (thing) => away(timeOf(thing)),
+      items.filter((item) => distanceTo(timeOf(item)) < HIT_RADIUS),
+      (item) => distanceTo(timeOf(item)),
     );
   const server = ids[Math.floor(y / row)];
-  const onRow = [...marksOf(tiles), ...tiles.flatMap(snapshotsOf)].filter((it) => it.server === server);
+  const onRow = [...marksOf(tiles), ...tiles.flatMap(snapshotsOf)].filter((entry) => entry.server === server);
   const marks = y < 0 ? marksOf(tiles) : onRow;
-  const mark = nearest(marks, (it) => it.at);
+  const mark = nearest(marks, (entry) => entry.at);
   const bookmark = y < 0 ? nearest(bookmarks, ({ moment }) => moment.now) : undefined;
-  if (bookmark && (!mark || away(bookmark.moment.now) < away(mark.at))) return actions.goToBookmark(bookmark.id);
+  if (bookmark && (!mark || distanceTo(bookmark.moment.now) < distanceTo(mark.at)))
+    return actions.goToBookmark(bookmark.id);
   if (mark) return actions.seekEvent(mark.event);
-  // Flags of commits stand below the middle of their row; the bar itself means the time.
+  // Commit flags are in the lower half of a row. A click in the upper half seeks to the time instead.
   const below = server !== undefined && y > timelineRowY(ids, row, server)!;
-  const commits = below ? commitsOf(tiles).filter((it) => it.server === server) : [];
-  const commit = nearest(commits, (it) => it.at);
+  const commits = below ? commitsOf(tiles).filter((entry) => entry.server === server) : [];
+  const commit = nearest(commits, (entry) => entry.at);
   if (commit) return actions.seekEvent(commit.event);
   const strokes = tiles.flatMap((tile) => tile.timeline.messages);
   const hit = timelineStrokeAt(
@@ -97,8 +98,8 @@ export function seekToClicked({ at, y, tiles, ids, row, scale, bookmarks }: Clic
   else actions.seekEvent(event);
 }
 
-/** Pixels of wheel that make one step. */
-const NOTCH = 40;
+/** The wheel delta for one step, in pixels. */
+const WHEEL_STEP = 40;
 
 interface TimelineWheelActions extends Pick<AxisWheelActions, 'gutter' | 'onPan'> {
   readonly onZoom: ZoomByStep;
@@ -107,12 +108,12 @@ interface TimelineWheelActions extends Pick<AxisWheelActions, 'gutter' | 'onPan'
 
 /** The wheel zooms in steps, and over the row headers it scrolls one row at a time. */
 export function useTimelineWheel(element: RefObject<HTMLElement | null>, wheel: TimelineWheelActions): void {
-  const turned = useRef(0);
+  const accumulated = useRef(0);
   const inSteps = (delta: number, onStep: (by: 1 | -1) => void) => {
-    turned.current += delta;
-    if (Math.abs(turned.current) < NOTCH) return;
-    onStep(turned.current > 0 ? 1 : -1);
-    turned.current = 0;
+    accumulated.current += delta;
+    if (Math.abs(accumulated.current) < WHEEL_STEP) return;
+    onStep(accumulated.current > 0 ? 1 : -1);
+    accumulated.current = 0;
   };
   useAxisWheel(element, {
     ...wheel,

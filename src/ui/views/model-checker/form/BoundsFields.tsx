@@ -7,13 +7,16 @@ import styles from './Form.module.css';
 
 type Id = keyof ModelCheckBounds;
 
-const USUAL: readonly Id[] = ['steps', 'crashes', 'term', 'writes'];
-const RARE = BOUNDS.map(({ id }) => id).filter((id) => id !== 'flights' && !USUAL.includes(id));
-const GRAINS = (['single', 'overlap'] as const).map((value) => ({ value, label: queryFormText.deliveryModes[value] }));
+const COMMON_BOUNDS: readonly Id[] = ['steps', 'crashes', 'term', 'writes'];
+const ADVANCED_BOUNDS = BOUNDS.map(({ id }) => id).filter((id) => id !== 'flights' && !COMMON_BOUNDS.includes(id));
+const DELIVERY_MODES = (['single', 'overlap'] as const).map((value) => ({
+  value,
+  label: queryFormText.deliveryModes[value],
+}));
 
-/** How far the search goes, and how finely it looks. */
+/** The fields for the search bounds and the message delivery mode. */
 export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) {
-  const grain = bounds.flights === 0 ? 'single' : 'overlap';
+  const deliveryMode = bounds.flights === 0 ? 'single' : 'overlap';
   const field = (id: Id) => {
     const { label, min, max, allowsInfinity = false } = BOUNDS.find((bound) => bound.id === id)!;
     return (
@@ -33,19 +36,19 @@ export function BoundsFields({ bounds }: { readonly bounds: ModelCheckBounds }) 
   return (
     <fieldset>
       <legend>{queryFormText.bounds}</legend>
-      <div className={styles.bounds}>{USUAL.map(field)}</div>
+      <div className={styles.bounds}>{COMMON_BOUNDS.map(field)}</div>
       <ToggleGroup
         className={styles.grains}
         label={queryFormText.delivery}
-        choices={GRAINS}
-        value={grain}
+        choices={DELIVERY_MODES}
+        value={deliveryMode}
         onChange={(to) => queryFormActions.setBounds({ flights: to === 'single' ? 0 : 1 })}
       />
-      {grain === 'overlap' && field('flights')}
-      <p className={styles.note}>{queryFormText.deliveryNotes[grain]}</p>
+      {deliveryMode === 'overlap' && field('flights')}
+      <p className={styles.note}>{queryFormText.deliveryNotes[deliveryMode]}</p>
       <details>
         <summary>{queryFormText.more}</summary>
-        <div className={styles.bounds}>{RARE.map(field)}</div>
+        <div className={styles.bounds}>{ADVANCED_BOUNDS.map(field)}</div>
       </details>
     </fieldset>
   );

@@ -14,60 +14,63 @@ import { CustomQuery } from './CustomQuery.tsx';
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
-const WAYS = catalog.readModes.filter(({ id }) => whyUnsupported({ kind: 'staleRead', way: id }) === null);
+const READ_MODES = catalog.readModes.filter(({ id }) => whyUnsupported({ kind: 'staleRead', way: id }) === null);
 
 const isAboutEntry = (question: ModelCheckQuery): question is EntryQuery => question.kind in queryFormText.outcomes;
 
-/** The row that a question stands in. */
+/** Returns the id of the radio button that represents a question. */
 function rowOf(question: ModelCheckQuery): string {
   if (question.kind === 'wins' && question.lacking !== undefined) return 'lacking';
   if (isAboutEntry(question)) return 'entry';
   return ['breaks', 'condition', 'expect'].includes(question.kind) ? 'other' : question.kind;
 }
 
-/** The questions that are asked most, each with its fields, and one row for all the others. */
+/** A radio button with inline fields for each common question, and a final one that opens the custom question form. */
 export function CommonQueries({ form: { start, question, cluster } }: { readonly form: ModelCheckForm }) {
   const name = useId();
-  const { index, server } = subjectsOf(question, cluster);
-  const row = (own: ModelCheckQuery, text: ReactNode = queryText(own)) => {
-    const isChosen = rowOf(own) === rowOf(question);
+  const { index, server } = fieldValuesOf(question, cluster);
+  const row = (query: ModelCheckQuery, text: ReactNode = queryText(query)) => {
+    const isChosen = rowOf(query) === rowOf(question);
     return (
       <label className={styles.question}>
         <input
           type="radio"
           name={name}
-          aria-label={typeof text === 'string' ? text : queryText(own)}
+          aria-label={typeof text === 'string' ? text : queryText(query)}
           checked={isChosen}
-          onChange={() => void queryFormActions.setQuestion(own)}
+          onChange={() => void queryFormActions.setQuestion(query)}
         />
         {text}
       </label>
     );
   };
-  const entryField = (label: string, about: (index: number) => ModelCheckQuery) => (
+  const entryField = (label: string, queryFor: (index: number) => ModelCheckQuery) => (
     <IntegerField
       label={label}
       value={index}
       min={1}
       max={cluster.longest}
-      onChange={(to) => void queryFormActions.setQuestion(about(to))}
+      onChange={(to) => void queryFormActions.setQuestion(queryFor(to))}
     />
   );
-  const serverField = (about: (server: number) => ModelCheckQuery) => (
+  const serverField = (queryFor: (server: number) => ModelCheckQuery) => (
     <SelectField
       label={queryFormText.server}
       value={String(server)}
-      onChange={(to) => void queryFormActions.setQuestion(about(Number(to)))}
+      onChange={(to) => void queryFormActions.setQuestion(queryFor(Number(to)))}
     >
       <SelectOptions of={cluster.servers.map(({ id }) => [String(id), `S${id}`])} />
     </SelectField>
   );
   const outcome = isAboutEntry(question) ? question.kind : 'entryLost';
   const term = termIn(question);
-  /** Keeps the chosen term if possible. Undefined where all logs agree at the index. */
+  /**
+   * Returns the term that identifies the entry at an index, keeping the selected term if possible. Returns undefined if
+   * all logs agree there.
+   */
   const termFor = (at: number): number | undefined => {
     const terms = termsAt(cluster, at);
-    return terms.length > 1 ? (terms.find((one) => at === index && one === term) ?? terms[0]) : undefined;
+    return terms.length > 1 ? (terms.find((option) => at === index && option === term) ?? terms[0]) : undefined;
   };
   const entry = (index: number, kind = outcome): ModelCheckQuery => {
     const term = termFor(index);
@@ -95,7 +98,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
           value={String(term)}
           onChange={(to) => void queryFormActions.setQuestion(withTerm(Number(to)))}
         >
-          <SelectOptions of={termsAt(cluster, index).map((one) => [String(one), queryFormText.ofTerm(one)])} />
+          <SelectOptions of={termsAt(cluster, index).map((option) => [String(option), queryFormText.ofTerm(option)])} />
         </SelectField>
       </div>
     );
@@ -142,12 +145,12 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
             label={queryFormText.readMode}
             value={question.way ?? ''}
             onChange={(to) => {
-              const way = WAYS.find(({ id }) => id === to)?.id;
-              void queryFormActions.setQuestion({ kind: 'staleRead', ...(way && { way }) });
+              const readMode = READ_MODES.find(({ id }) => id === to)?.id;
+              void queryFormActions.setQuestion({ kind: 'staleRead', ...(readMode && { way: readMode }) });
             }}
           >
             <option value="">{queryFormText.defaultReadMode}</option>
-            <SelectOptions of={WAYS.map(({ id, how }) => [id, how])} />
+            <SelectOptions of={READ_MODES.map(({ id, how }) => [id, how])} />
           </SelectField>
         </div>
       )}
@@ -157,7 +160,7 @@ export function CommonQueries({ form: { start, question, cluster } }: { readonly
   );
 }
 
-/** Where logs differ, an index alone names no entry. */
+/** Returns the distinct terms at an index. If the logs differ there, the index doesn't identify a single entry. */
 function termsAt({ servers }: RunDiagramCluster, index: number): readonly number[] {
   return [...new Set(servers.flatMap(({ entries }) => entries.find((entry) => entry.index === index)?.term ?? []))];
 }
@@ -167,8 +170,11 @@ function termIn(question: ModelCheckQuery): number | undefined {
   return isAboutEntry(question) ? question.term : undefined;
 }
 
-/** What the fields stand at: as in the question, else the last entry and a server that does not lead. */
-function subjectsOf(
+/**
+ * Returns the entry index and the server for the fields. They come from the question, and default to the last entry and
+ * a non-leader.
+ */
+function fieldValuesOf(
   question: ModelCheckQuery,
   { servers, longest }: RunDiagramCluster,
 ): { readonly index: number; readonly server: number } {

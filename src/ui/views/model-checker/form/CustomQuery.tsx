@@ -11,9 +11,9 @@ import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
 const EXAMPLE = { leader: 'S2' };
-const CONDITIONS = OFFERED_CONDITIONS.map((one) => ({
-  label: one.label,
-  sought: { kind: 'condition', condition: buildCondition(one) } as const,
+const CONDITIONS = OFFERED_CONDITIONS.map((option) => ({
+  label: option.label,
+  sought: { kind: 'condition', condition: buildCondition(option) } as const,
 })).filter(({ sought }) => whyUnsupported(sought) === null);
 const GROUPS: Readonly<Record<string, readonly { readonly label: string; readonly sought: QueryGoal }[]>> = {
   [queryFormText.properties]: [
@@ -35,24 +35,27 @@ function keyOf(sought: QueryGoal): string {
   if (sought.kind === 'condition') return sought.condition.name;
   return sought.kind === 'expect' && sought.not ? 'not' : sought.kind;
 }
-const soughtBy = (key: string): QueryGoal =>
+const goalByKey = (key: string): QueryGoal =>
   Object.values(GROUPS)
     .flat()
     .find(({ sought }) => keyOf(sought) === key)!.sought;
 
-/** Any safety property, any condition of "Run until", any expectation of scenario files; and what must not happen before. */
+/**
+ * The form for a custom question: a safety property, a "Run until" condition or a scenario expectation, with an
+ * optional condition that excludes runs.
+ */
 export function CustomQuery({ question, size }: { readonly question: ModelCheckQuery; readonly size: number }) {
   const { without, ...sought } = question;
-  const set = (to: QueryGoal, leftOut: NamedCondition | undefined) =>
-    void queryFormActions.setQuestion({ ...to, ...(leftOut && { without: leftOut }) });
+  const set = (to: QueryGoal, excluded: NamedCondition | undefined) =>
+    void queryFormActions.setQuestion({ ...to, ...(excluded && { without: excluded }) });
   return (
     <div className={styles.other}>
       <label>
         {queryFormText.goal}
-        <SelectField label={queryFormText.goal} value={keyOf(sought)} onChange={(key) => set(soughtBy(key), without)}>
+        <SelectField label={queryFormText.goal} value={keyOf(sought)} onChange={(key) => set(goalByKey(key), without)}>
           {Object.entries(GROUPS).map(([group, all]) => (
             <optgroup key={group} label={group}>
-              <SelectOptions of={all.map((one) => [keyOf(one.sought), one.label])} />
+              <SelectOptions of={all.map((option) => [keyOf(option.sought), option.label])} />
             </optgroup>
           ))}
         </SelectField>
@@ -70,9 +73,10 @@ export function CustomQuery({ question, size }: { readonly question: ModelCheckQ
           className="mono"
           text={JSON.stringify(sought.expect)}
           take={(text) => {
-            const read = parseJson(text);
-            if (!read.ok || typeof read.value !== 'object' || Array.isArray(read.value)) return queryFormText.notJson;
-            set({ ...sought, expect: { ...read.value } }, without);
+            const parsed = parseJson(text);
+            if (!parsed.ok || typeof parsed.value !== 'object' || Array.isArray(parsed.value))
+              return queryFormText.notJson;
+            set({ ...sought, expect: { ...parsed.value } }, without);
             return '';
           }}
         />
@@ -82,10 +86,10 @@ export function CustomQuery({ question, size }: { readonly question: ModelCheckQ
         <SelectField
           label={queryFormText.without}
           value={without?.name ?? ''}
-          onChange={(key) => set(sought, CONDITIONS.find((one) => keyOf(one.sought) === key)?.sought.condition)}
+          onChange={(key) => set(sought, CONDITIONS.find((option) => keyOf(option.sought) === key)?.sought.condition)}
         >
           <option value="">{queryFormText.noExclusions}</option>
-          <SelectOptions of={CONDITIONS.map((one) => [keyOf(one.sought), one.label])} />
+          <SelectOptions of={CONDITIONS.map((option) => [keyOf(option.sought), option.label])} />
         </SelectField>
       </label>
       {without && <Params condition={without} size={size} onChange={(condition) => set(sought, condition)} />}

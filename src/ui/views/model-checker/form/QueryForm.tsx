@@ -13,11 +13,13 @@ import { CommonQueries } from './CommonQueries.tsx';
 import { queryFormText } from './text.ts';
 import styles from './Form.module.css';
 
-const RULES = rulesByBox().flatMap(({ rules }) => rules.flatMap(({ id }) => mutantsOfRule(id).map((way) => way.id)));
-const ROOM_FOR_LOGS = 245;
+const RULES = rulesByBox().flatMap(({ rules }) =>
+  rules.flatMap(({ id }) => mutantsOfRule(id).map((mutant) => mutant.id)),
+);
+const LOGS_WIDTH = 245;
 const SMALL = { kind: 'small' } as const;
 
-/** Where to begin, what to look for and how far. Enter searches. */
+/** The form for the starting state, the question and the bounds. Enter starts the search. */
 export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; readonly isAgain: boolean }) {
   const { start, cluster, unsafe } = form;
   const starts = { moment: queryFormText.thisMoment, small: startText(SMALL), [start.kind]: startText(start) };
@@ -40,7 +42,7 @@ export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; re
             {cluster.longest === 0 ? (
               <p className={styles.note}>{queryFormText.noEntries}</p>
             ) : (
-              <ClusterLogs cluster={cluster} columns={runLogColumns(cluster.longest, ROOM_FOR_LOGS)} />
+              <ClusterLogs cluster={cluster} columns={runLogColumns(cluster.longest, LOGS_WIDTH)} />
             )}
           </div>
           {unsafe.length > 0 && (
@@ -73,8 +75,8 @@ export function QueryForm({ form, isAgain }: { readonly form: ModelCheckForm; re
 
 function submit(event: FormEvent<HTMLFormElement>): void {
   event.preventDefault();
-  const wrong = event.currentTarget.querySelector<HTMLElement>('[aria-invalid="true"]');
-  wrong?.closest('details')?.setAttribute('open', '');
-  if (wrong) wrong.focus();
+  const invalidField = event.currentTarget.querySelector<HTMLElement>('[aria-invalid="true"]');
+  invalidField?.closest('details')?.setAttribute('open', '');
+  if (invalidField) invalidField.focus();
   else void queryFormActions.search();
 }

@@ -7,11 +7,14 @@ import styles from './Form.module.css';
 interface ParsedFieldProps extends Pick<ComponentProps<'input'>, 'className' | 'inputMode' | 'placeholder'> {
   readonly label: string;
   readonly text: string;
-  /** Takes what is typed and answers '', or says why not. */
+  /** Applies the typed text. Returns an error message, or '' if the text is valid. */
   readonly take: (text: string) => string;
 }
 
-/** What cannot be taken stays in the field beside the reason, and keeps the form from being sent. */
+/**
+ * A text field that validates as the user types. Invalid text stays in the field with an error message, and blocks
+ * submitting the form.
+ */
 export function ParsedField({ label, text, take, ...input }: ParsedFieldProps) {
   const id = useId();
   const [draft, setDraft] = useState<{ readonly text: string; readonly problem: string } | null>(null);
@@ -45,7 +48,7 @@ interface IntegerFieldProps {
   readonly value: number;
   readonly min: number;
   readonly max: number;
-  /** An empty field is Infinity. */
+  /** Whether the field may be empty, which means Infinity. */
   readonly mayBeEmpty?: boolean;
   readonly onChange: (value: number) => void;
 }
@@ -53,10 +56,10 @@ interface IntegerFieldProps {
 export function IntegerField({ label, value, min, max, mayBeEmpty = false, onChange }: IntegerFieldProps) {
   const take = (text: string): string => {
     const isEmpty = mayBeEmpty && ['', queryFormText.any].includes(text.trim().toLowerCase());
-    const figure = parseTypedNumber(text);
-    if (!isEmpty && !(Number.isInteger(figure) && figure >= min && figure <= max))
+    const number = parseTypedNumber(text);
+    if (!isEmpty && !(Number.isInteger(number) && number >= min && number <= max))
       return queryFormText.invalidNumber(label, formatCount(min), formatCount(max), mayBeEmpty);
-    onChange(isEmpty ? Infinity : figure);
+    onChange(isEmpty ? Infinity : number);
     return '';
   };
   return (

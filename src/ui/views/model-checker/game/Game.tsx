@@ -6,7 +6,7 @@ import { gameText } from './text.ts';
 import frame from '../model-checker.module.css';
 import styles from './Game.module.css';
 
-/** The levels, and the one that is played. */
+/** The "Break it" page: the list of levels and the current round. */
 export function Game() {
   useEffect(() => {
     void game.enter();

@@ -20,37 +20,37 @@ import { hintText, describeRound, gameText } from './text.ts';
 import frame from '../model-checker.module.css';
 import styles from './Game.module.css';
 
-/** The goal, the run so far, and the steps to choose from. */
+/** Shows the level's goal, the run so far, and the steps to choose from. */
 export function GameRoundView({ round }: { readonly round: GameRound }) {
   const { levels, search } = useGame();
   const { level, on, run, isBroken } = round;
   const number = levels.findIndex(({ rule }) => rule === level.rule) + 1;
   const nextLevel = levels[number];
-  const goesOn = !isBroken && getStepsLeft(round) > 0 && round.next.length > 0;
-  const standing = describeRound(round);
-  const bar = useRef<HTMLDivElement>(null);
-  // The button of a step goes with it: Tab leads on from just before the next ones.
+  const canContinue = !isBroken && getStepsLeft(round) > 0 && round.next.length > 0;
+  const heading = describeRound(round);
+  const toolbar = useRef<HTMLDivElement>(null);
+  // The clicked step's button disappears, so focus the toolbar. Tab then moves to the new choices.
   useEffect(() => {
-    if (bar.current!.contains(document.activeElement)) return;
-    bar.current!.focus({ preventScroll: true });
+    if (toolbar.current!.contains(document.activeElement)) return;
+    toolbar.current!.focus({ preventScroll: true });
   }, [run]);
   useEffect(() => {
-    if (!goesOn) bar.current!.parentElement!.firstElementChild!.scrollIntoView({ block: 'nearest' });
-  }, [goesOn]);
+    if (!canContinue) toolbar.current!.parentElement!.firstElementChild!.scrollIntoView({ block: 'nearest' });
+  }, [canContinue]);
   return (
     <section className={frame.main} aria-label={gameText.round}>
-      <ResultHeading kicker={gameText.kicker(number, round)} {...standing}>
+      <ResultHeading kicker={gameText.kicker(number, round)} {...heading}>
         {isBroken && <RunActions start={toRoundQuery(round).start} run={run} title={gameText.solution(round)} />}
       </ResultHeading>
       <RunPicture run={run} isOpen={!isBroken} board={{ places: getStepLimit(level), par: level.par }} />
       <div
-        ref={bar}
+        ref={toolbar}
         className={styles.bar}
         role="group"
-        aria-label={goesOn ? gameText.choose(round) : standing.title}
+        aria-label={canContinue ? gameText.choose(round) : heading.title}
         tabIndex={-1}
       >
-        {goesOn && <h3>{gameText.choose(round)}</h3>}
+        {canContinue && <h3>{gameText.choose(round)}</h3>}
         {isBroken && (
           <Button look="primary" onClick={() => void game.begin(level, true)}>
             {gameText.allOn}
@@ -59,7 +59,7 @@ export function GameRoundView({ round }: { readonly round: GameRound }) {
         {(isBroken || on) && nextLevel && (
           <Button onClick={() => void game.begin(nextLevel)}>{gameText.nextLevel}</Button>
         )}
-        {goesOn && !on && <Button onClick={game.hint}>{gameText.hint}</Button>}
+        {canContinue && !on && <Button onClick={game.hint}>{gameText.hint}</Button>}
         <Button unavailable={run.steps.length === 0} onClick={() => void game.undo()}>
           <icons.Undo />
           {gameText.undo}
@@ -69,16 +69,16 @@ export function GameRoundView({ round }: { readonly round: GameRound }) {
         </Button>
         <p role="status">{search && !on ? hintText(search) : !isBroken && gameText.within(round)}</p>
       </div>
-      {goesOn && (
+      {canContinue && (
         <Choices key={run.steps.length} round={round} hint={on ? undefined : search?.found?.steps[run.steps.length]} />
       )}
-      {on && search && <Tried search={search} />}
+      {on && search && <CheckerResult search={search} />}
     </section>
   );
 }
 
-/** Where a step takes effect. */
-const placeOf = ({ choice }: DescribedStep): number =>
+/** Returns the server at which a step takes effect. */
+const serverOf = ({ choice }: DescribedStep): number =>
   'server' in choice ? choice.server : choice.do === 'send' ? choice.flight.from : choice.flight.to;
 
 function Choices({
@@ -94,9 +94,9 @@ function Choices({
       {servers.map(({ id }) => (
         <div key={id} role="group" aria-label={gameText.at(id)}>
           <h4>{gameText.at(id)}</h4>
-          {next.every((step) => placeOf(step) !== id) && <p className={styles.idle}>{gameText.idle}</p>}
+          {next.every((step) => serverOf(step) !== id) && <p className={styles.idle}>{gameText.idle}</p>}
           {next
-            .filter((step) => placeOf(step) === id)
+            .filter((step) => serverOf(step) === id)
             .map(({ choice, description }, i) => (
               <Button
                 key={i}
@@ -112,8 +112,8 @@ function Choices({
   );
 }
 
-/** With all rules on, the search tries whatever the reader could. */
-function Tried({ search }: { readonly search: ModelCheckState }) {
+/** With all rules on, shows the model checker's search of every run that the player could try. */
+function CheckerResult({ search }: { readonly search: ModelCheckState }) {
   const { title, detail } = describeOutcome(search);
   return (
     <>

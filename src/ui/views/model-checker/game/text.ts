@@ -14,7 +14,7 @@ import {
 import { catalog } from '../../../store/index.ts';
 import { describeOutcome, ruleName, stepCountText } from '../text.ts';
 
-const hinted = (hints: number): string => (hints === 0 ? '' : `, ${pluralize(hints, 'hint', 'hints')}`);
+const hintCountSuffix = (hints: number): string => (hints === 0 ? '' : `, ${pluralize(hints, 'hint', 'hints')}`);
 
 const targetOf = ({ question, property }: GameLevel): string =>
   question.kind === 'breaks' && question.property !== 'any' ? checkName(question.property) : property;
@@ -26,7 +26,7 @@ export const gameText = {
   levels: 'Levels',
   level: ({ rule }: GameLevel) => `No ${ruleName(rule)}`,
   par: ({ par }: GameLevel) => `Par ${par}`,
-  score: (score: GameScore) => `Solved in ${stepCountText(score.steps)}${hinted(score.hints)}`,
+  score: (score: GameScore) => `Solved in ${stepCountText(score.steps)}${hintCountSuffix(score.hints)}`,
   round: 'Current level',
   kicker: (number: number, { level, on }: GameRound) =>
     `Level ${number} · ${on ? 'All rules are on' : `The ${ruleName(level.rule)} is turned off`}`,
@@ -51,7 +51,7 @@ export function describeRound(round: GameRound): { readonly title: string; reado
     const over = run.steps.length - level.par;
     const score = over === 0 ? 'on par' : `${over} over par`;
     return {
-      title: `You broke ${targetOf(level)} in ${stepCountText(run.steps.length)} (${score}${hinted(hints)}).`,
+      title: `You broke ${targetOf(level)} in ${stepCountText(run.steps.length)} (${score}${hintCountSuffix(hints)}).`,
       detail: `${run.broken} How Raft prevents this: ${help}`,
     };
   }
@@ -61,23 +61,23 @@ export function describeRound(round: GameRound): { readonly title: string; reado
       detail: 'No steps are left within the bounds of this level. Undo some steps, or start over.',
     };
   const statement = catalog.checks.find((check) => check.label === level.property)?.statement;
-  const promise = statement === undefined ? '' : `Raft’s guarantee: ${statement} `;
+  const guarantee = statement === undefined ? '' : `Raft’s guarantee: ${statement} `;
   return on
     ? {
         title: `Now try to break ${targetOf(level)} with all rules on.`,
-        detail: `${promise}Try repeating your solution. Any step that the rule forbids is no longer available.`,
+        detail: `${guarantee}Try repeating your solution. Any step that the rule forbids is no longer available.`,
       }
     : {
         title: `Break ${targetOf(level)}. Par is ${stepCountText(level.par)}.`,
-        detail: `${promise}The bug in this level: ${label}.`,
+        detail: `${guarantee}The bug in this level: ${label}.`,
       };
 }
 
 export function hintText(search: ModelCheckState): string {
   const { kind, title, detail } = describeOutcome(search);
-  const ahead = search.found?.steps.slice(search.query.after?.length) ?? [];
-  if (ahead[0])
-    return `Hint: ${ahead[0].description}. The shortest solution from here takes ${stepCountText(ahead.length)}.`;
+  const remainingSteps = search.found?.steps.slice(search.query.after?.length) ?? [];
+  if (remainingSteps[0])
+    return `Hint: ${remainingSteps[0].description}. The shortest solution from here takes ${stepCountText(remainingSteps.length)}.`;
   if (kind === 'searching') return 'Searching for a solution…';
   return kind === 'none'
     ? `There is no solution from here within ${stepCountText(search.query.bounds.steps)}. Undo a step.`

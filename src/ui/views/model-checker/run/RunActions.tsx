@@ -6,14 +6,14 @@ import { isLocalUrl, useStore } from '../../../store/index.ts';
 import { runPictureText } from './text.ts';
 import styles from '../model-checker.module.css';
 
-/** Play it, Present, Copy link; and in a line of its own what there is to say of them. */
+/** The buttons to play, present or share a run that was found, with a status line below them. */
 export function RunActions(found: TitledFoundRun) {
   const [problem, setProblem] = useState('');
   const field = useRef<HTMLInputElement>(null);
   const { copied, of: link, copy } = useCopy(field);
   const leavesLesson = useStore(({ lesson }) => lesson !== null) && found.start.kind !== 'moment';
-  const isRefused = copied === 'refused';
-  const note = isRefused ? manualCopyHint(isMac()) : link !== '' && isLocalUrl(link) ? runPictureText.local : '';
+  const copyFailed = copied === 'refused';
+  const note = copyFailed ? manualCopyHint(isMac()) : link !== '' && isLocalUrl(link) ? runPictureText.local : '';
   return (
     <>
       <div className={styles.acts}>
@@ -45,7 +45,7 @@ export function RunActions(found: TitledFoundRun) {
           ref={field}
           readOnly
           aria-label={runPictureText.link}
-          {...(!isRefused && { className: 'visually-hidden', tabIndex: -1, 'aria-hidden': true })}
+          {...(!copyFailed && { className: 'visually-hidden', tabIndex: -1, 'aria-hidden': true })}
         />
       </p>
     </>

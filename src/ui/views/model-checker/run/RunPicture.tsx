@@ -13,20 +13,23 @@ import styles from './RunPicture.module.css';
 
 interface RunPictureProps {
   readonly run: RunDiagram;
-  /** More steps may follow, so none decides yet. */
+  /** Whether more steps may follow, in which case no step is marked as the key step yet. */
   readonly isOpen?: boolean;
-  /** A run that grows has a place for each step that it may take, all in one line: nothing moves when one is added. */
+  /** In the game, reserves `places` slots on one line, so that the layout doesn't shift when a step is added. */
   readonly board?: { readonly places: number; readonly par: number };
 }
 
-/** A run step by step, in as many lines as it takes. Each ends with the logs after its last step, or the one that is picked. */
+/**
+ * Draws a run step by step, wrapping onto several lines if needed. Each line ends with the logs after its last step, or
+ * after the selected step.
+ */
 export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
   const { before, steps } = run;
-  const [pick, setPick] = useState<{ readonly of: RunDiagram; readonly step: number } | null>(null);
-  const picked = pick?.of === run ? pick.step : null;
-  const go = (step: number) => setPick({ of: run, step });
+  const [selection, setSelection] = useState<{ readonly of: RunDiagram; readonly step: number } | null>(null);
+  const selectedStep = selection?.of === run ? selection.step : null;
+  const selectStep = (step: number) => setSelection({ of: run, step });
   const decisive = isOpen ? null : run.decisive;
-  const told = picked ?? decisive?.step ?? (isOpen || steps.length === 0 ? steps.length - 1 : 0);
+  const explainedStep = selectedStep ?? decisive?.step ?? (isOpen || steps.length === 0 ? steps.length - 1 : 0);
   const clusters = [before, ...steps.map(({ after }) => after)];
   const rows = clusters.at(-1)!.servers.length;
 
@@ -38,13 +41,13 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
     Math.max(board ? 2 : 1, ...clusters.map(({ longest }) => longest)),
     isList ? width - 110 : width / 3,
   );
-  const places = board?.places ?? Math.max(1, steps.length);
-  const perLine = isList || board ? places : stepsPerLine(places, width, columns);
+  const slotCount = board?.places ?? Math.max(1, steps.length);
+  const perLine = isList || board ? slotCount : stepsPerLine(slotCount, width, columns);
   useEffect(() => {
-    if (picked !== null) box.current!.querySelector(':checked')?.scrollIntoView({ block: 'nearest' });
-  }, [picked]);
+    if (selectedStep !== null) box.current!.querySelector(':checked')?.scrollIntoView({ block: 'nearest' });
+  }, [selectedStep]);
 
-  const place = (i: number) => {
+  const renderSlot = (i: number) => {
     const step = steps[i];
     if (step === undefined)
       return (
@@ -56,7 +59,7 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
       );
     return (
       <label key={i} className={styles.step}>
-        <input type="radio" name={name} checked={i === told} readOnly onClick={() => go(i)} />
+        <input type="radio" name={name} checked={i === explainedStep} readOnly onClick={() => selectStep(i)} />
         <b>
           {i + 1} {i === decisive?.step && !board && <small>{runPictureText.keyStep}</small>}
         </b>{' '}
@@ -72,38 +75,53 @@ export function RunPicture({ run, isOpen = false, board }: RunPictureProps) {
       ref={box}
       className={styles.run}
       style={{ '--rows': rows, '--places': perLine } as CSSProperties}
-      data-roomy={(perLine === places && !board && !isOpen) || undefined}
+      data-roomy={(perLine === slotCount && !board && !isOpen) || undefined}
       role="group"
       aria-label={runPictureText.steps}
     >
-      {range(0, places, perLine).map((first) => {
+      {range(0, slotCount, perLine).map((first) => {
         const line = range(first, first + perLine);
-        const taken = picked !== null && line.includes(picked) ? picked + 1 : Math.min(first + perLine, steps.length);
+        const stepsTaken =
+          selectedStep !== null && line.includes(selectedStep)
+            ? selectedStep + 1
+            : Math.min(first + perLine, steps.length);
         return (
           <div key={first} className={styles.line}>
             <div className={styles.start}>
               <ClusterServers cluster={clusters[first]!} />
             </div>
-            <div className={styles.steps}>{line.map(place)}</div>
+            <div className={styles.steps}>{line.map(renderSlot)}</div>
             <div className={styles.end}>
-              <b>{runPictureText.after(taken)}</b>
-              <ClusterServers cluster={clusters[taken]!} />
-              <ClusterLogs cluster={clusters[taken]!} columns={columns} />
+              <b>{runPictureText.after(stepsTaken)}</b>
+              <ClusterServers cluster={clusters[stepsTaken]!} />
+              <ClusterLogs cluster={clusters[stepsTaken]!} columns={columns} />
             </div>
           </div>
         );
       })}
-      {(told >= 0 || board) && (
+      {(explainedStep >= 0 || board) && (
         <div className={styles.reason}>
-          {told < 0 ? (
+          {explainedStep < 0 ? (
             <p>{runPictureText.noStep}</p>
           ) : (
-            <StepReason step={steps[told]!} number={told + 1} decisive={decisive?.step === told ? decisive : null} />
+            <StepReason
+              step={steps[explainedStep]!}
+              number={explainedStep + 1}
+              decisive={decisive?.step === explainedStep ? decisive : null}
+            />
           )}
-          <IconButton label={runPictureText.earlier} unavailable={told <= 0} onClick={() => go(told - 1)}>
+          <IconButton
+            label={runPictureText.earlier}
+            unavailable={explainedStep <= 0}
+            onClick={() => selectStep(explainedStep - 1)}
+          >
             <icons.Left />
           </IconButton>
-          <IconButton label={runPictureText.later} unavailable={told === steps.length - 1} onClick={() => go(told + 1)}>
+          <IconButton
+            label={runPictureText.later}
+            unavailable={explainedStep === steps.length - 1}
+            onClick={() => selectStep(explainedStep + 1)}
+          >
             <icons.Right />
           </IconButton>
         </div>

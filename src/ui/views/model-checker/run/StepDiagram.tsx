@@ -9,14 +9,20 @@ import type {
 } from '../../../store/model-checker/index.ts';
 import styles from './StepDiagram.module.css';
 
-/** In percent of a step's width: where a request leaves, where it arrives, and where its answer does. */
+/**
+ * The x positions, as percentages of the step's width, at which a request is sent, the request arrives, and the reply
+ * arrives.
+ */
 const [LEAVES, ARRIVES, RETURNS] = [20, 50, 80];
 
-/** A message that stays in flight waits between the rows, and goes on from there in a later step. */
+/** Marks a delayed message, which is drawn between two rows until a later step delivers it. */
 const IN_FLIGHT = <circle className={styles.late} r={4.5} />;
-const beside = (from: number, to: number): number => from + Math.sign(to - from) / 2;
+const halfRowToward = (from: number, to: number): number => from + Math.sign(to - from) / 2;
 
-/** One step as a strip of a space-time diagram, as wide and as high as it is given room. `rows`: the servers of the run. */
+/**
+ * Draws one step as a slice of a space-time diagram that fills its container. `rows` is the number of servers in the
+ * run.
+ */
 export function StepDiagram(props: {
   readonly before: RunDiagramCluster;
   readonly step: RunDiagramStep;
@@ -25,9 +31,9 @@ export function StepDiagram(props: {
   const { before, rows } = props;
   const { choice, messages, after } = props.step;
   const y = (row: number) => `${((row - 0.5) / rows) * 100}%`;
-  const [request, answer] = messages;
+  const [request, reply] = messages;
   const isLate = choice.do === 'arrive' || choice.do === 'duplicate';
-  const changesAt = (id: number) => (id === answer?.to ? RETURNS : ARRIVES);
+  const changesAt = (id: number) => (id === reply?.to ? RETURNS : ARRIVES);
   const hasNewTerm = (id: number) => before.servers[id - 1]?.term !== after.servers[id - 1]!.term;
   const mark = (x: number, row: number, shape: ReactNode) => (
     <svg key={`${x} ${row}`} x={`${x}%`} y={y(row)}>
@@ -44,9 +50,9 @@ export function StepDiagram(props: {
       y2={y(to)}
     />
   );
-  /** A message that does not arrive in this step. */
+  /** Draws a message that is lost or delayed in this step. */
   const stub = (x: number, from: number, to: number, isLost: boolean) => {
-    const end = beside(from, to);
+    const end = halfRowToward(from, to);
     return (
       <>
         {stroke(x, from, x + 24, end, after.servers[from - 1]!.term)}
@@ -57,9 +63,15 @@ export function StepDiagram(props: {
   return (
     <svg className={styles.lanes} aria-hidden="true">
       {request &&
-        stroke(LEAVES, isLate ? beside(request.from, request.to) : request.from, ARRIVES, request.to, request.term)}
-      {request && isLate && mark(LEAVES, beside(request.from, request.to), IN_FLIGHT)}
-      {answer && <g strokeDasharray="4 3">{stroke(ARRIVES, answer.from, RETURNS, answer.to, answer.term)}</g>}
+        stroke(
+          LEAVES,
+          isLate ? halfRowToward(request.from, request.to) : request.from,
+          ARRIVES,
+          request.to,
+          request.term,
+        )}
+      {request && isLate && mark(LEAVES, halfRowToward(request.from, request.to), IN_FLIGHT)}
+      {reply && <g strokeDasharray="4 3">{stroke(ARRIVES, reply.from, RETURNS, reply.to, reply.term)}</g>}
       {'answer' in choice && choice.answer === 'late' && stub(ARRIVES, choice.flight.to, choice.flight.from, false)}
       {(choice.do === 'send' || choice.do === 'lose') &&
         stub(LEAVES, choice.flight.from, choice.flight.to, choice.do === 'lose')}
@@ -74,7 +86,7 @@ export function StepDiagram(props: {
         mark(
           ARRIVES,
           request.to,
-          <MessageShape kind={(answer ?? request).kind} term={(answer ?? request).term} unit={9} />,
+          <MessageShape kind={(reply ?? request).kind} term={(reply ?? request).term} unit={9} />,
         )}
       {after.servers.map(
         ({ id, term }) => hasNewTerm(id) && mark(changesAt(id), id, <TermBulletShape term={term} radius={10.5} />),
@@ -84,7 +96,10 @@ export function StepDiagram(props: {
   );
 }
 
-/** As on the timeline: a line for a follower, a dashed bar for a candidate, a full one for a leader. */
+/**
+ * Draws a server's role as the timeline does: a line for a follower, a dashed bar for a candidate, and a solid bar for
+ * a leader.
+ */
 function StepLifeline({
   server,
   from,
@@ -108,7 +123,7 @@ function StepLifeline({
   );
 }
 
-/** A timer needs no mark: what it changes has one. */
+/** Marks an action on a server. A timeout needs no mark, because its effects are already drawn. */
 function StepAction({ act }: { readonly act: ModelChoice['do'] }) {
   if (act === 'timeout') return null;
   if (act !== 'crash' && act !== 'restart') return <path className={styles.asked} d="M-7,-20h14l-7,11z" />;

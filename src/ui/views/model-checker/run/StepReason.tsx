@@ -6,28 +6,28 @@ import { runPictureText } from './text.ts';
 interface ReasonProps {
   readonly step: RunDiagramStep;
   readonly number: number;
-  /** Where it is this step that decides. */
+  /** The deciding event and rule if this is the run's key step, or null otherwise. */
   readonly decisive: RunDiagram['decisive'];
 }
 
-/** The rule behind a step, with the values that it looked at. */
+/** Explains the rule behind a step, with the values that the rule used. */
 export function StepReason({ step, number, decisive }: ReasonProps) {
   const firings = step.rows.flatMap((row) => row.fired.map((fired) => ({ row, fired })));
-  // A leader may have to send anew for this step: what counts is what the receiver makes of it.
+  // The leader may have to resend a message for this step, so prefer the rules that fired at the receiver.
   const server = 'flight' in step.choice ? step.choice.flight.to : step.choice.server;
-  const there = firings.filter(({ row }) => row.server === server);
-  const told =
+  const atReceiver = firings.filter(({ row }) => row.server === server);
+  const explained =
     firings.find(({ row, fired }) => row.id === decisive?.event && fired.rule === decisive.rule) ??
     firings.find(({ fired }) => fired.off) ??
-    there.findLast(({ row, fired }) => fired.rule === sentenceOf(row).rule) ??
-    there[0];
+    atReceiver.findLast(({ row, fired }) => fired.rule === sentenceOf(row).rule) ??
+    atReceiver[0];
   return (
     <p aria-live="polite" aria-atomic="true">
       <b>
         {runPictureText.step(number, decisive !== null)}: {step.description}
-        {told && ` · ${ruleText(told.fired.rule)!.name} (${ruleText(told.fired.rule)!.section})`}
+        {explained && ` · ${ruleText(explained.fired.rule)!.name} (${ruleText(explained.fired.rule)!.section})`}
       </b>{' '}
-      {told && <NarrationText parts={ruleSentence(told.fired, told.row)} bullets />}
+      {explained && <NarrationText parts={ruleSentence(explained.fired, explained.row)} bullets />}
     </p>
   );
 }

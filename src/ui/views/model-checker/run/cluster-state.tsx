@@ -8,7 +8,9 @@ import type { RunLogColumns } from './layout.ts';
 import { runPictureText } from './text.ts';
 import styles from './cluster-state.module.css';
 
-/** The servers of one moment, a row each. The rows are as high as `--row`, under a head as high as `--head`. */
+/**
+ * Shows each server's role and term. The CSS variables `--row` and `--head` set the heights of the rows and the header.
+ */
 export function ClusterServers({ cluster }: { readonly cluster: RunDiagramCluster }) {
   return (
     <ul className={styles.names}>
@@ -23,7 +25,7 @@ export function ClusterServers({ cluster }: { readonly cluster: RunDiagramCluste
   );
 }
 
-/** The last entries of their logs, row by row beside `ClusterServers`. */
+/** Shows the last entries of each server's log, in rows that line up with `ClusterServers`. */
 export function ClusterLogs(props: { readonly cluster: RunDiagramCluster; readonly columns: RunLogColumns }) {
   const { servers, longest } = props.cluster;
   const { count, pitch, hasCommands } = props.columns;

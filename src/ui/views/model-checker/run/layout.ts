@@ -1,33 +1,33 @@
-/** How much of a run fits into a line, in pixels. */
+/** Computes how many steps and log entries fit on one line of a run diagram. All sizes are in pixels. */
 import { MAX_DIAGRAM_ENTRIES } from '../../../../workers/model-checker/protocol.ts';
 
 export interface RunLogColumns {
   readonly count: number;
-  /** From one cell to the next. */
+  /** The distance from the start of one cell to the start of the next. */
   readonly pitch: number;
   readonly hasCommands: boolean;
 }
 
-const WITH_COMMAND = 55;
-const TERM_ONLY = 27;
-const NARROWEST_STEP = 92;
-/** At both ends of a line together. */
-const NAMES = 196;
+const WIDE_PITCH = 55;
+const NARROW_PITCH = 27;
+const MIN_STEP_WIDTH = 92;
+/** The combined width of the server names at both ends of a line. */
+const NAMES_WIDTH = 196;
 
-/** Commands give way before entries do. Of logs that are longer still, the end is shown. */
-export function runLogColumns(longest: number, room: number): RunLogColumns {
-  const hasCommands = longest * WITH_COMMAND <= room;
-  // An index of many digits needs the wide column.
-  const pitch = hasCommands || longest > 99 ? WITH_COMMAND : TERM_ONLY;
+/** Fits the logs into `width`, first by hiding commands, and then by showing only the last entries. */
+export function runLogColumns(longest: number, width: number): RunLogColumns {
+  const hasCommands = longest * WIDE_PITCH <= width;
+  // A three-digit index needs the wide column.
+  const pitch = hasCommands || longest > 99 ? WIDE_PITCH : NARROW_PITCH;
   return {
-    count: Math.min(longest, MAX_DIAGRAM_ENTRIES, Math.max(1, Math.floor(room / pitch))),
+    count: Math.min(longest, MAX_DIAGRAM_ENTRIES, Math.max(1, Math.floor(width / pitch))),
     pitch,
-    hasCommands: pitch === WITH_COMMAND,
+    hasCommands: pitch === WIDE_PITCH,
   };
 }
 
-/** As few lines as fit, about equally full. */
+/** Uses as few lines as possible, and spreads the steps evenly across them. */
 export function stepsPerLine(steps: number, width: number, { count, pitch }: RunLogColumns): number {
-  const most = Math.max(2, Math.floor((width - NAMES - count * pitch) / NARROWEST_STEP));
-  return Math.ceil(steps / Math.ceil(steps / most));
+  const maxPerLine = Math.max(2, Math.floor((width - NAMES_WIDTH - count * pitch) / MIN_STEP_WIDTH));
+  return Math.ceil(steps / Math.ceil(steps / maxPerLine));
 }

@@ -16,12 +16,12 @@ export const runPictureText = {
     `S${id}’s log: ${entries.map((entry) => `entry ${entry.index} of term ${entry.term}, ${STATES[entryState(entry)]}`).join('; ') || 'no entries to show'}`,
   steps: 'Steps of the run',
   after: (step: number) => (step === 0 ? 'At the start' : `After step ${step}`),
-  step: (step: number, decides: boolean) => `Step ${step}${decides ? ' (key step)' : ''}`,
+  step: (step: number, isKeyStep: boolean) => `Step ${step}${isKeyStep ? ' (key step)' : ''}`,
   par: 'par',
   noStep:
     'You have not taken any steps yet. Each step that you choose appears in the diagram above, and the rule behind it is explained here.',
   /** Keeps a number on the same line as the word before it. */
-  caption: (says: string) => says.replaceAll(/ (?=\d)/g, '\u00a0'),
+  caption: (description: string) => description.replaceAll(/ (?=\d)/g, '\u00a0'),
   leavesLesson: 'Playing this run exits the lesson. Use your browser’s Back button to return.',
   keyStep: 'key step',
   earlier: 'Previous step',
